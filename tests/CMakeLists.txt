@@ -85,6 +85,10 @@ endif()
 add_test(NAME tools.check_layers COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers.py)
 add_test(NAME tools.check_layers_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers_test.py)
 add_test(NAME tools.tidy_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/tidy_test.py)
+if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
+  add_test(NAME tools.prefetch COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/prefetch_test.py
+                                       ${CMAKE_CXX_COMPILER})
+endif()
 
 # These go into the program under test, which may be built with sanitizers: they have none of their own.
 add_library(bezant_power_cut MODULE power_cut/files.cpp power_cut/journal.cpp)
