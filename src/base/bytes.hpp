@@ -46,6 +46,13 @@ struct FixedBytes {
         return result;
     }
 
+    // GCC compares std::arrays by a call of memcmp, but expands this one in place.
+    friend constexpr bool operator==(const FixedBytes& left, const FixedBytes& right) {
+        if consteval {
+            return left.bytes == right.bytes;
+        }
+        return std::memcmp(left.data(), right.data(), N) == 0;
+    }
     friend constexpr auto operator<=>(const FixedBytes&, const FixedBytes&) = default;
 };
 

@@ -44,6 +44,7 @@ BlockIndex BlockTree::append(const BlockHeader& header, const BlockHash& hash, B
          .next_sibling = above.first_child,
          .height = next(above.height),
          .work = checked_add(above.work, claimed_work(header)).value_or(Uint256::max())});
+    heights_.push_back(next(above.height));
     above.first_child = block;
     by_hash_.emplace(hash, block);
     return block;
@@ -77,11 +78,6 @@ BlockIndex BlockTree::ancestor(BlockIndex block, Height height) const {
         block = nodes_[node.skip.value].height >= height ? node.skip : node.parent;
     }
     return block;
-}
-
-bool BlockTree::is_ancestor(BlockIndex ancestor_block, BlockIndex block) const {
-    const Height height = nodes_[ancestor_block.value].height;
-    return height <= nodes_[block.value].height && ancestor(block, height) == ancestor_block;
 }
 
 BlockIndex BlockTree::fork_point(BlockIndex left, BlockIndex right) const {

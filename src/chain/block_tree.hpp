@@ -43,6 +43,8 @@ public:
     [[nodiscard]] const BlockNode& operator[](BlockIndex block) const {
         return nodes_[block.value];
     }
+    /// The block's height, from an array that is small enough to stay in the processor's cache.
+    [[nodiscard]] Height height_of(BlockIndex block) const { return heights_[block.value]; }
     [[nodiscard]] std::size_t size() const { return nodes_.size(); }
 
     /// Makes the chain that ends in this block the trunk. Ancestors of a block on the trunk are
@@ -55,8 +57,13 @@ public:
     /// The block's ancestor at this height, or the block itself at its own height. The height must
     /// not be above the block's. O(log n).
     [[nodiscard]] BlockIndex ancestor(BlockIndex block, Height height) const;
-    /// Whether `ancestor` is an ancestor of `block`, or `block` itself. O(log n).
-    [[nodiscard]] bool is_ancestor(BlockIndex ancestor, BlockIndex block) const;
+    /// Whether `earlier` is an ancestor of `block`, or `block` itself. O(log n).
+    [[nodiscard]] bool is_ancestor(BlockIndex earlier, BlockIndex block) const {
+        const Height height = height_of(earlier);
+        if (height > height_of(block)) return false;
+        return (is_on_trunk(block, height_of(block)) ? trunk_[height.value]
+                                                     : ancestor(block, height)) == earlier;
+    }
     /// The last block that two branches share. O(log n).
     [[nodiscard]] BlockIndex fork_point(BlockIndex left, BlockIndex right) const;
     /// Blocks of a chain by which a peer finds the last block that it shares: the tip, then
@@ -73,6 +80,7 @@ private:
     }
 
     PagedArray<BlockNode, 256> nodes_;
+    std::vector<Height> heights_{Height{}};         ///< by block
     std::vector<BlockIndex> trunk_{genesis_index};  ///< by height
     boost::unordered_flat_map<BlockHash, BlockIndex, DigestHasher> by_hash_;
 };

@@ -115,27 +115,4 @@ BlockIndex CoinTable::linked_ancestor(const Record& record, bool spends, BlockIn
     return no_block;
 }
 
-BlockIndex CoinTable::creator_of(const Record& record, BlockIndex tip,
-                                 const BlockTree& blocks) const {
-    const bool is_first = record.creator == no_block || blocks.is_ancestor(record.creator, tip);
-    return is_first ? record.creator : linked_ancestor(record, false, tip, blocks);
-}
-
-BlockIndex CoinTable::spender_of(const Record& record, BlockIndex tip,
-                                 const BlockTree& blocks) const {
-    const bool is_first = record.spender == no_block || blocks.is_ancestor(record.spender, tip);
-    return is_first ? record.spender : linked_ancestor(record, true, tip, blocks);
-}
-
-CoinLookup CoinTable::at(CoinIndex coin, BlockIndex tip, const BlockTree& blocks) const {
-    const Record& record = records_[coin.value];
-    const BlockIndex creator = creator_of(record, tip, blocks);
-    if (creator == no_block) return {};
-    const bool spent = spender_of(record, tip, blocks) != no_block;
-    return {.state = spent ? CoinState::spent : CoinState::unspent,
-            .coin = {.output = *record.output,
-                     .height = blocks[creator].height,
-                     .coinbase = record.of_coinbase() && creator != genesis_index}};
-}
-
 }  // namespace bezant

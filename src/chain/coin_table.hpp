@@ -49,7 +49,16 @@ public:
         return records_[coin.value].spent_by;
     }
     /// The coin after `tip`, which must be a valid block. O(log n) for each creator and spender.
-    [[nodiscard]] CoinLookup at(CoinIndex coin, BlockIndex tip, const BlockTree& blocks) const;
+    [[nodiscard]] CoinLookup at(CoinIndex coin, BlockIndex tip, const BlockTree& blocks) const {
+        const Record& record = records_[coin.value];
+        const BlockIndex creator = creator_of(record, tip, blocks);
+        if (creator == no_block) return {};
+        const bool spent = spender_of(record, tip, blocks) != no_block;
+        return {.state = spent ? CoinState::spent : CoinState::unspent,
+                .coin = {.output = *record.output,
+                         .height = blocks.height_of(creator),
+                         .coinbase = record.of_coinbase() && creator != genesis_index}};
+    }
     /// The block that spends the coin on the chain that ends in `tip`; no_block if there is none.
     [[nodiscard]] BlockIndex spender_at(CoinIndex coin, BlockIndex tip,
                                         const BlockTree& blocks) const {
@@ -158,9 +167,15 @@ private:
                                              const BlockTree& blocks) const;
     // Both return the block on the chain that ends in `tip`, or no_block.
     [[nodiscard]] BlockIndex creator_of(const Record& record, BlockIndex tip,
-                                        const BlockTree& blocks) const;
+                                        const BlockTree& blocks) const {
+        const bool is_first = record.creator == no_block || blocks.is_ancestor(record.creator, tip);
+        return is_first ? record.creator : linked_ancestor(record, false, tip, blocks);
+    }
     [[nodiscard]] BlockIndex spender_of(const Record& record, BlockIndex tip,
-                                        const BlockTree& blocks) const;
+                                        const BlockTree& blocks) const {
+        const bool is_first = record.spender == no_block || blocks.is_ancestor(record.spender, tip);
+        return is_first ? record.spender : linked_ancestor(record, true, tip, blocks);
+    }
 
     Records records_;
     std::vector<CoinIndex> free_;  ///< of forgotten coins

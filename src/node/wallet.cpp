@@ -105,10 +105,10 @@ void Wallet::put_if_known(const OwnCoin& own, const Mempool& pool) {
 Wallet::OwnCoin Wallet::coin_of(const TransactionFact& transaction, std::uint32_t output) const {
     const Transaction& content = transaction.transaction;
     return {.amount = content.outputs[output].amount,
+            .outpoint = {.transaction = transaction.id, .index = output},
             .coin = transaction.creates[output],
             .coinbase_height = content.is_coinbase() ? content.lock_height : Height{},
-            .is_change = is_payer_of(content),
-            .outpoint = {.transaction = transaction.id, .index = output}};
+            .is_change = is_payer_of(content)};
 }
 
 /// Calls `function` with each output of the transaction that belongs to this wallet.
@@ -145,12 +145,13 @@ void Wallet::for_each_spent(const TransactionFact& transaction, const CoinTable&
         if (input.public_key != public_key_) continue;
         const CoinIndex coin = transaction.spends[i];
         function(OwnCoin{
-            .amount = coins.output(coin)->amount, .coin = coin, .outpoint = input.previous});
+            .amount = coins.output(coin)->amount, .outpoint = input.previous, .coin = coin});
     }
 }
 
 void Wallet::add_pending(const TransactionFact& payment, const CoinTable& coins,
                          const Mempool& pool) {
+    if (!payment.parties.may_share_with(ours_)) return;
     watch(payment, pool);
     for_each_spent(payment, coins, [&](const OwnCoin& own) { put_if_known(own, pool); });
 }
@@ -163,6 +164,7 @@ void Wallet::remove_pending(const TransactionFact& payment, const CoinTable& coi
 
 void Wallet::confirm(const TransactionFact& transaction, const CoinTable& coins,
                      const Mempool& pool) {
+    if (!transaction.parties.may_share_with(ours_)) return;
     watch(transaction, pool);
     for_each_spent(transaction, coins, [this](const OwnCoin& own) { take_out(own); });
 }

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <boost/container/small_vector.hpp>
+#include <boost/endian/conversion.hpp>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <memory>
@@ -36,17 +37,22 @@ class Wallet {
     /// line.
     struct OwnCoin {
         Amount amount;
+        OutPoint outpoint;
         CoinIndex coin;
         Height
             coinbase_height{};   ///< height of the block whose reward it is; 0 for all other coins
         bool is_change = false;  ///< of one of this wallet's payments
-        OutPoint outpoint;
     };
     /// Orders coins from the largest to the smallest, and equal amounts by outpoint.
     struct ComesFirst {
         bool operator()(const OwnCoin& left, const OwnCoin& right) const {
-            return left.amount != right.amount ? left.amount > right.amount
-                                               : left.outpoint < right.outpoint;
+            if (left.amount != right.amount) return left.amount > right.amount;
+            const auto first_bytes = [](const OwnCoin& own) {
+                return boost::endian::load_big_u64(own.outpoint.transaction.data());
+            };
+            if (first_bytes(left) != first_bytes(right))
+                return first_bytes(left) < first_bytes(right);
+            return left.outpoint < right.outpoint;
         }
     };
     using Coins = std::set<OwnCoin, ComesFirst>;
@@ -161,10 +167,10 @@ private:
     [[nodiscard]] Draft draft_of(const PayOrder& order, const Choice& choice, Amount change,
                                  const BlockHash& genesis) const;
 
+    Parties ours_;  ///< first, since most payments read nothing else
     std::unique_ptr<const Signer> key_;
     PublicKey public_key_;
     PublicKeyHash owner_;
-    Parties ours_;
     std::array<Coins, standing_count> coins_;
     std::uint64_t confirmed_sum_ = 0;  ///< of the coins with the standing `confirmed`
     boost::unordered_flat_map<CoinIndex, Standing, IndexHasher> standings_;  ///< of every coin

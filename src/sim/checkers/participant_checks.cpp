@@ -2,8 +2,7 @@
 #include "sim/checkers/participant_checks.hpp"
 
 #include <fmt/format.h>
-
-#include <set>
+#include <boost/unordered/unordered_flat_set.hpp>
 
 namespace bezant::sim {
 
@@ -66,7 +65,7 @@ CheckResult check_held_payment(TransactionIndex payment, const Mempool& pool,
 
 CheckResult check_pool(const Mempool& pool, const LocalChain& chain, const Archive& archive) {
     const std::vector<TransactionIndex> payments = pool.payments();
-    std::set<TransactionId> held;
+    boost::unordered_flat_set<TransactionId, DigestHasher> held;
     for (const TransactionIndex payment : payments) held.insert(archive.transactions()[payment].id);
     for (const TransactionIndex payment : payments) {
         if (auto failure = check_held_payment(payment, pool, chain, archive)) return failure;
