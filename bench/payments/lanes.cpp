@@ -29,10 +29,16 @@ std::vector<Output> Lanes::coins() const {
     return coins;
 }
 
-test::Spend Lanes::coin_of(std::size_t lane, const Parameters& parameters) const {
+std::vector<test::Spend> Lanes::first_coins(const Parameters& parameters) const {
     const Transaction& genesis = parameters.genesis.transactions.front();
-    const std::size_t place = genesis.outputs.size() - people_.size() + lane;
-    return test::coin_of(genesis, static_cast<std::uint32_t>(place), people_[lane]);
+    const TransactionId id = transaction_id(genesis);
+    auto place = static_cast<std::uint32_t>(genesis.outputs.size() - people_.size());
+    std::vector<test::Spend> coins;
+    for (const test::Person& person : people_) {
+        coins.push_back({{id, place}, genesis.outputs[place], &person});
+        ++place;
+    }
+    return coins;
 }
 
 Transaction Lanes::payment_of(std::size_t lane, const test::Spend& coin,
@@ -43,9 +49,8 @@ Transaction Lanes::payment_of(std::size_t lane, const test::Spend& coin,
                               {{paid, payee.owner}, {change, people_[lane].owner}}, parameters);
 }
 
-void Lanes::pay_for(std::size_t lane, const Parameters& parameters,
+void Lanes::pay_for(std::size_t lane, test::Spend coin, const Parameters& parameters,
                     std::vector<std::string>& payments) const {
-    test::Spend coin = coin_of(lane, parameters);
     for (std::size_t at = lane; at < payments.size(); at += people_.size()) {
         const Transaction payment = payment_of(lane, coin, parameters);
         payments[at] = to_hex(encoded(payment));
@@ -54,13 +59,14 @@ void Lanes::pay_for(std::size_t lane, const Parameters& parameters,
 }
 
 std::vector<std::string> Lanes::payments(const Parameters& parameters, std::size_t count) const {
+    const auto coins = first_coins(parameters);
     std::vector<std::string> payments(count);
     const std::size_t threads = std::max(1U, std::thread::hardware_concurrency());
     std::vector<std::jthread> makers;
     for (std::size_t first = 0; first < threads; ++first) {
         makers.emplace_back([&, first] {
             for (std::size_t lane = first; lane < people_.size(); lane += threads)
-                pay_for(lane, parameters, payments);
+                pay_for(lane, coins[lane], parameters, payments);
         });
     }
     makers.clear();
@@ -68,9 +74,10 @@ std::vector<std::string> Lanes::payments(const Parameters& parameters, std::size
 }
 
 std::vector<SignedHash> Lanes::signatures(const Parameters& parameters, std::size_t count) const {
+    const auto coins = first_coins(parameters);
     std::vector<SignedHash> signatures;
     for (std::size_t lane = 0; lane < std::min(count, people_.size()); ++lane) {
-        const test::Spend coin = coin_of(lane, parameters);
+        const test::Spend& coin = coins[lane];
         const Transaction payment = payment_of(lane, coin, parameters);
         signatures.push_back(
             {payment.inputs.front().public_key,

@@ -31,10 +31,10 @@ public:
                                                      std::size_t count) const;
 
 private:
-    [[nodiscard]] test::Spend coin_of(std::size_t lane, const Parameters& parameters) const;
+    [[nodiscard]] std::vector<test::Spend> first_coins(const Parameters& parameters) const;
     [[nodiscard]] Transaction payment_of(std::size_t lane, const test::Spend& coin,
                                          const Parameters& parameters) const;
-    void pay_for(std::size_t lane, const Parameters& parameters,
+    void pay_for(std::size_t lane, test::Spend coin, const Parameters& parameters,
                  std::vector<std::string>& payments) const;
 
     std::vector<test::Person> people_;
