@@ -78,13 +78,26 @@ ScenarioChoice choice_of(const GrowthCase& growth_case, std::uint64_t size) {
     return choice;
 }
 
-Outcome<Growth> measure_growth(const GrowthCase& growth_case) {
+Outcome<Growth> measure_pair(const GrowthCase& growth_case) {
     const std::string name{growth_case.name};
     auto small = run_measured(name, choice_of(growth_case, growth_case.size));
     if (!small) return unexpected{small.error()};
     auto large = run_measured(name, choice_of(growth_case, 10 * growth_case.size));
     if (!large) return unexpected{large.error()};
     return Growth{.small = *std::move(small), .large = *std::move(large)};
+}
+
+/// Returns the pair of runs with the median factor, since a small run is easily disturbed.
+Outcome<Growth> measure_growth(const GrowthCase& growth_case) {
+    constexpr std::size_t pairs = 5;
+    std::vector<Growth> measured;
+    while (measured.size() < pairs) {
+        auto pair = measure_pair(growth_case);
+        if (!pair) return pair;
+        measured.push_back(*std::move(pair));
+    }
+    std::ranges::sort(measured, {}, &Growth::factor);
+    return measured[pairs / 2];
 }
 
 void print_growth(const GrowthCase& growth_case, const Growth& growth) {
@@ -150,6 +163,7 @@ Command add_bench_growth(CLI::App& bench) {
     app->footer(
         "Each row compares a run with one that is ten times as large: processor time,\n"
         "how many times as much the large one took, the limit, and memory.\n"
+        "It shows the median of five such pairs.\n"
         "Example: bezant bench growth --only blocks");
     return {app, [options] { return bench_growth(*options); }};
 }
