@@ -36,7 +36,7 @@ void radix_heap(benchmark::State& state) {
     EventQueue<Payload> queue;
     for (std::int64_t i = 0; i < state.range(0); ++i) queue.push(source.after(Time{}));
     for ([[maybe_unused]] const auto step : state) {
-        const auto [order, slot] = queue.pop();
+        const auto [order, slot, hint] = queue.pop();
         queue.push(source.after(order.at())) = Payload{};
         queue.release(slot);
     }

@@ -21,7 +21,7 @@ constexpr std::array<BenchCase, 7> cases{{
     {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, "limit 150 s, 1 GB; iblock takes 6,006 s"},
     {"iblock-80-10d", "iblock-80", 0, 0, "10d", true,
      "limit 300 s, 1.5 GB; iblock takes 5,138 s, 13.2 GB"},
-    {"ten-thousand", "ten-thousand", 0, 0, "", true, "no other simulator runs it"},
+    {"ten-thousand", "ten-thousand", 0, 0, "", true, "limit 2,400 s; no other simulator runs it"},
 }};
 
 }  // namespace

@@ -21,7 +21,7 @@ using Mix = FixedBytes<MixTag, 16>;
 /// "Mix").
 class Mixer {
 public:
-    void word(std::uint64_t value) {
+    [[gnu::always_inline]] void word(std::uint64_t value) {
         low_ = mix_bits(low_ ^ value) + golden_gamma;
         high_ = mix_bits(high_ + std::rotl(value, 32) + low_);
     }

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -18,61 +19,58 @@ namespace bezant {
 /// A map whose keys are dense indices. Values lie in pages of 32, so those with neighbouring
 /// indices are neighbours in memory, and each is found in two steps, without hashing. It suits
 /// indices that are added in order and stay within some range while they are in use. Values do not
-/// move until they are erased.
+/// move until they are erased. A default value must own nothing.
 ///
-/// Memory: all pages that are not empty, and 8 bytes for each page between the first and the last.
+/// The newest indices are used most, so the map itself says where the last page is and which of its
+/// values exist.
+///
+/// Memory: all pages that are not empty, up to two empty ones, and 16 bytes for each page between
+/// the first and the last.
 template <class Index, class Value>
 class DenseMap {
 public:
     [[nodiscard]] const Value* find(Index index) const { return place_of(index); }
     [[nodiscard]] Value* find(Index index) { return place_of(index); }
-    [[nodiscard]] bool contains(Index index) const { return place_of(index) != nullptr; }
+    [[nodiscard]] bool contains(Index index) const {
+        const Page* page = page_of(index);
+        return page != nullptr && page->has(index);
+    }
 
     /// The value at this index, which must exist.
-    [[nodiscard]] const Value& operator[](Index index) const { return known(index); }
+    [[nodiscard, gnu::always_inline]] const Value& operator[](Index index) const {
+        return known(index);
+    }
     [[nodiscard]] Value& operator[](Index index) { return known(index); }
 
-    /// Prefetches the pointer to the value's page. Called some time before `prefetch_entry`.
-    void prefetch_lookup(Index index) const {
-        const std::uint32_t number = page_number(index);
-        if (number < pages_.size()) prefetch(&pages_[number]);
-    }
-    /// Prefetches the pointer to the last page.
-    void prefetch_last_lookup() const {
-        if (!pages_.empty()) prefetch(&pages_.back());
-    }
-    /// Prefetches the value, if it exists.
+    /// Prefetches the place of the value, whether it exists or not.
     void prefetch_entry(Index index) const {
-        Page* page = page_of(index);
-        if (page == nullptr) return;
-        prefetch(&page->filled);
-        prefetch(&page->value(index));
+        const Page* page = page_of(index);
+        if (page != nullptr && page->values) prefetch(&page->value(index));
     }
 
     /// Adds a value and returns its address; nullptr if there is one at this index already.
     Value* emplace(Index index, Value value) {
-        Page& page = make_page(index);
+        Page* found = page_of(index);
+        Page& page = found != nullptr && found->values ? *found : make_page(index);
         if (page.has(index)) return nullptr;
         page.filled |= bit_of(index);
         ++size_;
-        return &(page.value(index) = std::move(value));
+        // The empty value there owns nothing, and an assignment would wait to read it.
+        return std::construct_at(&page.value(index), std::move(value));
     }
 
     /// Removes the value, and returns whether there was one.
     bool erase(Index index) {
         Page* page = page_of(index);
         if (page == nullptr || !page->has(index)) return false;
-        page->value(index) = Value{};
+        if constexpr (!std::is_trivially_destructible_v<Value>) page->value(index) = Value{};
         page->filled &= ~bit_of(index);
         --size_;
-        if (page->filled == 0) drop_page(index);
+        if (page->filled == 0 && page != &last_) drop_page(*page);
         return true;
     }
 
-    void clear() {
-        pages_.clear();
-        size_ = 0;
-    }
+    void clear() { *this = {}; }
 
     [[nodiscard]] std::size_t size() const { return size_; }
     [[nodiscard]] bool empty() const { return size_ == 0; }
@@ -90,9 +88,9 @@ public:
 
     /// Bytes of memory, without what the values own.
     [[nodiscard]] std::size_t memory_bytes() const {
-        std::size_t held = spare_ ? 1U : 0U;
-        for (const auto& page : pages_) held += page ? 1U : 0U;
-        return held * sizeof(Page) + pages_.capacity() * sizeof(pages_[0]);
+        std::size_t held = (spare_ ? 1U : 0U) + (last_.values ? 1U : 0U);
+        for (const Page& page : earlier_) held += page.values ? 1U : 0U;
+        return held * sizeof(Values) + earlier_.capacity() * sizeof(Page);
     }
 
 private:
@@ -102,72 +100,88 @@ private:
         return 1U << index.value % page_values;
     }
 
+    using Values = std::array<Value, page_values>;
+
     struct Page {
-        std::uint32_t filled = 0;  ///< one bit for each value that exists
-        std::array<Value, page_values> values{};
+        std::unique_ptr<Values> values;  ///< may be null if none exists
+        std::uint32_t filled = 0;        ///< one bit for each value that exists
 
         [[nodiscard]] bool has(Index index) const { return (filled & bit_of(index)) != 0; }
-        [[nodiscard]] Value& value(Index index) { return values[index.value % page_values]; }
+        [[nodiscard]] Value& value(Index index) const {
+            return (*values)[index.value % page_values];
+        }
     };
 
-    // For an index before the first page the difference wraps around to a number past the last.
-    [[nodiscard]] std::uint32_t page_number(Index index) const {
-        return index.value / page_values - first_page_;
+    // For an index after the last page, the difference wraps around to a page before the first.
+    [[nodiscard, gnu::always_inline]] static auto* page_in(auto& map, Index index) {
+        const std::uint32_t back = map.last_number_ - index.value / page_values;
+        if (back == 0) return &map.last_;
+        return back <= map.earlier_.size() ? &*(map.earlier_.end() - back) : nullptr;
     }
-    [[nodiscard]] Page* page_of(Index index) const {
-        const std::uint32_t number = page_number(index);
-        return number < pages_.size() ? pages_[number].get() : nullptr;
-    }
-    [[nodiscard]] Value* place_of(Index index) const {
-        Page* page = page_of(index);
+    [[nodiscard]] const Page* page_of(Index index) const { return page_in(*this, index); }
+    [[nodiscard]] Page* page_of(Index index) { return page_in(*this, index); }
+
+    [[nodiscard, gnu::always_inline]] Value* place_of(Index index) const {
+        const Page* page = page_of(index);
         return page != nullptr && page->has(index) ? &page->value(index) : nullptr;
     }
-    [[nodiscard]] Value& known(Index index) const {
+
+    [[nodiscard, gnu::always_inline]] Value& known(Index index) const {
         Value* value = place_of(index);
         CHECK(value != nullptr, "only indices in use are read");
         return *value;
     }
 
+    [[nodiscard]] std::uint32_t first_number() const {
+        return last_number_ - static_cast<std::uint32_t>(earlier_.size());
+    }
+
     template <class Function>
     void visit(const Function& function) const {
-        for (std::size_t number = 0; number < pages_.size(); ++number) {
-            Page* page = pages_[number].get();
-            std::uint32_t left = page != nullptr ? page->filled : 0;
-            const auto first = (first_page_ + static_cast<std::uint32_t>(number)) * page_values;
-            for (; left != 0; left &= left - 1) {
-                const auto at = static_cast<std::uint32_t>(std::countr_zero(left));
-                function(Index{first + at}, page->values[at]);
+        for (std::uint32_t at = 0; at <= earlier_.size(); ++at) {
+            const Page& page = at < earlier_.size() ? earlier_[at] : last_;
+            const std::uint32_t first = (first_number() + at) * page_values;
+            for (std::uint32_t left = page.filled; left != 0; left &= left - 1) {
+                const Index index{first + static_cast<std::uint32_t>(std::countr_zero(left))};
+                function(index, page.value(index));
             }
         }
     }
 
-    Page& make_page(Index index) {
-        const std::uint32_t wanted = index.value / page_values;
-        if (pages_.empty()) first_page_ = wanted;
-        if (wanted < first_page_) {
-            std::vector<std::unique_ptr<Page>> longer(first_page_ - wanted + pages_.size());
-            std::ranges::move(pages_, longer.begin() + (first_page_ - wanted));
-            pages_ = std::move(longer);
-            first_page_ = wanted;
-        }
-        const std::size_t place = wanted - first_page_;
-        if (place >= pages_.size()) pages_.resize(place + 1);
-        if (!pages_[place]) pages_[place] = spare_ ? std::move(spare_) : std::make_unique<Page>();
-        return *pages_[place];
+    [[gnu::noinline]] Page& make_page(Index index) {
+        const std::uint32_t number = index.value / page_values;
+        if (size_ == 0) last_number_ = number;
+        if (number > last_number_) extend_back_to(number);
+        if (number < first_number()) extend_front_to(number);
+        Page& page = *page_of(index);
+        if (!page.values) page.values = spare_ ? std::move(spare_) : std::make_unique<Values>();
+        return page;
     }
 
-    void drop_page(Index index) {
-        spare_ = std::move(pages_[page_number(index)]);
-        while (!pages_.empty() && !pages_.back()) pages_.pop_back();
-        const auto first = std::ranges::find_if(pages_, [](const auto& page) { return !!page; });
-        first_page_ += static_cast<std::uint32_t>(first - pages_.begin());
-        pages_.erase(pages_.begin(), first);
+    void extend_back_to(std::uint32_t number) {
+        const std::size_t place = earlier_.size();
+        earlier_.resize(number - first_number());
+        if (last_.filled != 0) std::swap(earlier_[place], last_);
+        last_number_ = number;
     }
 
-    std::vector<std::unique_ptr<Page>> pages_;  ///< from first_page_ on; the ends are not empty
-    std::unique_ptr<Page> spare_;               ///< the page that became empty last, to be reused
-    std::uint32_t first_page_ = 0;
-    std::size_t size_ = 0;
+    void extend_front_to(std::uint32_t number) {
+        std::vector<Page> longer(last_number_ - number);
+        std::ranges::move_backward(earlier_, longer.end());
+        earlier_ = std::move(longer);
+    }
+
+    [[gnu::noinline]] void drop_page(Page& page) {
+        spare_ = std::move(page.values);
+        const auto is_used = [](const Page& each) { return each.filled != 0; };
+        earlier_.erase(earlier_.begin(), std::ranges::find_if(earlier_, is_used));
+    }
+
+    Page last_;
+    std::uint32_t last_number_ = 0;
+    std::uint32_t size_ = 0;
+    std::vector<Page> earlier_;      ///< the pages just before the last; the first is not empty
+    std::unique_ptr<Values> spare_;  ///< of the page that was dropped last, to be reused
 };
 
 }  // namespace bezant

@@ -27,28 +27,19 @@ std::vector<IndexSet::Run>::const_iterator IndexSet::run_ending_after(std::uint3
     return std::ranges::upper_bound(absent_, index, {}, &Run::end);
 }
 
-bool IndexSet::contains(std::uint32_t index) const {
-    if (index < base()) {
-        const auto run = run_ending_after(index);
-        return run == absent_.end() || index < run->begin;
-    }
-    const std::uint32_t word = index / word_bits - base_words_;
-    return word < words_.size() && (words_[word] >> (index % word_bits) & 1U) != 0;
+bool IndexSet::contains_below_base(std::uint32_t index) const {
+    const auto run = run_ending_after(index);
+    return run == absent_.end() || index < run->begin;
 }
 
-bool IndexSet::insert(std::uint32_t index) {
-    if (contains(index)) return false;
+void IndexSet::insert_new(std::uint32_t index) {
     ++count_;
-    if (index < base()) {
-        insert_below_base(index);
-        return true;
-    }
+    if (index < base()) return insert_below_base(index);
     const std::uint32_t word = index / word_bits - base_words_;
     if (word >= words_.size()) words_.resize(word + std::size_t{1});
     words_[word] |= Word{1} << (index % word_bits);
     // Checked only once for each word, to keep it cheap.
     if (index % word_bits == word_bits - 1) drop_full_blocks();
-    return true;
 }
 
 void IndexSet::erase(std::uint32_t index) {

@@ -5,6 +5,8 @@
 #include <cstdint>
 #include <vector>
 
+#include "base/prefetch.hpp"
+
 namespace bezant {
 
 /// A set of dense indices that is small when nearly all low indices are in it. Memory: one bit for
@@ -12,8 +14,20 @@ namespace bezant {
 class IndexSet {
 public:
     /// Adds the index, and returns whether it is new.
-    bool insert(std::uint32_t index);
-    [[nodiscard]] bool contains(std::uint32_t index) const;
+    bool insert(std::uint32_t index) {
+        if (contains(index)) return false;
+        insert_new(index);
+        return true;
+    }
+    [[nodiscard]] bool contains(std::uint32_t index) const {
+        if (index < base()) return contains_below_base(index);
+        const std::uint32_t word = index / word_bits - base_words_;
+        return word < words_.size() && (words_[word] >> (index % word_bits) & 1U) != 0;
+    }
+    /// Prefetches the bits of the highest indices.
+    void prefetch_newest() const {
+        if (!words_.empty()) prefetch(&words_.back());
+    }
     [[nodiscard]] std::size_t count() const { return count_; }
     void erase(std::uint32_t index);
     [[nodiscard]] std::size_t memory_bytes() const;
@@ -28,6 +42,8 @@ private:
 
     [[nodiscard]] std::uint32_t base() const { return base_words_ * word_bits; }
     [[nodiscard]] std::vector<Run>::const_iterator run_ending_after(std::uint32_t index) const;
+    [[nodiscard]] bool contains_below_base(std::uint32_t index) const;
+    void insert_new(std::uint32_t index);
     void insert_below_base(std::uint32_t index);
     void erase_below_base(std::uint32_t index);
     static void append_absent(Run run, std::vector<Run>& runs);

@@ -14,6 +14,7 @@ constexpr std::uint64_t bytes_per_kilobyte = 1'000;
 /// The fee for a payment of this size, rounded up; at most what 64 bits can hold. Whole units per
 /// byte are multiplied apart from the rest, so that a product overflows only if the result does.
 Amount required_fee(std::uint32_t bytes, Amount fee_per_kilobyte) {
+    if (fee_per_kilobyte == Amount{}) return {};
     const std::uint64_t kilobytes = fee_per_kilobyte.value / bytes_per_kilobyte;
     const std::uint64_t rest = fee_per_kilobyte.value % bytes_per_kilobyte;
     const std::uint64_t of_rest = (rest * bytes + bytes_per_kilobyte - 1) / bytes_per_kilobyte;
@@ -41,7 +42,7 @@ Result<Amount, Refusal> Mempool::admit(TransactionIndex payment, BlockIndex tip,
     auto fee = check(payment, tip, origin);
     if (fee) {
         graph_.insert(payment, fact, *fee);
-        orphans_.remove(payment);
+        if (!orphans_.empty()) orphans_.remove(payment);
     } else if (const auto* missing = std::get_if<MissingParents>(&fee.error())) {
         orphans_.add(payment, fact.bytes, missing->coins);
     }
@@ -115,6 +116,7 @@ bool Mempool::chain_too_long(const TransactionFact& fact) const {
     std::vector<TransactionIndex> parents;
     for (const CoinIndex coin : fact.spends)
         if (const auto parent = graph_.creator(coin)) parents.push_back(*parent);
+    if (parents.empty() && limits_.ancestors_max > 0) return false;
     const auto ancestors = [&](TransactionIndex payment) {
         return graph_.ancestors(payment, limits_.ancestors_max);
     };

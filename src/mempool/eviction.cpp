@@ -68,11 +68,6 @@ void Mempool::reset_floor_if_roomy() {
     if (graph_.bytes() < limits_.bytes_max / 2) floor_.reset();
 }
 
-Amount Mempool::fee_floor() const {
-    const Amount least = limits_.fee_per_kilobyte_min;
-    return floor_ ? std::max(least, floor_->per_kilobyte()) : least;
-}
-
 void Mempool::remove_with_descendants(TransactionIndex payment) {
     for (const TransactionIndex gone : graph_.descendants(payment)) {
         graph_.remove(gone, archive_.transactions()[gone]);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <ranges>
 
+#include <algorithm>
 #include "mempool/mempool.hpp"
 
 namespace bezant {
@@ -76,6 +77,7 @@ PoolChange Mempool::follow(const TipChange& tip) {
 
 void Mempool::confirm_all(const std::vector<TransactionIndex>& payments, PoolChange& change) {
     constexpr std::size_t ahead = 8;
+    change.confirmed.reserve(std::min(payments.size(), graph_.size()));
     for (std::size_t i = 0; i < payments.size(); ++i) {
         if (i + ahead < payments.size()) graph_.prefetch_entry(payments[i + ahead]);
         confirm(payments[i], change);

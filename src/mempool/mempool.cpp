@@ -8,8 +8,6 @@ namespace bezant {
 Mempool::Mempool(Archive& archive, MempoolLimits limits)
     : archive_(archive), limits_(limits), graph_(archive.coins()), orphans_(limits.orphans_max) {}
 
-bool Mempool::contains(TransactionIndex payment) const { return graph_.find(payment) != nullptr; }
-
 std::optional<TransactionIndex> Mempool::find(const TransactionId& id) const {
     const auto first = archive_.coins().find({.transaction = id, .index = 0});
     return first ? graph_.creator(*first) : std::nullopt;
@@ -34,12 +32,6 @@ std::optional<Amount> Mempool::fee(TransactionIndex payment) const {
     if (entry == nullptr) return std::nullopt;
     return entry->fee;
 }
-
-std::optional<TransactionIndex> Mempool::spender(CoinIndex coin) const {
-    return graph_.spender(coin);
-}
-
-bool Mempool::creates(CoinIndex coin) const { return graph_.creator(coin).has_value(); }
 
 CoinLookup Mempool::coin(CoinIndex coin, BlockIndex tip) const {
     CoinLookup lookup = PoolView{archive_, graph_, tip}.at(coin);

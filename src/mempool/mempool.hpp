@@ -5,6 +5,7 @@
 #include <optional>
 #include <vector>
 
+#include <algorithm>
 #include "base/result.hpp"
 #include "chain/archive.hpp"
 #include "chain/held_facts.hpp"
@@ -70,10 +71,15 @@ public:
         return check(payment, tip, Origin::offered);
     }
 
-    /// Prefetches what the pool has of this payment, in two steps (see DenseMap).
-    void prefetch_lookup(TransactionIndex payment) const { graph_.prefetch_lookup(payment); }
+    /// Prefetches the members that adding a payment reads.
+    void prefetch_state() const {
+        prefetch(this, sizeof(Mempool) - sizeof(OrphanPool) + sizeof(std::size_t));
+    }
+    /// Prefetches the place of the payment's entry.
     void prefetch_entry(TransactionIndex payment) const { graph_.prefetch_entry(payment); }
-    [[nodiscard]] bool contains(TransactionIndex payment) const;
+    [[nodiscard]] bool contains(TransactionIndex payment) const {
+        return graph_.find(payment) != nullptr;
+    }
     /// Whether the payment is kept as an orphan.
     [[nodiscard]] bool is_orphan(TransactionIndex payment) const {
         return orphans_.contains(payment);
@@ -94,11 +100,16 @@ public:
     [[nodiscard]] std::optional<Amount> fee(TransactionIndex payment) const;
     /// The lowest fee for a kilobyte that a new payment must pay now, rounded down. It is that of
     /// the limits, or more after payments were evicted, until half of the pool is empty.
-    [[nodiscard]] Amount fee_floor() const;
+    [[nodiscard]] Amount fee_floor() const {
+        const Amount least = limits_.fee_per_kilobyte_min;
+        return floor_ ? std::max(least, floor_->per_kilobyte()) : least;
+    }
     /// The held payment that spends this coin.
-    [[nodiscard]] std::optional<TransactionIndex> spender(CoinIndex coin) const;
+    [[nodiscard]] std::optional<TransactionIndex> spender(CoinIndex coin) const {
+        return graph_.spender(coin);
+    }
     /// Whether a held payment creates this coin.
-    [[nodiscard]] bool creates(CoinIndex coin) const;
+    [[nodiscard]] bool creates(CoinIndex coin) const { return graph_.creator(coin).has_value(); }
     /// The state of the coin after `tip` and all held payments.
     [[nodiscard]] CoinLookup coin(CoinIndex coin, BlockIndex tip) const;
     /// All held payments, in the order in which they were added.
@@ -151,9 +162,9 @@ private:
     Archive& archive_;
     MempoolLimits limits_;
     PoolGraph graph_;
-    OrphanPool orphans_;
     /// The highest fee rate that was evicted. New payments must pay more until there is room again.
     std::optional<FeeRate> floor_;
+    OrphanPool orphans_;  ///< last, for prefetch_state
 };
 
 }  // namespace bezant

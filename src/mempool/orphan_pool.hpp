@@ -35,7 +35,7 @@ public:
     [[nodiscard]] bool contains(TransactionIndex payment) const {
         return arrivals_.contains(payment);
     }
-    [[nodiscard]] bool empty() const { return orphans_.empty(); }
+    [[nodiscard]] bool empty() const { return bytes_ == 0; }
     /// All orphans, the oldest first.
     [[nodiscard]] auto payments() const {
         return orphans_ | std::views::values | std::views::transform(&Orphan::payment);
@@ -61,9 +61,9 @@ private:
     void erase(Arrival arrival);
     void stop_waiting(Arrival arrival, CoinIndex coin);
 
+    std::size_t bytes_ = 0;  ///< first, since most payments read nothing else
     std::size_t count_max_;
     std::size_t bytes_max_;
-    std::size_t bytes_ = 0;
     Arrival next_arrival_ = 0;
     std::map<Arrival, Orphan> orphans_;
     boost::unordered_flat_map<TransactionIndex, Arrival, IndexHasher> arrivals_;

@@ -62,7 +62,6 @@ void PoolGraph::link(PoolEntry& child, TransactionIndex parent) {
 }
 
 void PoolGraph::unlink(const PoolEntry& entry) {
-    if (!entry.links) return;
     for (const TransactionIndex parent : entry.links->parents)
         std::erase(entries_[parent].links->children, entry.payment);
     for (const TransactionIndex child : entry.links->children)
@@ -72,40 +71,19 @@ void PoolGraph::unlink(const PoolEntry& entry) {
 void PoolGraph::remove(TransactionIndex payment, const TransactionFact& fact) {
     const PoolEntry* entry = entries_.find(payment);
     CHECK(entry != nullptr, "only payments of the pool are removed");
-    unlink(*entry);
+    if (entry->links) unlink(*entry);
     bytes_ -= entry->bytes;
     entries_.erase(payment);
+    if (other_spenders_.empty() && other_creators_.empty()) return;
     for (const CoinIndex coin : fact.spends)
         if (coins_.spending_transaction(coin) != payment) other_spenders_.erase(coin);
     for (const CoinIndex coin : fact.creates)
         if (coins_.transaction(coin) != payment) other_creators_.erase(coin);
 }
 
-const PoolEntry* PoolGraph::find(TransactionIndex payment) const { return entries_.find(payment); }
-
-// The payment that the table of coins names (`known`) does not change while it is held. So it never
-// has to be moved to or from `others`.
-std::optional<TransactionIndex> PoolGraph::held(TransactionIndex known, CoinIndex coin,
-                                                const CoinMap& others) const {
-    if (entries_.contains(known)) return known;
-    if (others.empty()) return std::nullopt;
+TransactionIndex PoolGraph::find_in(const CoinMap& others, CoinIndex coin) {
     const auto found = others.find(coin);
-    return found == others.end() ? std::nullopt : std::optional{found->second};
-}
-
-std::optional<TransactionIndex> PoolGraph::spender(CoinIndex coin) const {
-    return held(coins_.spending_transaction(coin), coin, other_spenders_);
-}
-
-// Nearly always the payment is the only known one that spends the coin.
-std::optional<TransactionIndex> PoolGraph::rival(TransactionIndex payment, CoinIndex coin) const {
-    const TransactionIndex known = coins_.spending_transaction(coin);
-    if (known == payment && other_spenders_.empty()) return std::nullopt;
-    return held(known, coin, other_spenders_);
-}
-
-std::optional<TransactionIndex> PoolGraph::creator(CoinIndex coin) const {
-    return held(coins_.transaction(coin), coin, other_creators_);
+    return found == others.end() ? no_transaction : found->second;
 }
 
 std::vector<TransactionIndex> PoolGraph::ancestors(TransactionIndex payment,

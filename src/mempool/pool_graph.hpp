@@ -73,18 +73,28 @@ public:
     /// Removes a payment and its links.
     void remove(TransactionIndex payment, const TransactionFact& fact);
 
-    /// Prefetches the payment's entry in two steps (see DenseMap).
-    void prefetch_lookup(TransactionIndex payment) const { entries_.prefetch_lookup(payment); }
+    /// Prefetches the place of the payment's entry.
     void prefetch_entry(TransactionIndex payment) const { entries_.prefetch_entry(payment); }
     /// The payment's entry, or nullptr. Valid until the next `insert` or `remove`.
-    [[nodiscard]] const PoolEntry* find(TransactionIndex payment) const;
+    [[nodiscard]] const PoolEntry* find(TransactionIndex payment) const {
+        return entries_.find(payment);
+    }
     /// The held payment that spends the coin.
-    [[nodiscard]] std::optional<TransactionIndex> spender(CoinIndex coin) const;
+    [[nodiscard]] std::optional<TransactionIndex> spender(CoinIndex coin) const {
+        return held(coins_.spending_transaction(coin), coin, other_spenders_);
+    }
     /// The same as `spender`, but faster, for a payment that spends the coin and is not held.
     [[nodiscard]] std::optional<TransactionIndex> rival(TransactionIndex payment,
-                                                        CoinIndex coin) const;
+                                                        CoinIndex coin) const {
+        // Nearly always the payment is the only known one that spends the coin.
+        const TransactionIndex known = coins_.spending_transaction(coin);
+        if (known == payment && other_spenders_.empty()) return std::nullopt;
+        return held(known, coin, other_spenders_);
+    }
     /// The held payment that creates the coin.
-    [[nodiscard]] std::optional<TransactionIndex> creator(CoinIndex coin) const;
+    [[nodiscard]] std::optional<TransactionIndex> creator(CoinIndex coin) const {
+        return held(coins_.transaction(coin), coin, other_creators_);
+    }
 
     /// The payment and its ancestors, the nearest first. Stops when more than `count_max` are
     /// found.
@@ -107,8 +117,17 @@ private:
     using CoinMap = boost::unordered_flat_map<CoinIndex, TransactionIndex, IndexHasher>;
     void link(PoolEntry& child, TransactionIndex parent);
     void unlink(const PoolEntry& entry);
+
+    // The payment that the table of coins names (`known`) does not change while it is held. So it
+    // never has to be moved to or from `others`.
     [[nodiscard]] std::optional<TransactionIndex> held(TransactionIndex known, CoinIndex coin,
-                                                       const CoinMap& others) const;
+                                                       const CoinMap& others) const {
+        if (entries_.contains(known)) return known;
+        const TransactionIndex other = others.empty() ? no_transaction : find_in(others, coin);
+        if (other == no_transaction) return std::nullopt;
+        return other;
+    }
+    [[nodiscard]] static TransactionIndex find_in(const CoinMap& others, CoinIndex coin);
 
     const CoinTable& coins_;
     DenseMap<TransactionIndex, PoolEntry> entries_;

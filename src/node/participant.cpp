@@ -6,18 +6,14 @@
 #include "node/blocks/block_announcer.hpp"
 #include "node/blocks/block_intake.hpp"
 #include "node/blocks/chain_follow.hpp"
-#include "node/blocks/foresight.hpp"
 #include "node/event_handling.hpp"
 #include "node/forgetting.hpp"
 #include "node/participant_state.hpp"
 #include "node/peers/outbound.hpp"
 #include "node/turn.hpp"
+#include "node/visit_inline.hpp"
 
 namespace bezant {
-
-struct Participant::State : ParticipantState {
-    using ParticipantState::ParticipantState;
-};
 
 Participant::Participant(Archive& archive, SigningKey key, ParticipantOptions options,
                          Random random, std::span<const BlockIndex> stored,
@@ -29,8 +25,8 @@ Participant::Participant(Archive& archive, std::unique_ptr<const Signer> key,
                          ParticipantOptions options, Random random,
                          std::span<const BlockIndex> stored,
                          std::optional<RememberedPeers> remembered)
-    : state_(std::make_unique<State>(archive, std::move(key), options, random,
-                                     std::move(remembered))) {
+    : state_(std::make_unique<ParticipantState>(archive, std::move(key), options, random,
+                                                std::move(remembered))) {
     watch_genesis(*state_);
     for (const BlockIndex block : stored) {
         take_stored_block(*state_, block);
@@ -45,17 +41,13 @@ Participant& Participant::operator=(Participant&&) noexcept = default;
 
 void Participant::handle(const Event& event, Time now, Effects& effects) {
     Turn turn{*state_, now, effects};
-    std::visit([&](const auto& kind) { on_event(turn, kind); }, event);
-    remove_dropped_peers(turn);
-    announce_held_tip(turn);
+    visit_inline([&](const auto& kind) { on_event(turn, kind); }, event);
+    if (state_->peers_dropped) remove_dropped_peers(turn);
+    if (state_->tip_held_back) announce_held_tip(turn);
 }
 
 Amount Participant::spendable(Amount enough) const {
     return state_->wallet.spendable(enough, state_->chain, state_->archive);
-}
-
-void Participant::expect(const Event& event, PrefetchStep step) const {
-    prefetch_for(*state_, event, step);
 }
 
 void Participant::hold_waiting_facts(HeldFacts& held) const {
@@ -88,8 +80,8 @@ Duration Participant::clock_difference() const { return state_->clock_difference
 const PublicKey& Participant::public_key() const { return state_->wallet.public_key(); }
 
 std::size_t Participant::memory_bytes() const {
-    const State& state = *state_;
-    return sizeof(State) + state.chain.memory_bytes() + state.stored.memory_bytes() +
+    const ParticipantState& state = *state_;
+    return sizeof(ParticipantState) + state.chain.memory_bytes() + state.stored.memory_bytes() +
            state.pool.memory_bytes() + state.wallet.memory_bytes() + state.miner.memory_bytes() +
            state.peers.memory_bytes() + state.block_requests.memory_bytes() +
            state.relay.memory_bytes() + state.payment_requests.memory_bytes() +

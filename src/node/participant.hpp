@@ -16,13 +16,14 @@
 #include "mempool/block_template.hpp"
 #include "mempool/mempool.hpp"
 #include "node/addresses/address_book_codec.hpp"
-#include "node/blocks/foresight.hpp"
 #include "node/effects.hpp"
 #include "node/event.hpp"
 #include "node/limits.hpp"
 #include "node/wallet.hpp"
 
 namespace bezant {
+
+struct ParticipantState;
 
 /// How new blocks are relayed.
 enum class BlockRelay : std::uint8_t {
@@ -108,9 +109,8 @@ public:
     /// Handles an event that happened at `now`, by this participant's own clock.
     void handle(const Event& event, Time now, Effects& effects);
 
-    /// Prefetches memory that handling this event will read. A driver of many participants calls it
-    /// step by step some time before `handle`, and handles other events in between.
-    void expect(const Event& event, PrefetchStep step) const;
+    /// The address of its state, for node/prefetching.hpp. It never changes.
+    [[nodiscard]] const ParticipantState* state_to_prefetch() const { return state_.get(); }
 
     /// Frees memory. For a driver whose participant has an archive of its own with a storage: call
     /// it between two events, after new facts were stored. Costs nothing until there is enough to
@@ -146,8 +146,7 @@ public:
     [[nodiscard]] std::size_t memory_bytes() const;
 
 private:
-    struct State;
-    std::unique_ptr<State> state_;
+    std::unique_ptr<ParticipantState> state_;
 };
 
 }  // namespace bezant

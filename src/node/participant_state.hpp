@@ -30,7 +30,7 @@ namespace bezant {
 
 /// The whole state of a participant. Each part keeps its own invariants; functions that take a Turn
 /// combine the parts.
-struct ParticipantState {
+struct alignas(2 * cache_line_bytes) ParticipantState {
     ParticipantState(Archive& facts, std::unique_ptr<const Signer> key, ParticipantOptions chosen,
                      Random seeded, std::optional<RememberedPeers> remembered)
         : archive(facts),
@@ -51,14 +51,20 @@ struct ParticipantState {
     /// reveals nothing about earlier or later draws.
     [[nodiscard]] std::uint64_t draw_public_nonce();
 
+    // Every event reads these members, so they share four cache lines (node/prefetching.cpp).
     Archive& archive;
+    bool peers_dropped = false;  ///< some peers must be removed at the end of the turn
+    bool tip_held_back = false;  ///< the tip was not announced (node/blocks/block_announcer.hpp)
+    Peers peers;
+    PaymentRelay relay;
+
     ParticipantOptions options;
     /// Sent in every hello. A participant that receives its own nonce has called itself.
     std::uint64_t hello_nonce = 0;
 
     alignas(cache_line_bytes) LocalChain chain;
     IndexSet stored;  ///< blocks that were given to the disk or read from it
-    Mempool pool;
+    alignas(cache_line_bytes) Mempool pool;
     Wallet wallet;
     Miner miner;
 
@@ -68,16 +74,12 @@ struct ParticipantState {
     BlockRequests block_requests;
     CompactSenders compact_senders;
 
-    // These members are read for every payment, so they are stored together, and those first that
-    // every message about payments needs.
-    alignas(cache_line_bytes) Peers peers;
-    bool peers_dropped = false;  ///< some peers must be removed at the end of the turn
-    bool tip_held_back = false;  ///< the tip was not announced (node/blocks/block_announcer.hpp)
-    PaymentRelay relay;
+    // Every new payment reads these members.
+    alignas(cache_line_bytes) OrphanPayments orphans;
     PaymentRequests payment_requests;
-    OrphanPayments orphans;
     RefusedPayments refused;
     Random random;
+    Amount fee_floor;  ///< of the pool, when last computed (node/payments/fee_floor.hpp)
 
     /// Size of the memory at which facts are forgotten next (node/forgetting.hpp).
     struct {
@@ -85,7 +87,6 @@ struct ParticipantState {
         std::size_t bytes = 0;  ///< of transactions and their coins
         std::size_t names = 0;  ///< ids of payments that have not arrived
     } forget_at;
-    Amount fee_floor;  ///< of the pool, when last computed (node/payments/fee_floor.hpp)
 
     AddressBook addresses;
     Random address_random;  ///< for all draws about addresses; its numbers are never shown

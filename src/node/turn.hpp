@@ -22,8 +22,9 @@ public:
     Effects& effects;
 
     /// Sends a message, unless the peer was disconnected earlier in this turn.
-    void send(const Peer& peer, Message message) const {
-        if (!peer.dropped) effects.send(peer.id, std::move(message));
+    template <class Content>
+    void send(const Peer& peer, Content&& message) const {
+        if (!peer.dropped) effects.send(peer.id, std::forward<Content>(message));
     }
     /// Sets a timer of this peer that fires after the given time.
     void wake(TimerKind kind, const Peer& peer, Duration after) const {

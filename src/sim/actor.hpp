@@ -40,9 +40,6 @@ public:
     /// Handles an event, like Participant::handle. `now` is the time of the clock at this place.
     virtual void handle(const Event& event, Time now, Effects& effects) = 0;
 
-    /// Prefetches what this event will need when it comes (Participant::expect).
-    virtual void expect(const Event& /*event*/, PrefetchStep /*step*/) const {}
-
     /// Called at the moment that an attack asked for with AttackControl::poke.
     virtual void poked(std::uint64_t /*tag*/, Time /*now*/, Effects& /*effects*/) {}
 
@@ -63,9 +60,6 @@ public:
 
     void handle(const Event& event, Time now, Effects& effects) override {
         participant_.handle(event, now, effects);
-    }
-    void expect(const Event& event, PrefetchStep step) const override {
-        participant_.expect(event, step);
     }
     [[nodiscard]] const Participant* participant() const override { return &participant_; }
     [[nodiscard]] bool is_honest() const override { return true; }

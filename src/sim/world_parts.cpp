@@ -81,7 +81,7 @@ void World::Parts::step() {
     engine.step();
     workload->update();
     actions.update();
-    prune();
+    if (pruning.is_due()) prune();
 }
 
 bool World::Parts::is_given_up() const {
@@ -90,7 +90,7 @@ bool World::Parts::is_given_up() const {
 }
 
 void World::Parts::prune() {
-    const auto block = pruning.due();
+    const auto block = pruning.common_block();
     if (!block) return;
     if (checkers) checkers->prune_below(*block);
     engine.prune_below(*block);
@@ -138,6 +138,14 @@ void World::Parts::sent(ParticipantId from, ParticipantId to, const Message& mes
         observer->sent(self, from, to, message, leaves - start, arrives - start);
 }
 
+void World::Parts::prefetch_table(ParticipantId to) const {
+    if (checkers) checkers->delivery().prefetch_table(to);
+}
+
+void World::Parts::prefetch_entry(ParticipantId to) const {
+    if (checkers) checkers->delivery().prefetch_entry(to);
+}
+
 void World::Parts::arriving(ParticipantId from, ParticipantId to, const Message& message,
                             std::size_t bytes) {
     measurement.arriving(from, to, message, bytes);
@@ -145,7 +153,8 @@ void World::Parts::arriving(ParticipantId from, ParticipantId to, const Message&
 }
 
 void World::Parts::handled(ParticipantId who) {
-    if (checkers && engine.is_honest(who)) checkers->handled(who, *engine.participant(who));
+    if (checkers && checkers->has_changes_to_check() && engine.is_honest(who))
+        checkers->handled(who, *engine.participant(who));
 }
 
 void World::Parts::delivered(ParticipantId from, ParticipantId to, const Message& message) {

@@ -44,7 +44,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     [[nodiscard]] bool is_held(TransactionIndex payment) const;
     [[nodiscard]] Result<Summary::Ledger, CheckFailure> count_ledger(BlockIndex tip);
     [[nodiscard]] CheckResult last_checks(BlockIndex tip);
-    /// Lets archive and checkers forget old blocks if that is due.
+    /// Lets archive and checkers forget old blocks.
     void prune();
 
     // EngineListener
@@ -54,6 +54,8 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void connection_changed(ParticipantId one, ParticipantId other, bool is_open) override;
     void sent(ParticipantId from, ParticipantId to, const Message& message, Time leaves,
               Time arrives) override;
+    void prefetch_table(ParticipantId to) const override;
+    void prefetch_entry(ParticipantId to) const override;
     void arriving(ParticipantId from, ParticipantId to, const Message& message,
                   std::size_t bytes) override;
     void handled(ParticipantId who) override;

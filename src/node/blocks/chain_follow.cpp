@@ -21,7 +21,7 @@ void store_connected(Turn& turn, const TipChange& change) {
 /// Payments that arrived with a block are no longer wanted from any peer.
 void forget_confirmed(ParticipantState& self, BlockIndex block) {
     for (const TransactionIndex payment : self.archive.body(block))
-        self.payment_requests.forget(payment);
+        if (self.payment_requests.wanted(payment)) self.payment_requests.forget(payment);
     self.block_requests.take_sender(block);
 }
 

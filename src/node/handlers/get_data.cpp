@@ -13,9 +13,10 @@ namespace {
 /// Counts the requested items. Returns false if they are more than any honest peer requests.
 bool is_within_bounds(const ParticipantState& self, Peer& peer, const GetData& request) {
     peer.payments_served += request.payments.size();
+    if (peer.payments_served > peer.payments_announced + service_slack) return false;
+    if (request.blocks.empty()) return true;
     peer.blocks_served += request.blocks.size();
-    return peer.payments_served <= peer.payments_announced + service_slack &&
-           peer.blocks_served <= served_max(self);
+    return peer.blocks_served <= served_max(self);
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include "node/addresses/network_address_codec.hpp"
 #include "node/messages/compact_block_codec.hpp"
 #include "node/messages/message_codec.hpp"
+#include "node/visit_inline.hpp"
 
 namespace bezant {
 
@@ -210,7 +211,7 @@ Bytes encode_message(const Message& message, const Archive& archive) {
 }
 
 std::size_t encoded_size(const Message& message, const Archive& archive) {
-    return 1 + std::visit(Sizes{archive}, message);
+    return 1 + visit_inline(Sizes{archive}, message);
 }
 
 }  // namespace bezant

@@ -103,11 +103,13 @@ void reassign_payments(Turn& turn, Peer& peer, std::span<const TransactionIndex>
 void give_up_payments(Turn& turn, Peer& peer) {
     for (const TransactionIndex payment : peer.payments_asked.give_up())
         assign_to_next(turn, peer.id, payment);
-    std::erase_if(peer.payments_waiting, [&](TransactionIndex payment) {
-        if (!turn.self.payment_requests.has_others(payment)) return false;
-        assign_to_next(turn, peer.id, payment);
-        return true;
-    });
+    const auto reassigned =
+        std::ranges::remove_if(peer.payments_waiting, [&](TransactionIndex payment) {
+            if (!turn.self.payment_requests.has_others(payment)) return false;
+            assign_to_next(turn, peer.id, payment);
+            return true;
+        });
+    peer.payments_waiting.erase(reassigned.begin(), reassigned.end());
     ask_all_waiting(turn);
 }
 

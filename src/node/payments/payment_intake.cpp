@@ -15,7 +15,7 @@ namespace bezant {
 namespace {
 
 /// Prepares a payment that has entered the pool for its announcement to all peers that lack it.
-void record_accepted(Turn& turn, TransactionIndex payment, std::optional<PeerId> from,
+void record_accepted(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& from,
                      std::span<const PeerId> announcers) {
     ParticipantState& self = turn.self;
     Peer* sender = from ? self.peers.find(*from) : nullptr;
@@ -28,6 +28,7 @@ void record_accepted(Turn& turn, TransactionIndex payment, std::optional<PeerId>
     }
     if (sender_is_told) sender->announced_up_to = self.relay.end();
     for (const PeerId announcer : announcers) {
+        if (announcer == from) continue;
         if (const Peer* peer = self.peers.find(announcer))
             self.relay.mark_known(payment, peer->slot);
     }
@@ -105,7 +106,7 @@ void adopt(Turn& turn, std::span<const TransactionIndex> orphans) {
     }
 }
 
-void admit(Turn& turn, TransactionIndex payment, std::optional<PeerId> from,
+void admit(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& from,
            std::span<const PeerId> announcers, const Admission& admission) {
     ParticipantState& self = turn.self;
     record_accepted(turn, payment, from, announcers);
@@ -130,7 +131,7 @@ std::optional<Refusal> take_payment(Turn& turn, TransactionIndex payment, Peer* 
         return std::move(admission.error());
     }
     const std::optional<PeerId> sender = from ? std::optional{from->id} : std::nullopt;
-    admit(turn, payment, sender, announcers, *admission);
+    admit(turn, payment, sender, {announcers.data(), announcers.size()}, *admission);
     return std::nullopt;
 }
 

@@ -8,87 +8,66 @@
 namespace bezant {
 
 void PaymentRelay::add(TransactionIndex payment) {
-    const Held* held = held_.emplace(payment, {.place = next_place_});
-    CHECK(held != nullptr, "a payment is added only once");
-    order_.push_back({.number = next_place_++, .payment = payment});
+    const auto* offset = offsets_.emplace(payment, static_cast<std::uint32_t>(order_.size()));
+    CHECK(offset != nullptr, "a payment is added only once");
+    order_.emplace_back(next_place_++, payment);
 }
 
-void PaymentRelay::remove(TransactionIndex payment) {
-    held_.erase(payment);
-    drop_removed();
-}
+void PaymentRelay::remove(TransactionIndex payment) { remove_all({&payment, 1}); }
 
 void PaymentRelay::remove_all(std::span<const TransactionIndex> payments) {
-    constexpr std::size_t ahead = 8;
-    for (std::size_t i = 0; i < payments.size(); ++i) {
-        if (i + ahead < payments.size()) held_.prefetch_entry(payments[i + ahead]);
-        held_.erase(payments[i]);
+    for (const TransactionIndex payment : payments) {
+        const std::uint32_t* offset = offsets_.find(payment);
+        if (offset == nullptr) continue;
+        order_[*offset].payment = no_transaction;
+        offsets_.erase(payment);
+        if (!high_slots_.empty()) high_slots_.erase(payment);
     }
     drop_removed();
 }
 
-bool PaymentRelay::mark_known(TransactionIndex payment, std::uint32_t slot) {
-    Held* held = held_.find(payment);
-    if (held == nullptr) return false;
-    held->known_by.insert(slot);
-    return true;
+void PaymentRelay::mark_known_by_high_slot(TransactionIndex payment, std::uint32_t slot) {
+    high_slots_.emplace(payment, {});
+    high_slots_[payment].insert(slot - low_slots);
 }
 
-bool PaymentRelay::is_known(TransactionIndex payment, std::uint32_t slot) const {
-    const Held* held = held_.find(payment);
-    return held != nullptr && held->known_by.contains(slot);
+bool PaymentRelay::is_known_by_high_slot(TransactionIndex payment, std::uint32_t slot) const {
+    const PeerSet* slots = high_slots_.find(payment);
+    return slots != nullptr && slots->contains(slot - low_slots);
 }
 
-/// Returns the first payment that is not before this position. Mostly it is among the last ones,
-/// which lie in one cache line.
-std::vector<PaymentRelay::Place>::const_iterator PaymentRelay::find_place(
-    std::uint64_t number) const {
-    constexpr std::ptrdiff_t looked_at = 4;
-    auto next = order_.end();
-    const auto last = order_.end() - std::min(looked_at, std::ssize(order_));
-    while (next != last && std::prev(next)->number >= number) --next;
-    if (next != last || next == order_.begin()) return next;
-    return std::ranges::lower_bound(order_.begin(), next, number, {}, &Place::number);
-}
-
-std::vector<TransactionIndex> PaymentRelay::take_unknown(
-    std::uint32_t slot, std::uint64_t& place, std::size_t count_max,
-    const std::function<bool(TransactionIndex)>& is_wanted) {
-    std::vector<TransactionIndex> taken;
-    auto next = find_place(place);
-    taken.reserve(std::min(count_max, static_cast<std::size_t>(order_.end() - next)));
-    for (; next != order_.end() && taken.size() < count_max; ++next) {
-        Held* held = held_.find(next->payment);
-        if (held == nullptr || held->place != next->number) continue;
-        if (held->known_by.contains(slot) || !is_wanted(next->payment)) continue;
-        held->known_by.insert(slot);
-        taken.push_back(next->payment);
-    }
-    place = next == order_.end() ? next_place_ : next->number;
-    return taken;
+/// Returns the offset of the first entry that is not before this position. It needs a search only
+/// if later entries were dropped.
+std::size_t PaymentRelay::offset_of(std::uint64_t place) const {
+    const std::size_t guess = order_.size() - (next_place_ - place);
+    if (guess < order_.size() && order_[guess].place == place) return guess;
+    return static_cast<std::size_t>(std::ranges::lower_bound(order_, place, {}, &Entry::place) -
+                                    order_.begin());
 }
 
 void PaymentRelay::forget_slot(std::uint32_t slot) {
-    held_.for_each([slot](TransactionIndex, Held& held) { held.known_by.erase(slot); });
-}
-
-bool PaymentRelay::is_current(const Place& place) const {
-    const Held* held = held_.find(place.payment);
-    return held != nullptr && held->place == place.number;
+    if (slot < low_slots) {
+        for (Entry& entry : order_) entry.known_by &= ~(1U << slot);
+    } else {
+        high_slots_.for_each(
+            [slot](TransactionIndex, PeerSet& slots) { slots.erase(slot - low_slots); });
+    }
 }
 
 // Costs constant time for each removal on average: the order is only cleaned when more than half of
 // it is obsolete.
 void PaymentRelay::drop_removed() {
-    constexpr std::size_t slack = 64;
-    if (order_.size() < 2 * held_.size() + slack) return;
-    std::erase_if(order_, [this](const Place& place) { return !is_current(place); });
+    if (order_.size() <= 2 * offsets_.size()) return;
+    std::erase_if(order_, [](const Entry& entry) { return entry.is_removed(); });
+    for (std::uint32_t offset = 0; offset < order_.size(); ++offset)
+        offsets_[order_[offset].payment] = offset;
 }
 
 std::size_t PaymentRelay::memory_bytes() const {
-    std::size_t bytes = held_.memory_bytes() + order_.capacity() * sizeof(Place);
-    held_.for_each(
-        [&](TransactionIndex, const Held& held) { bytes += held.known_by.memory_bytes(); });
+    std::size_t bytes =
+        order_.capacity() * sizeof(Entry) + offsets_.memory_bytes() + high_slots_.memory_bytes();
+    high_slots_.for_each(
+        [&](TransactionIndex, const PeerSet& slots) { bytes += slots.memory_bytes(); });
     return bytes;
 }
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
-#include <functional>
 #include <span>
 #include <vector>
 
@@ -23,32 +23,51 @@ public:
     /// Removes a payment, and forgets which peers know it.
     void remove(TransactionIndex payment);
     void remove_all(std::span<const TransactionIndex> payments);
-    [[nodiscard]] bool contains(TransactionIndex payment) const { return held_.contains(payment); }
-
-    /// Prefetches memory for a search for this payment (DenseMap).
-    void prefetch_lookup(TransactionIndex payment) const { held_.prefetch_lookup(payment); }
-    void prefetch_entry(TransactionIndex payment) const { held_.prefetch_entry(payment); }
-    /// Prefetches memory for a search for the payments added last.
-    void expect_search_of_newest() const {
-        if (order_.empty()) return;
-        prefetch(&order_.back());
-        held_.prefetch_last_lookup();
+    [[nodiscard]] bool contains(TransactionIndex payment) const {
+        return offsets_.contains(payment);
     }
-    void expect_newest() const {
-        if (!order_.empty()) held_.prefetch_entry(order_.back().payment);
+
+    /// Prefetches what a search for this payment reads first.
+    void prefetch_entry(TransactionIndex payment) const { offsets_.prefetch_entry(payment); }
+    /// Prefetches the entries of the last two payments, and of the next.
+    void prefetch_newest() const {
+        prefetch_line(order_.data() + order_.size());
+        prefetch_line(order_.data() + order_.size() - std::min<std::size_t>(order_.size(), 2));
     }
 
     /// Records that the peer in this slot knows the payment. Returns false if the payment is not
     /// here.
-    bool mark_known(TransactionIndex payment, std::uint32_t slot);
-    [[nodiscard]] bool is_known(TransactionIndex payment, std::uint32_t slot) const;
+    bool mark_known(TransactionIndex payment, std::uint32_t slot) {
+        const std::uint32_t* offset = offsets_.find(payment);
+        if (offset != nullptr) mark_known(order_[*offset], slot);
+        return offset != nullptr;
+    }
+    [[nodiscard]] bool is_known(TransactionIndex payment, std::uint32_t slot) const {
+        const std::uint32_t* offset = offsets_.find(payment);
+        return offset != nullptr && is_known(order_[*offset], slot);
+    }
 
     /// Returns the next payments from `place` on, at most `count_max`, that the peer in this slot
     /// does not know and that `is_wanted` accepts. Marks them as known, and moves `place` past all
     /// that were checked.
-    [[nodiscard]] std::vector<TransactionIndex> take_unknown(
-        std::uint32_t slot, std::uint64_t& place, std::size_t count_max,
-        const std::function<bool(TransactionIndex)>& is_wanted);
+    template <class Condition>
+    [[nodiscard]] std::vector<TransactionIndex> take_unknown(std::uint32_t slot,
+                                                             std::uint64_t& place,
+                                                             std::size_t count_max,
+                                                             const Condition& is_wanted) {
+        std::vector<TransactionIndex> taken;
+        std::size_t next = offset_of(place);
+        for (; next < order_.size() && taken.size() < count_max; ++next) {
+            Entry& entry = order_[next];
+            if (entry.is_removed() || is_known(entry, slot) || !is_wanted(entry.payment)) continue;
+            mark_known(entry, slot);
+            if (taken.empty()) taken.reserve(std::min(count_max, order_.size() - next));
+            taken.push_back(entry.payment);
+        }
+        place = next == order_.size() ? next_place_ : order_[next].place;
+        return taken;
+    }
+
     /// Whether there are payments at or after this position.
     [[nodiscard]] bool has_more(std::uint64_t place) const { return place < next_place_; }
     /// Returns the position of the next payment to be added.
@@ -60,22 +79,34 @@ public:
     [[nodiscard]] std::size_t memory_bytes() const;
 
 private:
-    struct Held {
+    static constexpr std::uint32_t low_slots = 32;
+
+    struct Entry {
         std::uint64_t place = 0;
-        PeerSet known_by{};
-    };
-    struct Place {
-        std::uint64_t number = 0;
         TransactionIndex payment;
+        std::uint32_t known_by = 0;  ///< one bit for each of the low slots
+
+        [[nodiscard]] bool is_removed() const { return payment == no_transaction; }
     };
 
-    [[nodiscard]] std::vector<Place>::const_iterator find_place(std::uint64_t number) const;
-    [[nodiscard]] bool is_current(const Place& place) const;
+    void mark_known(Entry& entry, std::uint32_t slot) {
+        if (slot >= low_slots) return mark_known_by_high_slot(entry.payment, slot);
+        entry.known_by |= 1U << slot;
+    }
+    [[nodiscard]] bool is_known(const Entry& entry, std::uint32_t slot) const {
+        return slot < low_slots ? (entry.known_by >> slot & 1U) != 0
+                                : is_known_by_high_slot(entry.payment, slot);
+    }
+    void mark_known_by_high_slot(TransactionIndex payment, std::uint32_t slot);
+    [[nodiscard]] bool is_known_by_high_slot(TransactionIndex payment, std::uint32_t slot) const;
+    [[nodiscard]] std::size_t offset_of(std::uint64_t place) const;
     void drop_removed();
 
-    DenseMap<TransactionIndex, Held> held_;
-    std::vector<Place> order_;  ///< places of removed payments stay until there are many
+    std::vector<Entry> order_;  ///< entries of removed payments stay until there are many
     std::uint64_t next_place_ = 0;
+    DenseMap<TransactionIndex, std::uint32_t> offsets_;  ///< into order_
+    DenseMap<TransactionIndex, PeerSet>
+        high_slots_;  ///< that know a payment, counted from low_slots
 };
 
 }  // namespace bezant

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/small_vector.hpp>
+#include <boost/unordered/unordered_flat_map.hpp>
 #include <optional>
-#include <vector>
 
 #include "chain/dense_map.hpp"
 #include "chain/fact_index.hpp"
@@ -23,14 +24,16 @@ public:
     /// wanted.
     bool announced(TransactionIndex payment, PeerId peer);
 
-    /// Prefetches memory for a search for this payment (DenseMap).
-    void prefetch_lookup(TransactionIndex payment) const { wanted_.prefetch_lookup(payment); }
+    /// Prefetches what a search for this payment reads.
     void prefetch_entry(TransactionIndex payment) const { wanted_.prefetch_entry(payment); }
     [[nodiscard]] bool wanted(TransactionIndex payment) const { return wanted_.contains(payment); }
     /// Whether other peers have announced the payment, too.
     [[nodiscard]] bool has_others(TransactionIndex payment) const;
     /// Whether the payment is assigned to this peer.
-    [[nodiscard]] bool is_assigned(TransactionIndex payment, PeerId peer) const;
+    [[nodiscard]] bool is_assigned(TransactionIndex payment, PeerId peer) const {
+        const Wanted* wanted = wanted_.find(payment);
+        return wanted != nullptr && wanted->assigned == peer;
+    }
 
     /// Assigns the payment to the next peer that announced it, because this one will not send it.
     /// Returns that peer; or nothing if there is none, or the payment was not assigned to this
@@ -41,7 +44,7 @@ public:
     /// number of payments.
     void forget_peer(PeerId peer);
 
-    using Announcers = std::vector<PeerId>;
+    using Announcers = boost::container::small_vector<PeerId, 4>;
     /// Removes a payment that has arrived or was refused. Returns all peers that announced it.
     Announcers forget(TransactionIndex payment);
 
@@ -53,10 +56,17 @@ public:
 private:
     struct Wanted {
         PeerId assigned;
-        Announcers others;  ///< in the order of announcement
+        /// The peer that announced the payment next; the assigned one if there is none.
+        PeerId next;
+
+        [[nodiscard]] bool has_others() const { return next != assigned; }
     };
 
+    void replace_next(TransactionIndex payment, Wanted& wanted);
+
     DenseMap<TransactionIndex, Wanted> wanted_;
+    /// The third and later peers that announced a payment, in their order. Few payments have any.
+    boost::unordered_flat_map<TransactionIndex, Announcers, IndexHasher> later_;
 };
 
 }  // namespace bezant

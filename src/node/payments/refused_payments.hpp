@@ -17,7 +17,7 @@ public:
         if (payments_.insert(payment).second) bytes_ += bytes;
     }
     [[nodiscard]] bool contains(TransactionIndex payment) const {
-        return payments_.contains(payment);
+        return !payments_.empty() && payments_.contains(payment);
     }
     /// In no particular order.
     [[nodiscard]] const auto& payments() const { return payments_; }

@@ -28,7 +28,7 @@ bool has_given_up(const Peer& peer) {
 
 /// Sends the ping that shows whether the peer withholds overdue answers. Only one ping at a time.
 void probe(Turn& turn, Peer& peer) {
-    if (peer.ping || !has_given_up(peer)) return;
+    if (!has_given_up(peer) || peer.ping) return;
     peer.blocks_asked.probe();
     peer.payments_asked.probe();
     if (peer.headers_asked && peer.headers_asked->stage == RequestStage::given_up)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <ranges>
 #include <vector>
@@ -80,9 +81,9 @@ public:
     /// Removes the requests that the peer should have answered before its pong. Returns their
     /// number.
     std::size_t close_probed(Time now) {
-        const std::size_t closed = std::erase_if(requests_, [](const Request& request) {
-            return request.stage == RequestStage::probed;
-        });
+        const auto probed = std::ranges::remove(requests_, RequestStage::probed, &Request::stage);
+        const std::size_t closed = probed.size();
+        requests_.erase(probed.begin(), probed.end());
         if (closed != 0) waiting_since_ = now;
         return closed;
     }
@@ -109,7 +110,7 @@ private:
         RequestStage stage;
     };
 
-    std::vector<Request> requests_;
+    boost::container::small_vector<Request, 1> requests_;  ///< mostly there is only one
     Time waiting_since_;
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -53,7 +54,7 @@ struct PeerClock {
 /// All that a participant stores about one peer. It is plain data; the functions that use a member
 /// define its meaning. The members that are read for every payment come first, so that they share
 /// cache lines.
-struct alignas(cache_line_bytes) Peer {
+struct alignas(2 * cache_line_bytes) Peer {
     PeerId id;
     std::uint32_t slot = 0;  ///< small number, unique among the connected peers, for PeerSet
     bool outbound = false;
@@ -63,6 +64,10 @@ struct alignas(cache_line_bytes) Peer {
     bool timing_requests = false;       ///< whether its request timer is running
     std::uint32_t quiet_intervals = 0;  ///< of the ping timer, since its last message
 
+    /// Credit for useless messages (node/peers/conduct.hpp).
+    Duration useless_credit = useless_credit_max;
+    Time useless_credited_at;
+
     // Payments (node/payments/payment_relay.hpp, node/payments/payment_requests.hpp).
     /// All payments before this position of PaymentRelay are announced, or need not be.
     std::uint64_t announced_up_to = 0;
@@ -70,18 +75,22 @@ struct alignas(cache_line_bytes) Peer {
     Amount their_floor;
     std::uint64_t payments_announced = 0;  ///< to it, which limits its requests
     std::uint64_t payments_served = 0;
-    OpenRequests<TransactionIndex> payments_asked;
-    std::vector<TransactionIndex> payments_waiting;  ///< to be requested when there is room
-    OpenRequests<BlockIndex> blocks_asked;
+    /// Announced payments, to be requested when there is room.
+    boost::container::small_vector<TransactionIndex, 2> payments_waiting;
     std::uint64_t useful_payments = 0;  ///< how many of its payments entered the pool
     /// Expected size of the next payment, an upper estimate.
     std::size_t payment_bytes_expected = 1;
     std::optional<Time> payment_at;  ///< when it last sent a payment that was accepted
 
+    // What the request timer watches (node/peers/liveness.hpp).
+    OpenRequests<TransactionIndex> payments_asked;
+    OpenRequests<BlockIndex> blocks_asked;
+    std::optional<HeaderRequest> headers_asked;
+    /// When a header that was ahead of our clock becomes valid.
+    std::optional<Time> future_header_at;
+
     // Conduct (node/peers/conduct.hpp).
-    std::uint32_t score = 0;                       ///< of misconduct
-    Duration useless_credit = useless_credit_max;  ///< for useless messages
-    Time useless_credited_at;
+    std::uint32_t score = 0;  ///< of misconduct
 
     Height height;                      ///< according to its hello
     std::optional<std::uint64_t> ping;  ///< nonce of the ping without a pong
@@ -93,13 +102,10 @@ struct alignas(cache_line_bytes) Peer {
     std::uint32_t floors_heard = 0;  ///< since its ping timer last fired
 
     // The blocks that the peer has (node/blocks/header_sync.hpp, node/blocks/block_sync.hpp).
-    KnownBranches known_branches;  ///< that it announced, so it can send them
-    KnownBranches told_branches;   ///< that were announced to it
-    bool headers_seen = false;     ///< whether its headers were requested at least once
-    std::optional<HeaderRequest> headers_asked;
+    KnownBranches known_branches;   ///< that it announced, so it can send them
+    KnownBranches told_branches;    ///< that were announced to it
+    bool headers_seen = false;      ///< whether its headers were requested at least once
     std::uint32_t unconnected = 0;  ///< consecutive messages with headers whose parent is unknown
-    /// When a header that was ahead of our clock becomes valid.
-    std::optional<Time> future_header_at;
     std::unique_ptr<HeaderPresync> presync;  ///< of a chain that has not shown enough work yet
     std::optional<PeerClock> clock;          ///< empty until one of its blocks was compared
 

@@ -41,26 +41,9 @@ void Peers::remove(PeerId id) {
     entries_.erase(place);
 }
 
-Peer* Peers::find(PeerId id) {
+Peer* Peers::search(PeerId id) const {
     const auto place = position(entries_, id);
     return place == entries_.end() || place->id != id ? nullptr : place->peer.get();
-}
-
-// Prefetches the first entries and those in the middle, where a search begins.
-void Peers::prefetch_lookup() const {
-    if (entries_.empty()) return;
-    prefetch(entries_.data());
-    prefetch(entries_.data() + entries_.size() / 2);
-}
-
-void Peers::prefetch_entry(PeerId id) const {
-    constexpr std::size_t looked_at_for_payments = 3 * cache_line_bytes;
-    const auto place = position(entries_, id);
-    if (place != entries_.end()) prefetch(place->peer.get(), looked_at_for_payments);
-}
-
-void Peers::expect_all() const {
-    for (const Entry& entry : entries_) prefetch(entry.peer.get(), cache_line_bytes);
 }
 
 Peer* Peers::first_dropped() {

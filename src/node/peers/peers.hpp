@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/small_vector.hpp>
 #include <cstdint>
 #include <memory>
 #include <ranges>
@@ -19,15 +20,12 @@ public:
     Peer& add(PeerId id);
     void remove(PeerId id);
 
-    /// Returns null if no such peer is connected. O(log n).
-    [[nodiscard]] Peer* find(PeerId id);
-
-    /// Prefetches the memory that a search for a peer reads first.
-    void prefetch_lookup() const;
-    /// Prefetches the members of this peer that handling a payment reads.
-    void prefetch_entry(PeerId id) const;
-    /// Prefetches the members of all peers that accepting a payment reads.
-    void expect_all() const;
+    /// Returns null if no such peer is connected. O(1) if ids count from 0 and no older peer has
+    /// left, else O(log n).
+    [[nodiscard]] Peer* find(PeerId id) const {
+        const bool is_in_place = id.value < entries_.size() && entries_[id.value].id == id;
+        return is_in_place ? entries_[id.value].peer.get() : search(id);
+    }
 
     /// Returns a peer that was disconnected but not yet removed; null if there is none. Linear.
     [[nodiscard]] Peer* first_dropped();
@@ -57,7 +55,11 @@ private:
         std::unique_ptr<Peer> peer;
     };
 
-    std::vector<Entry> entries_;             // ordered by id
+    [[nodiscard]] Peer* search(PeerId id) const;
+
+    /// Ordered by id. The first eight lie in the participant itself, which saves a page of memory
+    /// that each event would read.
+    boost::container::small_vector<Entry, 8> entries_;
     std::vector<std::uint32_t> free_slots_;  // a heap, lowest first
 };
 

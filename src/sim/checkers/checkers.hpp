@@ -40,6 +40,8 @@ public:
     void arriving(ParticipantId who, const Message& message) { delivery_.arriving(who, message); }
     /// Checks a notice, and remembers what to check once the participant has handled the event.
     void noticed(ParticipantId who, const Notice& notice);
+    /// Whether a notice of the present event has left something for `handled` to check.
+    [[nodiscard]] bool has_changes_to_check() const { return moved_to_ || !accepted_.empty(); }
     /// Checks the participant's state after an event.
     void handled(ParticipantId who, const Participant& participant);
     /// Checks everything once more at the end of the run.
@@ -50,6 +52,7 @@ public:
 
     [[nodiscard]] const CheckResult& failure() const { return failure_; }
     [[nodiscard]] std::uint64_t steps() const { return steps_; }
+    [[nodiscard]] const DeliveryCheck& delivery() const { return delivery_; }
     [[nodiscard]] LedgerAudit& audit() { return audit_; }
 
 private:

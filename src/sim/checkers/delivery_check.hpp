@@ -35,10 +35,14 @@ public:
     /// Checks that a participant may use this payment.
     [[nodiscard]] CheckResult check_use(ParticipantId who, TransactionIndex payment) const;
 
+    /// These two steps prefetch what is read when a payment reaches the participant.
+    void prefetch_table(ParticipantId who) const { prefetch_line(&known_[who].transactions); }
+    void prefetch_entry(ParticipantId who) const { known_[who].transactions.prefetch_newest(); }
+
 private:
     using Ids = boost::unordered_flat_set<FullTransactionId, DigestHasher>;
 
-    struct Known {
+    struct alignas(cache_line_bytes) Known {
         IndexSet blocks;
         IndexSet compact_blocks;
         IndexSet transactions;

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <variant>
 
+#include "node/visit_inline.hpp"
 #include "sim/engine/event_content.hpp"
 
 namespace bezant::sim {
@@ -24,7 +25,7 @@ public:
     }
     /// The event has been handled or dropped.
     void remove(const EventContent& content) {
-        std::visit(
+        visit_inline(
             [this](const auto& each) {
                 if (is_awaited(each)) --count_;
             },

@@ -46,7 +46,8 @@ Engine::Engine(const Scenario& scenario, const Graph& graph, Archive& archive, c
       listener_(listener),
       random_(scenario.seed),
       disk_random_(random_.stream("disk")),
-      timeline_(from_unix_seconds(archive.parameters().genesis.header.time), scenario.participants),
+      timeline_(from_unix_seconds(archive.parameters().genesis.header.time), scenario.participants,
+                EventPrefetch::events_ahead(scenario.participants)),
       connections_(links_of(scenario, graph), scenario.link, random_),
       obstacles_(connections_.edge_count()),
       agreement_(scenario.participants, archive.blocks()),
@@ -54,7 +55,7 @@ Engine::Engine(const Scenario& scenario, const Graph& graph, Archive& archive, c
       mining_(make_mining(scenario, archive.parameters(), timeline_, random_)),
       places_(scenario.participants),
       directory_(scenario.participants),
-      prefetch_(timeline_, places_, connections_),
+      prefetch_(timeline_, places_, connections_, listener),
       awaited_(scenario.discovery.on) {}
 
 Engine::~Engine() = default;
@@ -102,8 +103,8 @@ void Engine::prune_below(BlockIndex block) {
     timeline_.for_each(
         [&](const EventOrder&, const EventContent& content) { hold_facts_of(content, held); });
     for (const Place& place : places_) {
-        for (const auto& waiting : place.inbox.waiting())
-            hold_facts_of(timeline_.content(waiting.slot), held);
+        for (const auto& waiting : place.storage->inbox.waiting())
+            if (waiting.has_payload()) hold_facts_of(timeline_.content(waiting.slot), held);
         const Participant* participant = place.actor ? place.actor->participant() : nullptr;
         if (participant != nullptr) participant->hold_waiting_facts(held);
     }

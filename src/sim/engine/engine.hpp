@@ -177,7 +177,11 @@ private:
     // Events on their way to participants
     void arrive(const Timeline::Queue::Popped& popped);
     void handle(const Timeline::Queue::Popped& popped);
-    void give(const EventOrder& order, EventContent& content);
+    void deliver(const EventOrder& order, Delivery& delivery);
+    void give(const EventOrder& order, const Event& event);
+    void give(const EventOrder& order, const Poke& poke);
+    template <class Action>
+    void let_act(ParticipantId who, const Action& action);
     void take_from_inbox(ParticipantId who);
     void wait_until_idle(ParticipantId who);
     void note_tip(ParticipantId who);

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which messages the world waits for before it is quiet.
+#include "node/visit_inline.hpp"
 #include "sim/engine/engine.hpp"
 
 namespace bezant::sim {
@@ -51,7 +52,7 @@ struct RelevanceOf {
 }  // namespace
 
 bool Engine::is_relevant(ParticipantId from, ParticipantId to, const Message& message) const {
-    const Relevance relevance = std::visit(RelevanceOf{}, message);
+    const Relevance relevance = visit_inline(RelevanceOf{}, message);
     switch (relevance) {
         case Relevance::never:
             return false;

@@ -18,11 +18,11 @@ constexpr std::int64_t latencies_of_a_call = 4;
 /// Adds to a seat what a participant needs to find others.
 void Engine::prepare_discovery(ParticipantId who, Seat& seat) {
     Place& place = places_[who];
-    place.peers_stored_at = timeline_.now();
+    place.storage->peers_stored_at = timeline_.now();
     seat.options.advertised_address = directory_.home(who);
     seat.options.address_realm = AddressRealm::internet;
-    if (place.disk.peers().empty()) return;
-    auto peers = decode_address_book(place.disk.peers(), seat.options.address_book,
+    if (place.storage->disk.peers().empty()) return;
+    auto peers = decode_address_book(place.storage->disk.peers(), seat.options.address_book,
                                      seat.options.address_realm);
     CHECK(peers, "simulated disks can be read");
     const std::size_t anchors = std::min(scenario_.discovery.anchors, peers->anchors.size());
@@ -110,11 +110,12 @@ void Engine::remove_idle_links(Edge pair) {
 /// last time is lost in a crash, as in a deployed node.
 void Engine::store_peers(ParticipantId who) {
     Place& place = places_[who];
-    if (timeline_.now() - place.peers_stored_at < peers_stored_every) return;
-    place.peers_stored_at = timeline_.now();
+    if (timeline_.now() - place.storage->peers_stored_at < peers_stored_every) return;
+    place.storage->peers_stored_at = timeline_.now();
     const Participant* participant = place.actor->participant();
     if (participant == nullptr) return;
-    place.disk.store_peers(encode_address_book(participant->addresses(), participant->anchors()));
+    place.storage->disk.store_peers(
+        encode_address_book(participant->addresses(), participant->anchors()));
 }
 
 }  // namespace bezant::sim

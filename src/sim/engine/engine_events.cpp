@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // How events reach participants.
+#include <utility>
+
 #include "node/messages/message_codec.hpp"
+#include "node/visit_inline.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/engine/event_effects.hpp"
 
@@ -10,7 +13,12 @@ void Engine::step() {
     const auto popped = timeline_.next();
     prefetch_.advance();
     const ParticipantId who = popped.order.destination();
-    std::visit(
+    if (!popped.has_payload()) {
+        if (is_running(who) && popped.order.sequence() > places_[who].sequence_at_start)
+            arrive(popped);
+        return;
+    }
+    visit_inline(
         [&]<class Content>(const Content& content) {
             if constexpr (ForActor<Content>) {
                 if (!is_running(who) || !reaches(who, content)) return release(popped);
@@ -24,12 +32,14 @@ void Engine::step() {
 }
 
 void Engine::release(const Timeline::Queue::Popped& popped) {
+    if (!popped.has_payload()) return;
     awaited_.remove(timeline_.content(popped.slot));
     timeline_.release(popped.slot);
 }
 
 void Engine::react(ParticipantId who, const DiskSynced& synced) {
-    if (synced.incarnation == places_[who].incarnation) places_[who].disk.sync_first(synced.blocks);
+    if (synced.incarnation == places_[who].incarnation)
+        places_[who].storage->disk.sync_first(synced.blocks);
 }
 
 void Engine::react(ParticipantId who, const CallArrival& call) {
@@ -82,60 +92,74 @@ bool Engine::reaches(ParticipantId who, const MiningSuccess& success) {
 bool Engine::reaches(ParticipantId /*who*/, const Poke& /*poke*/) const { return true; }
 
 /// Gives the event to the participant, or puts it into the inbox while the participant is busy.
-void Engine::arrive(const Timeline::Queue::Popped& popped) {
+inline void Engine::arrive(const Timeline::Queue::Popped& popped) {
     const ParticipantId who = popped.order.destination();
     Place& place = places_[who];
-    if (place.inbox.empty() && timeline_.now() >= place.busy_until) return handle(popped);
-    if (place.inbox.empty()) wait_until_idle(who);
-    place.inbox.push(popped);
+    if (!place.has_waiting_events && timeline_.now() >= place.busy_until) return handle(popped);
+    if (!std::exchange(place.has_waiting_events, true)) wait_until_idle(who);
+    place.storage->inbox.push(popped);
 }
 
-void Engine::handle(const Timeline::Queue::Popped& popped) {
+inline void Engine::handle(const Timeline::Queue::Popped& popped) {
+    if (!popped.has_payload()) return give(popped.order, TimerFired{popped.hint.timer()});
     EventContent& content = timeline_.content(popped.slot);
-    // The connection may have ended while the message waited.
-    const auto* delivery = std::get_if<Delivery>(&content);
-    if (delivery == nullptr || reaches(popped.order.destination(), *delivery))
-        give(popped.order, content);
+    if (auto* delivery = std::get_if<Delivery>(&content)) {
+        deliver(popped.order, *delivery);
+    } else if (const auto* poke = std::get_if<Poke>(&content)) {
+        give(popped.order, *poke);
+    } else {
+        give(popped.order, *participant_event(content));
+    }
     release(popped);
 }
 
-void Engine::give(const EventOrder& order, EventContent& content) {
+inline void Engine::deliver(const EventOrder& order, Delivery& delivery) {
     const ParticipantId who = order.destination();
-    Actor& actor = *places_[who].actor;
-    Message* message = nullptr;
-    if (auto* delivery = std::get_if<Delivery>(&content)) {
-        message = &std::get<MessageArrived>(delivery->event).message;
-        if (scenario_.encode_messages)
-            *message = decode_message(encode_message(*message, archive_), archive_);
-        listener_.arriving(order.source(), who, *message, delivery->bytes);
-    }
-    ++events_;
+    // The connection may have ended while the message waited.
+    if (!reaches(who, delivery)) return;
+    Message& message = std::get<MessageArrived>(delivery.event).message;
+    if (scenario_.encode_messages)
+        message = decode_message(encode_message(message, archive_), archive_);
+    listener_.arriving(order.source(), who, message, delivery.bytes);
+    give(order, delivery.event);
+    listener_.delivered(order.source(), who, message);
+}
 
+/// Calls `action` with the actor, the time of its clock, and the target of its effects.
+template <class Action>
+void Engine::let_act(ParticipantId who, const Action& action) {
+    ++events_;
     EventEffects effects{*this, who};
-    const Time local = timeline_.now() + places_[who].skew;
-    if (const auto* poke = std::get_if<Poke>(&content)) {
-        digest_.add(order, timeline_.now());
-        actor.poked(poke->tag, local, effects);
-    } else {
-        const Event& event = *participant_event(content);
-        digest_.add(order, timeline_.now(), event);
-        actor.handle(event, local, effects);
-    }
+    action(*places_[who].actor, timeline_.now() + places_[who].skew, effects);
     effects.finish();
     if (has_discovery()) store_peers(who);
     if (effects.tip_moved()) note_tip(who);
-    if (const auto* request = std::get_if<UserRequest>(&content)) {
-        if (const auto* switched = std::get_if<MiningSwitched>(&request->event))
-            mining_->switched(who, switched->on);
-    }
+}
+
+void Engine::give(const EventOrder& order, const Event& event) {
+    const ParticipantId who = order.destination();
+    digest_.add(order, timeline_.now(), event);
+    let_act(who,
+            [&](Actor& actor, Time now, Effects& effects) { actor.handle(event, now, effects); });
+    if (const auto* switched = std::get_if<MiningSwitched>(&event))
+        mining_->switched(who, switched->on);
     listener_.handled(who);
-    if (message != nullptr) listener_.delivered(order.source(), who, *message);
+}
+
+void Engine::give(const EventOrder& order, const Poke& poke) {
+    const ParticipantId who = order.destination();
+    digest_.add(order, timeline_.now());
+    let_act(who,
+            [&](Actor& actor, Time now, Effects& effects) { actor.poked(poke.tag, now, effects); });
+    listener_.handled(who);
 }
 
 void Engine::take_from_inbox(ParticipantId who) {
     Place& place = places_[who];
-    while (!place.inbox.empty() && timeline_.now() >= place.busy_until) handle(place.inbox.pop());
-    if (!place.inbox.empty()) wait_until_idle(who);
+    Inbox& inbox = place.storage->inbox;
+    while (!inbox.empty() && timeline_.now() >= place.busy_until) handle(inbox.pop());
+    place.has_waiting_events = !inbox.empty();
+    if (place.has_waiting_events) wait_until_idle(who);
 }
 
 void Engine::wait_until_idle(ParticipantId who) {

@@ -8,6 +8,7 @@ void Engine::start(ParticipantId who) {
     Place& place = places_[who];
     CHECK(!place.actor, "a participant that starts was not running");
     ++place.incarnation;
+    place.sequence_at_start = timeline_.sequence_of(who);
     place.busy_until = timeline_.now();
     seat_actor(who);
     schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, Started{},
@@ -16,14 +17,14 @@ void Engine::start(ParticipantId who) {
         schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who,
                               MiningSwitched{true});
     }
-    if (has_discovery() && place.disk.peers().empty()) introduce_by_graph(who);
+    if (has_discovery() && place.storage->disk.peers().empty()) introduce_by_graph(who);
     for (const Connections::EdgeIndex edge : connections_.links_of(who)) connect_if_possible(edge);
 }
 
 /// Has an actor made for this place, with what the disk has kept.
 void Engine::seat_actor(ParticipantId who) {
     Place& place = places_[who];
-    const auto stored = place.disk.load();
+    const auto stored = place.storage->disk.load();
     CHECK(stored, "simulated disks can be read");
     ParticipantOptions options = scenario_.participant;
     options.mines = false;  // Events switch mining on and off.
@@ -36,6 +37,9 @@ void Engine::seat_actor(ParticipantId who) {
               .stored = *stored};
     if (has_discovery()) prepare_discovery(who, seat);
     place.actor = listener_.make_actor(std::move(seat));
+    // Other actors may replace their participant at any time.
+    if (const auto* honest = dynamic_cast<const HonestActor*>(place.actor.get()))
+        place.state = honest->participant()->state_to_prefetch();
     note_tip(who);
     listener_.started(who, *stored);
 }
@@ -43,8 +47,9 @@ void Engine::seat_actor(ParticipantId who) {
 void Engine::crash(ParticipantId who) {
     Place& place = places_[who];
     CHECK(place.actor, "a participant that crashes was running");
+    place.state = nullptr;
     place.actor.reset();
-    place.disk.crash();
+    place.storage->disk.crash();
     mining_->stop(who);
     agreement_.set(who, std::nullopt);
     drop_inbox(who);
@@ -60,14 +65,15 @@ void Engine::crash(ParticipantId who) {
 }
 
 void Engine::leave(ParticipantId who) {
-    SimulatedDisk& disk = places_[who].disk;
+    SimulatedDisk& disk = places_[who].storage->disk;
     disk.sync_first(disk.appended());
     crash(who);
 }
 
 void Engine::drop_inbox(ParticipantId who) {
-    Inbox& inbox = places_[who].inbox;
+    Inbox& inbox = places_[who].storage->inbox;
     while (!inbox.empty()) release(inbox.pop());
+    places_[who].has_waiting_events = false;
 }
 
 }  // namespace bezant::sim

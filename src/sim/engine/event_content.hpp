@@ -26,7 +26,7 @@ struct UserRequest {
     Event event;
 };
 
-/// An event that is meant only for the participant's present start: `started`, `timer`,
+/// An event that is meant only for the participant's present start: `started`,
 /// `call_failed` or `introduction`.
 struct LocalEvent {
     Event event;

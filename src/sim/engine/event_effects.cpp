@@ -4,9 +4,19 @@
 #include <utility>
 
 #include "node/messages/message_codec.hpp"
+#include "node/visit_inline.hpp"
 #include "rules/header_rules.hpp"
 
 namespace bezant::sim {
+namespace {
+
+/// Makes the content of an earlier event a Delivery. Nearly always it is one already.
+Delivery& as_delivery(EventContent& content) {
+    auto* delivery = std::get_if<Delivery>(&content);
+    return delivery != nullptr ? *delivery : content.emplace<Delivery>(MessageArrived{});
+}
+
+}  // namespace
 
 void Engine::EventEffects::send(PeerId peer, Message message) {
     const Connections::End from{.who = who_, .peer = peer};
@@ -15,9 +25,17 @@ void Engine::EventEffects::send(PeerId peer, Message message) {
     const auto arrival = engine_.connections_.send(from, moment_, bytes);
     engine_.listener_.sent(who_, arrival.end.who, message, moment_, arrival.at);
     const bool is_awaited = engine_.is_relevant(who_, arrival.end.who, message);
-    engine_.schedule<Delivery>(arrival.at, EventKind::message, arrival.end.who, who_,
-                               MessageArrived{arrival.end.peer, std::move(message)},
-                               static_cast<std::uint32_t>(bytes), is_awaited);
+    const PeerId sender = arrival.end.peer;
+    const auto hint =
+        visit_inline([&](const auto& each) { return EventHint{sender, each}; }, message);
+    Delivery& delivery = as_delivery(
+        engine_.timeline_.schedule(arrival.at, EventKind::message, arrival.end.who, who_, hint));
+    auto& arrived = std::get<MessageArrived>(delivery.event);
+    arrived.peer = sender;
+    arrived.message = std::move(message);
+    delivery.bytes = static_cast<std::uint32_t>(bytes);
+    delivery.is_awaited = is_awaited;
+    engine_.awaited_.add(delivery);
 }
 
 void Engine::EventEffects::disconnect(PeerId peer, Misconduct why) {
@@ -27,13 +45,12 @@ void Engine::EventEffects::disconnect(PeerId peer, Misconduct why) {
 
 // `at` is a time of the participant's own clock.
 void Engine::EventEffects::set_timer(Timer timer, Time at) {
-    engine_.schedule<LocalEvent>(at - place().skew, EventKind::timer, who_, who_, TimerFired{timer},
-                                 place().incarnation);
+    engine_.timeline_.schedule_timer(at - place().skew, who_, timer);
 }
 
 // One sync makes safe what is stored in one event, and messages sent after it wait for it.
 void Engine::EventEffects::store(BlockIndex block) {
-    const auto appended = place().disk.append(block);
+    const auto appended = place().storage->disk.append(block);
     CHECK(appended, "simulated disks have room");
     if (stored_) return;
     stored_ = true;
@@ -72,11 +89,9 @@ void Engine::EventEffects::dial(const NetworkAddress& address) {
     engine_.call(who_, address, moment_);
 }
 
-void Engine::EventEffects::finish() {
-    place().busy_until = moment_;
-    if (!stored_) return;
+void Engine::EventEffects::schedule_sync() {
     engine_.schedule<DiskSynced>(moment_, EventKind::disk_synced, who_, who_, place().incarnation,
-                                 static_cast<std::uint32_t>(place().disk.appended()));
+                                 static_cast<std::uint32_t>(place().storage->disk.appended()));
 }
 
 }  // namespace bezant::sim

@@ -23,12 +23,17 @@ public:
     void dial(const NetworkAddress& address) override;
 
     /// To be called after the event: keeps the participant busy for the time that the event took.
-    void finish();
+    void finish() {
+        place().busy_until = moment_;
+        if (stored_) schedule_sync();
+    }
 
     [[nodiscard]] bool tip_moved() const { return tip_moved_; }
 
 private:
     [[nodiscard]] Place& place() { return engine_.places_[who_]; }
+
+    void schedule_sync();
 
     Engine& engine_;
     ParticipantId who_;

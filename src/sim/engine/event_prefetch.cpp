@@ -2,59 +2,53 @@
 #include "sim/engine/event_prefetch.hpp"
 
 #include "base/prefetch.hpp"
+#include "node/prefetching.hpp"
 
 namespace bezant::sim {
+namespace {
 
-void EventPrefetch::advance() const {
-    constexpr std::uint32_t many = 2'000;
-    constexpr std::size_t to_event = 26;
-    constexpr std::size_t to_place = 21;
-    constexpr std::size_t to_actor = 17;
-    constexpr std::size_t to_state = 13;
-    constexpr std::size_t to_tables = 9;
-    constexpr std::size_t to_entries = 5;
-    static_assert(to_event < Timeline::Queue::known_ahead);
-    if (places_.size() < many) return;
-    if (const auto* coming = timeline_.peek(to_event)) timeline_.prefetch_entry(coming->slot);
-    if (const auto* coming = peek_at_participants(to_place)) {
-        prefetch(&places_[coming->order.destination()], cache_line_bytes);
-        connections_.expect_table(coming->order.destination());
-    }
-    if (const auto* coming = peek_at_participants(to_actor)) {
-        prefetch(places_[coming->order.destination()].actor.get(), cache_line_bytes);
-        connections_.expect_entries(coming->order.destination());
-    }
-    if (const auto* coming = peek_at_participants(to_state)) foresee(*coming, PrefetchStep::state);
-    if (const auto* coming = peek_at_participants(to_tables)) {
-        foresee(*coming, PrefetchStep::tables);
-        if (const auto end = end_of(*coming)) connections_.expect_link(*end);
-    }
-    if (const auto* coming = peek_at_participants(to_entries))
-        foresee(*coming, PrefetchStep::entries);
+/// Prefetches the list of payments in a message.
+void prefetch_list_in(const Delivery& delivery) {
+    const Message& message = std::get<MessageArrived>(delivery.event).message;
+    if (const auto* inventory = std::get_if<Inventory>(&message))
+        prefetch_line(inventory->payments.data());
+    if (const auto* request = std::get_if<GetData>(&message))
+        prefetch_line(request->payments.data());
 }
 
-/// Returns the event that comes after `others` more, if it is for a participant.
-const EventPrefetch::Coming* EventPrefetch::peek_at_participants(std::size_t others) const {
-    const auto* coming = timeline_.peek(others);
-    return coming != nullptr && coming->order.destination() < places_.size() ? coming : nullptr;
-}
+}  // namespace
 
-/// Returns the connection that an event is about.
-std::optional<Connections::End> EventPrefetch::end_of(const Coming& coming) const {
-    const ParticipantId who = coming.order.destination();
-    const Event* event = participant_event(timeline_.content(coming.slot));
-    if (event == nullptr) return std::nullopt;
-    if (const auto* arrived = std::get_if<MessageArrived>(event))
-        return Connections::End{.who = who, .peer = arrived->peer};
-    if (const auto* fired = std::get_if<TimerFired>(event))
-        return Connections::End{.who = who, .peer = fired->timer.peer};
-    return std::nullopt;
-}
-
-void EventPrefetch::foresee(const Coming& coming, PrefetchStep step) const {
-    const Actor* actor = places_[coming.order.destination()].actor.get();
-    const Event* event = participant_event(timeline_.content(coming.slot));
-    if (actor != nullptr && event != nullptr) actor->expect(*event, step);
+void EventPrefetch::take_steps() const {
+    const auto coming = timeline_.coming();
+    const auto before = [&](std::size_t steps_left, const auto& step) {
+        const std::size_t at = steps_left * events_per_step - 1;
+        if (at >= coming.size()) return;
+        const ParticipantId who = coming[at].order.destination();
+        if (who != timeline_.world()) step(coming[at], who, places_[who]);
+    };
+    before(4, [&](const auto& event, ParticipantId who, const Place& place) {
+        prefetch(&place);
+        prefetch(&timeline_.sequence_of(who));
+        connections_.prefetch_table(who);
+        timeline_.prefetch_entry(event.has_payload() ? event.slot : 0);
+    });
+    before(3, [&](const auto&, ParticipantId, const Place& place) {
+        prefetch_line(place.actor.get());
+        if (place.state != nullptr) prefetch_state(*place.state);
+    });
+    before(2, [&](const auto& event, ParticipantId who, const Place& place) {
+        if (place.state == nullptr) return;
+        if (prefetch_subject(*place.state, event.hint))
+            connections_.prefetch_entry({.who = who, .peer = event.hint.peer()});
+        if (event.order.kind() != EventKind::message) return;
+        prefetch_list_in(std::get<Delivery>(timeline_.content(event.slot)));
+        if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_table(who);
+    });
+    before(1, [&](const auto& event, ParticipantId who, const Place& place) {
+        if (!event.hint.offers_payment() || place.state == nullptr) return;
+        prefetch_admission(*place.state, event.hint);
+        if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_entry(who);
+    });
 }
 
 }  // namespace bezant::sim

@@ -2,9 +2,9 @@
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <vector>
 
+#include "sim/engine/engine_listener.hpp"
 #include "sim/engine/place.hpp"
 #include "sim/engine/timeline.hpp"
 #include "sim/links/connections.hpp"
@@ -19,24 +19,37 @@ namespace bezant::sim {
 /// saves, and is not done.
 class EventPrefetch {
 public:
+    /// How many of the coming events the timeline should know.
+    [[nodiscard]] static std::size_t events_ahead(std::size_t participants) {
+        return participants < participants_min ? 0 : steps * events_per_step;
+    }
+
     /// All must outlive this.
     EventPrefetch(const Timeline& timeline, const std::vector<Place>& places,
-                  const Connections& connections)
-        : timeline_(timeline), places_(places), connections_(connections) {}
+                  const Connections& connections, const EngineListener& listener)
+        : timeline_(timeline),
+          places_(places),
+          connections_(connections),
+          listener_(listener),
+          is_on_(events_ahead(places.size()) > 0) {}
 
     /// Does the next step for each of the coming events; to be called once an event.
-    void advance() const;
+    void advance() const {
+        if (is_on_) take_steps();
+    }
 
 private:
-    using Coming = Timeline::Queue::Popped;
+    static constexpr std::size_t participants_min = 200;
+    static constexpr std::size_t steps = 4;
+    static constexpr std::size_t events_per_step = 2;
 
-    [[nodiscard]] const Coming* peek_at_participants(std::size_t others) const;
-    [[nodiscard]] std::optional<Connections::End> end_of(const Coming& coming) const;
-    void foresee(const Coming& coming, PrefetchStep step) const;
+    void take_steps() const;
 
     const Timeline& timeline_;
     const std::vector<Place>& places_;
     const Connections& connections_;
+    const EngineListener& listener_;
+    bool is_on_;
 };
 
 }  // namespace bezant::sim

@@ -1,59 +1,69 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <compare>
+#include <span>
 
 #include "base/check.hpp"
-#include "base/prefetch.hpp"
+#include "node/event_hint.hpp"
 #include "sim/engine/event_order.hpp"
 #include "sim/engine/radix_heap.hpp"
 #include "sim/engine/slab.hpp"
 
 namespace bezant::sim {
 
-/// A queue of events to come, each with a payload, that returns them in their total order. It
-/// allocates memory only when it is longer than ever before.
-///
-/// Keys of 24 bytes lie in a radix heap. To pop one event and push another takes 72 ns among 20,000
-/// events, 179 ns among 100,000 and 255 ns among a million; std::priority_queue takes 95, 247 and
-/// 1,080 ns (bench/event_queue_bench.cpp).
+/// A queue of events to come that returns them in their total order. Keys of 32 bytes lie in a
+/// radix heap; payloads do not move.
 template <class Payload>
 class EventQueue {
 public:
     using Slot = typename Slab<Payload>::Slot;
 
-    /// `peek` mostly knows this many of the next events.
-    static constexpr std::size_t known_ahead = 32;
+    static constexpr Slot no_slot = UINT32_MAX;
 
     struct Popped {
-        EventOrder order;
-        Slot slot = 0;
+        [[no_unique_address]] EventOrder order;
+        Slot slot = no_slot;  ///< of the payload
+        EventHint hint;
 
+        [[nodiscard]] bool has_payload() const { return slot != no_slot; }
         [[nodiscard]] std::uint64_t microseconds() const { return order.microseconds(); }
-        friend auto operator<=>(const Popped&, const Popped&) = default;
+        friend bool operator<(const Popped& left, const Popped& right) {
+            return left.order < right.order;
+        }
     };
+    static_assert(sizeof(Popped) == 32);
+
+    /// `coming()` will know `ahead` events if they follow each other closely.
+    explicit EventQueue(std::size_t ahead = 0) : keys_(ahead) {}
 
     /// Adds an event and returns its payload for the caller to assign. The event must come after
     /// the last one popped, and no other may have its place in the order.
-    Payload& push(const EventOrder& order) {
+    Payload& push(const EventOrder& order, EventHint hint = {}) {
         const Slot slot = payloads_.take();
-        keys_.push({order, slot});
+        keys_.push({order, slot, hint});
         return payloads_[slot];
+    }
+
+    /// Adds an event of which the hint says everything.
+    void push_without_payload(const EventOrder& order, EventHint hint) {
+        keys_.push({order, no_slot, hint});
     }
 
     [[nodiscard]] bool empty() const { return keys_.empty(); }
     [[nodiscard]] std::size_t size() const { return keys_.size(); }
 
-    /// Returns the event that comes after `others` more, or null if it is not known yet. Does not
-    /// touch its payload.
-    [[nodiscard]] const Popped* peek(std::size_t others) const { return keys_.peek(others); }
-    /// Prefetches a payload into the processor's cache.
-    void prefetch_entry(Slot slot) const { prefetch(&payloads_[slot]); }
+    /// The next events in their order. Those that were added at short notice may be missing.
+    [[nodiscard]] std::span<const Popped> coming() const { return keys_.sorted(); }
 
-    /// Calls `function` with the order and the payload of every event to come, in no order.
+    /// Prefetches a payload into the processor's cache.
+    void prefetch_entry(Slot slot) const { payloads_.prefetch_value(slot); }
+
+    /// Calls `function` with the order and the payload of every event that has one, in no order.
     template <class Function>
     void for_each(const Function& function) const {
-        keys_.for_each([&](const Popped& key) { function(key.order, payloads_[key.slot]); });
+        keys_.for_each([&](const Popped& key) {
+            if (key.has_payload()) function(key.order, payloads_[key.slot]);
+        });
     }
 
     /// Removes and returns the next event; there must be one. Its payload stays valid until it is
@@ -73,7 +83,7 @@ public:
     void release(Slot slot) { payloads_.give_back(slot); }
 
 private:
-    RadixHeap<Popped, known_ahead> keys_;
+    RadixHeap<Popped> keys_;
     Slab<Payload> payloads_;
     EventOrder last_;
     bool popped_any_ = false;

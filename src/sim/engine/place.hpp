@@ -12,16 +12,25 @@
 
 namespace bezant::sim {
 
-/// What the engine keeps for each participant. What every event reads comes first, in one cache
-/// line.
-struct alignas(cache_line_bytes) Place {
-    std::unique_ptr<Actor> actor;  ///< null while the participant does not run
+/// What the engine keeps for each participant and seldom reads.
+struct PlaceStorage {
     Inbox inbox;
-    Time busy_until;
-    Duration skew{};  ///< how far its clock is ahead
-    Incarnation incarnation = 0;
     SimulatedDisk disk;
     Time peers_stored_at;  ///< when it last wrote its address book
 };
+
+/// What the engine keeps for each participant. It fills one cache line, which every event reads.
+struct alignas(cache_line_bytes) Place {
+    std::unique_ptr<Actor> actor;             ///< null while the participant does not run
+    const ParticipantState* state = nullptr;  ///< of an HonestActor, for prefetching
+    Time busy_until;
+    Duration skew{};  ///< how far its clock is ahead
+    Incarnation incarnation = 0;
+    /// The sequence of its last event before this start. Timers up to it are dropped.
+    std::uint32_t sequence_at_start = 0;
+    bool has_waiting_events = false;  ///< in its inbox
+    std::unique_ptr<PlaceStorage> storage = std::make_unique<PlaceStorage>();
+};
+static_assert(sizeof(Place) == cache_line_bytes);
 
 }  // namespace bezant::sim

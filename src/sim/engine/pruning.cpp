@@ -23,9 +23,8 @@ Pruning::Pruning(const Scenario& scenario, bool is_attacked, const Engine& engin
       count_min_(scenario.participant.transactions_in_memory_min),
       prune_at_(count_min_) {}
 
-std::optional<BlockIndex> Pruning::due() {
+std::optional<BlockIndex> Pruning::common_block() {
     const Archive& archive = engine_.archive();
-    if (!is_allowed_ || archive.transactions().known_count() < prune_at_) return std::nullopt;
     auto settled = archive.all_judged() ? engine_.agreement().common_ancestor() : std::nullopt;
     if (!settled) done();
     return settled;

@@ -22,9 +22,15 @@ public:
     /// Keeps everything from now on.
     void stop() { is_allowed_ = false; }
 
-    /// Returns a block that all build on once memory holds twice as many transactions as after the
-    /// last pruning; what is below that block can go. Costs next to nothing at other times.
-    [[nodiscard]] std::optional<BlockIndex> due();
+    /// Whether memory holds twice as many transactions as after the last pruning.
+    [[nodiscard]] bool is_due() const {
+        return is_allowed_ && engine_.archive().transactions().known_count() >= prune_at_;
+    }
+
+    /// Returns a block that all build on; what is below it can go. If there is none, pruning is put
+    /// off.
+    [[nodiscard]] std::optional<BlockIndex> common_block();
+
     /// To be called after the archive has been pruned.
     void done();
 

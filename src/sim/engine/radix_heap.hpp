@@ -5,30 +5,38 @@
 #include <array>
 #include <bit>
 #include <cstdint>
-#include <functional>
+#include <span>
 #include <vector>
 
 #include "base/check.hpp"
+#include "base/prefetch.hpp"
+#include "sim/engine/tick_sort.hpp"
 
 namespace bezant::sim {
 
 /// A priority queue for keys that are never earlier than the last one popped: a radix heap (Ahuja,
-/// Mehlhorn, Orlin, Tarjan 1990) with digits of four bits.
+/// Mehlhorn, Orlin, Tarjan 1990) of ticks (tick_sort.hpp), with digits of six bits.
 ///
-/// Keys lie in unsorted buckets, by the highest digit in which their time differs from a base time,
-/// and by the value of that digit. The first bucket is sorted if it is small; otherwise its keys
-/// move to buckets of lower digits. Unlike a binary heap it reads memory in order. It allocates
-/// memory only when it is larger than ever before. Figures: bench/event_queue_bench.cpp.
+/// Keys lie in unsorted buckets, by the highest digit in which their tick differs from a base, and
+/// by the value of that digit. A bucket of the lowest digit is one tick, and is sorted when it is
+/// the first. The keys of any other first bucket move to buckets of lower digits. Unlike a binary
+/// heap it reads memory in order. Figures: bench/event_queue_bench.cpp.
 ///
-/// Keys must be ordered, first by their `microseconds()`. Whenever one is popped, at least `ahead`
-/// of the next keys are sorted already, if there are as many and they are not too close in time.
-template <class Key, std::size_t ahead = 1>
+/// Keys must be ordered by `<`, first by their `microseconds()`.
+template <class Key>
 class RadixHeap {
 public:
-    void push(const Key& key) {
+    /// Keeps at least `ahead` keys sorted for `sorted()`, if that many are due within 16 ms.
+    explicit RadixHeap(std::size_t ahead = 0) : ahead_(ahead) {}
+
+    [[gnu::always_inline]] void push(const Key& key) {
         CHECK(key.microseconds() >= last_, "time does not go back");
-        place(key);
         ++size_;
+        const std::uint64_t tick = tick_of(key);
+        const bool is_late = tick < sorted_until_;
+        // With push_back the key would be built on the stack, and copying it from there stalls.
+        (is_late ? late_ : bucket_for(tick)).emplace_back() = key;
+        if (is_late) std::ranges::push_heap(late_, is_later);
     }
 
     [[nodiscard]] bool empty() const { return size_ == 0; }
@@ -37,24 +45,21 @@ public:
     /// Removes and returns the first key; there must be one.
     Key pop() {
         CHECK(size_ != 0, "an empty heap has no first key");
-        while (run_.size() < ahead && filled_digits_ != 0 && advance()) {
-        }
-        const Key key = take_first();
+        if (sorted().size() <= ahead_) sort_more();
+        const bool is_late = !late_.empty() && (sorted().empty() || late_.front() < run_[next_]);
+        const Key key = is_late ? pop_late() : run_[next_++];
         --size_;
         last_ = key.microseconds();
         return key;
     }
 
-    /// Returns the key that will be popped after `others` more, unless an earlier one is added.
-    /// Null if it is not sorted yet.
-    [[nodiscard]] const Key* peek(std::size_t others) const {
-        return late_.empty() && others < run_.size() ? &run_[run_.size() - 1 - others] : nullptr;
-    }
+    /// The next keys in their order, without those that were added after their tick was sorted.
+    [[nodiscard]] std::span<const Key> sorted() const { return std::span{run_}.subspan(next_); }
 
     /// Calls `function` with every key, in no order.
     template <class Function>
     void for_each(const Function& function) const {
-        for (const Key& key : run_) function(key);
+        for (const Key& key : sorted()) function(key);
         for (const Key& key : late_) function(key);
         for (const auto& by_value : buckets_)
             for (const std::vector<Key>& bucket : by_value)
@@ -62,114 +67,87 @@ public:
     }
 
 private:
-    static constexpr unsigned digit_bits = 4;
+    static constexpr unsigned digit_bits = 6;
     static constexpr unsigned digit_values = 1U << digit_bits;
-    static constexpr unsigned digits = 64 / digit_bits;
-    static constexpr std::size_t run_max = 32 + ahead;
+    static constexpr unsigned digits = (64 - tick_bits + digit_bits - 1) / digit_bits;
+    /// Sorting further ahead would send too many new keys to the slower binary heap.
+    static constexpr std::uint64_t ticks_ahead_max = 4;
+    static constexpr auto is_later = [](const Key& left, const Key& right) { return right < left; };
 
-    /// Puts a key where it belongs. Keys before run_end_ are in the run, which is sorted with the
-    /// first key at the back; those that came when the run was full and could not be shortened are
-    /// in the heap late_. All others differ from base_: they are in the bucket of the highest digit
-    /// that differs, and of its value.
-    void place(const Key& key) {
-        if (key.microseconds() >= run_end_) return put_into_bucket(key);
-        if (run_.size() < run_max) {
-            run_.insert(std::ranges::lower_bound(run_, key, std::greater<>{}), key);
-        } else if (run_bits_ > 0) {
-            shorten_run();
-            place(key);
-        } else {
-            late_.push_back(key);
-            std::ranges::push_heap(late_, std::greater<>{});
-        }
+    [[nodiscard]] static std::uint64_t tick_of(const Key& key) {
+        return key.microseconds() >> tick_bits;
     }
 
-    void put_into_bucket(const Key& key) {
-        const std::uint64_t difference = key.microseconds() ^ base_;
-        const auto digit = static_cast<unsigned>(std::bit_width(difference) - 1) / digit_bits;
-        const auto value =
-            static_cast<unsigned>(key.microseconds() >> (digit * digit_bits)) % digit_values;
-        buckets_[digit][value].push_back(key);
-        filled_[digit] |= 1U << value;
-        filled_digits_ |= 1U << digit;
+    /// Returns the bucket to which the caller adds a key of this tick.
+    [[gnu::always_inline]] std::vector<Key>& bucket_for(std::uint64_t tick) {
+        const auto digit =
+            static_cast<unsigned>(std::bit_width((tick ^ base_) | 1U) - 1) / digit_bits;
+        const auto value = static_cast<unsigned>(tick >> (digit * digit_bits)) % digit_values;
+        std::vector<Key>& bucket = buckets_[digit][value];
+        filled_[digit] |= std::uint64_t{1} << value;
+        constexpr std::size_t margin = cache_line_bytes / sizeof(Key);
+        if (bucket.capacity() - bucket.size() > margin)
+            prefetch_line(bucket.data() + bucket.size() + margin);
+        return bucket;
     }
 
-    /// Ends the run where a lower digit of base_ ends, and moves the later keys, possibly all, to
-    /// buckets.
-    void shorten_run() {
-        set_run_end(run_bits_ - digit_bits);
-        const auto is_later = [this](const Key& key) { return key.microseconds() >= run_end_; };
-        const auto sooner = std::ranges::partition_point(run_, is_later);
-        for (auto key = run_.begin(); key != sooner; ++key) put_into_bucket(*key);
-        run_.erase(run_.begin(), sooner);
-    }
-
-    /// Ends the run at the first time after base_ that differs from it in more than the lowest
-    /// `bits` bits.
-    void set_run_end(unsigned bits) {
-        run_bits_ = bits;
-        run_end_ = ((base_ >> bits) + 1) << bits;
-    }
-
-    Key take_first() {
-        if (late_.empty() || (!run_.empty() && run_.back() < late_.front())) {
-            const Key key = run_.back();
-            run_.pop_back();
-            return key;
-        }
-        std::ranges::pop_heap(late_, std::greater<>{});
+    [[gnu::noinline]] Key pop_late() {
+        std::ranges::pop_heap(late_, is_later);
         const Key key = late_.back();
         late_.pop_back();
         return key;
     }
 
-    /// Empties the first bucket; there must be one. Its keys go to the run or, if they are many and
-    /// their time is near, to buckets of lower digits. Returns false if there are many and their
-    /// time is not near: then nothing changes.
-    bool advance() {
-        const auto digit = static_cast<unsigned>(std::countr_zero(filled_digits_));
-        const auto value = static_cast<unsigned>(std::countr_zero(filled_[digit]));
-        const unsigned shift = digit * digit_bits;
-        const std::uint64_t span = std::uint64_t{1} << shift;
-        std::vector<Key>& bucket = buckets_[digit][value];
-        const std::uint64_t begin = bucket.front().microseconds() / span * span;
-        const bool is_small = digit == 0 || bucket.size() <= run_max;
-        // Keys that are added later and lie before base_ go to the run, and should be few.
-        const bool is_near =
-            (run_.empty() && late_.empty()) || begin <= last_ + span / digit_values;
-        if (!is_small && !is_near) return false;
-        filled_[digit] &= filled_[digit] - 1;
-        if (filled_[digit] == 0) filled_digits_ &= filled_digits_ - 1;
-        if (is_near) base_ = begin;
-        if (is_small) {
-            add_to_run(bucket);
-            run_bits_ = shift;
-            run_end_ = begin + span;
-        } else {
-            set_run_end(0);
-            for (const Key& key : bucket) place(key);
+    /// Empties the first buckets until the next key is known, and `ahead_` more if they are near.
+    [[gnu::noinline]] void sort_more() {
+        while (sorted().size() <= ahead_ && sorted().size() + late_.size() < size_) {
+            unsigned digit = 0;
+            while (filled_[digit] == 0) ++digit;
+            std::vector<Key>& bucket =
+                buckets_[digit][static_cast<unsigned>(std::countr_zero(filled_[digit]))];
+            const unsigned shift = digit * digit_bits;
+            const std::uint64_t begin = tick_of(bucket.front()) >> shift << shift;
+            const bool knows_next = !sorted().empty() || !late_.empty();
+            if (knows_next && begin > (last_ >> tick_bits) + ticks_ahead_max) return;
+            filled_[digit] &= filled_[digit] - 1;
+            base_ = sorted_until_ = begin;
+            if (digit == 0) {
+                add_to_run(bucket);
+            } else {
+                spread(bucket, digit);
+            }
         }
+    }
+
+    void add_to_run(std::vector<Key>& tick) {
+        if (next_ >= 4 * sorted().size()) {
+            run_.erase(run_.begin(), run_.begin() + static_cast<std::ptrdiff_t>(next_));
+            next_ = 0;
+        }
+        run_.insert(run_.end(), tick.begin(), tick.end());
+        sort_tick<Key>(tick, std::span{run_}.last(tick.size()));
+        tick.clear();
+        ++sorted_until_;
+    }
+
+    /// Moves keys to buckets of lower digits. A bucket of a high digit is rarely used and may have
+    /// held all keys, so it frees its memory.
+    void spread(std::vector<Key>& bucket, unsigned digit) {
+        for (const Key& key : bucket) bucket_for(tick_of(key)).push_back(key);
         bucket.clear();
-        return true;
+        if (digit > 1) bucket.shrink_to_fit();
     }
 
-    /// Adds keys that are all later than those in the run.
-    void add_to_run(std::vector<Key>& keys) {
-        std::ranges::sort(keys, std::greater<>{});
-        keys.insert(keys.end(), run_.begin(), run_.end());
-        run_.swap(keys);
-    }
-
-    std::vector<Key> run_;   ///< sorted, the first key at the back
-    std::vector<Key> late_;  ///< a heap of keys that found the run full
-    std::array<std::array<std::vector<Key>, digit_values>, digits> buckets_;
-    std::array<std::uint32_t, digits> filled_{};  ///< by digit; bit i: bucket i has keys
-    std::uint32_t filled_digits_ = 0;             ///< bit i: a bucket of digit i has keys
-    std::uint64_t base_ = 0;                      ///< no key in a bucket is earlier
-    std::uint64_t run_end_ = 1;                   ///< all keys before this time are sorted
-    unsigned run_bits_ = 0;   ///< lowest bits in which times from base_ to run_end_ differ
-    std::uint64_t last_ = 0;  ///< time of the last key popped
+    std::vector<Key> run_;  ///< sorted; those before next_ are popped
+    std::size_t next_ = 0;
+    std::vector<Key> late_;  ///< a binary heap of keys that came after their tick was sorted
+    std::size_t ahead_;
+    std::uint64_t base_ = 0;          ///< the tick by which keys are put into buckets
+    std::uint64_t sorted_until_ = 0;  ///< the buckets have all keys from this tick on
+    std::uint64_t last_ = 0;          ///< time of the last key popped
     std::size_t size_ = 0;
+    std::array<std::uint64_t, digits> filled_{};  ///< by digit; bit i: bucket i has keys
+    std::array<std::array<std::vector<Key>, digit_values>, digits> buckets_;
 };
 
 }  // namespace bezant::sim

@@ -1,8 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -25,13 +27,21 @@ public:
         return slot;
     }
 
-    void give_back(Slot slot) { free_.push_back(slot); }
+    void give_back(Slot slot) {
+        free_.push_back(slot);
+        if (--until_sorting_ == 0) prefer_low_slots();
+    }
 
     [[nodiscard]] Value& operator[](Slot slot) {
         return (*chunks_[slot / chunk_size])[slot % chunk_size].value;
     }
     [[nodiscard]] const Value& operator[](Slot slot) const {
         return (*chunks_[slot / chunk_size])[slot % chunk_size].value;
+    }
+
+    /// Prefetches a value into the processor's cache.
+    void prefetch_value(Slot slot) const {
+        prefetch(&(*chunks_[slot / chunk_size])[slot % chunk_size]);
     }
 
 private:
@@ -43,7 +53,15 @@ private:
     };
     using Chunk = std::array<Place, chunk_size>;
 
-    void grow() {
+    /// After a burst, the few slots in use would stay scattered over many pages of memory. Sorting
+    /// is so rare that it costs less than a comparison for each use of a slot.
+    [[gnu::noinline]] void prefer_low_slots() {
+        constexpr std::size_t uses_per_slot = 64;
+        std::ranges::sort(free_, std::greater{});
+        until_sorting_ = uses_per_slot * chunks_.size() * chunk_size;
+    }
+
+    [[gnu::noinline]] void grow() {
         const auto first = static_cast<Slot>(chunks_.size() * chunk_size);
         chunks_.push_back(std::make_unique<Chunk>());
         for (Slot i = chunk_size; i-- > 0;) free_.push_back(first + i);
@@ -51,6 +69,7 @@ private:
 
     std::vector<std::unique_ptr<Chunk>> chunks_;
     std::vector<Slot> free_;
+    std::size_t until_sorting_ = chunk_size;  ///< slots to be given back
 };
 
 }  // namespace bezant::sim

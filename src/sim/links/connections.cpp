@@ -102,12 +102,22 @@ Connections::Ends Connections::open(EdgeIndex edge, ParticipantId caller) {
     for (std::size_t side = 0; side < ends.size(); ++side) {
         const ParticipantId who = participant(link.ends, side);
         link.peers[side] = open_[who].add(edge);
-        link.directions[side].reset();
         ends[side] = {.who = who, .peer = link.peers[side]};
     }
+    set_route(ends[0], ends[1], link.qualities[0]);
+    set_route(ends[1], ends[0], link.qualities[1]);
     link.used = true;
     link.caller = caller;
     return ends;
+}
+
+void Connections::set_route(End from, End to, const LinkQuality& quality) {
+    OpenConnections::Entry& route = open_[from.who][from.peer];
+    route.other = to.who;
+    route.peer_of_other = to.peer;
+    route.latency = quality.latency;
+    route.law = quality.law;
+    route.bandwidth_bps = quality.bandwidth_bps;
 }
 
 std::vector<Connections::End> Connections::close(EdgeIndex edge) {
@@ -149,17 +159,20 @@ std::vector<ConnectedPeer> Connections::peers_of(ParticipantId who) const {
     return peers;
 }
 
-Connections::Arrival Connections::send(End from, Time leave, std::size_t bytes) {
-    Link& link = links_[edge(from)];
-    const std::size_t side = from.who == link.ends.low ? 0 : 1;
-    LinkDirection& direction = link.directions[side];
-    const LinkQuality& quality = link.qualities[side];
+[[gnu::flatten]] Connections::Arrival Connections::send(End from, Time leave, std::size_t bytes) {
+    OpenConnections::Entry& route = open_[from.who][from.peer];
+    LinkDirection& direction = route.direction;
+    const LinkQuality quality{.latency = route.latency,
+                              .law = route.law,
+                              .jitter = settings_.jitter,
+                              .bandwidth_bps = route.bandwidth_bps,
+                              .loss = settings_.loss,
+                              .retransmit_after = settings_.retransmit_after};
     Random& random = randoms_[from.who];
     const Time at = uploads_.empty()
                         ? direction.send(leave, bytes, quality, random)
                         : direction.send(uploads_[from.who], leave, bytes, quality, random);
-    return {.end = {.who = participant(link.ends, 1 - side), .peer = link.peers[1 - side]},
-            .at = at};
+    return {.end = {.who = route.other, .peer = route.peer_of_other}, .at = at};
 }
 
 }  // namespace bezant::sim

@@ -88,16 +88,12 @@ public:
     /// arrives.
     Arrival send(End from, Time leave, std::size_t bytes);
 
-    // The three steps to prefetch what a use of `end` needs. The end need not be open.
+    // The two steps to prefetch what a use of `end` needs. The end need not be open.
 
     /// Prefetches the participant's table of connections.
-    void expect_table(ParticipantId who) const { prefetch(&open_[who]); }
-    /// Prefetches the entries of that table, which must be in the cache.
-    void expect_entries(ParticipantId who) const { open_[who].prefetch_lookup(); }
-    /// Prefetches the link; the entries must be in the cache.
-    void expect_link(End end) const {
-        if (is_open(end)) prefetch(&links_[edge(end)]);
-    }
+    void prefetch_table(ParticipantId who) const { prefetch(&open_[who]); }
+    /// Prefetches the entry in that table, which must be in the cache.
+    void prefetch_entry(End end) const { open_[end.who].prefetch_entry(end.peer); }
 
     /// The link of a connection; the end must be open.
     [[nodiscard]] EdgeIndex edge(End end) const { return open_[end.who].edge(end.peer); }
@@ -112,14 +108,14 @@ public:
 private:
     struct Link {
         Edge ends;
-        std::array<PeerId, 2> peers;              ///< the last connection's number at each end
-        std::array<LinkQuality, 2> qualities;     ///< from the lower end, from the higher
-        std::array<LinkDirection, 2> directions;  ///< from the lower end, from the higher
-        bool used = false;                        ///< whether there has been a connection
-        ParticipantId caller = 0;                 ///< the end that asked for the last connection
+        std::array<PeerId, 2> peers;           ///< the last connection's number at each end
+        std::array<LinkQuality, 2> qualities;  ///< from the lower end, from the higher
+        bool used = false;                     ///< whether there has been a connection
+        ParticipantId caller = 0;              ///< the end that asked for the last connection
     };
 
     EdgeIndex add_link(Edge ends, const LinkTraits& traits, Random& random);
+    void set_route(End from, End to, const LinkQuality& quality);
     [[nodiscard]] EdgeIndex free_number();
     [[nodiscard]] Random random_of(Edge pair) const;
     [[nodiscard]] std::span<const EdgeIndex> links_of(ParticipantId who, ParticipantId other) const;

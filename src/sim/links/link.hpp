@@ -61,9 +61,6 @@ public:
     Time send(Upload& upload, Time leave, std::size_t bytes, const LinkQuality& quality,
               Random& random);
 
-    /// Forgets what is under way, for a new connection.
-    void reset() { *this = {}; }
-
 private:
     Upload upload_;
     Time last_arrival_;  ///< no later message arrives before

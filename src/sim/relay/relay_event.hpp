@@ -28,6 +28,7 @@ public:
     static constexpr unsigned end_bits = 24;    ///< for the number of a participant
     static constexpr std::size_t places_max = std::size_t{1} << place_bits;
 
+    RelayEvent() = default;
     RelayEvent(std::uint64_t at_us, RelayEventKind kind, std::uint32_t block_place,
                ParticipantId to, ParticipantId from)
         : at_us_(at_us),
@@ -53,8 +54,8 @@ private:
         return static_cast<ParticipantId>(bits) & ((1U << end_bits) - 1);
     }
 
-    std::uint64_t at_us_;
-    std::uint64_t what_;
+    std::uint64_t at_us_ = 0;
+    std::uint64_t what_ = 0;
 };
 
 }  // namespace bezant::sim

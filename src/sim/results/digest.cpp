@@ -4,6 +4,8 @@
 #include <variant>
 #include <vector>
 
+#include "node/visit_inline.hpp"
+
 namespace bezant::sim {
 
 namespace {
@@ -21,7 +23,7 @@ public:
     void operator()(const PeerDisconnected& event) { words(event.peer.value); }
     void operator()(const MessageArrived& event) {
         words(event.peer.value, event.message.index());
-        std::visit(*this, event.message);
+        visit_inline(*this, event.message);
     }
     void operator()(const TimerFired& event) {
         words(static_cast<std::uint64_t>(event.timer.kind), event.timer.peer.value);
@@ -136,18 +138,20 @@ private:
 
 }  // namespace
 
-void RunDigest::add(const EventOrder& order, Time at, const Event& event) {
+[[gnu::flatten]] void RunDigest::add(const EventOrder& order, Time at, const Event& event) {
     add(order, at);
-    std::visit(Contents{mixer_}, event);
+    visit_inline(Contents{mixer_}, event);
 }
 
 void RunDigest::add(const EventOrder& order, Time at) {
-    note_facts();
+    if (blocks_seen_ < archive_.blocks().size() ||
+        transactions_seen_ < archive_.transactions().size())
+        note_facts();
     mixer_.word(static_cast<std::uint64_t>(at.microseconds));
     mixer_.word(order.ends());
 }
 
-void RunDigest::note_facts() {
+[[gnu::noinline]] void RunDigest::note_facts() {
     for (; blocks_seen_ < archive_.blocks().size(); ++blocks_seen_) {
         mixer_.bytes(archive_.blocks()[BlockIndex{blocks_seen_}].hash);
     }

@@ -281,6 +281,36 @@ TEST_F(EngineTest, DropsEventsFromBeforeACrash) {
     EXPECT_THAT(logs[1].back(), "timer");
 }
 
+TEST_F(EngineTest, LetsTimersWaitWhileBusyAndDropsThemInACrash) {
+    scenario.cost.per_signature = seconds(10);
+    reactions[0] = [](const Event& event, Time at, Effects& effects) {
+        if (!std::holds_alternative<Started>(event)) return;
+        effects.set_timer({}, at + seconds(1));
+        effects.charge({.signatures = 1, .bytes = 0});
+    };
+    engine().start(0);
+    run_until(seconds(2));
+    engine().prune_below(genesis_index);
+    engine().crash(0);
+    engine().start(0);
+    run_until(seconds(11));
+    EXPECT_THAT(logs[0], ElementsAre("started", "started"));
+    run_until(seconds(13));
+    EXPECT_THAT(logs[0], ElementsAre("started", "started", "timer"));
+}
+
+TEST_F(EngineTest, DropsATimerThatWasTheLastEffectBeforeACrash) {
+    reactions[0] = [](const Event& event, Time at, Effects& effects) {
+        if (std::holds_alternative<Started>(event)) effects.set_timer({}, at + seconds(5));
+    };
+    engine().start(0);
+    run_until(seconds(2));
+    engine().crash(0);
+    engine().start(0);
+    run_until(seconds(10));
+    EXPECT_THAT(logs[0], ElementsAre("started", "started", "timer"));
+}
+
 TEST_F(EngineTest, LosesUnsyncedBlocksInACrash) {
     const BlockIndex first = ledger.add_good_block(genesis_index);
     const BlockIndex second = ledger.add_good_block(first);

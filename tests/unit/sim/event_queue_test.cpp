@@ -20,7 +20,7 @@ EventOrder order_at(std::int64_t at, EventKind kind = EventKind::message, std::u
 }
 
 std::uint64_t pop_value(Queue& queue) {
-    const auto [order, slot] = queue.pop();
+    const auto [order, slot, hint] = queue.pop();
     const std::uint64_t value = queue.payload(slot);
     queue.release(slot);
     return value;
@@ -53,23 +53,18 @@ std::int64_t random_delay(Random& random) {
     return random.chance(1, 4) ? 0 : static_cast<std::int64_t>(random.below(scale));
 }
 
-/// Checks that `peek` predicts the events that are popped.
+/// Checks that the coming events are in order, and that each is still in the queue.
 void expect_good_forecast(const Queue& queue,
                           const std::set<std::pair<EventOrder, std::uint64_t>>& twin) {
-    std::size_t others = 0;
-    for (const auto& [order, value] : twin) {
-        const auto* coming = queue.peek(others++);
-        if (coming == nullptr) return;
-        ASSERT_EQ(coming->order, order);
-        ASSERT_EQ(queue.payload(coming->slot), value);
-    }
-    EXPECT_EQ(queue.peek(others), nullptr);
+    EXPECT_TRUE(std::is_sorted(queue.coming().begin(), queue.coming().end()));
+    for (const auto& coming : queue.coming())
+        ASSERT_TRUE(twin.contains({coming.order, queue.payload(coming.slot)}));
 }
 
 TEST(EventQueue, AgreesWithASortedSet) {
     for (std::uint64_t seed = 0; seed < bezant::test::seeds_to_try(100); ++seed) {
         Random random{seed};
-        Queue queue;
+        Queue queue{seed % 3 * 8};
         std::set<std::pair<EventOrder, std::uint64_t>> twin;
         std::int64_t now = 1'767'225'600'000'000;
         EventOrder last = order_at(now, EventKind::fault, 0, 0, 0);
@@ -84,7 +79,7 @@ TEST(EventQueue, AgreesWithASortedSet) {
                 queue.push(order) = sequence;
                 twin.emplace(order, sequence++);
             } else {
-                const auto [order, slot] = queue.pop();
+                const auto [order, slot, hint] = queue.pop();
                 ASSERT_EQ(order, twin.begin()->first) << "seed " << seed;
                 ASSERT_EQ(queue.payload(slot), twin.begin()->second);
                 queue.release(slot);
@@ -99,8 +94,9 @@ TEST(EventQueue, AgreesWithASortedSet) {
 }
 
 TEST(EventQueue, PeeksAtMostOfTheNextEvents) {
+    constexpr std::size_t ahead = 26;
     Random random{7};
-    Queue queue;
+    Queue queue{ahead};
     std::uint32_t sequence = 0;
     const auto put_in = [&](std::int64_t now) {
         queue.push(
@@ -110,10 +106,10 @@ TEST(EventQueue, PeeksAtMostOfTheNextEvents) {
     int known = 0;
     constexpr int steps = 100'000;
     for (int i = 0; i < steps; ++i) {
-        const auto [order, slot] = queue.pop();
+        const auto [order, slot, hint] = queue.pop();
         queue.release(slot);
         put_in(order.at().microseconds);
-        if (queue.peek(Queue::known_ahead - 6) != nullptr) ++known;
+        if (queue.coming().size() >= ahead) ++known;
     }
     EXPECT_GT(known, steps * 3 / 4);
 }
@@ -137,12 +133,54 @@ TEST(EventQueue, AgreesWithASortedSetForManyEventsAtOnce) {
             } else {
                 last = *twin.begin();
                 twin.erase(twin.begin());
-                const auto [order, slot] = queue.pop();
+                const auto [order, slot, hint] = queue.pop();
                 queue.release(slot);
                 ASSERT_EQ(order, last) << "seed " << seed;
             }
         }
     }
+}
+
+TEST(EventQueue, SortsAndForecastsEventsOfEveryDensity) {
+    for (std::uint64_t seed = 0; seed < bezant::test::seeds_to_try(40); ++seed) {
+        SCOPED_TRACE(seed);
+        Random random{seed};
+        Queue queue{8};
+        std::vector<EventOrder> twin;
+        const std::int64_t span = std::int64_t{1} << (seed % 20 + 4);
+        for (std::uint32_t sequence = 0; sequence < 3'000; ++sequence) {
+            const auto to = static_cast<std::uint32_t>(random.below(50));
+            twin.push_back(order_at(random.between(0, span), EventKind::timer, to, 0, sequence));
+            queue.push_without_payload(twin.back(), {});
+        }
+        std::ranges::sort(twin);
+        for (std::size_t next = 0; next < twin.size(); ++next) {
+            const auto coming = queue.coming();
+            for (std::size_t i = 0; i < std::min<std::size_t>(coming.size(), 8); ++i)
+                ASSERT_EQ(coming[i].order, twin.at(next + i));
+            ASSERT_EQ(queue.pop().order, twin[next]);
+        }
+    }
+}
+
+TEST(EventQueue, KeepsAWholeTimerInItsHint) {
+    const Timer timer{.kind = TimerKind::send_addresses, .peer = PeerId{UINT32_MAX}};
+    Queue queue;
+    queue.push_without_payload(order_at(1, EventKind::timer, 1, 1, UINT32_MAX), EventHint{timer});
+    const auto popped = queue.pop();
+    EXPECT_FALSE(popped.has_payload());
+    EXPECT_EQ(popped.order.sequence(), UINT32_MAX);
+    EXPECT_EQ(popped.hint.topic(), EventHint::Topic::timer);
+    EXPECT_EQ(popped.hint.timer(), timer);
+}
+
+TEST(Slab, ReturnsToItsFirstSlotsAfterABurst) {
+    Slab<int> slab;
+    std::vector<Slab<int>::Slot> slots(2'000);
+    for (auto& slot : slots) slot = slab.take();
+    for (const auto slot : slots) slab.give_back(slot);
+    for (int i = 0; i < 200'000; ++i) slab.give_back(slab.take());
+    for (Slab<int>::Slot slot = 0; slot < slots.size(); ++slot) ASSERT_EQ(slab.take(), slot);
 }
 
 TEST(EventQueue, KeepsAPayloadInPlaceWhileOthersAreAdded) {

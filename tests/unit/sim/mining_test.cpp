@@ -23,7 +23,7 @@ struct Find {
 std::vector<Find> run(Mining& mining, Timeline& timeline, std::size_t count) {
     std::vector<Find> finds;
     while (finds.size() < count && !timeline.empty()) {
-        const auto [order, slot] = timeline.next();
+        const auto [order, slot, hint] = timeline.next();
         const EventContent& content = timeline.content(slot);
         if (const auto* slice = std::get_if<SearchSlice>(&content)) {
             mining.slice(order.destination(), slice->search);
