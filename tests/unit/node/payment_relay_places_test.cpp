@@ -49,6 +49,15 @@ TEST(PaymentRelay, FindsTheNextPaymentFromEveryPlace) {
     }
 }
 
+TEST(PaymentRelay, DoesNotGoBackAfterLaterEntriesWereDropped) {
+    PaymentRelay relay;
+    for (std::uint32_t i = 0; i < 11; ++i) relay.add(TransactionIndex{i});
+    for (const std::uint32_t i : {0U, 1U, 2U, 3U, 4U, 9U}) relay.remove(TransactionIndex{i});
+    std::uint64_t place = 8;
+    EXPECT_EQ(relay.take_unknown(0, place, 10, [](TransactionIndex) { return true; }),
+              (std::vector{TransactionIndex{8}, TransactionIndex{10}}));
+}
+
 TEST(PaymentRelay, SkipsUnwantedPaymentsWithoutMarkingThem) {
     const auto even = [](TransactionIndex payment) { return payment.value % 2 == 0; };
     PaymentRelay relay;
