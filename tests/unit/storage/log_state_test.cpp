@@ -21,6 +21,7 @@ using test::TemporaryFolder;
 using testing::HasSubstr;
 
 constexpr std::size_t page_bytes = 4'096;
+constexpr std::size_t block_bytes = 32'768;
 
 Bytes read(const std::string& file) {
     std::ifstream in{file, std::ios::binary};
@@ -49,6 +50,21 @@ protected:
         }
         after_last = std::filesystem::file_size(log());
     }
+    /// Creates a new store whose first write ends at this byte of the log. Two short writes follow.
+    void make_store_with_first_write_up_to(std::size_t end) {
+        constexpr std::size_t bytes_beside_value = 26;
+        std::filesystem::remove_all(store);
+        auto database = Database::open(store, {.synced = false}).value();
+        const auto put = [&](std::string_view key, std::size_t bytes) {
+            Database::Batch batch{database};
+            batch.put(Family::coins, as_bytes(key), Bytes(bytes, 1));
+            ASSERT_TRUE(database.write(std::move(batch)));
+        };
+        put("0", end - bytes_beside_value);
+        ASSERT_EQ(std::filesystem::file_size(log()), end);
+        put("1", 10);
+        put("2", 10);
+    }
     [[nodiscard]] std::string log() const {
         std::vector<std::string> logs;
         for (const auto& entry : std::filesystem::directory_iterator{store})
@@ -71,6 +87,40 @@ protected:
 TEST_F(Log, IsWholeAfterClosing) {
     make_store(8);
     EXPECT_EQ(state_of_log(log()), LogState::whole);
+}
+
+// With seven bytes left in a block, the next write begins with an empty record.
+TEST_F(Log, IsWholeHoweverFewBytesAWriteLeavesInItsBlock) {
+    for (std::size_t left = 0; left <= 16; ++left) {
+        SCOPED_TRACE(testing::Message{} << left << " bytes left");
+        make_store_with_first_write_up_to(block_bytes - left);
+        const auto database = Database::open(store);
+        ASSERT_TRUE(database) << database.error().text;
+        EXPECT_FALSE(database->was_torn());
+        EXPECT_TRUE(database->get(Family::coins, as_bytes("2")));
+    }
+}
+
+TEST_F(Log, OpensIfItIsCutOffAroundAnEmptyRecord) {
+    make_store_with_first_write_up_to(block_bytes - 7);
+    const Bytes sound = read(log());
+    for (std::size_t size = block_bytes - 7; size <= block_bytes + 10; ++size) {
+        write(log(), ByteView{sound}.first(size));
+        const auto database = Database::open(store, {.access = Access::read});
+        ASSERT_TRUE(database) << size << " bytes: " << database.error().text;
+        EXPECT_TRUE(database->get(Family::coins, as_bytes("0")));
+        EXPECT_FALSE(database->get(Family::coins, as_bytes("1")));
+    }
+}
+
+TEST_F(Log, IsDamagedIfAnEmptyRecordIsChanged) {
+    make_store_with_first_write_up_to(block_bytes - 7);
+    const Bytes sound = read(log());
+    for (std::size_t bit = 8 * (block_bytes - 7); bit < 8 * block_bytes; ++bit) {
+        Bytes changed = sound;
+        changed[bit / 8] ^= static_cast<Byte>(1U << (bit % 8));
+        EXPECT_EQ(state_of(changed), LogState::damaged) << "bit " << bit;
+    }
 }
 
 TEST_F(Log, IsDamagedIfAnyByteIsChanged) {
