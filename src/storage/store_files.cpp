@@ -8,6 +8,8 @@
 #include <cerrno>
 #include <utility>
 
+#include "storage/table_check.hpp"
+
 namespace bezant::storage {
 
 namespace {
@@ -109,7 +111,12 @@ IOStatus StoreFiles::NewRandomAccessFile(const std::string& name,
                                          const rocksdb::FileOptions& options,
                                          std::unique_ptr<rocksdb::FSRandomAccessFile>* file,
                                          IODebugContext* debug) {
-    return note_error(target()->NewRandomAccessFile(name, options, file, debug));
+    auto status = note_error(target()->NewRandomAccessFile(name, options, file, debug));
+    if (!status.ok() || !name.ends_with(".sst")) return status;
+    std::uint64_t bytes = 0;
+    if (GetFileSize(name, {}, &bytes, debug).ok() && has_fatal_damage(**file, bytes))
+        return IOStatus::Corruption("the properties of a table are invalid", name);
+    return status;
 }
 
 IOStatus StoreFiles::NewWritableFile(const std::string& name, const rocksdb::FileOptions& options,

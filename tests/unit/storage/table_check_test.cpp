@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+// A damaged table is reported, and does not end the program at an assertion of RocksDB.
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "storage/database.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace bezant::storage {
+namespace {
+
+/// Creates a store with one table, and returns the table's path.
+std::filesystem::path make_table(const std::string& store) {
+    {
+        auto database = Database::open(store).value();
+        Database::Batch batch{database};
+        batch.put(Family::coins, as_bytes("key"), as_bytes("value"));
+        EXPECT_TRUE(database.write(std::move(batch)));
+    }
+    EXPECT_TRUE(Database::open(store)) << "it turns the log into a table";
+    for (const auto& entry : std::filesystem::directory_iterator{store})
+        if (entry.path().extension() == ".sst") return entry.path();
+    return {};
+}
+
+void flip_highest_bit(const std::filesystem::path& path, std::streamoff before_end) {
+    std::fstream file{path};
+    const int byte = file.seekg(-before_end, std::ios::end).get();
+    ASSERT_TRUE(file.seekp(-before_end, std::ios::end).put(static_cast<char>(byte ^ 0x80)));
+}
+
+std::optional<OpenFault> fault_of_reading(const std::string& store) {
+    const auto database = Database::open(store, {.access = Access::read});
+    if (!database) return database.error().fault;
+    const auto read = database->read_all();
+    return read ? std::nullopt : std::optional{read.error().fault};
+}
+
+TEST(Table, IsDamagedIfItsPropertiesAnnounceAHashIndex) {
+    const test::TemporaryFolder folder;
+    const std::string store = folder.file("store");
+    const auto table = make_table(store);
+    // The properties end about 150 bytes before the table does.
+    for (std::streamoff before_end = 120; before_end < 180; ++before_end) {
+        flip_highest_bit(table, before_end);
+        EXPECT_EQ(fault_of_reading(store), OpenFault::damaged) << before_end;
+        flip_highest_bit(table, before_end);
+    }
+    EXPECT_EQ(fault_of_reading(store), std::nullopt);
+}
+
+}  // namespace
+}  // namespace bezant::storage
