@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "base/hex.hpp"
 
+#include <array>
 #include <ranges>
 
 namespace bezant {
@@ -14,12 +15,18 @@ void append_hex(std::string& text, Byte byte) {
     text.push_back(digits[byte & 0x0fU]);
 }
 
-std::optional<Byte> digit_value(char digit) {
-    if (digit >= '0' && digit <= '9') return static_cast<Byte>(digit - '0');
-    if (digit >= 'a' && digit <= 'f') return static_cast<Byte>(digit - 'a' + 10);
-    if (digit >= 'A' && digit <= 'F') return static_cast<Byte>(digit - 'A' + 10);
-    return std::nullopt;
-}
+constexpr Byte no_digit = 0xff;
+
+/// The value of each character. The processor could not predict comparisons of random digits.
+constexpr std::array<Byte, 256> digit_values = [] {
+    std::array<Byte, 256> values{};
+    values.fill(no_digit);
+    for (Byte value = 0; value < 16; ++value) {
+        values[static_cast<Byte>(digits[value])] = value;
+        values[static_cast<Byte>("0123456789ABCDEF"[value])] = value;
+    }
+    return values;
+}();
 
 }  // namespace
 
@@ -39,13 +46,12 @@ std::string to_hex_reversed(ByteView bytes) {
 
 std::optional<Bytes> from_hex(std::string_view text) {
     if (text.size() % 2 != 0) return std::nullopt;
-    Bytes bytes;
-    bytes.reserve(text.size() / 2);
-    for (std::size_t i = 0; i < text.size(); i += 2) {
-        const auto high = digit_value(text[i]);
-        const auto low = digit_value(text[i + 1]);
-        if (!high || !low) return std::nullopt;
-        bytes.push_back(static_cast<Byte>((*high << 4U) | *low));
+    Bytes bytes(text.size() / 2);
+    for (std::size_t i = 0; i < bytes.size(); ++i) {
+        const Byte high = digit_values[static_cast<Byte>(text[2 * i])];
+        const Byte low = digit_values[static_cast<Byte>(text[2 * i + 1])];
+        if (high == no_digit || low == no_digit) return std::nullopt;
+        bytes[i] = static_cast<Byte>((high << 4U) | low);
     }
     return bytes;
 }

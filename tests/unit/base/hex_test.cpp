@@ -46,5 +46,14 @@ TEST(Hex, OfAFixedNumberOfBytes) {
     }
 }
 
+TEST(Hex, HasNoOtherDigits) {
+    for (int code = 0; code < 256; ++code) {
+        const auto letter = static_cast<char>(code);
+        const bool is_digit = std::string_view{"0123456789abcdefABCDEF"}.contains(letter);
+        EXPECT_EQ(from_hex(std::string{letter, '0'}).has_value(), is_digit) << code;
+        EXPECT_EQ(from_hex(std::string{'0', letter}).has_value(), is_digit) << code;
+    }
+}
+
 }  // namespace
 }  // namespace bezant
