@@ -52,7 +52,7 @@ std::string to_text(const DecodeError& error) {
 
 void Encoder::integer(std::uint64_t value, unsigned width) {
     std::array<Byte, sizeof(value)> bytes{};
-    for (unsigned i = 0; i < sizeof(value); ++i) bytes[i] = static_cast<Byte>(value >> (8 * i));
+    store(bytes.data(), value);
     raw(ByteView{bytes}.first(width));
 }
 

@@ -1,7 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <array>
+#include <concepts>
 #include <cstdint>
+#include <cstring>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -48,7 +51,25 @@ public:
     void raw(ByteView bytes);
     void text(std::string_view value);  ///< a size and the bytes
 
+    /// Writes unsigned integers and FixedBytes in one step, which is faster than one by one.
+    template <class... Fields>
+    void fields(const Fields&... values) {
+        std::array<Byte, (sizeof(Fields) + ...)> bytes;
+        Byte* next = bytes.data();
+        ((store(next, values), next += sizeof(Fields)), ...);
+        raw(bytes);
+    }
+
 private:
+    template <std::unsigned_integral Integer>
+    static void store(Byte* place, Integer value) {
+        for (unsigned i = 0; i < sizeof(value); ++i) place[i] = static_cast<Byte>(value >> (8 * i));
+    }
+    template <class Tag, std::size_t N>
+    static void store(Byte* place, const FixedBytes<Tag, N>& value) {
+        std::memcpy(place, value.data(), N);
+    }
+
     void integer(std::uint64_t value, unsigned width);
 
     Bytes& out_;

@@ -24,12 +24,6 @@ static_assert(least_bytes + output_bytes < 64 && least_bytes + 2 * output_bytes 
 static_assert(sizeof(Transaction) <= 7 * transaction_bytes_min && sizeof(Input) <= input_bytes &&
               sizeof(Output) <= output_bytes);
 
-void encode_outpoint_and_key(Encoder& out, const Input& input) {
-    out.raw(input.previous.transaction.view());
-    out.u32(input.previous.index);
-    out.raw(input.public_key.view());
-}
-
 void encode_outputs_and_lock(Encoder& out, const Transaction& transaction) {
     out.size(transaction.outputs.size());
     for (const Output& output : transaction.outputs) encode(out, output);
@@ -54,17 +48,14 @@ Output decode_output(Decoder& in) {
 
 }  // namespace
 
-void encode(Encoder& out, const Output& output) {
-    out.u64(output.amount.value);
-    out.raw(output.owner.view());
-}
+void encode(Encoder& out, const Output& output) { out.fields(output.amount.value, output.owner); }
 
 void encode(Encoder& out, const Transaction& transaction) {
     out.u32(transaction.version);
     out.size(transaction.inputs.size());
     for (const Input& input : transaction.inputs) {
-        encode_outpoint_and_key(out, input);
-        out.raw(input.signature.view());
+        out.fields(input.previous.transaction, input.previous.index, input.public_key,
+                   input.signature);
     }
     encode_outputs_and_lock(out, transaction);
 }
@@ -72,7 +63,8 @@ void encode(Encoder& out, const Transaction& transaction) {
 void encode_without_signatures(Encoder& out, const Transaction& transaction) {
     out.u32(transaction.version);
     out.size(transaction.inputs.size());
-    for (const Input& input : transaction.inputs) encode_outpoint_and_key(out, input);
+    for (const Input& input : transaction.inputs)
+        out.fields(input.previous.transaction, input.previous.index, input.public_key);
     encode_outputs_and_lock(out, transaction);
 }
 

@@ -40,8 +40,7 @@ std::uint32_t read_big_endian(Decoder& in, std::string_view field) {
 }
 
 void encode_coin_key(Encoder& out, const OutPoint& outpoint) {
-    out.raw(outpoint.transaction.view());
-    out.u32(outpoint.index);
+    out.fields(outpoint.transaction, outpoint.index);
 }
 
 Bytes coin_key(const OutPoint& outpoint) {
@@ -68,9 +67,8 @@ bool decode_origin(Decoder& in) {
 }
 
 void encode(Encoder& out, const Coin& coin) {
-    out.u32(coin.height.value);
-    encode_origin(out, coin.coinbase);
-    bezant::encode(out, coin.output);
+    out.fields(coin.height.value, coin.coinbase ? of_coinbase : of_payment,
+               coin.output.amount.value, coin.output.owner);
 }
 
 Coin decode_coin(Decoder& in) {
