@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "base/prefetch.hpp"
 #include "storage/records.hpp"
 
 namespace bezant::storage {
@@ -47,7 +48,12 @@ void CoinChanges::put(const OutPoint& outpoint, const Coin& coin) {
 void CoinChanges::write_to(Database::Batch& batch) && {
     std::ranges::sort(changes_);
     const ByteView bytes{bytes_};
-    for (const Change& change : changes_) {
+    constexpr std::size_t prefetched = 8;
+    for (std::size_t i = 0; i < changes_.size(); ++i) {
+        const Change& later = changes_[std::min(i + prefetched, changes_.size() - 1)];
+        prefetch_line(&bytes[later.begin]);
+        prefetch_line(&bytes[later.begin + coin_key_bytes + later.value_bytes - 1]);
+        const Change& change = changes_[i];
         const ByteView key = bytes.subspan(change.begin, coin_key_bytes);
         if (change.value_bytes == 0) {
             batch.remove(Family::coins, key);

@@ -36,6 +36,9 @@ ByteView view(const rocksdb::Slice& slice) {
     return {reinterpret_cast<const Byte*>(slice.data()), slice.size()};
 }
 
+/// Stops RocksDB from counting its steps on this thread. Nothing reads the counters.
+void disable_counters() { rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable); }
+
 OpenError damaged(const std::string& folder, const std::string& what) {
     return open_error(
         OpenFault::damaged, folder,
@@ -212,7 +215,7 @@ private:
         const auto cache = rocksdb::NewLRUCache(options.cache_bytes);
         std::vector<rocksdb::ColumnFamilyDescriptor> descriptors;
         for (const std::string& name : names)
-            descriptors.emplace_back(name, family_options(*family_named(name), cache));
+            descriptors.emplace_back(name, family_options(*family_named(name), options, cache));
         std::vector<rocksdb::ColumnFamilyHandle*> handles;
         rocksdb::DB* opened = nullptr;
         const rocksdb::Status status =
@@ -242,7 +245,10 @@ void Database::Handle::begin_write(std::unique_ptr<Batch::Changes> changes) {
     CHECK(!writing.valid(), "one write is finished before the next begins");
     before_writing = database->GetSnapshot();
     writing = std::async(std::launch::async | std::launch::deferred,
-                         [this, changes = std::move(changes)] { return write(changes->list); });
+                         [this, changes = std::move(changes)] {
+                             disable_counters();
+                             return write(changes->list);
+                         });
 }
 
 Database::Batch::Batch(const Database& database, std::size_t bytes_expected)
@@ -270,8 +276,7 @@ Result<Database, OpenError> Database::open(const std::string& folder, DatabaseOp
     if (options.access == Access::write) {
         if (auto fault = make_folder(folder)) return unexpected{std::move(*fault)};
     }
-    // Nothing reads these counters.
-    rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable);
+    disable_counters();
     auto handle = std::make_unique<Handle>(folder, std::move(options));
     if (auto fault = handle->open()) return unexpected{std::move(*fault)};
     return Database{std::move(handle)};

@@ -32,6 +32,12 @@ rocksdb::BlockBasedTableOptions table_options(std::shared_ptr<rocksdb::Cache> ca
     return table;
 }
 
+/// Returns the share of its own write buffer that a family can fill within the store's limit.
+double buffer_share(const rocksdb::ColumnFamilyOptions& family, const DatabaseOptions& chosen) {
+    return std::min(1.0, static_cast<double>(chosen.write_buffer_bytes) /
+                             static_cast<double>(family.write_buffer_size));
+}
+
 /// Discards RocksDB's own log. RocksDB would write it into the store's folder, even with read
 /// access, and would fail an assertion when the disk is full.
 class NoLog final : public rocksdb::Logger {
@@ -47,7 +53,8 @@ std::optional<Family> family_named(std::string_view name) {
     return static_cast<Family>(found - family_names.begin());
 }
 
-rocksdb::ColumnFamilyOptions family_options(Family family, std::shared_ptr<rocksdb::Cache> cache) {
+rocksdb::ColumnFamilyOptions family_options(Family family, const DatabaseOptions& chosen,
+                                            std::shared_ptr<rocksdb::Cache> cache) {
     rocksdb::ColumnFamilyOptions options;
     options.table_factory.reset(
         rocksdb::NewBlockBasedTableFactory(table_options(std::move(cache))));
@@ -55,7 +62,13 @@ rocksdb::ColumnFamilyOptions family_options(Family family, std::shared_ptr<rocks
     // that up, and take their memory whether they are used or not.
     options.memtable_whole_key_filtering = true;
     if (family == Family::coins || family == Family::address_index)
-        options.memtable_prefix_bloom_size_ratio = memory_filter_share;
+        options.memtable_prefix_bloom_size_ratio =
+            memory_filter_share * buffer_share(options, chosen);
+    // Coins are written in order (CoinChanges), so the search for a coin's place begins at that of
+    // the last one. All keys have the empty prefix, and so share one hint.
+    if (family == Family::coins)
+        options.memtable_insert_with_hint_prefix_extractor.reset(
+            rocksdb::NewFixedPrefixTransform(0));
     // Hashes, keys and signatures cannot be compressed.
     options.compression = rocksdb::kNoCompression;
     // Blocks and undo data are written once and read as a whole, so compaction should not move them

@@ -22,6 +22,7 @@ inline constexpr std::array<std::string_view, family_count> family_names{
 
 /// Returns RocksDB's options for a family.
 [[nodiscard]] rocksdb::ColumnFamilyOptions family_options(Family family,
+                                                          const DatabaseOptions& chosen,
                                                           std::shared_ptr<rocksdb::Cache> cache);
 
 /// Returns RocksDB's options for the whole store.
