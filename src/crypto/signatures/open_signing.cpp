@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "crypto/signatures/equations.hpp"
+#include "crypto/signatures/open_inverse.hpp"
 #include "crypto/signatures/scalar_curve.hpp"
 
 namespace bezant::signatures {
@@ -9,13 +10,14 @@ namespace {
 /// Returns the encoding of the base point times this number.
 std::array<Byte, 32> encoded_multiple(const Scalar& number) {
     const Fraction point = multiply_base(number);
-    const Limbs inverse = ScalarCurve::inverse(point.z);
+    const Limbs inverse = open_inverse(ScalarCurve::canonical(point.z));
     const Limbs x = ScalarCurve::canonical(ScalarCurve::multiply(point.x, inverse));
     return encoded(ScalarCurve::canonical(ScalarCurve::multiply(point.y, inverse)), x[0] & 1U);
 }
 
 Scalar hashed_to_scalar(std::initializer_list<ByteView> parts) {
     Bytes all;
+    all.reserve(96);  // enough if the message is a hash
     for (const ByteView part : parts) all.insert(all.end(), part.begin(), part.end());
     return to_scalar(sha512(all));
 }
