@@ -12,9 +12,25 @@ namespace bezant::workers {
 
 namespace {
 
-/// Payments that a thread checks at a time: enough for signatures to be verified together, and few
-/// enough for all threads to finish at nearly the same time.
-constexpr std::size_t taken_at_once = 16;
+/// Signatures that a thread verifies at a time: few enough for all threads to finish at nearly the
+/// same time, and a multiple of eight, because a group with empty lanes costs as much as a full
+/// one.
+constexpr std::size_t signatures_per_portion = 32;
+
+/// Splits payments into portions of at most so many signatures, or of a single payment.
+std::vector<std::span<PaymentCheck>> portions_of(std::span<PaymentCheck> checks) {
+    std::vector<std::span<PaymentCheck>> portions;
+    while (!checks.empty()) {
+        std::size_t count = 1;
+        for (std::size_t signatures = checks.front().spent.size(); count < checks.size(); ++count) {
+            signatures += checks[count].spent.size();
+            if (signatures > signatures_per_portion) break;
+        }
+        portions.push_back(checks.first(count));
+        checks = checks.subspan(count);
+    }
+    return portions;
+}
 
 /// Sets the fees of these payments. Their signatures are verified together.
 void check_together(std::span<PaymentCheck> checks, const Parameters& parameters,
@@ -37,15 +53,19 @@ void check_together(std::span<PaymentCheck> checks, const Parameters& parameters
 class CheckingPool::Work {
 public:
     Work(std::vector<PaymentCheck> kept, std::function<void()> done)
-        : kept_(std::move(kept)), checks_(kept_), left_(checks_.size()), done_(std::move(done)) {}
-    explicit Work(std::span<PaymentCheck> checks) : checks_(checks), left_(checks.size()) {}
+        : kept_(std::move(kept)),
+          portions_(portions_of(kept_)),
+          left_(kept_.size()),
+          done_(std::move(done)) {}
+    explicit Work(std::span<PaymentCheck> checks)
+        : portions_(portions_of(checks)), left_(checks.size()) {}
 
     /// Takes the next few payments that no thread has taken.
     std::span<PaymentCheck> take() {
-        const std::size_t first = std::min(next_.fetch_add(taken_at_once), checks_.size());
-        return checks_.subspan(first, std::min(taken_at_once, checks_.size() - first));
+        const std::size_t portion = next_++;
+        return portion < portions_.size() ? portions_[portion] : std::span<PaymentCheck>{};
     }
-    [[nodiscard]] bool is_taken() const { return next_ >= checks_.size(); }
+    [[nodiscard]] bool is_taken() const { return next_ >= portions_.size(); }
     [[nodiscard]] bool is_done() const { return left_ == 0; }
     /// Counts payments as checked, and returns whether they were the last.
     bool count_checked(std::size_t count) { return left_.fetch_sub(count) == count; }
@@ -56,7 +76,7 @@ public:
 
 private:
     std::vector<PaymentCheck> kept_;
-    std::span<PaymentCheck> checks_;
+    std::vector<std::span<PaymentCheck>> portions_;
     std::atomic<std::size_t> next_ = 0;
     std::atomic<std::size_t> left_;
     std::function<void()> done_;

@@ -54,6 +54,22 @@ TEST_F(CheckingPoolTest, ChecksEachPayment) {
     }
 }
 
+TEST_F(CheckingPoolTest, ChecksPaymentsWithMoreInputsThanAThreadTakesAtOnce) {
+    const Output coin{bezants(1), owner_.owner};
+    std::vector<PaymentCheck> asked;
+    for (const std::uint32_t inputs : {33U, 70U, 1U, 31U, 32U, 2U, 31U, 1U, 40U}) {
+        std::vector<test::Spend> spends(inputs, {.outpoint = {}, .coin = coin, .owner = &owner_});
+        for (std::uint32_t i = 0; i < inputs; ++i) spends[i].outpoint.index = i;
+        const Output paid{Amount{bezants(inputs).value - asked.size()}, owner_.owner};
+        Transaction& payment = payments_[asked.size()];
+        payment = test::make_payment(spends, {paid}, parameters_);
+        if (asked.size() % 3 == 0) payment.inputs.back().signature.bytes[5] ^= 1U;
+        asked.push_back({.payment = &payment, .spent = std::vector<Output>(inputs, coin)});
+    }
+    CheckingPool{parameters_, 2}.check_all(asked);
+    expect_found_out(asked);
+}
+
 TEST_F(CheckingPoolTest, CallsDoneOnce) {
     CheckingPool pool{parameters_, 3};
     std::array<std::promise<void>, 4> done;  // a second time would throw
