@@ -24,8 +24,8 @@ namespace bezant {
 /// The newest indices are used most, so the map itself says where the last page is and which of its
 /// values exist.
 ///
-/// Memory: all pages that are not empty, up to two empty ones, and 16 bytes for each page between
-/// the first and the last.
+/// Memory: all pages that are not empty, up to two empty ones, and a table with 16 bytes a page,
+/// which is about twice as long as the widest range of indices that was in use.
 template <class Index, class Value>
 class DenseMap {
 public:
@@ -150,7 +150,10 @@ private:
 
     [[gnu::noinline]] Page& make_page(Index index) {
         const std::uint32_t number = index.value / page_values;
-        if (size_ == 0) last_number_ = number;
+        if (size_ == 0) {
+            earlier_.clear();
+            last_number_ = number;
+        }
         if (number > last_number_) extend_back_to(number);
         if (number < first_number()) extend_front_to(number);
         Page& page = *page_of(index);
@@ -159,6 +162,7 @@ private:
     }
 
     void extend_back_to(std::uint32_t number) {
+        if (number - first_number() > earlier_.capacity()) trim_front();
         const std::size_t place = earlier_.size();
         earlier_.resize(number - first_number());
         if (last_.filled != 0) std::swap(earlier_[place], last_);
@@ -166,21 +170,26 @@ private:
     }
 
     void extend_front_to(std::uint32_t number) {
-        std::vector<Page> longer(last_number_ - number);
+        const std::size_t room = std::min<std::size_t>(number, earlier_.size() / 2);
+        std::vector<Page> longer(last_number_ - number + room);
         std::ranges::move_backward(earlier_, longer.end());
         earlier_ = std::move(longer);
     }
 
-    [[gnu::noinline]] void drop_page(Page& page) {
-        spare_ = std::move(page.values);
+    [[gnu::noinline]] void drop_page(Page& page) { spare_ = std::move(page.values); }
+
+    /// Removes the empty pages at the front. It leaves room at the back, so that it is rarely
+    /// needed and costs O(1) for each page.
+    void trim_front() {
         const auto is_used = [](const Page& each) { return each.filled != 0; };
         earlier_.erase(earlier_.begin(), std::ranges::find_if(earlier_, is_used));
+        if (4 * earlier_.size() > 3 * earlier_.capacity()) earlier_.reserve(2 * earlier_.size());
     }
 
     Page last_;
     std::uint32_t last_number_ = 0;
     std::uint32_t size_ = 0;
-    std::vector<Page> earlier_;      ///< the pages just before the last; the first is not empty
+    std::vector<Page> earlier_;      ///< the pages just before the last
     std::unique_ptr<Values> spare_;  ///< of the page that was dropped last, to be reused
 };
 

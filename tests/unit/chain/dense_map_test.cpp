@@ -94,5 +94,17 @@ TEST(DenseMap, FreesTheMemoryOfErasedValues) {
     EXPECT_LT(map.memory_bytes(), 1'100 * sizeof(std::uint64_t) + 2'000);
 }
 
+TEST(DenseMap, RarelyCopiesItsTableWhenIndicesFall) {
+    Map map;
+    std::size_t copies = 0;
+    for (std::uint64_t page = 1'000; page-- > 0;) {
+        const std::size_t before = map.memory_bytes();
+        map.emplace(index(32 * page), page);
+        if (map.memory_bytes() > before + 32 * sizeof(page)) ++copies;
+    }
+    EXPECT_LT(copies, 20U);
+    for (std::uint64_t page = 0; page < 1'000; ++page) ASSERT_EQ(map[index(32 * page)], page);
+}
+
 }  // namespace
 }  // namespace bezant
