@@ -2,6 +2,7 @@
 #include "node/blocks/compact_block.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "base/check.hpp"
 #include "crypto/hash.hpp"
@@ -59,6 +60,7 @@ PartialBlock::PartialBlock(const BlockHeader& header, const CompactBlock& messag
     for (const Prefilled& each : message.prefilled) parts_[each.position] = each.transaction;
     name_places(message);
     mark_equal_ids();
+    find_buckets();
 }
 
 void PartialBlock::name_places(const CompactBlock& message) {
@@ -82,9 +84,21 @@ void PartialBlock::mark_equal_ids() {
     }
 }
 
+std::size_t PartialBlock::bucket_of(ShortId id) const {
+    return ((id & short_id_mask) >> 16U) * (bucket_starts_.size() - 1) >> 32U;
+}
+
+void PartialBlock::find_buckets() {
+    bucket_starts_.resize(places_.size() + 2);
+    for (const Place& place : places_) ++bucket_starts_[bucket_of(place.id) + 1];
+    std::partial_sum(bucket_starts_.begin(), bucket_starts_.end(), bucket_starts_.begin());
+}
+
 void PartialBlock::offer(TransactionIndex payment, ShortId id) {
-    const auto place = std::ranges::lower_bound(places_, id, {}, &Place::id);
-    if (place == places_.end() || place->id != id) return;
+    const auto begin = places_.begin() + bucket_starts_[bucket_of(id)];
+    const auto end = places_.begin() + bucket_starts_[bucket_of(id) + 1];
+    const auto place = std::ranges::lower_bound(begin, end, id, {}, &Place::id);
+    if (place == end || place->id != id) return;
     BodyPart& part = parts_[place->position];
     if (place->state == State::empty) {
         place->state = State::guessed;
@@ -128,8 +142,9 @@ bool PartialBlock::fill(std::span<const Transaction> transactions) {
 }
 
 std::size_t PartialBlock::memory_bytes() const {
-    std::size_t bytes =
-        sizeof(*this) + parts_.capacity() * sizeof(BodyPart) + places_.capacity() * sizeof(Place);
+    std::size_t bytes = sizeof(*this) + parts_.capacity() * sizeof(BodyPart) +
+                        places_.capacity() * sizeof(Place) +
+                        bucket_starts_.capacity() * sizeof(std::uint32_t);
     for (const BodyPart& part : parts_) {
         if (const auto* sent = std::get_if<Transaction>(&part))
             bytes +=

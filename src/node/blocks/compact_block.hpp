@@ -81,6 +81,8 @@ private:
 
     void name_places(const CompactBlock& message);
     void mark_equal_ids();
+    void find_buckets();
+    [[nodiscard]] std::size_t bucket_of(ShortId id) const;
     [[nodiscard]] std::vector<Place*> missing_places();
 
     BlockIndex block_;
@@ -88,6 +90,9 @@ private:
     std::vector<BodyPart> parts_;
     /// Ordered by id. Not a hash table, because a stranger chose the ids.
     std::vector<Place> places_;
+    /// The range of ids is split into equal buckets, with about one place each. This says where
+    /// each begins in `places_`, and where the last one ends.
+    std::vector<std::uint32_t> bucket_starts_;
     std::size_t guesses_ = 0;
 };
 
