@@ -62,8 +62,8 @@ void add(Amount& sum, Amount amount) {
 
 Wallet::Wallet(std::unique_ptr<const Signer> key)
     : key_(std::move(key)), public_key_(key_->public_key()), owner_(public_key_hash(public_key_)) {
-    ours_.add(public_key_);
-    ours_.add(owner_);
+    as_payer_.add(public_key_);
+    as_payee_.add(owner_);
 }
 
 Wallet::Standing Wallet::standing_of(const OwnCoin& own, const Mempool& pool) {
@@ -73,29 +73,31 @@ Wallet::Standing Wallet::standing_of(const OwnCoin& own, const Mempool& pool) {
 
 /// Removes a coin and returns it; empty if it was not remembered.
 Wallet::Coins::node_type Wallet::take_out(const OwnCoin& own) {
-    const auto known = standings_.find(own.coin);
-    if (known == standings_.end()) return {};
-    auto found = coins(known->second).extract(own);
-    CHECK(found, "each known coin is in the set of its standing");
-    if (known->second == Standing::confirmed) confirmed_sum_ -= own.amount.value;
-    standings_.erase(known);
-    return found;
+    const auto known = places_.find(own.coin);
+    if (known == places_.end()) return {};
+    const auto place = *known;
+    if (place->standing == Standing::confirmed) confirmed_sum_ -= place->amount.value;
+    places_.erase(known);
+    return coins(place->standing).extract(place);
+}
+
+/// Records a coin that was just inserted into the set of its standing.
+void Wallet::note_place(Coins::const_iterator place) {
+    places_.insert(place);
+    if (place->standing == Standing::confirmed) confirmed_sum_ += place->amount.value;
 }
 
 void Wallet::put_back(Coins::node_type known, const Mempool& pool) {
     const Standing standing = standing_of(known.value(), pool);
-    standings_.emplace(known.value().coin, standing);
-    if (standing == Standing::confirmed) confirmed_sum_ += known.value().amount.value;
-    coins(standing).insert(std::move(known));
+    known.value().standing = standing;
+    note_place(coins(standing).insert(std::move(known)).position);
 }
 
 /// Remembers the coin, with its current standing.
-void Wallet::put(const OwnCoin& own, const Mempool& pool) {
+void Wallet::put(OwnCoin own, const Mempool& pool) {
     if (auto known = take_out(own)) return put_back(std::move(known), pool);
-    const Standing standing = standing_of(own, pool);
-    standings_.emplace(own.coin, standing);
-    if (standing == Standing::confirmed) confirmed_sum_ += own.amount.value;
-    coins(standing).insert(own);
+    own.standing = standing_of(own, pool);
+    note_place(coins(own.standing).insert(own).first);
 }
 
 void Wallet::put_if_known(const OwnCoin& own, const Mempool& pool) {
@@ -114,7 +116,7 @@ Wallet::OwnCoin Wallet::coin_of(const TransactionFact& transaction, std::uint32_
 /// Calls `function` with each output of the transaction that belongs to this wallet.
 template <class Function>
 void Wallet::for_each_output(const TransactionFact& transaction, const Function& function) const {
-    if (!transaction.parties.may_share_with(ours_)) return;
+    if (!transaction.parties.may_include(as_payee_)) return;
     const auto& outputs = transaction.transaction.outputs;
     for (std::uint32_t i = 0; i < outputs.size(); ++i) {
         if (outputs[i].owner == owner_) function(coin_of(transaction, i));
@@ -139,7 +141,7 @@ void Wallet::forget_outputs(const TransactionFact& transaction) {
 template <class Function>
 void Wallet::for_each_spent(const TransactionFact& transaction, const CoinTable& coins,
                             const Function& function) const {
-    if (!transaction.parties.may_share_with(ours_)) return;
+    if (!transaction.parties.may_include(as_payer_)) return;
     for (std::size_t i = 0; i < transaction.spends.size(); ++i) {
         const Input& input = transaction.transaction.inputs[i];
         if (input.public_key != public_key_) continue;
@@ -151,7 +153,7 @@ void Wallet::for_each_spent(const TransactionFact& transaction, const CoinTable&
 
 void Wallet::add_pending(const TransactionFact& payment, const CoinTable& coins,
                          const Mempool& pool) {
-    if (!payment.parties.may_share_with(ours_)) return;
+    if (!may_be_party_to(payment)) return;
     watch(payment, pool);
     for_each_spent(payment, coins, [&](const OwnCoin& own) { put_if_known(own, pool); });
 }
@@ -164,7 +166,7 @@ void Wallet::remove_pending(const TransactionFact& payment, const CoinTable& coi
 
 void Wallet::confirm(const TransactionFact& transaction, const CoinTable& coins,
                      const Mempool& pool) {
-    if (!transaction.parties.may_share_with(ours_)) return;
+    if (!may_be_party_to(transaction)) return;
     watch(transaction, pool);
     for_each_spent(transaction, coins, [this](const OwnCoin& own) { take_out(own); });
 }
@@ -183,7 +185,7 @@ void Wallet::keep_unspent(const LocalChain& chain) {
     for (Coins& coins : coins_) {
         std::erase_if(coins, [&](const OwnCoin& own) {
             const bool gone = chain.coin(own.coin).state != CoinState::unspent;
-            if (gone) standings_.erase(own.coin);
+            if (gone) places_.erase(own.coin);
             return gone;
         });
     }
@@ -192,7 +194,7 @@ void Wallet::keep_unspent(const LocalChain& chain) {
 }
 
 void Wallet::hold_facts(HeldFacts& held) const {
-    for (const auto& [coin, standing] : standings_) held.hold(coin);
+    for (const auto place : places_) held.hold(place->coin);
 }
 
 bool Wallet::is_payer_of(const Transaction& transaction) const {
@@ -299,8 +301,8 @@ Wallet::Draft Wallet::draft_of(const PayOrder& order, const Choice& choice, Amou
 
 std::size_t Wallet::memory_bytes() const {
     constexpr std::size_t tree_node_bytes = sizeof(OwnCoin) + 4 * sizeof(void*);
-    constexpr std::size_t slot_bytes = sizeof(CoinIndex) + sizeof(Standing) + 1;
-    return standings_.size() * tree_node_bytes + standings_.bucket_count() * slot_bytes;
+    constexpr std::size_t slot_bytes = sizeof(Coins::const_iterator) + 1;
+    return places_.size() * tree_node_bytes + places_.bucket_count() * slot_bytes;
 }
 
 }  // namespace bezant

@@ -4,7 +4,7 @@
 #include <array>
 #include <boost/container/small_vector.hpp>
 #include <boost/endian/conversion.hpp>
-#include <boost/unordered/unordered_flat_map.hpp>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstdint>
 #include <memory>
 #include <optional>
@@ -33,6 +33,13 @@ struct Balance {
 /// pool for their state. The participant reports each change to it after it has updated chain and
 /// pool.
 class Wallet {
+    enum class Standing : std::uint8_t {
+        confirmed,  ///< on the chain, and not spent
+        waiting,    ///< created by a payment in the pool, and not spent
+        reserved,   ///< spent by a payment in the pool
+    };
+    static constexpr std::size_t standing_count = 3;
+
     /// The members that define the order come first, so that each step of a search reads one cache
     /// line.
     struct OwnCoin {
@@ -42,6 +49,7 @@ class Wallet {
         Height
             coinbase_height{};   ///< height of the block whose reward it is; 0 for all other coins
         bool is_change = false;  ///< of one of this wallet's payments
+        Standing standing{};
     };
     /// Orders coins from the largest to the smallest, and equal amounts by outpoint.
     struct ComesFirst {
@@ -56,13 +64,14 @@ class Wallet {
         }
     };
     using Coins = std::set<OwnCoin, ComesFirst>;
-
-    enum class Standing : std::uint8_t {
-        confirmed,  ///< on the chain, and not spent
-        waiting,    ///< created by a payment in the pool, and not spent
-        reserved,   ///< spent by a payment in the pool
+    /// Hashes and compares the places of coins by the coins' indices.
+    struct ByIndex {
+        using is_transparent = void;
+        static CoinIndex of(CoinIndex coin) { return coin; }
+        static CoinIndex of(Coins::const_iterator place) { return place->coin; }
+        std::size_t operator()(auto key) const noexcept { return of(key).value; }
+        bool operator()(auto left, auto right) const noexcept { return of(left) == of(right); }
     };
-    static constexpr std::size_t standing_count = 3;
 
 public:
     explicit Wallet(std::unique_ptr<const Signer> key);
@@ -121,7 +130,7 @@ public:
                                                     const Archive& archive) const;
 
     /// Number of coins that the wallet remembers.
-    [[nodiscard]] std::size_t coin_count() const { return standings_.size(); }
+    [[nodiscard]] std::size_t coin_count() const { return places_.size(); }
 
     /// Marks the facts of this wallet's coins as in use.
     void hold_facts(HeldFacts& held) const;
@@ -139,6 +148,9 @@ private:
         Hash256 message;
     };
 
+    [[nodiscard]] bool may_be_party_to(const TransactionFact& fact) const {
+        return fact.parties.may_include(as_payer_) || fact.parties.may_include(as_payee_);
+    }
     [[nodiscard]] static Standing standing_of(const OwnCoin& own, const Mempool& pool);
     [[nodiscard]] Coins& coins(Standing standing) { return coins_[std::to_underlying(standing)]; }
     [[nodiscard]] const Coins& coins(Standing standing) const {
@@ -146,7 +158,8 @@ private:
     }
     void put_back(Coins::node_type known, const Mempool& pool);
     Coins::node_type take_out(const OwnCoin& own);
-    void put(const OwnCoin& own, const Mempool& pool);
+    void note_place(Coins::const_iterator place);
+    void put(OwnCoin own, const Mempool& pool);
     void put_if_known(const OwnCoin& own, const Mempool& pool);
     void forget_outputs(const TransactionFact& transaction);
     [[nodiscard]] OwnCoin coin_of(const TransactionFact& transaction, std::uint32_t output) const;
@@ -167,13 +180,16 @@ private:
     [[nodiscard]] Draft draft_of(const PayOrder& order, const Choice& choice, Amount change,
                                  const BlockHash& genesis) const;
 
-    Parties ours_;  ///< first, since most payments read nothing else
+    // These come first, since most payments read nothing else.
+    Parties as_payer_;
+    Parties as_payee_;
+
     std::unique_ptr<const Signer> key_;
     PublicKey public_key_;
     PublicKeyHash owner_;
     std::array<Coins, standing_count> coins_;
     std::uint64_t confirmed_sum_ = 0;  ///< of the coins with the standing `confirmed`
-    boost::unordered_flat_map<CoinIndex, Standing, IndexHasher> standings_;  ///< of every coin
+    boost::unordered_flat_set<Coins::const_iterator, ByIndex, ByIndex> places_;  ///< of every coin
 };
 
 }  // namespace bezant

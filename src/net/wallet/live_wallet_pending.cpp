@@ -166,10 +166,12 @@ void LiveWallet::record_losses(const PoolChange& change) {
         if (books_.pending.contains(fact.id)) losses_.emplace(fact.id, winner);
     }
     std::set<TransactionId> leaving;
-    for (const TransactionIndex confirmed : change.confirmed)
-        leaving.insert(archive_.transactions()[confirmed].id);
-    for (const PoolChange::Dropped& each : change.dropped)
-        leaving.insert(archive_.transactions()[each.payment].id);
+    const auto note_leaving = [&](TransactionIndex payment) {
+        const TransactionId& id = archive_.transactions()[payment].id;
+        if (books_.pending.contains(id)) leaving.insert(id);
+    };
+    for (const TransactionIndex confirmed : change.confirmed) note_leaving(confirmed);
+    for (const PoolChange::Dropped& each : change.dropped) note_leaving(each.payment);
     forget_evicted(leaving);
 }
 

@@ -66,7 +66,7 @@ TEST(Archive, KeepsATransactionOnce) {
     ASSERT_EQ(fact.spends.size(), payment->inputs.size());
     EXPECT_EQ(archive.coins().outpoint(fact.spends[0]), payment->inputs[0].previous);
     EXPECT_EQ(archive.coins().spending_transaction(fact.spends[0]), index);
-    EXPECT_TRUE(fact.parties.may_share_with(parties_of(*payment)));
+    EXPECT_TRUE(fact.parties.may_include(parties_of(*payment)));
     ASSERT_EQ(fact.creates.size(), payment->outputs.size());
     EXPECT_EQ(archive.coins().find({fact.id, 0}), fact.creates[0]);
     EXPECT_EQ(*archive.coins().output(fact.creates[0]), payment->outputs[0]);
