@@ -66,18 +66,24 @@ Block make_block_template(const Archive& archive, const Mempool& pool, BlockInde
     coinbase = coinbase_with(selection.fees);
 
     Block block;
+    block.transactions.reserve(1 + selection.payments.size());
     block.transactions.push_back(std::move(coinbase));
+    std::vector<FullTransactionId> ids(1);  // the coinbase has its id once it is signed
     for (const TransactionIndex payment : selection.payments) {
-        block.transactions.push_back(archive.transactions()[payment].transaction);
+        const TransactionFact& fact = archive.transactions()[payment];
+        block.transactions.push_back(fact.transaction);
+        ids.push_back(fact.full_id);
     }
+    const MerkleRoot payments_root = merkle_root(std::span{ids}.subspan(1));
     block.header.previous = archive.blocks()[tip].hash;
     block.header.time = header_time(now, parent);
     block.header.target = next_target(parent, parameters);
     block.transactions.front().inputs.front().signature =
         miner.sign(coinbase_signature_message(block.transactions.front(), block.header.previous,
-                                              payments_merkle_root(block), parameters.genesis_hash)
+                                              payments_root, parameters.genesis_hash)
                        .view());
-    block.header.merkle_root = merkle_root(block);
+    ids.front() = full_transaction_id(block.transactions.front());
+    block.header.merkle_root = merkle_root(ids);
     return block;
 }
 
