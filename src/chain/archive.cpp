@@ -43,7 +43,7 @@ void Archive::add_genesis() {
     for (const Transaction& transaction : parameters_.genesis.transactions)
         body.push_back(add_transaction(transaction));
     const Amount allocation = genesis_effect(parameters_.genesis).issued;
-    facts_.bodies.add(genesis_index, std::move(body));
+    facts_.add_body(genesis_index, std::move(body));
     record_coin_changes(genesis_index);
     sums_.push_back({.fees = {}, .issued = allocation, .destroyed = {}, .supply = allocation});
 }
@@ -89,9 +89,11 @@ TransactionIndex Archive::add_transaction(Transaction transaction) {
     return add_transaction(std::move(transaction), full_id);
 }
 
-TransactionIndex Archive::add_transaction(Transaction transaction,
-                                          const FullTransactionId& full_id) {
+TransactionIndex Archive::add_transaction(Transaction transaction, const FullTransactionId& full_id,
+                                          const PaymentFindings* found) {
     if (const auto known = find_known(full_id)) return *known;
+    if (found != nullptr)
+        return store_transaction(full_id, found->id, std::move(transaction), found->fee);
     const TransactionId id = transaction_id(transaction);
     return store_transaction(full_id, id, std::move(transaction), std::nullopt);
 }
@@ -111,19 +113,8 @@ TransactionIndex Archive::store_transaction(const FullTransactionId& full_id,
     fact.fee = fee;
     fact.bytes = static_cast<std::uint32_t>(encoded_size(transaction));
     fact.parties = parties_of(transaction);
-    if (!transaction.is_coinbase()) {
-        fact.spends.reserve(transaction.inputs.size());
-        for (const Input& input : transaction.inputs)
-            fact.spends.push_back(name_coin(input.previous));
-    }
-    fact.creates.reserve(transaction.outputs.size());
-    const bool is_new = is_surely_new(fact.spends);
-    for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
-        const OutPoint outpoint{.transaction = fact.id, .index = i};
-        fact.creates.push_back(is_new ? facts_.coins.name(outpoint) : name_coin(outpoint));
-    }
     fact.transaction = std::move(transaction);
-
+    name_coins(fact);
     const TransactionIndex index = facts_.transactions.add(std::move(fact));
     const TransactionFact& stored = facts_.transactions[index];
     for (const CoinIndex coin : stored.spends) facts_.coins.add_spending_transaction(coin, index);
@@ -132,6 +123,25 @@ TransactionIndex Archive::store_transaction(const FullTransactionId& full_id,
                               stored.transaction.is_coinbase());
     }
     return index;
+}
+
+/// Gives indices to the coins that a new transaction spends and creates.
+void Archive::name_coins(TransactionFact& fact) {
+    const Transaction& transaction = fact.transaction;
+    CoinTable& table = facts_.coins;
+    fact.came_first = true;
+    fact.spends = CoinList{transaction.is_coinbase() ? 0 : transaction.inputs.size()};
+    for (std::size_t i = 0; i < fact.spends.size(); ++i) {
+        fact.spends[i] = name_coin(transaction.inputs[i].previous);
+        if (table.spending_transaction(fact.spends[i]) != no_transaction) fact.came_first = false;
+    }
+    const bool is_new = is_surely_new(fact.spends);
+    fact.creates = CoinList{transaction.outputs.size()};
+    for (std::uint32_t i = 0; i < fact.creates.size(); ++i) {
+        const OutPoint outpoint{.transaction = fact.id, .index = i};
+        fact.creates[i] = is_new ? table.name(outpoint) : name_coin(outpoint);
+        if (table.transaction(fact.creates[i]) != no_transaction) fact.came_first = false;
+    }
 }
 
 /// Whether a transaction that spends these coins is certainly not in the storage, so that its
@@ -177,7 +187,7 @@ Result<BlockIndex, Rejection> Archive::add_block(const Block& block, const Block
                              : store_transaction(found->full_ids[i], found->ids[i],
                                                  block.transactions[i], found->fees[i]));
     }
-    facts_.bodies.add(index, std::move(body));
+    facts_.add_body(index, std::move(body));
     return index;
 }
 
@@ -189,7 +199,8 @@ Result<void, Rejection> Archive::add_body(BlockIndex block, std::span<const Body
     std::vector<TransactionIndex> body;
     body.reserve(parts.size());
     for (std::size_t i = 0; i < parts.size(); ++i) {
-        const auto known = find_known(ids[i]);
+        const auto* given = std::get_if<TransactionIndex>(&parts[i]);
+        const auto known = given != nullptr ? *given : find_known(ids[i]);
         if (known) {
             body.push_back(*known);
             continue;
@@ -197,7 +208,7 @@ Result<void, Rejection> Archive::add_body(BlockIndex block, std::span<const Body
         const auto& transaction = std::get<Transaction>(parts[i]);
         body.push_back(store_transaction(ids[i], transaction_id(transaction), transaction, {}));
     }
-    facts_.bodies.add(block, std::move(body));
+    facts_.add_body(block, std::move(body));
     return {};
 }
 

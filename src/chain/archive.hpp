@@ -90,8 +90,9 @@ public:
     /// Adds a payment or coinbase without checking it, and gives indices to the coins that it
     /// spends and creates.
     TransactionIndex add_transaction(Transaction transaction);
-    /// The same for a caller that knows the transaction's full id already.
-    TransactionIndex add_transaction(Transaction transaction, const FullTransactionId& full_id);
+    /// The same for a caller that knows the transaction's full id already, and perhaps more.
+    TransactionIndex add_transaction(Transaction transaction, const FullTransactionId& full_id,
+                                     const PaymentFindings* found = nullptr);
 
     /// The index for a transaction of which perhaps only the id is known.
     TransactionIndex name_transaction(const FullTransactionId& full_id) {
@@ -138,7 +139,7 @@ public:
 
     /// Length of the encodings of the block's transactions; its body must be in memory.
     [[nodiscard]] std::size_t body_bytes(BlockIndex block) const {
-        return facts_.body_bytes(block);
+        return facts_.bodies.bytes_of(block);
     }
 
     /// A copy of the block with all its transactions; its body must be in memory.
@@ -275,6 +276,7 @@ private:
         const FullTransactionId& full_id) const;
     TransactionIndex store_transaction(const FullTransactionId& full_id, const TransactionId& id,
                                        Transaction transaction, std::optional<Amount> fee);
+    void name_coins(TransactionFact& fact);
     [[nodiscard]] bool is_surely_new(std::span<const CoinIndex> spends) const;
     [[nodiscard]] FullTransactionId id_of(const BodyPart& part) const;
     [[nodiscard]] Result<void, Rejection> check_body_ids(

@@ -43,7 +43,7 @@ void Archive::load(BlockIndex block) {
     body.reserve(stored->transactions.size());
     for (const Transaction& transaction : stored->transactions)
         body.push_back(add_transaction(transaction));
-    facts_.bodies.add(block, std::move(body));
+    facts_.add_body(block, std::move(body));
 }
 
 /// The index of a coin, which is read from the storage if it is there, and new otherwise.

@@ -19,6 +19,12 @@ struct BlockFindings {
     std::vector<std::optional<Amount>> fees;
 };
 
+/// The same for a payment outside of a block.
+struct PaymentFindings {
+    TransactionId id;
+    std::optional<Amount> fee;
+};
+
 /// Computes the ids, and leaves the fees empty. Hashes each transaction twice.
 [[nodiscard]] BlockFindings identify(const Block& block);
 

@@ -47,7 +47,7 @@ bool BlockValidator::has_valid_frame(BlockIndex block) {
         payments.push_back(facts_.transactions[index].full_id);
     }
     const std::size_t size =
-        header_bytes + encoded_size_of_size(all.size()) + facts_.body_bytes(block);
+        header_bytes + encoded_size_of_size(all.size()) + facts_.bodies.bytes_of(block);
     const Transaction& coinbase = facts_.transactions[all.front()].transaction;
     const BlockNode& node = facts_.blocks[block];
     return size <= parameters_.block_bytes_max && coinbase.is_coinbase() &&

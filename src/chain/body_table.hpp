@@ -2,7 +2,7 @@
 #pragma once
 
 #include <algorithm>
-#include <optional>
+#include <memory>
 #include <span>
 #include <vector>
 
@@ -15,20 +15,21 @@ namespace bezant {
 class BodyTable {
 public:
     [[nodiscard]] bool contains(BlockIndex block) const {
-        return block.value < bodies_.size() && bodies_[block.value].has_value();
+        return block.value < bodies_.size() && bodies_[block.value] != nullptr;
     }
     /// The block's transactions. Its body must be in memory, and the span is valid as long as it
     /// is.
     [[nodiscard]] std::span<const TransactionIndex> operator[](BlockIndex block) const {
-        CHECK(contains(block), "a body is in memory while it is read");
-        return *bodies_[block.value];
+        return body_of(block).transactions;
     }
+    /// Length of the encodings of the block's transactions. Its body must be in memory.
+    [[nodiscard]] std::size_t bytes_of(BlockIndex block) const { return body_of(block).bytes; }
     /// The blocks whose bodies are in memory, in the order in which they were added.
     [[nodiscard]] std::span<const BlockIndex> blocks() const { return blocks_; }
 
-    void add(BlockIndex block, std::vector<TransactionIndex> body) {
+    void add(BlockIndex block, std::vector<TransactionIndex> body, std::size_t bytes) {
         if (block.value >= bodies_.size()) bodies_.resize(block.value + std::size_t{1});
-        bodies_[block.value] = std::move(body);
+        bodies_[block.value] = std::make_unique<Body>(std::move(body), bytes);
         blocks_.push_back(block);
     }
 
@@ -43,7 +44,17 @@ public:
     }
 
 private:
-    std::vector<std::optional<std::vector<TransactionIndex>>> bodies_;  ///< by block
+    struct Body {
+        std::vector<TransactionIndex> transactions;
+        std::size_t bytes = 0;
+    };
+
+    [[nodiscard]] const Body& body_of(BlockIndex block) const {
+        CHECK(contains(block), "a body is in memory while it is read");
+        return *bodies_[block.value];
+    }
+
+    std::vector<std::unique_ptr<Body>> bodies_;  ///< by block
     std::vector<BlockIndex> blocks_;
 };
 

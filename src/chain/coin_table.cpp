@@ -1,20 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "chain/coin_table.hpp"
 
-#include <array>
-#include <cstring>
-
 #include "base/check.hpp"
-#include "base/random.hpp"
+#include "chain/secret_hash.hpp"
 
 namespace bezant {
 
 std::size_t CoinTable::Hasher::operator()(const OutPoint& outpoint) const noexcept {
-    std::array<std::uint64_t, TransactionId::size_bytes / sizeof(std::uint64_t)> words{};
-    std::memcpy(words.data(), outpoint.transaction.data(), sizeof(words));
-    std::uint64_t hash = mix_bits(secret ^ outpoint.index);
-    for (const std::uint64_t word : words) hash = mix_bits(hash ^ word);
-    return hash;
+    return secret_hash(secret ^ outpoint.index, outpoint.transaction);
 }
 
 std::optional<CoinIndex> CoinTable::find(const OutPoint& outpoint) const {

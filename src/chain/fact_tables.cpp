@@ -5,10 +5,10 @@
 
 namespace bezant {
 
-std::size_t FactTables::body_bytes(BlockIndex block) const {
+void FactTables::add_body(BlockIndex block, std::vector<TransactionIndex> body) {
     std::size_t bytes = 0;
-    for (const TransactionIndex index : bodies[block]) bytes += transactions[index].bytes;
-    return bytes;
+    for (const TransactionIndex index : body) bytes += transactions[index].bytes;
+    bodies.add(block, std::move(body), bytes);
 }
 
 Block FactTables::assemble(BlockIndex block) const {

@@ -15,8 +15,9 @@ namespace bezant {
 
 /// The facts that an archive has in memory. The tables refer to each other by index.
 struct FactTables {
-    /// Knows the genesis header only. `secret` is CoinTable's.
-    FactTables(const BlockHeader& genesis, std::uint64_t secret) : blocks(genesis), coins(secret) {}
+    /// Knows the genesis header only. `secret` is for the hashes of the tables.
+    FactTables(const BlockHeader& genesis, std::uint64_t secret)
+        : blocks(genesis), transactions(secret), coins(secret) {}
 
     BlockTree blocks;  ///< all headers
     TransactionTable transactions;
@@ -28,8 +29,8 @@ struct FactTables {
         return CoinsAtTip{coins, blocks, tip};
     }
 
-    /// Length of the encodings of the block's transactions; its body must be in memory.
-    [[nodiscard]] std::size_t body_bytes(BlockIndex block) const;
+    /// Adds a block's body, whose transactions must be known.
+    void add_body(BlockIndex block, std::vector<TransactionIndex> body);
 
     /// A copy of the block with all its transactions; its body must be in memory.
     [[nodiscard]] Block assemble(BlockIndex block) const;

@@ -4,20 +4,28 @@
 #include <utility>
 
 #include "base/check.hpp"
+#include "chain/secret_hash.hpp"
 
 namespace bezant {
 
 std::size_t memory_bytes_of(const Transaction& transaction) {
     // A record in the table of coins, its place in that table's index, and the coin's own index.
     constexpr std::size_t coin_bytes = 64 + 8 + sizeof(CoinIndex);
-    return sizeof(TransactionFact) + transaction.inputs.size() * (sizeof(Input) + coin_bytes) +
+    // The fact and its place in the index. It decides when facts are forgotten, and so how a record
+    // is replayed: it must not change with the layout.
+    constexpr std::size_t fact_bytes = 216;
+    return fact_bytes + transaction.inputs.size() * (sizeof(Input) + coin_bytes) +
            transaction.outputs.size() * (sizeof(Output) + coin_bytes);
 }
 
+std::uint32_t TransactionTable::hash_of(const FullTransactionId& full_id) const {
+    return static_cast<std::uint32_t>(secret_hash(secret_, full_id));
+}
+
 std::optional<TransactionIndex> TransactionTable::find(const FullTransactionId& full_id) const {
-    const auto found = by_full_id_.find(full_id);
+    const auto found = by_full_id_.find(Wanted{hash_of(full_id), full_id, *this});
     if (found == by_full_id_.end()) return std::nullopt;
-    return found->second;
+    return found->transaction;
 }
 
 TransactionIndex TransactionTable::add(TransactionFact fact) {
@@ -36,8 +44,13 @@ TransactionIndex TransactionTable::place(const FullTransactionId& full_id) {
     TransactionFact named;
     named.full_id = full_id;
     facts_.emplace(index, std::move(named));
-    by_full_id_.emplace(full_id, index);
+    by_full_id_.insert(Entry{hash_of(full_id), index});
     return index;
+}
+
+void TransactionTable::remove(TransactionIndex transaction) {
+    by_full_id_.erase(Entry{hash_of(facts_[transaction].full_id), transaction});
+    facts_.erase(transaction);
 }
 
 TransactionIndex TransactionTable::free_index() {
@@ -58,8 +71,7 @@ void TransactionTable::forget(TransactionIndex transaction) {
 void TransactionTable::retire(TransactionIndex transaction) {
     CHECK(is_known(transaction), "only known transactions are forgotten");
     known_memory_bytes_ -= memory_bytes_of(facts_[transaction].transaction);
-    by_full_id_.erase(facts_[transaction].full_id);
-    facts_.erase(transaction);
+    remove(transaction);
     --known_count_;
 }
 
@@ -74,8 +86,7 @@ void TransactionTable::forget_unknown(const HeldFacts& held) {
         if (fact.bytes == 0 && !held.holds(transaction)) forgotten.push_back(transaction);
     });
     for (const TransactionIndex transaction : forgotten) {
-        by_full_id_.erase(facts_[transaction].full_id);
-        facts_.erase(transaction);
+        remove(transaction);
         free_.push_back(transaction);
     }
 }

@@ -1,13 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <boost/unordered/unordered_flat_map.hpp>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
 #include "base/amount.hpp"
+#include "chain/coin_list.hpp"
 #include "chain/dense_map.hpp"
 #include "chain/fact_index.hpp"
 #include "chain/held_facts.hpp"
@@ -16,21 +18,24 @@
 
 namespace bezant {
 
-/// A transaction, and facts about it.
+/// A transaction, and facts about it. What every pool and wallet reads comes first.
 struct TransactionFact {
-    Transaction transaction;
-    TransactionId id;
-    FullTransactionId full_id;
     std::uint32_t bytes = 0;  ///< length of its encoding
-    /// The fee of a payment whose format, owners, signatures and sums were found valid. These
-    /// depend on the payment alone, since a coin's name commits to its amount and owner.
-    std::optional<Amount> fee;
     /// The last block for which Archive::fee_if_confirmable found that the payment can be confirmed
     /// in a child of it.
     BlockIndex confirmable_on = no_block;
+    /// The fee of a payment whose format, owners, signatures and sums were found valid. These
+    /// depend on the payment alone, since a coin's name commits to its amount and owner.
+    std::optional<Amount> fee;
     Parties parties;
-    std::vector<CoinIndex> spends;   ///< one for each input; empty for a coinbase
-    std::vector<CoinIndex> creates;  ///< one for each output
+    /// Whether no other transaction was known to spend or create one of its coins when it was
+    /// added. Then the table of coins names it for all of them, until it is forgotten.
+    bool came_first = false;
+    CoinList spends;   ///< one for each input; empty for a coinbase
+    CoinList creates;  ///< one for each output
+    Transaction transaction;
+    TransactionId id;
+    FullTransactionId full_id;
 };
 
 /// The approximate memory in bytes of a known transaction and of the coins that it touches.
@@ -41,6 +46,9 @@ struct TransactionFact {
 /// until the transaction is forgotten.
 class TransactionTable {
 public:
+    /// `secret` is mixed into the hashes of ids, so that nobody can announce ids that collide.
+    explicit TransactionTable(std::uint64_t secret = 0) : secret_(secret) {}
+
     /// The index of a known or named transaction.
     [[nodiscard]] std::optional<TransactionIndex> find(const FullTransactionId& full_id) const;
     /// Whether the transaction's content is in memory.
@@ -49,7 +57,8 @@ public:
         return fact != nullptr && fact->bytes != 0;
     }
     /// The facts about a known or named transaction. If it is only named, only the full id is set.
-    [[nodiscard]] const TransactionFact& operator[](TransactionIndex transaction) const {
+    [[nodiscard, gnu::always_inline]] const TransactionFact& operator[](
+        TransactionIndex transaction) const {
         return facts_[transaction];
     }
     /// All indices that were ever given are below this number.
@@ -90,12 +99,37 @@ public:
     void forget_unknown(const HeldFacts& held);
 
 private:
+    /// An entry of the index of full ids. The id itself is in the fact, which saves 28 bytes.
+    struct Entry {
+        std::uint32_t hash = 0;  ///< of the full id
+        TransactionIndex transaction;
+
+        friend bool operator==(const Entry&, const Entry&) = default;
+    };
+    /// A full id that is searched for.
+    struct Wanted {
+        std::uint32_t hash = 0;
+        const FullTransactionId& full_id;
+        const TransactionTable& table;
+
+        bool operator==(const Entry& entry) const {
+            return entry.hash == hash && table[entry.transaction].full_id == full_id;
+        }
+    };
+    struct Hasher {
+        using is_transparent = void;
+        std::size_t operator()(const auto& key) const noexcept { return key.hash; }
+    };
+
+    [[nodiscard]] std::uint32_t hash_of(const FullTransactionId& full_id) const;
+    void remove(TransactionIndex transaction);
     TransactionIndex place(const FullTransactionId& full_id);
     TransactionIndex free_index();
 
     DenseMap<TransactionIndex, TransactionFact> facts_;
     std::uint32_t end_ = 0;
-    boost::unordered_flat_map<FullTransactionId, TransactionIndex, DigestHasher> by_full_id_;
+    std::uint64_t secret_;
+    boost::unordered_flat_set<Entry, Hasher, std::equal_to<>> by_full_id_;
     std::size_t known_count_ = 0;
     std::size_t known_memory_bytes_ = 0;
     std::vector<TransactionIndex> free_;  ///< indices to be used again

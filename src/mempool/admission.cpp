@@ -28,8 +28,10 @@ Result<Admission, Refusal> Mempool::add(TransactionIndex payment, BlockIndex tip
     const auto fee = admit(payment, tip, Origin::offered);
     if (!fee) return unexpected(fee.error());
     Admission admission{*fee, {}, {}};
-    if (!orphans_.empty())
-        admission.adopted_orphans = adopt_orphans(archive_.transactions()[payment].creates, tip);
+    if (!orphans_.empty()) {
+        const CoinList& created = archive_.transactions()[payment].creates;
+        admission.adopted_orphans = adopt_orphans({created.begin(), created.end()}, tip);
+    }
     admission.evicted = evict();
     if (admission.evicted.empty()) return admission;
     if (!contains(payment)) return unexpected(PoolFull{std::move(admission.evicted)});
@@ -39,6 +41,11 @@ Result<Admission, Refusal> Mempool::add(TransactionIndex payment, BlockIndex tip
 
 Result<Amount, Refusal> Mempool::admit(TransactionIndex payment, BlockIndex tip, Origin origin) {
     const TransactionFact& fact = archive_.transactions()[payment];
+    if (is_plainly_acceptable(payment, fact, tip)) {
+        graph_.insert_unrelated(payment, fact, *fact.fee);
+        if (!orphans_.empty()) orphans_.remove(payment);
+        return *fact.fee;
+    }
     auto fee = check(payment, tip, origin);
     if (fee) {
         graph_.insert(payment, fact, *fee);
@@ -47,6 +54,15 @@ Result<Amount, Refusal> Mempool::admit(TransactionIndex payment, BlockIndex tip,
         orphans_.add(payment, fact.bytes, missing->coins);
     }
     return fee;
+}
+
+/// Whether the fact alone shows that the payment is accepted, and that it has no parent in the
+/// pool. This reads no coin. In a simulation it is the usual case, because another participant has
+/// checked the payment on the same tip.
+inline bool Mempool::is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,
+                                           BlockIndex tip) const {
+    return fact.confirmable_on == tip && fact.fee && graph_.surely_has_no_rival(fact) &&
+           !contains(payment) && limits_.ancestors_max > 0 && !fee_fault(fact, *fact.fee);
 }
 
 // Conflicts are looked for only after the payment was found valid. Otherwise a forged payment could

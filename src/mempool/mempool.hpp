@@ -58,7 +58,7 @@ public:
 
     /// Adds a payment if it is valid in a child of `tip` together with the held payments. If
     /// parents are missing, it is refused with MissingParents, kept as an orphan, and added when
-    /// they arrive.
+    /// they arrive. The pool must have followed the chain to `tip`.
     Result<Admission, Refusal> add(TransactionIndex payment, BlockIndex tip);
 
     /// Updates the pool after a change of tip. Confirmed payments are removed, those of
@@ -149,6 +149,8 @@ private:
                                                      const TransactionFact& fact) const;
     [[nodiscard]] std::optional<Refusal> fee_fault(const TransactionFact& fact, Amount fee) const;
     [[nodiscard]] bool chain_too_long(const TransactionFact& fact) const;
+    [[nodiscard]] bool is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,
+                                             BlockIndex tip) const;
     std::vector<TransactionIndex> adopt_orphans(std::vector<CoinIndex> created, BlockIndex tip);
 
     std::vector<TransactionIndex> evict();

@@ -11,8 +11,12 @@ namespace bezant {
 
 namespace {
 
-void link_once(std::vector<TransactionIndex>& links, TransactionIndex other) {
+void link_once(PoolLinks::Payments& links, TransactionIndex other) {
     if (std::ranges::find(links, other) == links.end()) links.push_back(other);
+}
+
+void remove_link(PoolLinks::Payments& links, TransactionIndex other) {
+    links.erase(std::remove(links.begin(), links.end(), other), links.end());
 }
 
 }  // namespace
@@ -34,23 +38,29 @@ void PoolGraph::clear() {
     next_sequence_ = 0;
 }
 
-void PoolGraph::insert(TransactionIndex payment, const TransactionFact& fact, Amount fee) {
+PoolEntry& PoolGraph::insert_unrelated(TransactionIndex payment, const TransactionFact& fact,
+                                       Amount fee) {
     PoolEntry* entry = entries_.emplace(payment, {.payment = payment,
                                                   .bytes = fact.bytes,
                                                   .fee = fee,
                                                   .sequence = next_sequence_++,
                                                   .links = nullptr});
     CHECK(entry != nullptr, "a payment is added to the pool once");
+    bytes_ += fact.bytes;
+    return *entry;
+}
+
+void PoolGraph::insert(TransactionIndex payment, const TransactionFact& fact, Amount fee) {
+    PoolEntry& entry = insert_unrelated(payment, fact, fee);
     for (const CoinIndex coin : fact.spends) {
         if (coins_.spending_transaction(coin) != payment) {
             CHECK(!spender(coin), "payments of a pool do not conflict");
             other_spenders_.emplace(coin, payment);
         }
-        if (const auto parent = creator(coin)) link(*entry, *parent);
+        if (const auto parent = creator(coin)) link(entry, *parent);
     }
     for (const CoinIndex coin : fact.creates)
         if (coins_.transaction(coin) != payment) other_creators_.emplace(coin, payment);
-    bytes_ += fact.bytes;
 }
 
 void PoolGraph::link(PoolEntry& child, TransactionIndex parent) {
@@ -63,9 +73,9 @@ void PoolGraph::link(PoolEntry& child, TransactionIndex parent) {
 
 void PoolGraph::unlink(const PoolEntry& entry) {
     for (const TransactionIndex parent : entry.links->parents)
-        std::erase(entries_[parent].links->children, entry.payment);
+        remove_link(entries_[parent].links->children, entry.payment);
     for (const TransactionIndex child : entry.links->children)
-        std::erase(entries_[child].links->parents, entry.payment);
+        remove_link(entries_[child].links->parents, entry.payment);
 }
 
 void PoolGraph::remove(TransactionIndex payment, const TransactionFact& fact) {

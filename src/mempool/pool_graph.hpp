@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/small_vector.hpp>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
 #include <memory>
@@ -19,8 +20,10 @@ namespace bezant {
 
 /// The parents and children that a held payment has in the pool.
 struct PoolLinks {
-    std::vector<TransactionIndex> parents;   ///< the payments whose coins it spends
-    std::vector<TransactionIndex> children;  ///< the payments that spend its coins
+    using Payments = boost::container::small_vector<TransactionIndex, 2>;
+
+    Payments parents;   ///< the payments whose coins it spends
+    Payments children;  ///< the payments that spend its coins
 };
 
 /// A held payment and its links to others. It is small, since a simulation has one for each
@@ -34,11 +37,11 @@ struct PoolEntry {
 
     [[nodiscard]] std::span<const TransactionIndex> parents() const {
         if (!links) return {};
-        return links->parents;
+        return {links->parents.data(), links->parents.size()};
     }
     [[nodiscard]] std::span<const TransactionIndex> children() const {
         if (!links) return {};
-        return links->children;
+        return {links->children.data(), links->children.size()};
     }
 };
 
@@ -70,6 +73,9 @@ public:
     /// Adds a payment, which must conflict with no other. Its unconfirmed parents must have been
     /// added before.
     void insert(TransactionIndex payment, const TransactionFact& fact, Amount fee);
+    /// The same, but faster, for a payment that came first (TransactionFact) and has no parent
+    /// here.
+    PoolEntry& insert_unrelated(TransactionIndex payment, const TransactionFact& fact, Amount fee);
     /// Removes a payment and its links.
     void remove(TransactionIndex payment, const TransactionFact& fact);
 
@@ -90,6 +96,10 @@ public:
         const TransactionIndex known = coins_.spending_transaction(coin);
         if (known == payment && other_spenders_.empty()) return std::nullopt;
         return held(known, coin, other_spenders_);
+    }
+    /// Returns true only if no other held payment spends a coin of this one. It reads no coin.
+    [[nodiscard]] bool surely_has_no_rival(const TransactionFact& fact) const {
+        return fact.came_first && other_spenders_.empty();
     }
     /// The held payment that creates the coin.
     [[nodiscard]] std::optional<TransactionIndex> creator(CoinIndex coin) const {

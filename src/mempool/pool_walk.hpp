@@ -23,6 +23,7 @@ public:
             if (table_.empty()) table_.insert(list_.begin(), list_.end());
             if (!table_.insert(payment).second) return;
         }
+        if (list_.empty()) list_.reserve(usual_max);
         list_.push_back(payment);
     }
 
@@ -31,6 +32,7 @@ public:
     [[nodiscard]] std::vector<TransactionIndex> take() && { return std::move(list_); }
 
 private:
+    static constexpr std::size_t usual_max = 8;
     static constexpr std::size_t searched_max = 32;
 
     std::vector<TransactionIndex> list_;

@@ -15,12 +15,12 @@ namespace {
 
 /// The cost of checking a block: signatures of payments in the pool are already checked.
 Verification work_of_block(const ParticipantState& self, BlockIndex block) {
-    Verification work{.signatures = 0, .bytes = header_bytes};
+    const auto bytes = static_cast<std::uint32_t>(header_bytes + self.archive.body_bytes(block));
+    Verification work{.signatures = 0, .bytes = bytes};
     for (const TransactionIndex index : self.archive.body(block)) {
-        const TransactionFact& fact = self.archive.transactions()[index];
-        work.bytes += fact.bytes;
-        if (!self.pool.contains(index))
-            work.signatures += static_cast<std::uint32_t>(fact.transaction.inputs.size());
+        if (self.pool.contains(index)) continue;
+        const Transaction& transaction = self.archive.transactions()[index].transaction;
+        work.signatures += static_cast<std::uint32_t>(transaction.inputs.size());
     }
     return work;
 }

@@ -150,9 +150,7 @@ struct Sizes {
     }
     std::size_t operator()(const BlockMessage& message) const {
         const auto body = archive.body(message.block);
-        std::size_t size = header_bytes + encoded_size_of_size(body.size());
-        for (const TransactionIndex index : body) size += archive.transactions()[index].bytes;
-        return size;
+        return header_bytes + encoded_size_of_size(body.size()) + archive.body_bytes(message.block);
     }
     std::size_t operator()(const Malformed&) const { return 0; }
     std::size_t operator()(const SendCompact&) const { return 1; }

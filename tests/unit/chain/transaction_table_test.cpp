@@ -8,6 +8,7 @@
 #include <map>
 
 #include "base/random.hpp"
+#include "chain/secret_hash.hpp"
 #include "crypto/hash.hpp"
 
 namespace bezant {
@@ -16,7 +17,7 @@ namespace {
 FullTransactionId id_of(std::uint32_t number) {
     std::array<Byte, sizeof(number)> bytes{};
     std::memcpy(bytes.data(), &number, sizeof(number));
-    return {sha256(bytes).bytes};  // the table expects ids to be random
+    return {sha256(bytes).bytes};
 }
 
 TransactionFact fact_of(std::uint32_t number) {
@@ -89,6 +90,35 @@ TEST(TransactionTable, CountsTheMemoryOfKnownTransactions) {
     EXPECT_EQ(table.known_memory_bytes(), bytes + memory_bytes_of({}));
     table.forget(index);
     EXPECT_EQ(table.known_memory_bytes(), memory_bytes_of({}));
+}
+
+TEST(TransactionTable, TellsIdsWithTheSameHashApart) {
+    constexpr std::uint64_t secret = 5;
+    std::map<std::uint32_t, std::uint32_t> by_hash;
+    std::uint32_t first = 0;
+    std::uint32_t second = 0;
+    while (first == second) {
+        const auto hash = static_cast<std::uint32_t>(secret_hash(secret, id_of(++second)));
+        first = by_hash.emplace(hash, second).first->second;
+    }
+    TransactionTable table{secret};
+    const TransactionIndex one = table.add(fact_of(first));
+    ASSERT_FALSE(table.find(id_of(second)));
+    const TransactionIndex other = table.add(fact_of(second));
+    EXPECT_EQ(table.find(id_of(second)), other);
+    table.forget(other);
+    EXPECT_EQ(table.find(id_of(first)), one);
+    EXPECT_FALSE(table.find(id_of(second)));
+}
+
+TEST(SecretHash, DependsOnTheSecretAndOnEveryByte) {
+    const FullTransactionId id = id_of(1);
+    EXPECT_NE(secret_hash(1, id), secret_hash(2, id));
+    for (std::size_t at = 0; at < id.size(); ++at) {
+        FullTransactionId other = id;
+        ++other.bytes[at];
+        EXPECT_NE(secret_hash(1, id), secret_hash(1, other)) << at;
+    }
 }
 
 }  // namespace

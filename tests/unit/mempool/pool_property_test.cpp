@@ -36,6 +36,12 @@ public:
         ++admitted;
     }
 
+    /// Lets other participants check the payment first, so that the archive remembers the verdict.
+    void offer_to_others(const Transaction& payment) {
+        for (int other = 0; other < 2; ++other)
+            (void)Mempool{archive_, {}}.add(archive_.add_transaction(payment), chain_.tip());
+    }
+
     /// Connects the next block of the builder.
     void take_block() {
         const BlockIndex block = *archive_.add_block(builder_[indices_.size()].block);
@@ -129,8 +135,11 @@ TEST(PoolProperty, EqualsTheNaivePoolOnEveryTip) {
         builder.grow_tree(40);
         TwinPools pools{builder, seed % 2 == 0 ? 1'000 : 1 + seed % 5};
         for (std::size_t block = 1; block < builder.size(); ++block) {
-            for (std::uint64_t offers = builder.random().below(8); offers > 0; --offers)
-                ASSERT_NO_FATAL_FAILURE(pools.offer(builder.random().pick(builder.payments())));
+            for (std::uint64_t offers = builder.random().below(8); offers > 0; --offers) {
+                const Transaction& payment = builder.random().pick(builder.payments());
+                if (offers % 2 == 1) pools.offer_to_others(payment);
+                ASSERT_NO_FATAL_FAILURE(pools.offer(payment));
+            }
             ASSERT_NO_FATAL_FAILURE(pools.take_block());
             ASSERT_NO_FATAL_FAILURE(pools.expect_same());
         }

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <bit>
+#include <cstdint>
+
+#include "base/bytes.hpp"
+#include "base/random.hpp"
+
+namespace bezant {
+
+/// Hashes an id that a peer may have invented, for a hash table. The hash covers all bytes and a
+/// secret, so that nobody can choose ids that collide.
+template <class Tag>
+[[nodiscard]] std::uint64_t secret_hash(std::uint64_t secret, const FixedBytes<Tag, 32>& id) {
+    std::uint64_t hash = mix_bits(secret);
+    for (const std::uint64_t word : std::bit_cast<std::array<std::uint64_t, 4>>(id.bytes))
+        hash = mix_bits(hash ^ word);
+    return hash;
+}
+
+}  // namespace bezant
