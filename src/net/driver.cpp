@@ -93,6 +93,8 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
     return {
         .take = [this](PeerId peer, ByteView message) { take(peer, message); },
         .take_block = [this](PeerId peer, NewBlock block) { take_block(peer, std::move(block)); },
+        .take_payment = [this](PeerId peer,
+                               NewPayment payment) { take_payment(peer, std::move(payment)); },
         .is_body_wanted = [this](BlockIndex block) { return is_body_wanted(block); },
         .is_payment_awaited =
             [this](PeerId peer, const FullTransactionId& payment) {
@@ -101,7 +103,7 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
             },
         .verify_together =
             [this](std::span<const SignedHash> signatures) {
-                (void)participant_->facts().signatures().are_valid(signatures);
+                return participant_->facts().signatures().are_valid(signatures);
             },
         .find_coin = [this](const OutPoint& outpoint) { return find_coin(outpoint); }};
 }
@@ -229,6 +231,14 @@ void Driver::take_block(PeerId peer, NewBlock block) {
     if (known && archive().has_body(*known))
         return take(peer, encode_block_message(encoded(*block.block)));
     handle(MessageArrived{.peer = peer, .message = std::move(block)});
+}
+
+/// The same for a payment.
+void Driver::take_payment(PeerId peer, NewPayment payment) {
+    const auto named = archive().transactions().find(payment.full_id);
+    if (named && archive().transactions().is_known(*named))
+        return take(peer, encode_message(payment, archive()));
+    handle(MessageArrived{.peer = peer, .message = std::move(payment)});
 }
 
 void Driver::dial_failed(const NetworkAddress& address) { handle(DialFailed{address}); }

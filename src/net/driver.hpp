@@ -117,6 +117,7 @@ private:
     [[nodiscard]] ReadAhead::Hooks read_ahead_hooks();
     void take(PeerId peer, ByteView message);
     void take_block(PeerId peer, NewBlock block);
+    void take_payment(PeerId peer, NewPayment payment);
     [[nodiscard]] bool is_body_wanted(BlockIndex block) const;
     void flush_later();
     void notify_listeners();

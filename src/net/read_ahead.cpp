@@ -30,7 +30,7 @@ bool is_about_blocks(ByteView message) {
 
 /// A payment waits for others until there are so many signatures, but at most for this time.
 constexpr std::chrono::milliseconds gathering_time{4};
-constexpr std::size_t enough_signatures = 16;
+constexpr std::size_t enough_signatures = 32;
 
 /// Does the same as `identify`, but hashes the received bytes instead of encoding the block again.
 BlockFindings identify(const Block& block, ByteView encoding) {
@@ -67,10 +67,8 @@ void ReadAhead::arrived(PeerId peer, ByteView bytes) {
         if (block && begin(peer, *std::move(block), bytes)) return;
     }
     if (waiting_.empty() && is_of_kind(MessageKind::payment, bytes) &&
-        hooks_.is_payment_awaited(peer, full_transaction_id(bytes.subspan(1)))) {
-        auto payment = transaction_from_bytes(bytes.subspan(1));
-        if (payment && gather(peer, *std::move(payment), bytes)) return;
-    }
+        gather(peer, bytes.subspan(1)))
+        return;
     if (waiting_.empty()) return hooks_.take(peer, bytes);
     push({.peer = peer, .bytes = bytes.size(), .what = Bytes{bytes.begin(), bytes.end()}});
 }
@@ -102,13 +100,19 @@ bool ReadAhead::begin(PeerId peer, Block block, ByteView bytes) {
 
 /// Lets a payment wait for others that can be verified with it. Returns false if there is nothing
 /// to verify ahead.
-bool ReadAhead::gather(PeerId peer, Transaction payment, ByteView bytes) {
-    const TransactionId id = transaction_id(payment);
-    if (unread_.contains(id) || !gather_signatures(payment, gathering_)) return false;
+bool ReadAhead::gather(PeerId peer, ByteView encoding) {
+    const FullTransactionId full_id = full_transaction_id(encoding);
+    if (!hooks_.is_payment_awaited(peer, full_id)) return false;
+    auto payment = transaction_from_bytes(encoding);
+    if (!payment) return false;
+    const TransactionId id = transaction_id(*payment);
+    const auto fee = unread_.contains(id) ? std::nullopt : gather_signatures(*payment, gathering_);
+    if (!fee) return false;
     payments_.push_back({.peer = peer,
-                         .message = {bytes.begin(), bytes.end()},
-                         .transaction = Boxed{std::move(payment)}});
-    unread_.emplace(id, &*payments_.back().transaction);
+                         .message = {.payment = Boxed{*std::move(payment)}, .full_id = full_id},
+                         .found = {.id = id, .fee = fee},
+                         .signatures_end = gathering_.gathered().size()});
+    unread_.emplace(id, &*payments_.back().message.payment);
     if (gathering_.gathered().size() >= enough_signatures) {
         deliver_gathered();
     } else if (payments_.size() == 1) {
@@ -120,11 +124,13 @@ bool ReadAhead::gather(PeerId peer, Transaction payment, ByteView bytes) {
     return true;
 }
 
-/// Returns false if a coin is unknown, or the payment is not sound whatever its signatures.
-bool ReadAhead::gather_signatures(const Transaction& payment, GatheringVerifier& gathering) {
+/// Returns the payment's fee. Returns nothing if a coin is unknown, or the payment is not sound
+/// whatever its signatures.
+std::optional<Amount> ReadAhead::gather_signatures(const Transaction& payment,
+                                                   GatheringVerifier& gathering) {
     const auto spent = spent_by(payment);
-    return spent &&
-           fee_if_sound(payment, *spent, archive_.parameters(), archive_.supply_max(), gathering);
+    if (!spent) return std::nullopt;
+    return fee_if_sound(payment, *spent, archive_.parameters(), archive_.supply_max(), gathering);
 }
 
 void ReadAhead::verify_together(std::span<const Transaction> payments) {
@@ -139,15 +145,19 @@ void ReadAhead::verify_together(std::span<const Transaction> payments) {
     hooks_.verify_together(gathering.gathered());
 }
 
-/// A single signature can as well be verified when its turn comes.
 void ReadAhead::deliver_gathered() {
     if (payments_.empty()) return;
     gathering_ends_.cancel();
-    if (gathering_.gathered().size() > 1) hooks_.verify_together(gathering_.gathered());
+    const std::vector<bool> verdicts = hooks_.verify_together(gathering_.gathered());
     gathering_.clear();
-    const std::vector<GatheredPayment> payments = std::exchange(payments_, {});
-    for (const GatheredPayment& each : payments) unread_.erase(transaction_id(*each.transaction));
-    for (const GatheredPayment& each : payments) hooks_.take(each.peer, each.message);
+    std::vector<GatheredPayment> payments = std::exchange(payments_, {});
+    for (const GatheredPayment& each : payments) unread_.erase(each.found.id);
+    for (std::size_t at = 0; GatheredPayment & each : payments) {
+        for (; at < each.signatures_end; ++at)
+            if (!verdicts[at]) each.found.fee.reset();
+        each.message.found = std::make_shared<PaymentFindings>(each.found);
+        hooks_.take_payment(each.peer, std::move(each.message));
+    }
 }
 
 /// Returns the checks for payments whose coins are known. The others are verified when the

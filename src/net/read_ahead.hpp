@@ -39,15 +39,16 @@ inline constexpr std::size_t read_ahead_bytes_max = 8'000'000;
 class ReadAhead {
 public:
     struct Hooks {
-        /// Passes on a message as it was received, or a block with its results.
+        /// Passes on a message as it was received, or a block or payment with its results.
         std::function<void(PeerId, ByteView)> take;
         std::function<void(PeerId, NewBlock)> take_block;
+        std::function<void(PeerId, NewPayment)> take_payment;
         /// Whether its header is known and its body is not.
         std::function<bool(BlockIndex)> is_body_wanted;
         /// Whether the payment was requested from the peer and has not arrived.
         std::function<bool(PeerId, const FullTransactionId&)> is_payment_awaited;
         /// Verifies signatures, and remembers the verdicts for the participant.
-        std::function<void(std::span<const SignedHash>)> verify_together;
+        std::function<std::vector<bool>(std::span<const SignedHash>)> verify_together;
         /// As Archive::find_coin.
         std::function<std::optional<CoinIndex>(const OutPoint&)> find_coin;
     };
@@ -79,16 +80,18 @@ private:
         std::size_t bytes = 0;
         std::variant<Bytes, Reading> what;
     };
-    /// A payment outside of a block, and the message with it.
+    /// A payment outside of a block.
     struct GatheredPayment {
         PeerId peer;
-        Bytes message;
-        Boxed<Transaction> transaction;
+        NewPayment message;
+        PaymentFindings found;           ///< its fee holds only if the signatures are valid
+        std::size_t signatures_end = 0;  ///< among those that are gathered
     };
 
     bool begin(PeerId peer, Block block, ByteView bytes);
-    bool gather(PeerId peer, Transaction payment, ByteView bytes);
-    bool gather_signatures(const Transaction& payment, GatheringVerifier& gathering);
+    bool gather(PeerId peer, ByteView encoding);
+    std::optional<Amount> gather_signatures(const Transaction& payment,
+                                            GatheringVerifier& gathering);
     void deliver_gathered();
     [[nodiscard]] std::vector<PaymentCheck> checks_of(Reading& reading);
     [[nodiscard]] std::optional<std::vector<Output>> spent_by(const Transaction& payment);

@@ -24,8 +24,8 @@ struct ParticipantStart {
     std::uint64_t seed = 0;  ///< of its random numbers
     std::uint64_t archive_secret = 0;
     /// How many signature verdicts are remembered, at 40 bytes each. The participant behaves the
-    /// same with any number.
-    std::size_t signatures_max = 200'000;
+    /// same with any number. A payment in memory that was found valid needs none.
+    std::size_t signatures_max = 50'000;
     /// Verifies a block's payments ahead of time; must outlive the participant, which behaves the
     /// same with any.
     PaymentChecks* checks = nullptr;

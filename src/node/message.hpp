@@ -160,9 +160,12 @@ struct NewPayment {
     static constexpr MessageKind kind = MessageKind::payment;
 
     Boxed<Transaction> payment;
-    FullTransactionId full_id;  ///< of this payment
+    FullTransactionId full_id;                       ///< of this payment
+    std::shared_ptr<const PaymentFindings> found{};  ///< as in NewBlock
 
-    friend bool operator==(const NewPayment&, const NewPayment&) = default;
+    friend bool operator==(const NewPayment& left, const NewPayment& right) {
+        return left.payment == right.payment && left.full_id == right.full_id;
+    }
 };
 
 // Compact blocks (BIP 152) name the payments of a block by short ids, for a peer that has most of

@@ -31,7 +31,8 @@ void on_message(Turn& turn, Peer& peer, const NewPayment& message) {
     const auto named = archive.transactions().find(message.full_id);
     if (!named || !peer.payments_asked.contains(*named))
         return penalise(turn, peer, Misconduct::unrequested_data);
-    const TransactionIndex payment = archive.add_transaction(*message.payment, message.full_id);
+    const TransactionIndex payment =
+        archive.add_transaction(*message.payment, message.full_id, message.found.get());
     on_message(turn, peer, PaymentMessage{.payment = payment});
 }
 

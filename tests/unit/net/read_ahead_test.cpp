@@ -84,6 +84,7 @@ protected:
     std::vector<std::string> taken_;
     std::vector<PeerId> from_;
     std::vector<Transaction> payments_taken_;
+    std::vector<NewPayment> verified_payments_;
     std::vector<std::shared_ptr<const BlockFindings>> found_;
     std::set<BlockIndex> unwanted_;
     std::optional<PeerId> stranger_;     ///< from whom no payment was requested
@@ -99,6 +100,11 @@ protected:
         {.take = [this](PeerId peer,
                         ByteView bytes) { take(peer, decode_message(bytes, archive_)); },
          .take_block = [this](PeerId peer, const NewBlock& block) { take(peer, Message{block}); },
+         .take_payment =
+             [this](PeerId peer, const NewPayment& payment) {
+                 verified_payments_.push_back(payment);
+                 take(peer, Message{payment});
+             },
          .is_body_wanted =
              [this](BlockIndex block) {
                  return !archive_.has_body(block) && !unwanted_.contains(block);
@@ -108,7 +114,7 @@ protected:
          .verify_together =
              [this](std::span<const SignedHash> signatures) {
                  together_.push_back(signatures.size());
-                 (void)archive_.signatures().are_valid(signatures);
+                 return archive_.signatures().are_valid(signatures);
              },
          .find_coin = [this](const OutPoint& outpoint) { return archive_.find_coin(outpoint); }}};
 
@@ -210,6 +216,35 @@ TEST_F(ReadAheadTest, VerifiesPaymentsTogetherThatArriveTogether) {
     (void)archive_.add_block(builder_[path_[next_]].block);
     EXPECT_EQ(archive_.block_fault(indices_[next_]), nullptr);
     EXPECT_EQ(archive_.signatures_verified(), verified + 1) << "only the coinbase's signature";
+}
+
+TEST_F(ReadAheadTest, PassesPaymentsOnWithTheirIdsAndFees) {
+    const std::vector<Transaction> payments = payments_to_come();
+    for (const Transaction& payment : payments) ahead_.arrived(alice, message_of(payment));
+    ahead_.finish(alice);
+    Amount fees;
+    for (const NewPayment& each : verified_payments_) {
+        EXPECT_EQ(each.full_id, full_transaction_id(*each.payment));
+        EXPECT_EQ(each.found->id, transaction_id(*each.payment));
+        fees.value += each.found->fee.value().value;
+    }
+    EXPECT_EQ(verified_payments_.size(), payments.size());
+    EXPECT_EQ(fees, builder_[path_[next_]].effect.fees);
+}
+
+TEST_F(ReadAheadTest, GivesNoFeeToAForgedPaymentAmongSoundOnes) {
+    std::vector<Transaction> payments = payments_to_come();
+    for (Transaction& forged : payments) {
+        for (Input& input : forged.inputs) {
+            input.signature.bytes[40] ^= 1U;
+            for (const Transaction& payment : payments) ahead_.arrived(alice, message_of(payment));
+            ahead_.finish(alice);
+            ASSERT_EQ(verified_payments_.size(), payments.size());
+            for (const NewPayment& each : std::exchange(verified_payments_, {}))
+                EXPECT_EQ(each.found->fee.has_value(), *each.payment != forged);
+            input.signature.bytes[40] ^= 1U;
+        }
+    }
 }
 
 TEST_F(ReadAheadTest, PassesPaymentsOnBeforeABlock) {
