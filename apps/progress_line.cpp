@@ -11,7 +11,9 @@ void ProgressLine::delivered(const sim::ObservedWorld& /*world*/, sim::Participa
 }
 
 void ProgressLine::step() {
-    if (++steps_ % steps_per_update_ == 0 && line_.is_due()) line_.show(text());
+    if (++steps_ < steps_per_update_) return;
+    steps_ = 0;
+    if (line_.is_due()) line_.show(text());
 }
 
 std::string ProgressLine::text() const {

@@ -65,7 +65,7 @@ const Participant* Engine::participant(ParticipantId who) const {
 }
 
 bool Engine::is_honest(ParticipantId who) const {
-    return is_running(who) && places_[who].actor->is_honest();
+    return is_running(who) && (places_[who].state != nullptr || places_[who].actor->is_honest());
 }
 
 void Engine::switch_mining(bool on) {

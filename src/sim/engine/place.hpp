@@ -22,7 +22,7 @@ struct PlaceStorage {
 /// What the engine keeps for each participant. It fills one cache line, which every event reads.
 struct alignas(cache_line_bytes) Place {
     std::unique_ptr<Actor> actor;             ///< null while the participant does not run
-    const ParticipantState* state = nullptr;  ///< of an HonestActor, for prefetching
+    const ParticipantState* state = nullptr;  ///< null unless the actor is an HonestActor
     Time busy_until;
     Duration skew{};  ///< how far its clock is ahead
     Incarnation incarnation = 0;
