@@ -15,9 +15,7 @@ namespace bezant {
 
 namespace {
 
-Result<void, Rejection> check_root(const BlockHeader& header,
-                                   std::span<const FullTransactionId> ids) {
-    const MerkleRoot root = merkle_root(ids);
+Result<void, Rejection> check_root(const BlockHeader& header, const MerkleRoot& root) {
     if (root == header.merkle_root) return {};
     return refuse(Reason::merkle_root_mismatch, shown(header.merkle_root), shown(root));
 }
@@ -174,7 +172,7 @@ Result<BlockIndex, Rejection> Archive::add_block(const Block& block, const Block
         const BlockFindings ids = identify(block);
         return add_block(block, &ids);
     }
-    if (auto root = check_root(block.header, found->full_ids); !root)
+    if (auto root = check_root(block.header, found->root); !root)
         return unexpected{std::move(root).error()};
 
     const BlockIndex index = *facts_.blocks.add(block.header);
@@ -228,7 +226,7 @@ Result<void, Rejection> Archive::check_body_ids(BlockIndex block,
             return facts_.transactions[index].full_id;
         }))
         return {};
-    return check_root(facts_.blocks[block].header, ids);
+    return check_root(facts_.blocks[block].header, merkle_root(ids));
 }
 
 bool Archive::has_body(BlockIndex block) const {

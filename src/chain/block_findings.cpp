@@ -12,6 +12,7 @@ BlockFindings identify(const Block& block) {
         found.ids.push_back(transaction_id(transaction));
     }
     found.fees.resize(block.transactions.size());
+    found.root = merkle_root(found.full_ids);
     return found;
 }
 

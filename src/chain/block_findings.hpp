@@ -13,6 +13,7 @@ namespace bezant {
 /// computed once and travel with the block.
 struct BlockFindings {
     std::vector<FullTransactionId> full_ids;
+    MerkleRoot root;  ///< of the full ids
     std::vector<TransactionId> ids;
     /// The fees of the payments that were found sound (rules/sound_payment.hpp). Without a value, a
     /// payment was not checked, or is not sound.
@@ -25,7 +26,7 @@ struct PaymentFindings {
     std::optional<Amount> fee;
 };
 
-/// Computes the ids, and leaves the fees empty. Hashes each transaction twice.
+/// Computes the ids and the root, and leaves the fees empty. Hashes each transaction twice.
 [[nodiscard]] BlockFindings identify(const Block& block);
 
 }  // namespace bezant

@@ -83,7 +83,7 @@ Result<void, StartError> Driver::open_participant(std::unique_ptr<storage::Store
     auto participant = StoredParticipant::open(std::move(ledger), parameters_, std::move(start));
     if (!participant) return unexpected{participant.error()};
     participant_ = *std::move(participant);
-    participant_->watch_writes([this] { notices_.write_begins(); }, [this] { notify_listeners(); });
+    participant_->watch_writes([this] { write_begins(); }, [this] { notify_listeners(); });
     if (recorder_) recorder_->watch(*participant_, *this);
     read_ahead_.emplace(executor_, archive(), pool_, read_ahead_hooks());
     return {};
@@ -154,6 +154,13 @@ void Driver::flush_later() {
         will_flush_ = false;
         flush();
     });
+}
+
+/// Lets `flush_later` count its time anew: a flush stops the event loop, and this write has all
+/// changes so far.
+void Driver::write_begins() {
+    notices_.write_begins();
+    will_flush_ = false;
 }
 
 bool Driver::is_body_wanted(BlockIndex block) const {

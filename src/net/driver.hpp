@@ -120,6 +120,7 @@ private:
     void take_payment(PeerId peer, NewPayment payment);
     [[nodiscard]] bool is_body_wanted(BlockIndex block) const;
     void flush_later();
+    void write_begins();
     void notify_listeners();
     [[nodiscard]] Effects& effects();
     void begin_event();

@@ -46,6 +46,7 @@ BlockFindings identify(const Block& block, ByteView encoding) {
         found.ids.push_back(transaction_id(transaction));
         rest = rest.subspan(bytes);
     }
+    found.root = merkle_root(found.full_ids);
     return found;
 }
 
@@ -79,8 +80,7 @@ bool ReadAhead::begin(PeerId peer, Block block, ByteView bytes) {
     if (!index || !hooks_.is_body_wanted(*index) || block.transactions.empty()) return false;
     auto found = std::make_shared<BlockFindings>(identify(block, bytes.subspan(1)));
     // A known coinbase means that the same block is already waiting.
-    if (merkle_root(found->full_ids) != block.header.merkle_root ||
-        unread_.contains(found->ids.front()))
+    if (found->root != block.header.merkle_root || unread_.contains(found->ids.front()))
         return false;
     Reading reading{
         .block = Boxed{std::move(block)}, .found = std::move(found), .places = {}, .work = {}};

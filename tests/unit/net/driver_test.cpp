@@ -60,11 +60,42 @@ protected:
     void TearDown() override { driver_.reset(); }
 
     void open() {
-        driver_ = Driver::open(
-                      loop_.get_executor(), builder_.parameters(), miner_.key,
-                      {.participant = {}, .store_folder = folder_.file("store"), .record = record_})
-                      .value();
+        // Each timer of the participant causes a write, which would hide a missing one.
+        ParticipantOptions options;
+        options.request_timeout = seconds(3'600);
+        driver_ =
+            Driver::open(
+                loop_.get_executor(), builder_.parameters(), miner_.key,
+                {.participant = options, .store_folder = folder_.file("store"), .record = record_})
+                .value();
         driver_->begin(links_);
+    }
+
+    void begin_anew_with_a_record() {
+        record_ = RecordOptions{.file = folder_.file("record.bzr"),
+                                .version = "1.2.3",
+                                .failed = [](const std::string&) {}};
+        driver_.reset();
+        std::filesystem::remove_all(folder_.file("store"));
+        open();
+    }
+    void expect_same_replay() {
+        driver_->end_record();
+        ASSERT_TRUE(driver_->recorder()->is_whole());
+        ReplayWatcher nobody;
+        const auto report = replay({.file = driver_->recorder()->file()}, nobody).value();
+        EXPECT_FALSE(report.divergence) << report.divergence->event << report.divergence->what;
+        EXPECT_FALSE(report.damage) << report.damage->what;
+        EXPECT_EQ(report.ending, RecordEnding::clean);
+        EXPECT_EQ(report.digest, driver_->recorder()->mix());
+        EXPECT_EQ(report.standing, standing_of(driver_->participant(), driver_->archive()));
+    }
+
+    /// Returns a payment that spends a coin of the genesis block.
+    [[nodiscard]] Transaction payment_of(std::uint32_t coin, Amount amount) const {
+        const Transaction& genesis = builder_.parameters().genesis.transactions.front();
+        const test::Spend spend = ChainBuilder::spend_of(genesis, coin);
+        return test::make_payment(std::span{&spend, 1}, {{amount, {}}}, builder_.parameters());
     }
 
     void hear(const Message& message) { hear(encode_message(message, theirs_)); }
@@ -153,10 +184,7 @@ TEST_F(DriverTest, AnswersOnlyWithBlocksOnTheDisk) {
 
 TEST_F(DriverTest, QueuesPaymentsByIdAndEncodesThemLater) {
     meet_and_hear_of_the_chain();
-    const Transaction& genesis = builder_.parameters().genesis.transactions.front();
-    const test::Spend spend = ChainBuilder::spend_of(genesis, 0);
-    const Transaction payment =
-        test::make_payment(std::span{&spend, 1}, {{Amount{5}, {}}}, builder_.parameters());
+    const Transaction payment = payment_of(0, Amount{5});
     driver_->handle(PaymentSubmitted{driver_->add_transaction(payment)});
     const TransactionIndex theirs = theirs_.add_transaction(payment);
     hear(Inventory{.payments = {theirs}});
@@ -183,6 +211,14 @@ TEST_F(DriverTest, WritesAfterAWhileWithoutFurtherEvents) {
     meet_and_hear_of_the_chain();
     for (std::size_t i = 0; i < 5; ++i) hear_block(i);
     ASSERT_LT(stored_tip(), tip());
+    EXPECT_TRUE(until([&] { return stored_tip() == tip(); }));
+}
+
+TEST_F(DriverTest, WritesAfterAWhileAlsoIfAnotherWriteCameBetween) {
+    meet_and_hear_of_the_chain();
+    hear_block(0);
+    driver_->flush();
+    hear_block(1);
     EXPECT_TRUE(until([&] { return stored_tip() == tip(); }));
 }
 
@@ -218,12 +254,7 @@ TEST_F(DriverTest, ContinuesAfterACrashFromTheLastWrite) {
 }
 
 TEST_F(DriverTest, ReplaysAnInitialDownload) {
-    record_ = RecordOptions{.file = folder_.file("record.bzr"),
-                            .version = "1.2.3",
-                            .failed = [](const std::string&) {}};
-    driver_.reset();
-    std::filesystem::remove_all(folder_.file("store"));
-    open();
+    begin_anew_with_a_record();
     meet_and_hear_of_the_chain();
     for (std::size_t i = 0; i < 10; ++i) hear_block(i);
     ASSERT_LT(stored_tip(), tip());
@@ -233,15 +264,34 @@ TEST_F(DriverTest, ReplaysAnInitialDownload) {
     hear(encode_block_message(encoded(builder_[path_[3]].block)));  // the block is known by now
     for (std::size_t i = 20; i < 25; ++i) hear_block(i);
     ASSERT_LT(stored_tip(), tip());
-    driver_->end_record();
-    ASSERT_TRUE(driver_->recorder()->is_whole());
-    ReplayWatcher nobody;
-    const auto report = replay({.file = driver_->recorder()->file()}, nobody).value();
-    EXPECT_FALSE(report.divergence) << report.divergence->event << report.divergence->what;
-    EXPECT_FALSE(report.damage) << report.damage->what;
-    EXPECT_EQ(report.ending, RecordEnding::clean);
-    EXPECT_EQ(report.digest, driver_->recorder()->mix());
-    EXPECT_EQ(report.standing, standing_of(driver_->participant(), driver_->archive()));
+    expect_same_replay();
+}
+
+// The replay does not have the results that were found while the payments waited.
+TEST_F(DriverTest, JudgesAndReplaysPaymentsThatWereVerifiedTogether) {
+    begin_anew_with_a_record();
+    driver_->connected({.peer = peer, .outbound = true, .address = {}});
+    hear(Hello{.genesis = builder_.parameters().genesis_hash, .nonce = 5, .height = {}});
+    hear(Headers{});
+    const Transaction sound = payment_of(0, Amount{5});
+    const Transaction double_spend = payment_of(0, Amount{6});
+    const Transaction also_submitted = payment_of(1, Amount{5});
+    Transaction forged = payment_of(2, Amount{5});
+    forged.inputs.front().signature.bytes[40] ^= 1U;
+    std::vector<TransactionIndex> sent;
+    for (const Transaction& each : {sound, double_spend, also_submitted, forged})
+        sent.push_back(theirs_.add_transaction(each));
+    for (const TransactionIndex each : sent) hear(Inventory{.payments = {each}});
+    for (const TransactionIndex each : sent)
+        driver_->arrived(peer, encode_message(PaymentMessage{.payment = each}, theirs_));
+    driver_->handle(PaymentSubmitted{driver_->add_transaction(also_submitted)});
+    driver_->disconnected(peer);
+
+    const Mempool& pool = driver_->participant().mempool();
+    EXPECT_EQ(pool.size(), 2U);
+    EXPECT_TRUE(pool.contains(driver_->add_transaction(sound)));
+    EXPECT_TRUE(pool.contains(driver_->add_transaction(also_submitted)));
+    expect_same_replay();
 }
 
 }  // namespace
