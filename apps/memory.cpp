@@ -16,8 +16,6 @@ namespace bezant::apps {
 
 namespace {
 
-constexpr long milliseconds_kept = 1'000;
-
 /// mimalloc takes address space from the system in segments of this size, and returns a free part
 /// of a segment only when it is next asked for memory there.
 constexpr std::size_t segment_bytes = std::size_t{32} << 20U;
@@ -51,12 +49,13 @@ std::vector<void*> take_free_parts() {
 
 }  // namespace
 
-void keep_freed_memory_briefly() {
-    mi_option_set(mi_option_decommit_delay, milliseconds_kept);
+void keep_freed_memory_for(std::chrono::milliseconds time) {
+    mi_option_set(mi_option_decommit_delay, time.count());
     mi_option_set(mi_option_segment_decommit_delay, 0);
 }
 
 void return_freed_memory() {
+    const long milliseconds_kept = mi_option_get(mi_option_decommit_delay);
     mi_option_set(mi_option_decommit_delay, 0);
     for (void* part : take_free_parts()) mi_free(part);
     mi_option_set(mi_option_decommit_delay, milliseconds_kept);
@@ -69,7 +68,7 @@ void use_memory_freely() {
 
 #else
 
-void keep_freed_memory_briefly() {}
+void keep_freed_memory_for(std::chrono::milliseconds /*time*/) {}
 void return_freed_memory() {}
 void use_memory_freely() {}
 

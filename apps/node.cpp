@@ -153,7 +153,7 @@ Outcome<void> add_wallet(const NodeFlags& flags, net::NodeOptions& options) {
 
 /// Returns freed memory to the system at regular intervals while the loop runs.
 void return_memory_regularly(boost::asio::steady_timer& timer) {
-    constexpr std::chrono::seconds interval{10};
+    constexpr std::chrono::seconds interval{1};
     timer.expires_after(interval);
     timer.async_wait([&timer](const auto& cancelled) {
         if (cancelled) return;
@@ -163,7 +163,7 @@ void return_memory_regularly(boost::asio::steady_timer& timer) {
 }
 
 ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
-    keep_freed_memory_briefly();
+    keep_freed_memory_for({});  // what the start frees is not needed again
     if (!flags.config_file.empty()) {
         if (const auto read = read_config_file(app, flags.config_file); !read) {
             print_error(read.error().what, read.error().advice);
@@ -205,6 +205,7 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
         if (const auto watched = input_end.watch(); !watched) return failed(watched.error());
     }
     reopen_log_on_signal(reopen_signals, **log);
+    keep_freed_memory_for(std::chrono::milliseconds{25});
     boost::asio::steady_timer memory_timer{loop};
     return_memory_regularly(memory_timer);
     notify_ready();

@@ -25,7 +25,7 @@ std::size_t resident_bytes() {
 TEST(Memory, IsReturnedAlthoughSmallPartsAreInUse) {
     constexpr std::size_t bytes_used = 200'000'000;
     constexpr std::size_t bytes_left = 20'000'000;
-    keep_freed_memory_briefly();
+    keep_freed_memory_for(std::chrono::hours{1});
     Random random{1};
     const std::size_t before = resident_bytes();
     std::vector<std::unique_ptr<char[]>> kept;
