@@ -3,7 +3,7 @@
 # target `bench` builds them all.
 find_package(benchmark REQUIRED)
 add_custom_target(bench)
-set(layers_of_catch_up bezant_net)
+set(layers_of_catch_up bezant_net bezant_allocator)
 set(layers_of_paying bezant_wallet)
 set(layers_of_store bezant_storage)
 set(layers_of_coverage bezant_sweep)

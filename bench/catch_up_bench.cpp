@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Measures how fast a new node catches up from two peers over loopback, of which one stalls and one
-// lies. The chain has 100,000 payments of one or two coins into two. The result is compared with
+// lies. The chain has 400,000 payments of one or two coins into two. The result is compared with
 // libsodium, which verifies the same signatures on all cores and does nothing else. Both are
-// measured in turns, and the medians are compared: the node must reach 80 % of libsodium's speed.
+// measured in turns, and the medians are compared: the node must reach 2.5 times libsodium's speed.
 //
 // The peers use the messages of real nodes, on threads of their own, and cost no more than sending.
 // The first sends every block that is requested up to two thirds of the chain, and then stops

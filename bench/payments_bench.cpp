@@ -38,7 +38,8 @@ constexpr std::size_t people = 30'000;
 constexpr ParticipantId miner = 0;
 constexpr ParticipantId entry = 9;  // receives the payments; five hops from the miner
 constexpr double hashes_per_block = 10'000;
-constexpr double seconds_between_blocks = 3;
+/// A block has room for 18,000 of these payments, so the nodes limit the rate, and not the blocks.
+constexpr double seconds_between_blocks = 1;
 constexpr std::chrono::milliseconds tick{20};
 constexpr std::chrono::seconds print_interval{10};
 constexpr double confirmation_seconds_max = 60;
