@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/check.hpp"
+#include "base/prefetch.hpp"
 
 namespace bezant {
 
@@ -50,6 +51,12 @@ private:
     const Mempool& pool_;
     Height reward_height_max_;
 };
+
+/// Prefetches an element of a std::set, and the three links that its node has before it.
+void prefetch_tree_node(const auto& element) {
+    prefetch(&element);
+    prefetch_line(reinterpret_cast<const void* const*>(&element) - 3);
+}
 
 // The sum cannot overflow: all coins together are at most the supply, which fits in 64 bits.
 void add(Amount& sum, Amount amount) {
@@ -202,18 +209,20 @@ bool Wallet::is_payer_of(const Transaction& transaction) const {
            transaction.inputs.front().public_key == public_key_;
 }
 
-Balance Wallet::balance(const LocalChain& chain, const Mempool& pool,
-                        const Archive& archive) const {
+// With all calls inlined, the look-ups of coins do not read the outputs, which are not needed.
+[[gnu::flatten]] Balance Wallet::balance(const LocalChain& chain, const Mempool& pool,
+                                         const Archive& archive) const {
     Balance balance;
     const CoinUses uses{chain, pool, archive};
-    for (const Coins& coins : coins_) {
-        for (const OwnCoin& own : coins) {
-            const CoinUse use = uses.of(own.coin);
-            if (use == CoinUse::none) continue;
-            if (use == CoinUse::spendable) add(balance.spendable, own.amount);
-            if (use == CoinUse::immature) add(balance.immature, own.amount);
-            add(use == CoinUse::waiting ? balance.incoming : balance.confirmed, own.amount);
-        }
+    // A walk through the trees would wait for one node after the other.
+    for (const auto own : places_) prefetch_tree_node(*own);
+    for (const auto own : places_) prefetch_line(&archive.coins().outpoint(own->coin));
+    for (const auto own : places_) {
+        const CoinUse use = uses.of(own->coin);
+        if (use == CoinUse::none) continue;
+        if (use == CoinUse::spendable) add(balance.spendable, own->amount);
+        if (use == CoinUse::immature) add(balance.immature, own->amount);
+        add(use == CoinUse::waiting ? balance.incoming : balance.confirmed, own->amount);
     }
     return balance;
 }
