@@ -49,7 +49,9 @@ constexpr std::array<GrowthCase, 4> growth_cases{{
      "hundred",
      "participants",
      100,
-     {"workload.payments_max=0", "workload.blocks=40", "workload.payments_per_1000_seconds=1000"}},
+     // Without a limit, chance would give the two runs different numbers of payments.
+     {"workload.payments_max=270", "workload.blocks=40",
+      "workload.payments_per_1000_seconds=1000"}},
 }};
 
 struct GrowthOptions {
