@@ -1,19 +1,18 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Ten nodes on ten hosts agree, over links that delay, stall and break, and after a partition."""
-import json
 import os
 import random
 import subprocess
 import sys
 import time
 import unittest
-from decimal import Decimal
 from pathlib import Path
 
 import hosts
 from nodes import Node, wait_until
 from program import SOURCE, ProgramTest
+from wallet_nodes import rpc_result
 
 PORT = 7000
 PARTITION_SECONDS = 60
@@ -85,10 +84,7 @@ class HostsTest(ProgramTest):
              "--data", str(self.folders[number]), "--wait", "60", *map(str, words)],
             capture_output=True, text=True, check=False, stdin=subprocess.DEVNULL)
         self.assertEqual(result.returncode, 0, result.stderr)
-        try:
-            return json.loads(result.stdout, parse_float=Decimal)
-        except ValueError:
-            return result.stdout.strip()
+        return rpc_result(result.stdout)
 
     def mine(self, threads):
         for number in range(10):

@@ -8,7 +8,7 @@ from decimal import Decimal
 
 from nodes import wait_until
 from program import INPUT, bezant
-from wallet_nodes import WalletNodesTest
+from wallet_nodes import WalletNodesTest, rpc_result
 
 INDEXED = r"up to height \d+ are in the index"
 
@@ -160,6 +160,12 @@ class AbandonTest(WalletNodesTest):
         alice = self.start("alice")
         self.assertEqual(self.call(alice, "getrawmempool"), [])
         self.assertNotIn(payment, [item["txid"] for item in self.call(alice, "listtransactions", 1000)])
+
+
+class ResultTest(unittest.TestCase):
+    def test_a_hash_is_not_taken_for_a_number(self):
+        for text in ("12e" + "3" * 60 + "f", "1" * 64, "1" * 62 + "e1"):
+            self.assertEqual(rpc_result(text + "\n"), text)
 
 
 if __name__ == "__main__":

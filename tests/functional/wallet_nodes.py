@@ -1,11 +1,23 @@
 # SPDX-License-Identifier: Apache-2.0
 """Nodes with wallets, for tests that pay."""
 import json
+import re
 import signal
 from decimal import Decimal
 
 from nodes import Node
 from program import ProgramTest
+
+
+def rpc_result(printed):
+    """Reads what `bezant rpc` prints: JSON, or a string without quotes. A hash may begin like a number."""
+    text = printed.strip()
+    if re.fullmatch("[0-9a-f]{32,}", text):
+        return text
+    try:
+        return json.loads(text, parse_float=Decimal)
+    except ValueError:
+        return text
 
 
 class WalletNodesTest(ProgramTest):
@@ -26,7 +38,4 @@ class WalletNodesTest(ProgramTest):
     def call(self, node, *words):
         """Calls a method, which must succeed, and returns its result."""
         text = self.run_good("rpc", "--data", node.folder / "data", "--wait", 60, *words)
-        try:
-            return json.loads(text, parse_float=Decimal)
-        except ValueError:
-            return text.strip()
+        return rpc_result(text)
