@@ -55,7 +55,7 @@ private:
 /// Prefetches an element of a std::set, and the three links that its node has before it.
 void prefetch_tree_node(const auto& element) {
     prefetch(&element);
-    prefetch_line(reinterpret_cast<const void* const*>(&element) - 3);
+    prefetch_line(reinterpret_cast<const std::byte*>(&element) - 3 * sizeof(void*));
 }
 
 // The sum cannot overflow: all coins together are at most the supply, which fits in 64 bits.
