@@ -184,6 +184,14 @@ class StratumMiner:
         nonce, solved = search(self.header(extranonce2), target, first)
         return (self.job[0], extranonce2, self.job[7], f"{nonce:08x}"), double_sha256(solved)[::-1].hex()
 
+    def find_share_that_is_no_block(self, first=0):
+        """Finds a share that leaves its job valid: a block ends the job, and any share can be one by chance."""
+        while True:
+            share, block = self.find(self.share_target(), first=first)
+            if int(block, 16) > self.block_target():
+                return share
+            first = int(share[3], 16) + 1
+
     def failing_nonce(self, extranonce2):
         """A nonce whose hash is not a share."""
         header, nonce = self.header(extranonce2)[:76], 0

@@ -68,12 +68,25 @@ class MiningTest(ProgramTest):
         program.authorize()
         program.wait_for_job()
         self.assertGreater(program.share_target(), program.block_target())
-        share, _ = program.find(program.share_target())
+        share = program.find_share_that_is_no_block()
         self.assertEqual(program.submit(share), (True, None))
         self.assertEqual(program.submit(share)[1][0], 22)
         self.assertEqual(program.submit((*share[:3], program.failing_nonce(share[1])))[1][0], 23)
         stranger = self.program("stranger")
         self.assertEqual(stranger.submit(share)[1][0], 24)
+
+    def test_a_share_that_is_a_block_by_chance_ends_its_job(self):
+        self.start_stratum("--stratum-difficulty", "1e-7")
+        program = self.program()
+        program.authorize()
+        program.wait_for_job()
+        lucky, block = program.find(program.block_target())
+        ordinary = program.find_share_that_is_no_block(first=int(lucky[3], 16))
+        self.assertEqual(program.submit(ordinary), (True, None))
+        self.assertEqual(self.rpc("getblockcount"), "0")
+        self.assertEqual(program.submit(lucky), (True, None))
+        self.assertEqual(self.rpc("getbestblockhash"), block)
+        self.assertEqual(program.submit(ordinary)[1][0], 21, "stale, and no longer a duplicate")
 
     def test_a_program_that_rolls_the_version_is_told_not_to(self):
         self.start_stratum()
