@@ -53,7 +53,9 @@ Peer* Peers::first_dropped() {
 }
 
 std::size_t Peers::memory_bytes() const {
-    std::size_t bytes = entries_.capacity() * sizeof(entries_.front()) +
+    // A few entries are inside this object, whose owner counts them.
+    const bool is_on_heap = entries_.capacity() > decltype(entries_){}.capacity();
+    std::size_t bytes = (is_on_heap ? entries_.capacity() * sizeof(Entry) : 0) +
                         free_slots_.capacity() * sizeof(free_slots_.front());
     for (const auto& [id, peer] : entries_) {
         bytes += sizeof(Peer) + peer->blocks_asked.memory_bytes() +

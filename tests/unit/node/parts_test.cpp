@@ -32,6 +32,15 @@ TEST(PeerSet, BehavesLikeASet) {
     }
 }
 
+TEST(Peers, DoNotCountTheirOwnRoomTwice) {
+    Peers peers;
+    EXPECT_EQ(peers.memory_bytes(), 0U);
+    peers.add(PeerId{0});
+    const std::size_t one = peers.memory_bytes();
+    for (std::uint32_t id = 1; id < 20; ++id) peers.add(PeerId{id});
+    EXPECT_GT(peers.memory_bytes(), 20 * one) << "so many entries are on the heap";
+}
+
 TEST(Peers, AreOrderedByIdAndReuseSlots) {
     Peers peers;
     for (const std::uint32_t id : {7U, 3U, 9U}) peers.add(PeerId{id}).greeted = true;
