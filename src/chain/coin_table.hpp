@@ -25,7 +25,7 @@ namespace bezant {
 /// longer needed can be forgotten, too; its index is then given to another coin.
 class CoinTable {
 public:
-    /// `secret` is mixed into the hashes of coins, so that nobody can choose coins that collide.
+    /// `secret` is mixed into the hashes of coins, so that coins that collide are hard to find.
     explicit CoinTable(std::uint64_t secret)
         : by_outpoint_(0, Hasher{secret, &records_}, Equal{&records_}) {}
     CoinTable(const CoinTable&) = delete;
@@ -133,7 +133,7 @@ private:
     using Records = PagedArray<Record, 1024>;
 
     /// Hashes outpoints that peers may have invented. It covers all bytes and a secret, so that
-    /// nobody can choose outpoints that collide.
+    /// outpoints that collide are hard to find.
     struct Hasher {
         using is_avalanching = void;
         using is_transparent = void;

@@ -11,7 +11,7 @@
 namespace bezant {
 
 /// Hashes an id that a peer may have invented, for a hash table. The hash covers all bytes and a
-/// secret, so that nobody can choose ids that collide.
+/// secret, which makes ids that collide hard to find. It is not a cryptographic hash.
 template <class Tag>
 [[nodiscard]] std::uint64_t secret_hash(std::uint64_t secret, const FixedBytes<Tag, 32>& id) {
     std::uint64_t hash = mix_bits(secret);

@@ -46,7 +46,7 @@ struct TransactionFact {
 /// until the transaction is forgotten.
 class TransactionTable {
 public:
-    /// `secret` is mixed into the hashes of ids, so that nobody can announce ids that collide.
+    /// `secret` is mixed into the hashes of ids, so that ids that collide are hard to find.
     explicit TransactionTable(std::uint64_t secret = 0) : secret_(secret) {}
 
     /// The index of a known or named transaction.

@@ -52,7 +52,8 @@ private:
     Height reward_height_max_;
 };
 
-/// Prefetches an element of a std::set, and the three links that its node has before it.
+/// Prefetches an element of a std::set, and the three links that its node has before it in
+/// libstdc++. Another layout only makes the hint useless.
 void prefetch_tree_node(const auto& element) {
     prefetch(&element);
     prefetch_line(reinterpret_cast<const std::byte*>(&element) - 3 * sizeof(void*));
