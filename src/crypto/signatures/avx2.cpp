@@ -51,65 +51,73 @@ struct Avx2Processor {
             fractions[i] = reinterpret_cast<Fraction>(a[i] | bits) - 0x1p52;
         return fractions;
     }
-    /// Adds the product of two limbs to the columns with the weights 2^0 and 2^51.
-    BEZANT_KERNEL_INLINE static void add_product(Word& low, Word& high, const Fraction& a,
+    /// The sums of the lower and of the upper halves of some products of limbs.
+    struct Halves {
+        Word low, high;
+    };
+    BEZANT_KERNEL_INLINE static void add_product(Halves& sums, const Fraction& a,
                                                  const Fraction& b) {
         const Fraction upper = _mm256_fmadd_pd(a, b, broadcast_fraction(high_zero));
         const Fraction lower =
             _mm256_fmadd_pd(a, b, broadcast_fraction(high_zero + low_zero) - upper);
-        high += reinterpret_cast<Word>(upper);
-        low += reinterpret_cast<Word>(lower);
+        sums.high += reinterpret_cast<Word>(upper);
+        sums.low += reinterpret_cast<Word>(lower);
+        // GCC would calculate all products before it adds them, and run out of registers.
+        // Verification then takes a quarter longer.
+        asm("" : "+x"(sums.low), "+x"(sums.high));
+    }
+    /// Sums the products of limbs i and j with i + j = `column`.
+    BEZANT_KERNEL_INLINE static Halves product_column(const Fractions& a, const Fractions& b,
+                                                      unsigned column) {
+        Halves sums{};
+#pragma GCC unroll 5
+        for (unsigned i = 0; i < 5; ++i)
+            if (i <= column && column - i < 5) add_product(sums, a[i], b[column - i]);
+        return sums;
+    }
+    /// The product of two different limbs counts twice.
+    BEZANT_KERNEL_INLINE static Halves square_column(const Fractions& a, unsigned column) {
+        Halves sums{};
+#pragma GCC unroll 4
+        for (unsigned i = 0; i < 4; ++i)
+            if (2 * i < column && column - i < 5) add_product(sums, a[i], a[column - i]);
+        sums = {sums.low + sums.low, sums.high + sums.high};
+        if (column % 2 == 0) add_product(sums, a[column / 2], a[column / 2]);
+        return sums;
     }
 
-    using Columns = std::array<Word, 10>;
-    /// What column i begins with, to hold its sum when all products of two numbers are added. With
-    /// 64 p, no column is negative in the end.
-    static constexpr std::uint64_t start(unsigned i) {
+    /// What must be added to column i, to take the two zeros out of its halves of products. With
+    /// 64 p, no limb is negative in the end.
+    static constexpr std::uint64_t correction(unsigned i) {
         const std::uint64_t lower = i < 5 ? i + 1 : 9 - i;
         const std::uint64_t upper = i < 6 ? i : 10 - i;
         const std::uint64_t multiple = i == 0 ? limb_mask - 18 : i < 5 ? limb_mask : 0;
         return (multiple << 6U) - lower * low_zero_bits - upper * high_zero_bits;
     }
-    /// 2^255 is 19.
-    BEZANT_KERNEL_INLINE static Five fold(const Columns& columns) {
-        Five folded;
-        for (unsigned i = 0; i < 5; ++i) {
-            const Word above = columns[i + 5];
-            folded[i] = columns[i] + above + (above << 1U) + (above << 4U);
+    /// Multiplies column by column. Those from the sixth on count 19 times, since 2^255 is 19.
+    template <bool is_square>
+    BEZANT_KERNEL_INLINE static Five by_columns(const Fractions& a, const Fractions& b) {
+        Five limbs;
+        Word from_below{};
+#pragma GCC unroll 10
+        for (unsigned i = 0; i < 10; ++i) {
+            const Halves sums = is_square ? square_column(a, i) : product_column(a, b, i);
+            const Word column = sums.low + from_below;
+            from_below = sums.high;
+            if (i < 5) {
+                limbs[i] = column + (correction(i) + 19 * correction(i + 5));
+            } else {
+                limbs[i - 5] += column + (column << 1U) + (column << 4U);
+            }
         }
-        return folded;
+        return limbs;
     }
     BEZANT_KERNEL_INLINE static Five product(const Five& a, const Five& b) {
-        const Fractions x = to_fractions(a);
-        const Fractions y = to_fractions(b);
-        Columns columns;
-#pragma GCC unroll 10
-        for (unsigned i = 0; i < 10; ++i) columns[i] = Word{} + start(i);
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 5; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = 0; j < 5; ++j)
-                add_product(columns[i + j], columns[i + j + 1], x[i], y[j]);
-        }
-        return fold(columns);
+        return by_columns<false>(to_fractions(a), to_fractions(b));
     }
     BEZANT_KERNEL_INLINE static Five square(const Five& a) {
-        const Fractions x = to_fractions(a);
-        Columns columns;
-#pragma GCC unroll 10
-        for (unsigned i = 0; i < 10; ++i) columns[i] = Word{} + start(i) / 2;
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 4; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = i + 1; j < 5; ++j)
-                add_product(columns[i + j], columns[i + j + 1], x[i], x[j]);
-        }
-#pragma GCC unroll 10
-        for (unsigned i = 0; i < 10; ++i) columns[i] += columns[i];
-#pragma GCC unroll 5
-        for (std::size_t i = 0; i < 5; ++i)
-            add_product(columns[2 * i], columns[2 * i + 1], x[i], x[i]);
-        return fold(columns);
+        const Fractions fractions = to_fractions(a);
+        return by_columns<true>(fractions, fractions);
     }
 };
 
