@@ -21,7 +21,10 @@ inline constexpr unsigned avx2_lanes = 8;
 std::uint32_t avx2_candidates(const MiningWork& work, std::uint32_t nonce);
 
 inline constexpr unsigned sha_ni_lanes = 8;
+/// Calls the one of the next two that suits the processor. Their results are the same.
 std::uint32_t sha_ni_candidates(const MiningWork& work, std::uint32_t nonce);
+std::uint32_t sha_ni_candidates_at_once(const MiningWork& work, std::uint32_t nonce);
+std::uint32_t sha_ni_candidates_in_halves(const MiningWork& work, std::uint32_t nonce);
 
 inline constexpr unsigned avx512_lanes = 32;
 std::uint32_t avx512_candidates(const MiningWork& work, std::uint32_t nonce);

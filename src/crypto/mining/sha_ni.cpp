@@ -28,8 +28,9 @@ struct Hasher {
 };
 
 /// Hashes are computed side by side: each pair of rounds waits for the one before it, and the
-/// rounds of the others fill the wait. With eight, the unit for rounds is always busy.
-using Hashers = std::array<Hasher, sha_ni_lanes>;
+/// rounds of the others fill the wait.
+template <std::size_t count>
+using Hashers = std::array<Hasher, count>;
 
 BEZANT_KERNEL_INLINE Quad abef_of(const State& state) {
     return Quad{state[5], state[4], state[1], state[0]};
@@ -70,21 +71,23 @@ BEZANT_KERNEL_INLINE Quad do_half_group(Hasher& hasher) {
 }
 
 /// Does rounds 4 * group to 4 * group + 3 of all hashes.
-template <unsigned group>
-BEZANT_KERNEL_INLINE void do_group(Hashers& hashers) {
+template <unsigned group, std::size_t count>
+BEZANT_KERNEL_INLINE void do_group(Hashers<count>& hashers) {
     for (Hasher& hasher : hashers) {
         const Quad input = do_half_group<group>(hasher);
         hasher.abef = two_rounds(hasher.abef, hasher.cdgh, input);
     }
 }
 
-template <unsigned first, unsigned... offsets>
-BEZANT_KERNEL_INLINE void do_groups(Hashers& hashers, std::integer_sequence<unsigned, offsets...>) {
+template <unsigned first, std::size_t count, unsigned... offsets>
+BEZANT_KERNEL_INLINE void do_groups(Hashers<count>& hashers,
+                                    std::integer_sequence<unsigned, offsets...>) {
     (do_group<first + offsets>(hashers), ...);
 }
 
 /// Starts after round 3, the only one that the nonce enters directly.
-BEZANT_KERNEL_INLINE void hash_headers(Hashers& hashers, const MiningWork& work,
+template <std::size_t count>
+BEZANT_KERNEL_INLINE void hash_headers(Hashers<count>& hashers, const MiningWork& work,
                                        std::uint32_t nonce) {
     const auto& message = work.known_parts();
     for (Hasher& hasher : hashers) {
@@ -108,22 +111,41 @@ BEZANT_KERNEL_INLINE void start_second_hash(Hasher& hasher, const State& midstat
     hasher.cdgh = cdgh_of(initial_state);
 }
 
-}  // namespace
-
-BEZANT_KERNEL_TARGET std::uint32_t sha_ni_candidates(const MiningWork& work, std::uint32_t nonce) {
-    Hashers hashers;
+template <std::size_t count>
+BEZANT_KERNEL_TARGET [[gnu::noinline]] std::uint32_t candidates_side_by_side(const MiningWork& work,
+                                                                             std::uint32_t nonce) {
+    Hashers<count> hashers;
     hash_headers(hashers, work, nonce);
     for (Hasher& hasher : hashers) start_second_hash(hasher, work.midstate());
     do_groups<0>(hashers, std::make_integer_sequence<unsigned, 15>{});
     for (Hasher& hasher : hashers) (void)do_half_group<15>(hasher);
     std::uint32_t candidates = 0;
-    for (unsigned lane = 0; lane < sha_ni_lanes; ++lane) {
+    for (unsigned lane = 0; lane < count; ++lane) {
         // The last two rounds would only move this word from f to h.
         const std::uint32_t last = hashers[lane].cdgh[0] + initial_state[7];
         const bool low_enough = swap_bytes(last) <= work.target_top();
         candidates |= static_cast<std::uint32_t>(low_enough) << lane;
     }
     return candidates;
+}
+
+}  // namespace
+
+std::uint32_t sha_ni_candidates_at_once(const MiningWork& work, std::uint32_t nonce) {
+    return candidates_side_by_side<sha_ni_lanes>(work, nonce);
+}
+
+std::uint32_t sha_ni_candidates_in_halves(const MiningWork& work, std::uint32_t nonce) {
+    constexpr unsigned half = sha_ni_lanes / 2;
+    return candidates_side_by_side<half>(work, nonce) |
+           candidates_side_by_side<half>(work, nonce + half) << half;
+}
+
+// Zen 5 needs eight hashes to keep its unit for rounds busy. Zen 3 is a third faster with four,
+// which it need not move to memory and back so often. AVX-512 tells such generations apart.
+std::uint32_t sha_ni_candidates(const MiningWork& work, std::uint32_t nonce) {
+    return __builtin_cpu_supports("avx512f") != 0 ? sha_ni_candidates_at_once(work, nonce)
+                                                  : sha_ni_candidates_in_halves(work, nonce);
 }
 
 }  // namespace bezant::mining

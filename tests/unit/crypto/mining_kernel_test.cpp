@@ -10,6 +10,7 @@
 #include "base/random.hpp"
 #include "base/uint256.hpp"
 #include "crypto/hash.hpp"
+#include "crypto/mining/kernels.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant {
@@ -176,6 +177,24 @@ TEST(MiningWork, IsSolvedExactlyUpToTheTarget) {
     EXPECT_TRUE((MiningWork{genesis_header(), difficulty_one}.is_solved_by(genesis_nonce)));
     EXPECT_FALSE((MiningWork{genesis_header(), difficulty_one}.is_solved_by(genesis_nonce + 1)));
 }
+
+#if defined(__x86_64__)
+// A processor uses only one of the two, so the tests of its kernel do not cover the other.
+TEST(Mining, BothFormsOfShaNiFindWhatThePlainSearchFinds) {
+    if (std::ranges::find(available_kernels(), Kernel::sha_ni) == available_kernels().end())
+        GTEST_SKIP() << "the processor has no SHA extensions";
+    Random random{8};
+    for (int i = 0; i < 100; ++i) {
+        const MiningWork work{random_array<80>(random), random_target(random, 2)};
+        const auto first = static_cast<std::uint32_t>(random.below(all_nonces));
+        std::uint32_t expected = 0;
+        for (unsigned lane = 0; lane < mining::sha_ni_lanes; ++lane)
+            expected |= static_cast<std::uint32_t>(work.is_solved_by(first + lane)) << lane;
+        ASSERT_EQ(mining::sha_ni_candidates_at_once(work, first), expected);
+        ASSERT_EQ(mining::sha_ni_candidates_in_halves(work, first), expected);
+    }
+}
+#endif
 
 TEST(Mining, TheScalarAndTheFastestKernelAreAvailable) {
     EXPECT_EQ(available_kernels().front(), Kernel::scalar);
