@@ -6,6 +6,7 @@
 
 #include "base/check.hpp"
 #include "crypto/reference_verification.hpp"
+#include "crypto/signatures/multiples.hpp"
 
 namespace {
 
@@ -29,6 +30,11 @@ SignedHash signature_of(std::span<const Byte, part_bytes> part) {
     return made;
 }
 
+void check_kernels(const std::vector<SignedHash>& signatures, const std::vector<bool>& expected) {
+    for (const SignatureKernel kernel : available_signature_kernels())
+        CHECK(verify_each(signatures, kernel) == expected, "together they have the same verdicts");
+}
+
 }  // namespace
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
@@ -42,7 +48,11 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
                      signatures.back().signature) == expected.back(),
               "a single signature has libsodium's verdict");
     }
-    for (const SignatureKernel kernel : available_signature_kernels())
-        CHECK(verify_each(signatures, kernel) == expected, "together they have the same verdicts");
+    check_kernels(signatures, expected);
+    if (signatures.empty()) return 0;
+    // A table takes as long as several signatures do, so only the first key gets one.
+    const auto table = multiples_of(signatures.front().key);
+    signatures.front().multiples = table.get();
+    check_kernels(std::vector(2, signatures.front()), std::vector<bool>(2, expected.front()));
     return 0;
 }

@@ -8,6 +8,7 @@
 #include "base/check.hpp"
 #include "crypto/ed25519_encoding.hpp"
 #include "crypto/signatures/equations.hpp"
+#include "crypto/signatures/multiples.hpp"
 
 namespace bezant {
 
@@ -55,16 +56,23 @@ void verify_some(std::span<const SignedHash> signed_hashes,
     const std::size_t count = signed_hashes.size();
     std::array<Hash512, signatures_at_once> hashes;
     implementation.functions->hash(signed_hashes, std::span{hashes}.first(count));
+    // Equations with tables fill the list from its front, the others from its back, so that at
+    // most one group of lanes has both kinds.
     std::array<signatures::Equation, signatures_at_once> equations;
-    for (std::size_t i = 0; i < count; ++i) {
+    std::array<std::size_t, signatures_at_once> places{};
+    for (std::size_t i = 0, front = 0, back = count; i < count; ++i) {
         const SignedHash& each = signed_hashes[i];
-        equations[i] = {each.key, each.signature, signatures::to_scalar(hashes[i])};
+        const bool has_table = each.multiples != nullptr;
+        CHECK(!has_table || each.multiples->key == each.key, "a table belongs to its key");
+        places[i] = has_table ? front++ : --back;
+        equations[places[i]] = {each.key, each.signature, signatures::to_scalar(hashes[i]),
+                                each.multiples};
     }
     std::array<bool, signatures_at_once> hold{};
     implementation.functions->evaluate(std::span{equations}.first(count),
                                        std::span{hold}.first(count));
     for (std::size_t i = 0; i < count; ++i)
-        verdicts.push_back(hold[i] &&
+        verdicts.push_back(hold[places[i]] &&
                            has_valid_encoding(signed_hashes[i].key, signed_hashes[i].signature));
 }
 

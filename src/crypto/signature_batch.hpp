@@ -10,11 +10,15 @@
 
 namespace bezant {
 
+struct KeyMultiples;
+
 /// A signature of a hash, to be verified.
 struct SignedHash {
     PublicKey key;
     Hash256 message;
     Signature signature;
+    /// The key's table from `FrequentKeys`, or nullptr. It saves time, and changes no verdict.
+    const KeyMultiples* multiples = nullptr;
 };
 
 /// An implementation of `verify_each`. All give the same verdicts, but they need different

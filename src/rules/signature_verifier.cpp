@@ -41,7 +41,7 @@ DeferringVerifier::~DeferringVerifier() { settle(); }
 
 void DeferringVerifier::expect_valid(const PublicKey& key, const Hash256& message,
                                      const Signature& signature) {
-    expected_.push_back({key, message, signature});
+    expected_.push_back({key, message, signature, keys_.count_use(key)});
     if (expected_.size() == signatures_together) settle();
 }
 

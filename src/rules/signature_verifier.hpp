@@ -4,6 +4,7 @@
 #include <span>
 #include <vector>
 
+#include "crypto/frequent_keys.hpp"
 #include "crypto/signature_batch.hpp"
 
 namespace bezant {
@@ -65,6 +66,7 @@ public:
     void settle() override;
 
 private:
+    FrequentKeys keys_;
     std::vector<SignedHash> expected_;
 };
 

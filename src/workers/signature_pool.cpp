@@ -28,7 +28,7 @@ SignaturePool::~SignaturePool() {
 
 void SignaturePool::expect_valid(const PublicKey& key, const Hash256& message,
                                  const Signature& signature) {
-    gathered_.push_back({.key = key, .message = message, .signature = signature});
+    gathered_.push_back({key, message, signature, keys_.count_use(key)});
     if (gathered_.size() == signatures_together) hand_over();
 }
 

@@ -36,6 +36,7 @@ private:
     [[nodiscard]] bool is_idle() const { return waiting_.empty() && under_way_ == 0; }
     void run(const std::stop_token& stop);
 
+    FrequentKeys keys_;
     Batch gathered_;  ///< the next batch, until it is full
     std::mutex mutex_;
     std::condition_variable_any changed_;  ///< notified of new and of finished work

@@ -23,6 +23,9 @@ struct Equation {
     PublicKey a;
     Signature r_and_s;
     Scalar k;
+    const KeyMultiples* multiples = nullptr;  ///< of A, if it has a table
+
+    [[nodiscard]] bool has_table() const { return multiples != nullptr; }
 };
 
 /// A point x = X/Z, y = Y/Z.
@@ -33,6 +36,7 @@ struct Fraction {
 /// What a kernel calculates. It may be called only if the processor has its instructions.
 struct KernelFunctions {
     /// Sets verdicts[i] to whether equation i holds. A point that is not on the curve fulfils none.
+    /// Tables of keys are used where all lanes of a group have one.
     void (*evaluate)(std::span<const Equation> equations, std::span<bool> verdicts);
     /// Sets hashes[i] to SHA-512(R || A || message) of signature i.
     void (*hash)(std::span<const SignedHash> signatures, std::span<Hash512> hashes);

@@ -5,9 +5,9 @@
 #include <bit>
 #include <span>
 
-#include "crypto/signatures/base_multiples.hpp"
 #include "crypto/signatures/curve.hpp"
 #include "crypto/signatures/equations.hpp"
+#include "crypto/signatures/multiples.hpp"
 #include "crypto/signatures/sha512_lanes.hpp"
 
 namespace bezant::signatures {
@@ -60,14 +60,15 @@ struct Evaluation {
         }
     };
 
-    /// The digits of a number in each lane, the lowest first: how often to add, and all bits set
-    /// where to subtract.
+    /// A digit in each lane: how often to add, and all bits set where to subtract.
+    struct Place {
+        std::array<std::uint32_t, lanes> size;
+        Row is_negative;
+    };
+
+    /// The digits of a number in each lane, the lowest first.
     template <unsigned bits>
     struct Digits {
-        struct Place {
-            std::array<std::uint32_t, lanes> size;
-            Row is_negative;
-        };
         std::array<Place, digit_count(bits)> places;
 
         void set(unsigned lane, std::span<const Byte, 32> bytes) {
@@ -129,22 +130,37 @@ struct Evaluation {
                 .t = Field::choose(mask, Field::difference(C::constant({}), t), t),
                 .z = z};
     }
-    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_key(
-        Point& sum, const Multiples& multiples,
-        const typename Digits<key_digit_bits>::Place& digits) {
+    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_key(Point& sum,
+                                                               const Multiples& multiples,
+                                                               const Place& digits) {
         std::array<const std::uint64_t*, lanes> entries;
         for (unsigned i = 0; i < lanes; ++i)
             entries[i] = multiples[digits.size[i]][i].numbers.data();
         C::template add<false, true>(
             sum, addend_in(Field::template read<addend_size>(entries), digits.is_negative));
     }
-    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_base(
-        Point& sum, const DigitMultiples<base_digit_bits>& multiples,
-        const typename Digits<base_digit_bits>::Place& digits) {
+    /// Adds or subtracts an entry of a table of points with Z = 1 in each lane.
+    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_entries(
+        Point& sum, const std::array<const std::uint64_t*, lanes>& entries,
+        const Row& is_negative) {
+        C::template add<true, false>(sum,
+                                     addend_in(Field::template read<16>(entries), is_negative));
+    }
+    BEZANT_KERNEL_INLINE static void add_base(Point& sum, std::span<const BaseMultiple> multiples,
+                                              const Place& digits) {
         std::array<const std::uint64_t*, lanes> entries;
         for (unsigned i = 0; i < lanes; ++i) entries[i] = multiples[digits.size[i]].data();
-        C::template add<true, false>(
-            sum, addend_in(Field::template read<16>(entries), digits.is_negative));
+        add_entries(sum, entries, digits.is_negative);
+    }
+    /// Multiplies the point by 2^key_digit_bits.
+    BEZANT_KERNEL_INLINE static void shift_by_digit(Point& point) {
+        for (unsigned i = 1; i < key_digit_bits; ++i) C::template double_point<false>(point);
+        C::template double_point<true>(point);
+    }
+    BEZANT_KERNEL_INLINE static Point neutral_point() {
+        const Element zero = C::constant({});
+        const Element one = C::constant({1});
+        return {.x = zero, .y = one, .z = one, .t = zero};
     }
 
     /// What remains to be compared when the inverse of Z is known.
@@ -153,36 +169,73 @@ struct Evaluation {
         Word is_on_curve;
     };
 
-    /// Calculates S B - k A by Straus' method. Lanes beyond the last equation repeat it.
-    BEZANT_KERNEL_TARGET static Candidate calculate(std::span<const Equation> equations) {
+    /// Lanes beyond the last equation repeat it.
+    static const Equation& in_lane(std::span<const Equation> equations, unsigned lane) {
+        return equations[std::min<std::size_t>(lane, equations.size() - 1)];
+    }
+
+    /// Calculates S B - k A by Straus' method.
+    BEZANT_KERNEL_TARGET static Candidate calculate_by_doubling(
+        std::span<const Equation> equations) {
         Encodings keys;
         Digits<key_digit_bits> key_digits;
         Digits<base_digit_bits> base_digits;
         for (unsigned lane = 0; lane < lanes; ++lane) {
-            const Equation& equation = equations[std::min<std::size_t>(lane, equations.size() - 1)];
+            const Equation& equation = in_lane(equations, lane);
             keys.set(lane, equation.a.bytes);
             key_digits.set(lane, equation.k.bytes);
             base_digits.set(lane, std::span{equation.r_and_s.bytes}.template last<32>());
         }
-        const Element zero = C::constant({});
-        const Element one = C::constant({1});
-        Point key{.x = zero, .y = keys.y_words(), .z = one, .t = zero};
+        Point key = neutral_point();
+        key.y = keys.y_words();
         // The other sign gives -A.
         const Word is_on_curve = C::complete(key, load(keys.sign) ^ 1);
         Multiples key_multiples;
         set_multiples(key_multiples, key);
         const DigitMultiples<base_digit_bits>& base = base_multiples();
 
-        Point sum{.x = zero, .y = one, .z = one, .t = zero};
+        Point sum = neutral_point();
         for (unsigned place = digit_count(key_digit_bits); place-- > 0;) {
-            if (place + 1 < digit_count(key_digit_bits)) {
-                for (unsigned i = 1; i < key_digit_bits; ++i) C::template double_point<false>(sum);
-                C::template double_point<true>(sum);
-            }
+            if (place + 1 < digit_count(key_digit_bits)) shift_by_digit(sum);
             if (place % 2 == 0) add_base(sum, base, base_digits.places[place / 2]);
             add_key(sum, key_multiples, key_digits.places[place]);
         }
         return {.x = sum.x, .y = sum.y, .z = sum.z, .is_on_curve = is_on_curve};
+    }
+
+    /// Calculates S B - k A from the tables of the keys, which all equations must have.
+    BEZANT_KERNEL_TARGET static Candidate calculate_by_tables(std::span<const Equation> equations) {
+        std::array<const KeyMultiples*, lanes> keys;
+        Digits<key_digit_bits> key_digits;
+        Digits<place_digit_bits> base_digits;
+        for (unsigned lane = 0; lane < lanes; ++lane) {
+            const Equation& equation = in_lane(equations, lane);
+            keys[lane] = equation.multiples;
+            key_digits.set(lane, equation.k.bytes);
+            base_digits.set(lane, std::span{equation.r_and_s.bytes}.template last<32>());
+        }
+        Point sum = neutral_point();
+        for (unsigned first = digits_per_row; first-- > 0;) {
+            for (unsigned place = first; place < key_digits.places.size();
+                 place += digits_per_row) {
+                const Place& digits = key_digits.places[place];
+                std::array<const std::uint64_t*, lanes> entries;
+                for (unsigned i = 0; i < lanes; ++i)
+                    entries[i] = keys[i]->rows[place / digits_per_row][digits.size[i]].data();
+                add_entries(sum, entries, digits.is_negative);
+            }
+            if (first > 0) shift_by_digit(sum);
+        }
+        const PlaceMultiples& base = base_multiples_by_place();
+        for (unsigned place = 0; place < base.size(); ++place)
+            add_base(sum, base[place], base_digits.places[place]);
+        return {.x = sum.x, .y = sum.y, .z = sum.z, .is_on_curve = ~Word{}};
+    }
+
+    BEZANT_KERNEL_TARGET static Candidate calculate(std::span<const Equation> equations) {
+        return std::ranges::all_of(equations, &Equation::has_table)
+                   ? calculate_by_tables(equations)
+                   : calculate_by_doubling(equations);
     }
 
     BEZANT_KERNEL_TARGET static void compare(std::span<const Equation> equations,
@@ -242,8 +295,7 @@ struct Evaluation {
         std::array<int, (std::size_t{places} + lanes - 1) / lanes * lanes> digits{};
         each_digit<place_digit_bits>(words_of(number.bytes),
                                      [&](unsigned place, int digit) { digits[place] = digit; });
-        const Element one = C::constant({1});
-        Point sum{.x = C::constant({}), .y = one, .z = one, .t = C::constant({})};
+        Point sum = neutral_point();
         for (unsigned first = 0; first < places; first += lanes)
             add_places(sum, first, std::span{digits}.subspan(first).template first<lanes>());
         for (unsigned distance = lanes / 2; distance > 0; distance /= 2) {
@@ -263,8 +315,7 @@ struct Evaluation {
             entries[i] = table[place][static_cast<unsigned>(std::abs(digits[i]))].data();
             is_negative.lane[i] = digits[i] < 0 ? ~std::uint64_t{0} : 0;
         }
-        C::template add<true, false>(sum,
-                                     addend_in(Field::template read<16>(entries), is_negative));
+        add_entries(sum, entries, is_negative);
     }
     BEZANT_KERNEL_TARGET static Element rotated(const Element& element, unsigned distance) {
         Element result;

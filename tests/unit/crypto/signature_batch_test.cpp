@@ -9,6 +9,7 @@
 #include "base/random.hpp"
 #include "crypto/reference_verification.hpp"
 #include "crypto/signatures/equations.hpp"
+#include "crypto/signatures/multiples.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/crypto/slow_ed25519.hpp"
 
@@ -24,11 +25,7 @@ Fixed random_fixed(Random& random) {
 
 /// Checks that every kernel gives these verdicts, in whatever lanes the signatures are and however
 /// many are verified together.
-void expect_verdicts(std::vector<SignedHash> signatures, std::vector<bool> expected) {
-    for (std::size_t i = 0; i < signatures.size(); ++i) {
-        const SignedHash& each = signatures[i];
-        ASSERT_EQ(verify(each.key, each.message.view(), each.signature), expected[i]) << i;
-    }
+void expect_kernel_verdicts(std::vector<SignedHash> signatures, std::vector<bool> expected) {
     for (const SignatureKernel kernel : available_signature_kernels()) {
         for (std::size_t shift = 0; shift < 8; ++shift) {
             ASSERT_EQ(verify_each(signatures, kernel), expected) << to_text(kernel);
@@ -41,6 +38,22 @@ void expect_verdicts(std::vector<SignedHash> signatures, std::vector<bool> expec
             ASSERT_EQ(verify_each(std::span{signatures}.first(size), kernel), some)
                 << size << " with " << to_text(kernel);
         }
+    }
+}
+
+/// Checks that `verify` and all kernels give these verdicts, whichever keys have tables.
+void expect_verdicts(std::vector<SignedHash> signatures, const std::vector<bool>& expected) {
+    for (std::size_t i = 0; i < signatures.size(); ++i) {
+        const SignedHash& each = signatures[i];
+        ASSERT_EQ(verify(each.key, each.message.view(), each.signature), expected[i]) << i;
+    }
+    expect_kernel_verdicts(signatures, expected);
+    std::vector<std::unique_ptr<const KeyMultiples>> tables;
+    for (const std::size_t first : {0U, 1U}) {
+        SCOPED_TRACE(first == 0 ? "every second key has a table" : "all keys have tables");
+        for (std::size_t i = first; i < signatures.size(); i += 2)
+            signatures[i].multiples = tables.emplace_back(multiples_of(signatures[i].key)).get();
+        expect_kernel_verdicts(signatures, expected);
     }
 }
 
@@ -177,6 +190,32 @@ TEST(SignatureBatch, KernelsMultiplyTheBasePointAlike) {
         for (const auto* kernel : kernels)
             ASSERT_EQ(coordinates(kernel->multiply_base(number)), expected);
     }
+}
+
+// A table with the right name and the multiples of another key shows which signatures read one.
+TEST(SignatureBatch, TablesAreUsedAmongSignaturesWithoutOne) {
+    Random random{36};
+    const SignedHash plain = random_signature(random);
+    const auto wrong = std::make_unique<KeyMultiples>(*multiples_of(random_signature(random).key));
+    wrong->key = plain.key;
+    SignedHash with_table = plain;
+    with_table.multiples = wrong.get();
+    std::vector<SignedHash> signatures;
+    std::vector<bool> expected;
+    for (int i = 0; i < 8; ++i) {
+        signatures.insert(signatures.end(), {plain, with_table});
+        expected.insert(expected.end(), {true, false});
+    }
+    for (const SignatureKernel kernel : available_signature_kernels())
+        EXPECT_EQ(verify_each(signatures, kernel), expected) << to_text(kernel);
+}
+
+TEST(SignatureBatchDeathTest, TheTableOfAnotherKeyStopsTheProgram) {
+    Random random{37};
+    SignedHash signature = random_signature(random);
+    const auto other = multiples_of(random_signature(random).key);
+    signature.multiples = other.get();
+    EXPECT_DEATH((void)verify_each({&signature, 1}), "a table belongs to its key");
 }
 
 TEST(SignatureBatch, KernelsHaveNames) {

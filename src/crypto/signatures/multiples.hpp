@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <memory>
+
+#include "crypto/ed25519.hpp"
 #include "crypto/signatures/digits.hpp"
 
 namespace bezant::signatures {
@@ -24,4 +27,25 @@ inline constexpr unsigned place_digit_bits = 5;
 using PlaceMultiples = std::array<DigitMultiples<place_digit_bits>, digit_count(place_digit_bits)>;
 [[nodiscard]] const PlaceMultiples& base_multiples_by_place();
 
+/// Digits of k that share a row of a key's table. Four make the table a quarter as large as one
+/// does, for 15 doublings.
+inline constexpr unsigned digits_per_row = 4;
+inline constexpr unsigned key_row_count =
+    (digit_count(key_digit_bits) + digits_per_row - 1) / digits_per_row;
+
 }  // namespace bezant::signatures
+
+namespace bezant {
+
+/// Multiples of -A for a key A: a row for each fourth digit of k, at its place. It has 28 KB.
+struct KeyMultiples {
+    PublicKey key;
+    alignas(64) std::array<signatures::DigitMultiples<signatures::key_digit_bits>,
+                           signatures::key_row_count> rows;
+};
+
+/// Calculates the table of a key, which takes as long as four single verifications. Returns nullptr
+/// if the key is not a point of the curve.
+[[nodiscard]] std::unique_ptr<const KeyMultiples> multiples_of(const PublicKey& key);
+
+}  // namespace bezant

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "crypto/signatures/base_multiples.hpp"
+#include "crypto/signatures/multiples.hpp"
 
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "base/check.hpp"
@@ -17,6 +18,14 @@ ScalarCurve::Point base_point() {
     point.y = ScalarCurve::multiply({4}, ScalarCurve::inverse({5}));
     const bool is_on_curve = ScalarCurve::complete(point, 0) != 0;
     CHECK(is_on_curve, "the base point is on the curve");
+    return point;
+}
+
+/// Returns -A, or nothing if the key is not a point of the curve.
+std::optional<ScalarCurve::Point> negative_of(const PublicKey& key) {
+    const Words words = words_of(key.bytes);
+    ScalarCurve::Point point{.x = {}, .y = limbs_of(words), .z = {1}, .t = {}};
+    if (ScalarCurve::complete(point, (words[3] >> 63U) ^ 1U) == 0) return std::nullopt;
     return point;
 }
 
@@ -55,13 +64,17 @@ std::unique_ptr<const DigitMultiples<base_digit_bits>> calculate() {
     return multiples;
 }
 
+/// Fills each row with the multiples of a point, which is doubled `bits` times from row to row.
+void write_rows(ScalarCurve::Point point, unsigned bits, auto& rows) {
+    for (auto& row : rows) {
+        write_multiples(point, row);
+        for (unsigned i = 0; i < bits; ++i) ScalarCurve::double_point<true>(point);
+    }
+}
+
 std::unique_ptr<const PlaceMultiples> calculate_by_place() {
     auto places = std::make_unique<PlaceMultiples>();
-    ScalarCurve::Point point = base_point();
-    for (auto& multiples : *places) {
-        write_multiples(point, multiples);
-        for (unsigned i = 0; i < place_digit_bits; ++i) ScalarCurve::double_point<true>(point);
-    }
+    write_rows(base_point(), place_digit_bits, *places);
     return places;
 }
 
@@ -78,3 +91,17 @@ const PlaceMultiples& base_multiples_by_place() {
 }
 
 }  // namespace bezant::signatures
+
+namespace bezant {
+
+std::unique_ptr<const KeyMultiples> multiples_of(const PublicKey& key) {
+    const auto point = signatures::negative_of(key);
+    if (!point) return nullptr;
+    auto multiples = std::make_unique<KeyMultiples>();
+    multiples->key = key;
+    signatures::write_rows(*point, signatures::digits_per_row * signatures::key_digit_bits,
+                           multiples->rows);
+    return multiples;
+}
+
+}  // namespace bezant
