@@ -52,18 +52,18 @@ private:
     Height reward_height_max_;
 };
 
-/// Prefetches an element of a std::set, and the three links that its node has before it in
-/// libstdc++. Another layout only makes the hint useless.
-void prefetch_tree_node(const auto& element) {
-    prefetch(&element);
-    prefetch_line(reinterpret_cast<const std::byte*>(&element) - 3 * sizeof(void*));
-}
-
 // The sum cannot overflow: all coins together are at most the supply, which fits in 64 bits.
 void add(Amount& sum, Amount amount) {
     const auto result = checked_add(sum, amount);
     CHECK(result, "a wallet holds no more than the supply");
     sum = *result;
+}
+
+void add(Balance& balance, Amount amount, CoinUse use) {
+    if (use == CoinUse::none) return;
+    if (use == CoinUse::spendable) add(balance.spendable, amount);
+    if (use == CoinUse::immature) add(balance.immature, amount);
+    add(use == CoinUse::waiting ? balance.incoming : balance.confirmed, amount);
 }
 
 }  // namespace
@@ -79,37 +79,31 @@ Wallet::Standing Wallet::standing_of(const OwnCoin& own, const Mempool& pool) {
     return pool.creates(own.coin) ? Standing::waiting : Standing::confirmed;
 }
 
-/// Removes a coin and returns it; empty if it was not remembered.
-Wallet::Coins::node_type Wallet::take_out(const OwnCoin& own) {
-    const auto known = places_.find(own.coin);
-    if (known == places_.end()) return {};
-    const auto place = *known;
-    if (place->standing == Standing::confirmed) confirmed_sum_ -= place->amount.value;
-    places_.erase(known);
-    return coins(place->standing).extract(place);
+/// Removes a coin and returns it as it was remembered.
+std::optional<Wallet::OwnCoin> Wallet::take_out(const OwnCoin& own) {
+    for (Coins& some : coins_) {
+        const auto known = some.take(own);
+        if (!known) continue;
+        if (&some == &coins(Standing::confirmed)) confirmed_sum_ -= known->amount.value;
+        return known;
+    }
+    return std::nullopt;
 }
 
-/// Records a coin that was just inserted into the set of its standing.
-void Wallet::note_place(Coins::const_iterator place) {
-    places_.insert(place);
-    if (place->standing == Standing::confirmed) confirmed_sum_ += place->amount.value;
-}
-
-void Wallet::put_back(Coins::node_type known, const Mempool& pool) {
-    const Standing standing = standing_of(known.value(), pool);
-    known.value().standing = standing;
-    note_place(coins(standing).insert(std::move(known)).position);
+/// Adds a coin that is not remembered, with its current standing.
+void Wallet::insert(const OwnCoin& own, const Mempool& pool) {
+    const Standing standing = standing_of(own, pool);
+    coins(standing).insert(own);
+    if (standing == Standing::confirmed) confirmed_sum_ += own.amount.value;
 }
 
 /// Remembers the coin, with its current standing.
-void Wallet::put(OwnCoin own, const Mempool& pool) {
-    if (auto known = take_out(own)) return put_back(std::move(known), pool);
-    own.standing = standing_of(own, pool);
-    note_place(coins(own.standing).insert(own).first);
+void Wallet::put(const OwnCoin& own, const Mempool& pool) {
+    insert(take_out(own).value_or(own), pool);
 }
 
 void Wallet::put_if_known(const OwnCoin& own, const Mempool& pool) {
-    if (auto known = take_out(own)) put_back(std::move(known), pool);
+    if (const auto known = take_out(own)) insert(*known, pool);
 }
 
 Wallet::OwnCoin Wallet::coin_of(const TransactionFact& transaction, std::uint32_t output) const {
@@ -190,19 +184,24 @@ void Wallet::unconfirm(const TransactionFact& transaction, const LocalChain& cha
 }
 
 void Wallet::keep_unspent(const LocalChain& chain) {
-    for (Coins& coins : coins_) {
-        std::erase_if(coins, [&](const OwnCoin& own) {
-            const bool gone = chain.coin(own.coin).state != CoinState::unspent;
-            if (gone) places_.erase(own.coin);
-            return gone;
+    std::vector<OwnCoin> gone;
+    for (const Coins& some : coins_) {
+        some.for_each([&](const OwnCoin& own) {
+            if (chain.coin(own.coin).state != CoinState::unspent) gone.push_back(own);
         });
     }
-    confirmed_sum_ = 0;
-    for (const OwnCoin& own : coins(Standing::confirmed)) confirmed_sum_ += own.amount.value;
+    for (const OwnCoin& own : gone) take_out(own);
+}
+
+std::size_t Wallet::coin_count() const {
+    std::size_t count = 0;
+    for (const Coins& some : coins_) count += some.size();
+    return count;
 }
 
 void Wallet::hold_facts(HeldFacts& held) const {
-    for (const auto place : places_) held.hold(place->coin);
+    for (const Coins& some : coins_)
+        some.for_each([&](const OwnCoin& own) { held.hold(own.coin); });
 }
 
 bool Wallet::is_payer_of(const Transaction& transaction) const {
@@ -215,58 +214,59 @@ bool Wallet::is_payer_of(const Transaction& transaction) const {
                                          const Archive& archive) const {
     Balance balance;
     const CoinUses uses{chain, pool, archive};
-    // A walk through the trees would wait for one node after the other.
-    for (const auto own : places_) prefetch_tree_node(*own);
-    for (const auto own : places_) prefetch_line(&archive.coins().outpoint(own->coin));
-    for (const auto own : places_) {
-        const CoinUse use = uses.of(own->coin);
-        if (use == CoinUse::none) continue;
-        if (use == CoinUse::spendable) add(balance.spendable, own->amount);
-        if (use == CoinUse::immature) add(balance.immature, own->amount);
-        add(use == CoinUse::waiting ? balance.incoming : balance.confirmed, own->amount);
-    }
+    const auto count = [&](std::span<const OwnCoin> page) {
+        for (const OwnCoin& own : page) prefetch_line(&archive.coins().outpoint(own.coin));
+        for (const OwnCoin& own : page) add(balance, own.amount, uses.of(own.coin));
+        return true;
+    };
+    for (const Coins& some : coins_) some.read_pages(count);
     return balance;
 }
 
 Amount Wallet::confirmed(const LocalChain& chain) const {
     Amount sum{confirmed_sum_};
-    for (const OwnCoin& own : coins(Standing::reserved)) {
+    coins(Standing::reserved).for_each([&](const OwnCoin& own) {
         if (chain.coin(own.coin).state == CoinState::unspent) add(sum, own.amount);
-    }
+    });
     return sum;
 }
 
-/// Adds the largest coins that may be taken until their sum is at least `needed`.
+/// Offers coins to `takes`, the largest first, and adds those that it takes to the sum, until that
+/// is at least `needed`.
 template <class Condition>
-void Wallet::take_largest(const Coins& coins, Amount needed, Choice& choice,
-                          const Condition& may_be_taken) {
-    for (const OwnCoin& own : coins) {
-        if (choice.sum >= needed) return;
-        if (!may_be_taken(own)) continue;
-        choice.coins.push_back(&own);
-        add(choice.sum, own.amount);
-    }
-}
-
-Wallet::Choice Wallet::choose_confirmed(Amount needed, const LocalChain& chain,
-                                        const Archive& archive) const {
-    const Height mature = reward_height_max(chain, archive);
-    Choice choice;
-    take_largest(coins(Standing::confirmed), needed, choice,
-                 [&](const OwnCoin& own) { return own.coinbase_height <= mature; });
-    return choice;
+void Wallet::add_largest(const Coins& coins, Amount needed, Amount& sum, const Condition& takes) {
+    coins.read_pages([&](std::span<const OwnCoin> page) {
+        for (const OwnCoin& own : page) {
+            if (sum >= needed) return false;
+            if (takes(own)) add(sum, own.amount);
+        }
+        return true;
+    });
 }
 
 Amount Wallet::spendable(Amount enough, const LocalChain& chain, const Archive& archive) const {
-    return choose_confirmed(enough, chain, archive).sum;
+    const Height mature = reward_height_max(chain, archive);
+    Amount sum;
+    add_largest(coins(Standing::confirmed), enough, sum,
+                [&](const OwnCoin& own) { return own.is_mature(mature); });
+    return sum;
 }
 
 /// Chooses coins worth at least `needed`. Returns nothing if there are not enough.
 std::optional<Wallet::Choice> Wallet::choose(Amount needed, const LocalChain& chain,
                                              const Mempool& pool, const Archive& archive) const {
+    Choice choice;
+    const auto choose_of = [&](Standing standing, const auto& may_be_spent) {
+        add_largest(coins(standing), needed, choice.sum, [&](const OwnCoin& own) {
+            if (!may_be_spent(own)) return false;
+            choice.coins.push_back(&own);
+            return true;
+        });
+    };
+    const Height mature = reward_height_max(chain, archive);
+    choose_of(Standing::confirmed, [&](const OwnCoin& own) { return own.is_mature(mature); });
     const CoinUses uses{chain, pool, archive};
-    Choice choice = choose_confirmed(needed, chain, archive);
-    take_largest(coins(Standing::waiting), needed, choice, [&](const OwnCoin& own) {
+    choose_of(Standing::waiting, [&](const OwnCoin& own) {
         return own.is_change && uses.of(own.coin) == CoinUse::waiting;
     });
     if (choice.sum < needed) return std::nullopt;
@@ -310,9 +310,9 @@ Wallet::Draft Wallet::draft_of(const PayOrder& order, const Choice& choice, Amou
 }
 
 std::size_t Wallet::memory_bytes() const {
-    constexpr std::size_t tree_node_bytes = sizeof(OwnCoin) + 4 * sizeof(void*);
-    constexpr std::size_t slot_bytes = sizeof(Coins::const_iterator) + 1;
-    return places_.size() * tree_node_bytes + places_.bucket_count() * slot_bytes;
+    std::size_t bytes = 0;
+    for (const Coins& some : coins_) bytes += some.memory_bytes();
+    return bytes;
 }
 
 }  // namespace bezant

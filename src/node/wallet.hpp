@@ -4,15 +4,14 @@
 #include <array>
 #include <boost/container/small_vector.hpp>
 #include <boost/endian/conversion.hpp>
-#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstdint>
 #include <memory>
 #include <optional>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "base/result.hpp"
+#include "base/sorted_pages.hpp"
 #include "chain/local_chain.hpp"
 #include "crypto/ed25519.hpp"
 #include "mempool/mempool.hpp"
@@ -33,10 +32,11 @@ struct Balance {
 /// pool for their state. The participant reports each change to it after it has updated chain and
 /// pool.
 class Wallet {
+    /// A coin is searched in this order: the few coins of waiting payments come first.
     enum class Standing : std::uint8_t {
-        confirmed,  ///< on the chain, and not spent
-        waiting,    ///< created by a payment in the pool, and not spent
         reserved,   ///< spent by a payment in the pool
+        waiting,    ///< created by a payment in the pool, and not spent
+        confirmed,  ///< on the chain, and not spent
     };
     static constexpr std::size_t standing_count = 3;
 
@@ -49,7 +49,10 @@ class Wallet {
         Height
             coinbase_height{};   ///< height of the block whose reward it is; 0 for all other coins
         bool is_change = false;  ///< of one of this wallet's payments
-        Standing standing{};
+
+        [[nodiscard]] bool is_mature(Height reward_height_max) const {
+            return coinbase_height <= reward_height_max;
+        }
     };
     /// Orders coins from the largest to the smallest, and equal amounts by outpoint.
     struct ComesFirst {
@@ -63,15 +66,7 @@ class Wallet {
             return left.outpoint < right.outpoint;
         }
     };
-    using Coins = std::set<OwnCoin, ComesFirst>;
-    /// Hashes and compares the places of coins by the coins' indices.
-    struct ByIndex {
-        using is_transparent = void;
-        static CoinIndex of(CoinIndex coin) { return coin; }
-        static CoinIndex of(Coins::const_iterator place) { return place->coin; }
-        std::size_t operator()(auto key) const noexcept { return of(key).value; }
-        bool operator()(auto left, auto right) const noexcept { return of(left) == of(right); }
-    };
+    using Coins = SortedPages<OwnCoin, ComesFirst>;
 
 public:
     explicit Wallet(std::unique_ptr<const Signer> key);
@@ -130,7 +125,7 @@ public:
                                                     const Archive& archive) const;
 
     /// Number of coins that the wallet remembers.
-    [[nodiscard]] std::size_t coin_count() const { return places_.size(); }
+    [[nodiscard]] std::size_t coin_count() const;
 
     /// Marks the facts of this wallet's coins as in use.
     void hold_facts(HeldFacts& held) const;
@@ -156,10 +151,9 @@ private:
     [[nodiscard]] const Coins& coins(Standing standing) const {
         return coins_[std::to_underlying(standing)];
     }
-    void put_back(Coins::node_type known, const Mempool& pool);
-    Coins::node_type take_out(const OwnCoin& own);
-    void note_place(Coins::const_iterator place);
-    void put(OwnCoin own, const Mempool& pool);
+    std::optional<OwnCoin> take_out(const OwnCoin& own);
+    void insert(const OwnCoin& own, const Mempool& pool);
+    void put(const OwnCoin& own, const Mempool& pool);
     void put_if_known(const OwnCoin& own, const Mempool& pool);
     void forget_outputs(const TransactionFact& transaction);
     [[nodiscard]] OwnCoin coin_of(const TransactionFact& transaction, std::uint32_t output) const;
@@ -168,11 +162,8 @@ private:
     template <class Function>
     void for_each_spent(const TransactionFact& transaction, const CoinTable& coins,
                         const Function& function) const;
-    [[nodiscard]] Choice choose_confirmed(Amount needed, const LocalChain& chain,
-                                          const Archive& archive) const;
     template <class Condition>
-    static void take_largest(const Coins& coins, Amount needed, Choice& choice,
-                             const Condition& may_be_taken);
+    static void add_largest(const Coins& coins, Amount needed, Amount& sum, const Condition& takes);
     [[nodiscard]] std::optional<Choice> choose(Amount needed, const LocalChain& chain,
                                                const Mempool& pool, const Archive& archive) const;
     [[nodiscard]] Result<Draft, PayError> draft(const PayOrder& order, const LocalChain& chain,
@@ -189,7 +180,6 @@ private:
     PublicKeyHash owner_;
     std::array<Coins, standing_count> coins_;
     std::uint64_t confirmed_sum_ = 0;  ///< of the coins with the standing `confirmed`
-    boost::unordered_flat_set<Coins::const_iterator, ByIndex, ByIndex> places_;  ///< of every coin
 };
 
 }  // namespace bezant
