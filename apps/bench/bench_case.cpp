@@ -12,16 +12,15 @@ namespace {
 // The figures of other simulators were measured on the kind of machine that the limits are for,
 // with two cores.
 constexpr std::array<BenchCase, 7> cases{{
-    {"relay-600", "internet", 600, 1'000, "", false, "limit 0.4 s of CPU; SimBlock takes 8.0 s"},
-    {"relay-10000", "internet", 10'000, 100, "", false,
-     "limit 9 ms of CPU a block, 400 MB; SimBlock takes 440 ms, 800 MB"},
-    {"relay-100000", "internet", 100'000, 30, "", false,
-     "limit twice the CPU of relay-600 a participant and block"},
-    {"iblock-30-6h", "iblock-30", 0, 0, "6h", false, "limit 5 s; iblock takes 9.6 s"},
-    {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, "limit 150 s, 1 GB; iblock takes 6,006 s"},
-    {"iblock-80-10d", "iblock-80", 0, 0, "10d", true,
-     "limit 300 s, 1.5 GB; iblock takes 5,138 s, 13.2 GB"},
-    {"ten-thousand", "ten-thousand", 0, 0, "", true, "limit 2,400 s; no other simulator runs it"},
+    {"relay-600", "internet", 600, 1'000, "", false, RunCost{0.4}, Rival{"SimBlock", {8}}},
+    {"relay-10000", "internet", 10'000, 100, "", false, RunCost{0.9, 400},
+     Rival{"SimBlock", {44, 800}}},
+    {"relay-100000", "internet", 100'000, 30, "", false, std::nullopt, std::nullopt},
+    {"iblock-30-6h", "iblock-30", 0, 0, "6h", false, RunCost{5}, Rival{"iblock", {9.6}}},
+    {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, RunCost{150, 1'000}, Rival{"iblock", {6'006}}},
+    {"iblock-80-10d", "iblock-80", 0, 0, "10d", true, RunCost{300, 1'500},
+     Rival{"iblock", {5'138, 13'200}}},
+    {"ten-thousand", "ten-thousand", 0, 0, "", true, RunCost{2'400}, std::nullopt},
 }};
 
 }  // namespace

@@ -11,15 +11,29 @@
 
 namespace bezant::apps {
 
+/// What a run takes, or may take.
+struct RunCost {
+    double seconds = 0;                                     ///< of processor time
+    std::optional<std::uint64_t> megabytes = std::nullopt;  ///< of 1,000,000 bytes
+};
+
+/// Another simulator, and what it takes for the same run.
+struct Rival {
+    std::string_view name;
+    RunCost cost;
+};
+
 /// A run whose speed is measured.
 struct BenchCase {
     std::string_view name;
-    std::string_view scenario;    ///< name of a built-in scenario
-    std::uint32_t participants;   ///< 0: as in the scenario
-    std::uint32_t blocks;         ///< 0: as in the scenario
-    std::string_view duration;    ///< empty: as in the scenario
-    bool takes_minutes;           ///< run it only with --only or --all
-    std::string_view comparison;  ///< the limit, and the figures of other simulators
+    std::string_view scenario;   ///< name of a built-in scenario
+    std::uint32_t participants;  ///< 0: as in the scenario
+    std::uint32_t blocks;        ///< 0: as in the scenario
+    std::string_view duration;   ///< empty: as in the scenario
+    bool takes_minutes;          ///< run it only with --only or --all
+    /// Without one, a participant and block may take twice as long as in the first case.
+    std::optional<RunCost> limit;
+    std::optional<Rival> rival;
 };
 
 [[nodiscard]] std::span<const BenchCase> bench_cases();

@@ -1,19 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/json/value.hpp>
+#include <memory>
+#include <optional>
+
 #include "apps/command.hpp"
 
 namespace bezant::apps {
 
-/// `bezant bench sim`
-[[nodiscard]] Command add_bench_sim(CLI::App& bench);
-/// `bezant bench growth`
-[[nodiscard]] Command add_bench_growth(CLI::App& bench);
-/// `bezant bench fidelity`
-[[nodiscard]] Command add_bench_fidelity(CLI::App& bench);
-/// `bezant bench mine`
-[[nodiscard]] Command add_bench_mine(CLI::App& bench);
-/// `bezant bench signatures`
-[[nodiscard]] Command add_bench_signatures(CLI::App& bench);
+/// The results of a benchmark: the list that `--json` prints.
+using Figures = Outcome<boost::json::array>;
+
+template <class Value>
+boost::json::value value_or_null(const std::optional<Value>& value) {
+    return value ? boost::json::value(*value) : boost::json::value(nullptr);
+}
+
+/// A subcommand of `bezant bench` that measures a speed.
+struct SpeedBench {
+    CLI::App* app = nullptr;
+    /// Measures what the subcommand's flags ask for. If `prints_table` is set, it prints each row
+    /// as soon as it is known.
+    std::function<Figures(bool prints_table)> measure;
+};
+
+[[nodiscard]] SpeedBench add_bench_signatures(CLI::App& bench);
+[[nodiscard]] SpeedBench add_bench_mine(CLI::App& bench);
+[[nodiscard]] SpeedBench add_bench_sim(CLI::App& bench);
+[[nodiscard]] SpeedBench add_bench_growth(CLI::App& bench);
+
+/// Adds `bezant bench fidelity`. It prints JSON if `is_json` is set by the time that it runs.
+[[nodiscard]] Command add_bench_fidelity(CLI::App& bench, std::shared_ptr<const bool> is_json);
 
 }  // namespace bezant::apps

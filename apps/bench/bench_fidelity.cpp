@@ -34,7 +34,6 @@ struct FidelityOptions {
     std::uint64_t seed = 1;
     unsigned threads = sweep::default_threads();
     bool quick = false;
-    bool json = false;
     Colour colour = Colour::automatic;
 };
 
@@ -119,7 +118,7 @@ void print_check(const report::TextStyle& style, const Check& check,
     }
 }
 
-ExitCode bench_fidelity(const FidelityOptions& options) {
+ExitCode bench_fidelity(const FidelityOptions& options, bool is_json) {
     use_memory_freely();
     const report::TextStyle style = output_style(options.colour);
     json::array list;
@@ -137,10 +136,10 @@ ExitCode bench_fidelity(const FidelityOptions& options) {
             is_good = is_good && (finding.agrees() || finding.known_to_differ);
             if (!finding.agrees() && finding.known_to_differ) ++known;
         }
-        if (!options.json) print_check(style, check, findings);
+        if (!is_json) print_check(style, check, findings);
         std::fflush(stdout);
     }
-    if (options.json) {
+    if (is_json) {
         fmt::print("{}\n", json::serialize(list));
     } else {
         fmt::print("\n{} of {} agree{}\n", agreeing, count,
@@ -151,7 +150,7 @@ ExitCode bench_fidelity(const FidelityOptions& options) {
 
 }  // namespace
 
-Command add_bench_fidelity(CLI::App& bench) {
+Command add_bench_fidelity(CLI::App& bench, std::shared_ptr<const bool> is_json) {
     CLI::App* app = bench.add_subcommand(
         "fidelity", "Compare simulated results with theory and with measurements of real networks");
     const auto options = std::make_shared<FidelityOptions>();
@@ -170,10 +169,10 @@ Command add_bench_fidelity(CLI::App& bench) {
         ->check(CLI::Range(1U, 1'024U));
     app->add_flag("--quick", options->quick,
                   "Simulate less, and only what that can decide: takes seconds instead of minutes");
-    app->add_flag("--json", options->json, "Print only the results, as a JSON list");
     add_colour_flag(*app, options->colour);
     app->footer("Example: bezant bench fidelity --only revenue --quick");
-    return {app, [options] { return bench_fidelity(*options); }};
+    return {app,
+            [options, is_json = std::move(is_json)] { return bench_fidelity(*options, *is_json); }};
 }
 
 }  // namespace bezant::apps

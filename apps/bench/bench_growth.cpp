@@ -18,7 +18,7 @@ namespace bezant::apps {
 namespace {
 
 /// The most that ten times the size may cost.
-constexpr double growth_max = 11;
+constexpr int growth_max = 11;
 
 /// A scenario, and the key that is set to a number and to ten times that number.
 struct GrowthCase {
@@ -56,7 +56,6 @@ constexpr std::array<GrowthCase, 4> growth_cases{{
 
 struct GrowthOptions {
     std::vector<std::string> only;
-    bool json = false;
 };
 
 /// The costs of a run and of one that is ten times as large.
@@ -103,7 +102,7 @@ Outcome<Growth> measure_growth(const GrowthCase& growth_case) {
 }
 
 void print_growth(const GrowthCase& growth_case, const Growth& growth) {
-    fmt::print("{:<14}{:>10}{:>10}{:>10.3f}{:>10.3f}{:>9.1f}{:>7.0f}{:>8.0f}{:>8.0f}\n",
+    fmt::print("{:<14}{:>10}{:>10}{:>10.3f}{:>10.3f}{:>9.1f}{:>7}{:>8.0f}{:>8.0f}\n",
                growth_case.name, growth_case.size, 10 * growth_case.size,
                growth.small.cpu_seconds + growth.small.setup_cpu_seconds,
                growth.large.cpu_seconds + growth.large.setup_cpu_seconds, growth.factor(),
@@ -111,11 +110,11 @@ void print_growth(const GrowthCase& growth_case, const Growth& growth) {
                static_cast<double>(growth.large.peak_rss_bytes) / 1e6);
 }
 
-std::string to_json(const GrowthCase& growth_case, const Growth& growth) {
-    return fmt::format(
-        R"({{"name":"{}","key":"{}","size":{},"growth":{:.3f},"limit":{},"small":{},"large":{}}})",
-        growth_case.name, growth_case.key, growth_case.size, growth.factor(), growth_max,
-        to_json(growth.small), to_json(growth.large));
+boost::json::object to_json(const GrowthCase& growth_case, const Growth& growth) {
+    return {{"name", growth_case.name},      {"key", growth_case.key},
+            {"size", growth_case.size},      {"growth", growth.factor()},
+            {"limit", growth_max},           {"small", to_json(growth.small)},
+            {"large", to_json(growth.large)}};
 }
 
 bool is_chosen(const GrowthOptions& options, const GrowthCase& growth_case) {
@@ -123,25 +122,21 @@ bool is_chosen(const GrowthOptions& options, const GrowthCase& growth_case) {
            std::ranges::find(options.only, growth_case.name) != options.only.end();
 }
 
-ExitCode bench_growth(const GrowthOptions& options) {
+Figures bench_growth(const GrowthOptions& options, bool prints_table) {
     use_memory_freely();
-    std::vector<std::string> objects;
-    if (!options.json)
+    boost::json::array list;
+    if (prints_table)
         fmt::print("{:<14}{:>10}{:>10}{:>10}{:>10}{:>9}{:>7}{:>8}{:>8}\n", "", "small", "large",
                    "CPU s", "CPU s", "times", "limit", "MB", "MB");
     for (const GrowthCase& each : growth_cases) {
         if (!is_chosen(options, each)) continue;
         std::fflush(stdout);
         const auto growth = measure_growth(each);
-        if (!growth) return print_failure(growth.error());
-        if (options.json) {
-            objects.push_back(to_json(each, *growth));
-        } else {
-            print_growth(each, *growth);
-        }
+        if (!growth) return unexpected{growth.error()};
+        list.push_back(to_json(each, *growth));
+        if (prints_table) print_growth(each, *growth);
     }
-    if (options.json) fmt::print("[{}]\n", fmt::join(objects, ",\n "));
-    return ExitCode::good;
+    return list;
 }
 
 std::vector<std::string> case_names_of_growth() {
@@ -152,7 +147,7 @@ std::vector<std::string> case_names_of_growth() {
 
 }  // namespace
 
-Command add_bench_growth(CLI::App& bench) {
+SpeedBench add_bench_growth(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
         "growth", "Measure what ten times the blocks, payments, coins or participants cost");
     const auto options = std::make_shared<GrowthOptions>();
@@ -161,13 +156,12 @@ Command add_bench_growth(CLI::App& bench) {
                                 fmt::join(case_names_of_growth(), ", ")))
         ->option_text("NAME")
         ->check(CLI::IsMember(case_names_of_growth()));
-    app->add_flag("--json", options->json, "Print only the results, as a JSON list");
     app->footer(
         "Each row compares a run with one that is ten times as large: processor time,\n"
         "how many times as much the large one took, the limit, and memory.\n"
         "It shows the median of five such pairs.\n"
         "Example: bezant bench growth --only blocks");
-    return {app, [options] { return bench_growth(*options); }};
+    return {app, [options](bool prints_table) { return bench_growth(*options, prints_table); }};
 }
 
 }  // namespace bezant::apps

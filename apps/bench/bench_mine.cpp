@@ -70,33 +70,29 @@ void print_row(Kernel kernel, double rate) {
     fmt::print("\n");
 }
 
-ExitCode bench_mine(const RateOptions& options) {
+Figures bench_mine(double seconds, bool prints_table) {
     json::array list;
-    if (!options.json) fmt::print("{:<8}{:>10}{:>8}{:>8}\n", "", "M hashes/s", "limit", "rival");
+    if (prints_table) fmt::print("{:<8}{:>10}{:>8}{:>8}\n", "", "M hashes/s", "limit", "rival");
     for (const Kernel kernel : available_kernels()) {
-        const double rate = measured_rate(kernel, options.seconds);
-        if (options.json) {
-            list.push_back(as_json(kernel, rate));
-        } else {
-            print_row(kernel, rate);
-            std::fflush(stdout);
-        }
+        std::fflush(stdout);
+        const double rate = measured_rate(kernel, seconds);
+        list.push_back(as_json(kernel, rate));
+        if (prints_table) print_row(kernel, rate);
     }
-    if (options.json) fmt::print("{}\n", json::serialize(list));
-    return ExitCode::good;
+    if (prints_table) fmt::print("Limits and rivals are for an AMD EPYC (Zen 5) at 3.6 GHz.\n");
+    return list;
 }
 
 }  // namespace
 
-Command add_bench_mine(CLI::App& bench) {
+SpeedBench add_bench_mine(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
         "mine", "Measure the search for nonces on one core, next to limits and other miners");
-    const auto options = add_rate_options(*app);
+    const auto seconds = add_seconds_flag(*app);
     app->footer(
         "Each row is an implementation that this processor can run; nodes use the last.\n"
-        "Limits and other miners are for an AMD EPYC (Zen 5) at 3.6 GHz.\n"
         "Example: bezant bench mine");
-    return {app, [options] { return bench_mine(*options); }};
+    return {app, [seconds](bool prints_table) { return bench_mine(*seconds, prints_table); }};
 }
 
 }  // namespace bezant::apps

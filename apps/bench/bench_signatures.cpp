@@ -3,13 +3,14 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
-#include <cstdio>
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "apps/bench/bench_commands.hpp"
 #include "apps/bench/processor_rate.hpp"
 #include "base/check.hpp"
+#include "crypto/frequent_keys.hpp"
 #include "crypto/reference_verification.hpp"
 
 namespace bezant::apps {
@@ -31,58 +32,91 @@ std::vector<SignedHash> some_signatures() {
     return signatures;
 }
 
+/// Returns the same signatures, each with the table of its key.
+std::vector<SignedHash> with_tables(std::vector<SignedHash> signatures, FrequentKeys& keys) {
+    for (SignedHash& each : signatures)
+        while (each.multiples == nullptr) each.multiples = keys.count_use(each.key);
+    return signatures;
+}
+
+/// Returns how many times libsodium's rate a kernel must reach at least, if it has such a limit.
+std::optional<double> limit_of(SignatureKernel kernel) {
+    if (kernel == SignatureKernel::scalar) return std::nullopt;
+    return kernel == SignatureKernel::avx512 ? 6 : 2;
+}
+
+/// Signatures per second of processor time.
 struct SignatureRate {
     std::string_view name;
     double per_second = 0;
+    std::optional<double> limit;
+    std::optional<double> with_tables;
 };
 
 /// Measures libsodium first, and then each kernel that this processor can run.
 std::vector<SignatureRate> measured_signature_rates(double seconds) {
     const std::vector<SignedHash> signatures = some_signatures();
-    const auto count = static_cast<double>(signatures.size());
+    FrequentKeys keys;
+    const std::vector<SignedHash> frequent = with_tables(signatures, keys);
+    const auto rate = [&](auto are_good) {
+        return rate_of(seconds, static_cast<double>(signatures.size()),
+                       [&] { CHECK(are_good(), "these signatures are good"); });
+    };
+    const auto rate_with = [&](SignatureKernel kernel, const std::vector<SignedHash>& some) {
+        return rate(
+            [&] { return std::ranges::all_of(verify_each(some, kernel), std::identity{}); });
+    };
     std::vector<SignatureRate> rates{
-        {"libsodium", rate_of(seconds, count, [&] {
-             CHECK(std::ranges::all_of(signatures, does_libsodium_accept),
-                   "these signatures are good");
-         })}};
+        {"libsodium", rate([&] { return std::ranges::all_of(signatures, does_libsodium_accept); }),
+         std::nullopt, std::nullopt}};
     for (const SignatureKernel kernel : available_signature_kernels()) {
-        rates.push_back(
-            {to_text(kernel), rate_of(seconds, count, [&] {
-                 CHECK(std::ranges::all_of(verify_each(signatures, kernel), std::identity{}),
-                       "these signatures are good");
-             })});
+        rates.push_back({to_text(kernel), rate_with(kernel, signatures), limit_of(kernel),
+                         rate_with(kernel, frequent)});
     }
     return rates;
 }
 
-ExitCode bench_signatures(const RateOptions& options) {
-    const std::vector<SignatureRate> rates = measured_signature_rates(options.seconds);
-    const double rival = rates.front().per_second;
+void print_rates(std::span<const SignatureRate> rates) {
+    fmt::print("{:<10}{:>15}{:>18}{:>8}{:>22}\n", "", "signatures/s", "times libsodium", "limit",
+               "of frequent keys, /s");
+    for (const SignatureRate& each : rates) {
+        fmt::print("{:<10}{:>15.0f}{:>18.2f}", each.name, each.per_second,
+                   each.per_second / rates.front().per_second);
+        if (each.with_tables) {
+            fmt::print("{:>8}{:>22.0f}", each.limit ? fmt::to_string(*each.limit) : "",
+                       *each.with_tables);
+        }
+        fmt::print("\n");
+    }
+}
+
+Figures bench_signatures(double seconds, bool prints_table) {
+    const std::vector<SignatureRate> rates = measured_signature_rates(seconds);
+    if (prints_table) print_rates(rates);
     json::array list;
-    if (!options.json) fmt::print("{:<10}{:>15}{:>18}\n", "", "signatures/s", "times libsodium");
     for (const SignatureRate& each : rates) {
         list.push_back({{"verifier", each.name},
                         {"signatures_per_second", each.per_second},
-                        {"times_libsodium", each.per_second / rival}});
-        if (!options.json)
-            fmt::print("{:<10}{:>15.0f}{:>18.2f}\n", each.name, each.per_second,
-                       each.per_second / rival);
+                        {"times_libsodium", each.per_second / rates.front().per_second},
+                        {"limit", value_or_null(each.limit)},
+                        {"frequent_key_signatures_per_second", value_or_null(each.with_tables)}});
     }
-    if (options.json) fmt::print("{}\n", json::serialize(list));
-    return ExitCode::good;
+    return list;
 }
 
 }  // namespace
 
-Command add_bench_signatures(CLI::App& bench) {
+SpeedBench add_bench_signatures(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
         "signatures", "Measure how many signatures one core verifies, next to libsodium");
-    const auto options = add_rate_options(*app);
+    const auto seconds = add_seconds_flag(*app);
     app->footer(
         "Each row after the first is an implementation that this processor can run; nodes and\n"
-        "simulations use the last.\n"
+        "simulations use the last. The limit is the least that it should reach, in times\n"
+        "libsodium; for avx512 on Zen 4 it is 4. The last column is for keys that sign often in\n"
+        "a simulation, and so have a table.\n"
         "Example: bezant bench signatures");
-    return {app, [options] { return bench_signatures(*options); }};
+    return {app, [seconds](bool prints_table) { return bench_signatures(*seconds, prints_table); }};
 }
 
 }  // namespace bezant::apps

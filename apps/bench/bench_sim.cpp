@@ -23,7 +23,6 @@ struct BenchOptions {
     std::optional<std::uint32_t> participants;
     std::optional<std::uint32_t> blocks;
     bool all = false;
-    bool json = false;
 };
 
 std::vector<BenchCase> chosen(const BenchOptions& options) {
@@ -42,49 +41,97 @@ std::vector<std::string> case_names() {
     return names;
 }
 
+/// What a measured run is compared with.
+struct References {
+    std::optional<RunCost> limit;
+    std::optional<Rival> rival;
+};
+
+Outcome<Measured> run_case(const BenchCase& bench_case, const BenchOptions& options) {
+    return run_measured(std::string{bench_case.name},
+                        choice_of(bench_case, options.participants, options.blocks));
+}
+
+/// Returns none for a run of another size than its case has. A limit that follows from the first
+/// case takes a run of that case.
+Outcome<References> references_of(const BenchCase& bench_case, const BenchOptions& options,
+                                  const Measured& measured) {
+    if (options.participants.value_or(bench_case.participants) != bench_case.participants ||
+        options.blocks.value_or(bench_case.blocks) != bench_case.blocks)
+        return References{};
+    if (bench_case.limit) return References{bench_case.limit, bench_case.rival};
+    const auto first = run_case(bench_cases().front(), {});
+    if (!first) return unexpected{first.error()};
+    const auto pairs = static_cast<double>(measured.participants * measured.blocks);
+    return References{RunCost{2 * first->cpu_us_per_participant_block() * pairs / 1e6},
+                      bench_case.rival};
+}
+
+boost::json::object to_json(const RunCost& cost) {
+    const auto bytes = cost.megabytes.transform([](std::uint64_t mb) { return mb * 1'000'000; });
+    return {{"cpu_seconds", cost.seconds}, {"peak_rss_bytes", value_or_null(bytes)}};
+}
+
+boost::json::object to_json(const Measured& measured, const References& references) {
+    boost::json::object object = to_json(measured);
+    object["limit"] = value_or_null(
+        references.limit.transform([](const RunCost& limit) { return to_json(limit); }));
+    object["rival"] = nullptr;
+    if (references.rival) {
+        object["rival"] = to_json(references.rival->cost);
+        object["rival"].as_object()["name"] = references.rival->name;
+    }
+    return object;
+}
+
+/// Prints a cost below the columns of processor time and memory.
+void print_cost(std::string_view name, const RunCost& cost) {
+    fmt::print("  {:<52}{:>10.3f}", name, cost.seconds);
+    if (cost.megabytes) fmt::print("{:>7}", *cost.megabytes);
+    fmt::print("\n");
+}
+
 void print_heading() {
-    fmt::print("{:<14}{:>13}{:>8}{:>10}{:>9}{:>9}{:>9}{:>9}{:>9}{:>9}\n", "", "participants",
+    fmt::print("{:<14}{:>13}{:>8}{:>10}{:>9}{:>10}{:>7}{:>8}{:>9}{:>9}\n", "", "participants",
                "blocks", "payments", "wall s", "CPU s", "MB", "M ev/s", "us/p/b", "9/10 ms");
 }
 
-void print_row(const Measured& measured, std::string_view comparison) {
+void print_row(const Measured& measured, const References& references) {
     const double rate = measured.wall_seconds > 0
                             ? static_cast<double>(measured.events) / measured.wall_seconds / 1e6
                             : 0;
-    fmt::print("{:<14}{:>13}{:>8}{:>10}{:>9.3f}{:>9.3f}{:>9.0f}{:>9.1f}{:>9.3f}{:>9.0f}\n",
+    fmt::print("{:<14}{:>13}{:>8}{:>10}{:>9.3f}{:>10.3f}{:>7.0f}{:>8.1f}{:>9.3f}{:>9.0f}\n",
                measured.name, report::grouped(measured.participants),
                report::grouped(measured.blocks), report::grouped(measured.payments),
                measured.wall_seconds, measured.cpu_seconds,
                static_cast<double>(measured.peak_rss_bytes) / 1e6, rate,
                measured.cpu_us_per_participant_block(), measured.p90_ms);
     const auto blocks = static_cast<double>(std::max<std::uint64_t>(1, measured.blocks));
-    fmt::print(
-        "{:<14}{}\n{:<14}half of all have a block after {:.0f} ms; {:.3f} ms of CPU a block\n", "",
-        comparison, "", measured.p50_ms, measured.cpu_seconds * 1e3 / blocks);
+    if (references.limit) print_cost("limit", *references.limit);
+    if (references.rival) print_cost(references.rival->name, references.rival->cost);
+    fmt::print("  half of all have a block after {:.0f} ms; {:.3f} ms of CPU a block\n",
+               measured.p50_ms, measured.cpu_seconds * 1e3 / blocks);
 }
 
-ExitCode bench_sim(const BenchOptions& options) {
+Figures bench_sim(const BenchOptions& options, bool prints_table) {
     use_memory_freely();
-    std::string list;
-    if (!options.json) print_heading();
+    boost::json::array list;
+    if (prints_table) print_heading();
     for (const BenchCase& each : chosen(options)) {
         std::fflush(stdout);
-        const auto measured = run_measured(std::string{each.name},
-                                           choice_of(each, options.participants, options.blocks));
-        if (!measured) return print_failure(measured.error());
-        if (options.json) {
-            list += (list.empty() ? "" : ",\n ") + to_json(*measured);
-        } else {
-            print_row(*measured, each.comparison);
-        }
+        const auto measured = run_case(each, options);
+        if (!measured) return unexpected{measured.error()};
+        const auto references = references_of(each, options, *measured);
+        if (!references) return unexpected{references.error()};
+        list.push_back(to_json(*measured, *references));
+        if (prints_table) print_row(*measured, *references);
     }
-    if (options.json) fmt::print("[{}]\n", list);
-    return ExitCode::good;
+    return list;
 }
 
 }  // namespace
 
-Command add_bench_sim(CLI::App& bench) {
+SpeedBench add_bench_sim(CLI::App& bench) {
     CLI::App* app = bench.add_subcommand(
         "sim", "Measure time and memory of scenarios, next to limits and other simulators");
     const auto options = std::make_shared<BenchOptions>();
@@ -101,13 +148,13 @@ Command add_bench_sim(CLI::App& bench) {
         ->option_text("NUMBER")
         ->check(CLI::Range(1U, 10'000'000U));
     app->add_flag("--all", options->all, "Run the measurements that take minutes, too");
-    app->add_flag("--json", options->json, "Print only the results, as a JSON list");
     app->footer(
         "The last columns are: memory, million events per second, microseconds of\n"
         "processor time per participant and block, and time until 9 of 10 participants\n"
-        "have a block.\n"
+        "have a block. Other simulators were measured on an AMD EPYC. A run with other numbers\n"
+        "of participants or blocks has no limit.\n"
         "Example: bezant bench sim --only relay-600");
-    return {app, [options] { return bench_sim(*options); }};
+    return {app, [options](bool prints_table) { return bench_sim(*options, prints_table); }};
 }
 
 }  // namespace bezant::apps

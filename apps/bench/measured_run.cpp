@@ -114,12 +114,11 @@ Outcome<Measured> run_in_this_process(const ScenarioChoice& choice) {
                                                        : run_ledger(*loaded, watch);
 }
 
-/// The message of the child process: the object that `bezant bench sim --json` prints, or a
-/// failure.
+/// The message of the child process: the figures or a failure, as JSON.
 std::string encode_outcome(const std::string& name, Outcome<Measured> outcome) {
     if (outcome) {
         outcome->name = name;
-        return to_json(*outcome);
+        return json::serialize(to_json(*outcome));
     }
     return json::serialize(json::object{{"code", static_cast<int>(outcome.error().code)},
                                         {"what", outcome.error().what},
@@ -200,21 +199,20 @@ double Measured::cpu_us_per_participant_block() const {
     return pairs > 0 ? cpu_seconds * 1e6 / pairs : 0;
 }
 
-std::string to_json(const Measured& measured) {
-    return json::serialize(
-        json::object{{"name", measured.name},
-                     {"participants", measured.participants},
-                     {"blocks", measured.blocks},
-                     {"payments", measured.payments},
-                     {"virtual_seconds", measured.virtual_seconds},
-                     {"wall_seconds", measured.wall_seconds},
-                     {"cpu_seconds", measured.cpu_seconds},
-                     {"setup_cpu_seconds", measured.setup_cpu_seconds},
-                     {"events", measured.events},
-                     {"peak_rss_bytes", measured.peak_rss_bytes},
-                     {"cpu_us_per_participant_block", measured.cpu_us_per_participant_block()},
-                     {"propagation", {{"p50_ms", measured.p50_ms}, {"p90_ms", measured.p90_ms}}},
-                     {"digest", measured.digest}});
+json::object to_json(const Measured& measured) {
+    return {{"name", measured.name},
+            {"participants", measured.participants},
+            {"blocks", measured.blocks},
+            {"payments", measured.payments},
+            {"virtual_seconds", measured.virtual_seconds},
+            {"wall_seconds", measured.wall_seconds},
+            {"cpu_seconds", measured.cpu_seconds},
+            {"setup_cpu_seconds", measured.setup_cpu_seconds},
+            {"events", measured.events},
+            {"peak_rss_bytes", measured.peak_rss_bytes},
+            {"cpu_us_per_participant_block", measured.cpu_us_per_participant_block()},
+            {"propagation", {{"p50_ms", measured.p50_ms}, {"p90_ms", measured.p90_ms}}},
+            {"digest", measured.digest}};
 }
 
 Outcome<Measured> run_measured(const std::string& name, const ScenarioChoice& choice) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/json/value.hpp>
 #include <cstdint>
 #include <string>
 
@@ -30,8 +31,8 @@ struct Measured {
     [[nodiscard]] double cpu_us_per_participant_block() const;
 };
 
-/// The JSON object that `bezant bench sim --json` prints.
-[[nodiscard]] std::string to_json(const Measured& measured);
+/// The figures with the names that `bezant bench sim --json` gives them.
+[[nodiscard]] boost::json::object to_json(const Measured& measured);
 
 /// Runs a scenario in a child process, so that its peak memory is measured separately.
 [[nodiscard]] Outcome<Measured> run_measured(const std::string& name, const ScenarioChoice& choice);

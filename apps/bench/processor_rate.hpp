@@ -9,20 +9,13 @@
 
 namespace bezant::apps {
 
-/// The options of a command that measures rates.
-struct RateOptions {
-    double seconds = 0.5;  ///< of processor time for each rate
-    bool json = false;
-};
-
-inline std::shared_ptr<const RateOptions> add_rate_options(CLI::App& app) {
-    auto options = std::make_shared<RateOptions>();
-    app.add_option("--seconds", options->seconds,
-                   "Processor time for each implementation (default: 0.5)")
+/// Adds the flag `--seconds`, and returns its value: the processor time for each rate.
+inline std::shared_ptr<const double> add_seconds_flag(CLI::App& app) {
+    auto seconds = std::make_shared<double>(0.5);
+    app.add_option("--seconds", *seconds, "Processor time for each implementation (default: 0.5)")
         ->option_text("NUMBER")
         ->check(CLI::Range(0.0, 3'600.0));
-    app.add_flag("--json", options->json, "Print only the results, as a JSON list");
-    return options;
+    return seconds;
 }
 
 /// Does some work again and again for so many seconds of processor time. Returns how many things

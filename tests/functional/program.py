@@ -16,10 +16,10 @@ TIMEOUT_SECONDS = 300
 GOOD, CHECK_FAILED, USAGE, INPUT, ENVIRONMENT = range(5)
 
 
-def bezant(*arguments, folder=None, text=True, **options):
+def bezant(*arguments, folder=None, text=True, timeout=TIMEOUT_SECONDS, **options):
     """Runs `bezant ARGUMENTS`. The result has returncode, stdout and stderr."""
     return subprocess.run([os.environ["BEZANT"], *map(str, arguments)], cwd=folder, text=text,
-                          stdin=subprocess.DEVNULL, capture_output=True, timeout=TIMEOUT_SECONDS,
+                          stdin=subprocess.DEVNULL, capture_output=True, timeout=timeout,
                           check=False, **options)
 
 

@@ -1,0 +1,57 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""`bezant bench` from its command line: each figure stands beside its limit or rival. No test depends on a speed."""
+import json
+import unittest
+
+from program import TIMEOUT_SECONDS, USAGE, ProgramTest, bezant
+
+
+class BenchTest(ProgramTest):
+    def figures(self, *words):
+        return json.loads(self.run_good("bench", *words, "--json"))
+
+    def test_verifiers_stand_beside_libsodium_and_their_limits(self):
+        libsodium, *kernels = self.figures("signatures", "--seconds", 0.01)
+        self.assertEqual((libsodium["verifier"], libsodium["limit"]), ("libsodium", None))
+        for row in kernels:
+            self.assertEqual(row["limit"], {"scalar": None, "avx2": 2, "avx512": 6}[row["verifier"]])
+            self.assertAlmostEqual(row["times_libsodium"],
+                                   row["signatures_per_second"] / libsodium["signatures_per_second"])
+            self.assertGreater(row["frequent_key_signatures_per_second"], 0)
+
+    def test_a_run_stands_beside_its_limit_and_rival(self):
+        [row] = self.figures("sim", "--only", "relay-10000")
+        self.assertEqual(row["limit"], {"cpu_seconds": 0.9, "peak_rss_bytes": 400_000_000})
+        self.assertEqual(row["rival"], {"name": "SimBlock", "cpu_seconds": 44, "peak_rss_bytes": 800_000_000})
+        table = self.run_good("bench", "sim", "--only", "relay-600")
+        self.assertRegex(table, r"\n  limit +0\.400\n  SimBlock +8\.000\n")
+
+    def test_a_run_of_another_size_has_no_limit_and_no_rival(self):
+        for flag in ("--blocks", "--participants"):
+            [row] = self.figures("sim", "--only", "relay-600", flag, 20)
+            self.assertEqual((row["limit"], row["rival"]), (None, None))
+            self.assertNotIn("SimBlock", self.run_good("bench", "sim", "--only", "relay-600", flag, 20))
+
+    def test_without_a_subcommand_all_speeds_are_measured(self):
+        # A build for debugging takes minutes.
+        figures = json.loads(self.run_good("bench", "--json", timeout=3 * TIMEOUT_SECONDS))
+        self.assertEqual(list(figures), ["signatures", "mine", "sim", "growth"])
+        self.assertEqual([row["name"] for row in figures["growth"]], ["blocks", "payments", "coins", "participants"])
+        for row in figures["sim"]:
+            self.assertGreater(row["limit"]["cpu_seconds"], 0, row["name"])
+        for row in figures["growth"]:
+            self.assertEqual(row["limit"], 11)
+
+    def test_json_may_come_before_the_subcommand(self):
+        rows = json.loads(self.run_good("bench", "--json", "mine", "--seconds", 0.01))
+        self.assertEqual(rows[0]["kernel"], "scalar")
+
+    def test_a_mistyped_subcommand_measures_nothing(self):
+        result = bezant("bench", "signature")
+        self.assertEqual((result.returncode, result.stdout), (USAGE, ""))
+        self.assertIn("did you mean signatures?", result.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
