@@ -12,11 +12,11 @@ namespace bezant {
 struct KeyMultiples;
 
 /// Counts the signatures of each key, and gives the keys that sign often a table. With its key's
-/// table, `verify_each` needs less than half the time for a signature. Memory: at most 8 MB.
+/// table, `verify_each` is faster; `bezant bench signatures` says how much. Memory: at most 8 MB.
 class FrequentKeys {
 public:
-    /// A key gets its table with this signature. So many cost more than the table does, even with
-    /// the fastest kernel.
+    /// A key gets its table after this many signatures. By then, verifying them has cost more than
+    /// the table does.
     static constexpr unsigned uses_before_table = 64;
     /// The first keys that sign often keep their tables; later ones get none.
     static constexpr std::size_t tables_max = 256;
