@@ -54,6 +54,9 @@ struct Sample {
                                        parameters.genesis_hash)
                 .view());
         block.header.merkle_root = merkle_root(block);
+        block.header.time = 1;
+        block.header.target = parameters.target_limit;
+        while (!check_header_work(block.header, parameters)) ++block.header.nonce;
     }
 
     void add_payment(std::uint32_t number) {
@@ -75,31 +78,20 @@ struct Sample {
 };
 
 template <class Verifier>
-void contents(benchmark::State& state) {
+void whole_block(benchmark::State& state) {
     const Sample sample;
-    Verifier signatures;
-    for (auto _ : state) {
-        const auto checked =
-            check_block_contents(sample.block, height, sample.parameters, signatures);
-        if (!checked) state.SkipWithError(to_text(checked.error()).c_str());
-    }
-}
-BENCHMARK(contents<KnownVerdicts>)->Unit(benchmark::kMicrosecond);
-
-template <class Verifier>
-void on_coins(benchmark::State& state) {
-    const Sample sample;
+    const ParentContext parent{.height = Height{height.value - 1}};
     Verifier signatures;
     for (auto _ : state) {
         const auto effect =
-            check_block_on_coins(sample.block, height, sample.view, sample.parameters, signatures);
+            check_block(sample.block, parent, sample.view, sample.parameters, signatures);
         if (!effect) state.SkipWithError(to_text(effect.error()).c_str());
     }
 }
-BENCHMARK(on_coins<KnownVerdicts>)->Unit(benchmark::kMicrosecond);
-BENCHMARK(on_coins<DirectVerifier>)->Unit(benchmark::kMicrosecond);
+BENCHMARK(whole_block<KnownVerdicts>)->Unit(benchmark::kMicrosecond);
+BENCHMARK(whole_block<DirectVerifier>)->Unit(benchmark::kMicrosecond);
 
-/// Computes only the hashes that the two checks above need: the merkle tree of full ids, the ids,
+/// Computes only the hashes that the check needs: the merkle tree of full ids, the ids,
 /// the signed messages and the owners.
 void hashes_alone(benchmark::State& state) {
     const Sample sample;

@@ -6,21 +6,12 @@
 #include <vector>
 
 #include "base/check.hpp"
+#include "chain/archived_block.hpp"
 #include "chain/parent_faults.hpp"
 #include "chain/tip_coins.hpp"
 #include "ledger/codec.hpp"
-#include "rules/refusal.hpp"
 
 namespace bezant {
-
-namespace {
-
-Result<void, Rejection> check_root(const BlockHeader& header, const MerkleRoot& root) {
-    if (root == header.merkle_root) return {};
-    return refuse(Reason::merkle_root_mismatch, shown(header.merkle_root), shown(root));
-}
-
-}  // namespace
 
 Archive::Archive(Parameters parameters, SignatureVerifier& signatures, Backing backing)
     : parameters_(std::move(parameters)),
@@ -29,7 +20,6 @@ Archive::Archive(Parameters parameters, SignatureVerifier& signatures, Backing b
       facts_(parameters_.genesis.header, backing.secret),
       headers_(parameters_, facts_.blocks),
       payments_(parameters_, supply_max_, facts_, signatures_),
-      validator_(parameters_, supply_max_, facts_, headers_, signatures_),
       checks_(backing.checks),
       stored_(backing.stored) {
     add_genesis();
@@ -172,7 +162,7 @@ Result<BlockIndex, Rejection> Archive::add_block(const Block& block, const Block
         const BlockFindings ids = identify(block);
         return add_block(block, &ids);
     }
-    if (auto root = check_root(block.header, found->root); !root)
+    if (auto root = check_merkle_root(block.header, found->root); !root)
         return unexpected{std::move(root).error()};
 
     const BlockIndex index = *facts_.blocks.add(block.header);
@@ -226,7 +216,7 @@ Result<void, Rejection> Archive::check_body_ids(BlockIndex block,
             return facts_.transactions[index].full_id;
         }))
         return {};
-    return check_root(facts_.blocks[block].header, merkle_root(ids));
+    return check_merkle_root(facts_.blocks[block].header, merkle_root(ids));
 }
 
 bool Archive::has_body(BlockIndex block) const {
@@ -235,12 +225,15 @@ bool Archive::has_body(BlockIndex block) const {
 
 const Rejection* Archive::block_fault(BlockIndex block) {
     const auto check = [this](BlockIndex next) -> Result<void, Rejection> {
-        load_coins_at(facts_.blocks[next].parent);
+        const BlockIndex parent = facts_.blocks[next].parent;
+        load_coins_at(parent);
         if (checks_ != nullptr) payments_.set_fees(body(next), *checks_);
-        const auto effect = validator_.check(next);
-        if (!effect) return unexpected{effect.error()};
+        ArchivedBlock view{facts_, next};
+        const auto money =
+            check_block(view, context_of(parent), {parameters_, supply_max_, signatures_});
+        if (!money) return unexpected{money.error()};
         record_coin_changes(next);
-        record_sums(next, *effect);
+        record_sums(next, *money);
         // Nearly all questions about ancestors start from the tip with most work.
         BlockTree& blocks = facts_.blocks;
         if (blocks[next].work > blocks[blocks.trunk_tip()].work) blocks.set_trunk(next);
@@ -258,13 +251,13 @@ void Archive::record_coin_changes(BlockIndex block) {
     }
 }
 
-void Archive::record_sums(BlockIndex block, const BlockEffect& effect) {
+void Archive::record_sums(BlockIndex block, const BlockMoney& money) {
     const Amount before = sums(facts_.blocks[block].parent).supply;
-    const std::uint64_t supply = before.value + effect.issued.value - effect.destroyed.value;
+    const std::uint64_t supply = before.value + money.issued.value - money.destroyed.value;
     if (block.value >= sums_.size()) sums_.resize(block.value + std::size_t{1});
-    sums_[block.value] = {.fees = effect.fees,
-                          .issued = effect.issued,
-                          .destroyed = effect.destroyed,
+    sums_[block.value] = {.fees = money.fees,
+                          .issued = money.issued,
+                          .destroyed = money.destroyed,
                           .supply = Amount{supply}};
 }
 

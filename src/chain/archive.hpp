@@ -12,7 +12,6 @@
 #include "base/amount.hpp"
 #include "base/result.hpp"
 #include "chain/block_findings.hpp"
-#include "chain/block_validator.hpp"
 #include "chain/fact_index.hpp"
 #include "chain/fact_tables.hpp"
 #include "chain/fault_table.hpp"
@@ -177,7 +176,7 @@ public:
 
     /// The fee of a payment that would be valid in a block of this height on these coins, or the
     /// first rule that it breaks. The verdict is that of check_payment_format and then
-    /// check_payment (a property test compares them). A mempool passes coins that include those
+    /// check_payment. A mempool passes coins that include those
     /// created by its own payments. Once a payment was found valid, another call costs a lookup of
     /// each coin, no hashing and no allocation.
     [[nodiscard]] Result<Amount, Rejection> check_payment_on(TransactionIndex payment,
@@ -282,7 +281,7 @@ private:
     [[nodiscard]] Result<void, Rejection> check_body_ids(
         BlockIndex block, std::span<const FullTransactionId> ids) const;
     void record_coin_changes(BlockIndex block);
-    void record_sums(BlockIndex block, const BlockEffect& effect);
+    void record_sums(BlockIndex block, const BlockMoney& money);
 
     CoinIndex name_coin(const OutPoint& outpoint);
     void load_coins_at(BlockIndex tip);
@@ -294,7 +293,6 @@ private:
     FactTables facts_;
     HeaderValidator headers_;
     PaymentValidator payments_;
-    BlockValidator validator_;
     FaultTable block_faults_;
     std::deque<Sums> sums_;     ///< of valid blocks, by block
     IndexSet recorded_blocks_;  ///< blocks whose changes to coins are in the table of coins

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "chain/chain_verification.hpp"
 
-#include <algorithm>
-#include <functional>
 #include <vector>
 
 #include "base/hex.hpp"
@@ -30,7 +28,7 @@ Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
                                  {},
                                  {}}));
     }
-    auto effect = check(block);
+    auto effect = check_block(block, parent_context(), coins_, account_.parameters, signatures_);
     if (!effect) return unexpected(fault(block, height, effect.error()));
     coins_.connect(*effect);
     account_.height = height;
@@ -40,17 +38,6 @@ Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
     remember_time(block.header.time);
     add_work(block.header);
     return *std::move(effect);
-}
-
-/// Verifies the block's signatures together. If that finds a fault, the rules are checked again in
-/// their order, which finds the first one.
-Result<BlockEffect, Rejection> ChainVerification::check(const Block& block) {
-    const ParentContext parent = parent_context();
-    GatheringVerifier gathering;
-    auto effect = check_block(block, parent, coins_, account_.parameters, gathering);
-    if (effect && std::ranges::all_of(signatures_.are_valid(gathering.gathered()), std::identity{}))
-        return effect;
-    return check_block(block, parent, coins_, account_.parameters, signatures_);
 }
 
 Result<LedgerAccount, LedgerFault> ChainVerification::close() {

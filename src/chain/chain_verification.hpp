@@ -56,7 +56,6 @@ public:
 private:
     [[nodiscard]] static LedgerFault fault(const Block& block, Height height,
                                            const Rejection& rejection);
-    [[nodiscard]] Result<BlockEffect, Rejection> check(const Block& block);
     [[nodiscard]] ParentContext parent_context() const;
     void remember_time(std::uint32_t time);
     void add_work(const BlockHeader& header);

@@ -14,8 +14,7 @@ const Rejection* HeaderValidator::fault(BlockIndex block) {
 }
 
 Result<void, Rejection> HeaderValidator::check(const BlockHeader& header, BlockIndex parent) const {
-    if (auto work = check_header_work(header, parameters_); !work) return work;
-    return check_header_on_parent(header, context_of(parent), parameters_);
+    return check_header(header, context_of(parent), parameters_);
 }
 
 ParentContext HeaderValidator::context_of(BlockIndex parent) const {

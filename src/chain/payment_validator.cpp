@@ -5,47 +5,36 @@
 #include <utility>
 #include <vector>
 
-#include "chain/spendable_coins.hpp"
 #include "rules/sound_payment.hpp"
 #include "rules/transaction_format.hpp"
 #include "rules/transaction_rules.hpp"
 
 namespace bezant {
 
-namespace {
-
-/// Accepts every signature at once, and has it verified now or later.
-class TrustingVerifier final : public SignatureVerifier {
-public:
-    explicit TrustingVerifier(SignatureVerifier& verifier) : verifier_(verifier) {}
-
-    [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
-                                const Signature& signature) override {
-        verifier_.expect_valid(key, message, signature);
-        return true;
-    }
-
-private:
-    SignatureVerifier& verifier_;
-};
-
-}  // namespace
-
 Result<Amount, Rejection> PaymentValidator::check(TransactionIndex payment, Height height,
                                                   const IndexedCoins& coins) {
     const TransactionFact& fact = facts_.transactions[payment];
-    if (fact.fee && is_spendable(fact, height, coins)) return *fact.fee;
-    return check_all_rules(payment, height, coins);
+    if (!fact.fee) {
+        if (auto format = check_payment_format(fact.transaction, parameters_, supply_max_); !format)
+            return unexpected{std::move(format).error()};
+    }
+    auto fee = check_payment(fact.transaction, find_coins(fact, coins), height, fact.fee,
+                             parameters_, signatures_);
+    if (fee && !fact.fee) facts_.transactions.set_fee(payment, *fee);
+    return fee;
 }
 
 std::optional<Amount> PaymentValidator::fee_if_confirmable(TransactionIndex payment,
                                                            BlockIndex tip) {
     const TransactionFact& fact = facts_.transactions[payment];
-    if (fact.fee && fact.confirmable_on == tip) return fact.fee;
-    const CoinsAtTip coins = facts_.coins_at(tip);
-    if (!fact.fee || fact.creates.empty() ||
-        coins.at(fact.creates.front()).state != CoinState::unknown ||
-        !is_spendable(fact, next(facts_.blocks[tip].height), coins))
+    if (!fact.fee || fact.confirmable_on == tip) return fact.fee;
+    const CoinsAtTip at_tip = facts_.coins_at(tip);
+    if (at_tip.at(fact.creates.front()).state != CoinState::unknown) return std::nullopt;
+    const std::span<const CoinLookup> coins = find_coins(fact, at_tip);
+    // Many payments spend coins of the pool. Nobody needs the words of their rejection.
+    if (std::ranges::find(coins, CoinState::unknown, &CoinLookup::state) != coins.end() ||
+        !check_payment(fact.transaction, coins, next(facts_.blocks[tip].height), fact.fee,
+                       parameters_, signatures_))
         return std::nullopt;
     facts_.transactions.set_confirmable_on(payment, tip);
     return fact.fee;
@@ -70,9 +59,8 @@ void PaymentValidator::set_fees(std::span<const TransactionIndex> transactions,
 void PaymentValidator::set_fee_of_own(TransactionIndex payment) {
     const auto check = check_for(payment);
     if (!check) return;
-    TrustingVerifier trusting{signatures_};
     const auto fee =
-        fee_if_sound(*check->payment, check->spent, parameters_, supply_max_, trusting);
+        fee_of_own(*check->payment, check->spent, parameters_, supply_max_, signatures_);
     if (fee) facts_.transactions.set_fee(payment, *fee);
 }
 
@@ -90,26 +78,12 @@ std::optional<PaymentCheck> PaymentValidator::check_for(TransactionIndex payment
     return check;
 }
 
-/// Whether the payment's lock height, and the state and age of its coins, allow it in a block of
-/// this height.
-bool PaymentValidator::is_spendable(const TransactionFact& fact, Height height,
-                                    const IndexedCoins& coins) const {
-    return fact.transaction.lock_height <= height &&
-           std::ranges::all_of(fact.spends, [&](CoinIndex coin) {
-               return can_be_spent(coins.at(coin), height, parameters_);
-           });
-}
-
-Result<Amount, Rejection> PaymentValidator::check_all_rules(TransactionIndex payment, Height height,
-                                                            const IndexedCoins& coins) {
-    const Transaction& transaction = facts_.transactions[payment].transaction;
-    if (auto format = check_payment_format(transaction, parameters_, supply_max_); !format)
-        return unexpected{std::move(format).error()};
-    auto effect = check_payment(transaction, height, CoinTableView{facts_.coins, coins},
-                                parameters_, signatures_);
-    if (!effect) return unexpected{std::move(effect).error()};
-    facts_.transactions.set_fee(payment, effect->fee);
-    return effect->fee;
+/// Returns the states of the coins that the payment spends. They are valid until the next call.
+std::span<const CoinLookup> PaymentValidator::find_coins(const TransactionFact& fact,
+                                                         const IndexedCoins& coins) {
+    found_.clear();
+    for (const CoinIndex coin : fact.spends) found_.push_back(coins.at(coin));
+    return found_;
 }
 
 }  // namespace bezant

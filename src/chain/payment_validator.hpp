@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <span>
+#include <vector>
 
 #include "base/amount.hpp"
 #include "base/result.hpp"
@@ -47,15 +48,14 @@ public:
 
 private:
     [[nodiscard]] std::optional<PaymentCheck> check_for(TransactionIndex payment) const;
-    [[nodiscard]] bool is_spendable(const TransactionFact& fact, Height height,
-                                    const IndexedCoins& coins) const;
-    Result<Amount, Rejection> check_all_rules(TransactionIndex payment, Height height,
-                                              const IndexedCoins& coins);
+    [[nodiscard]] std::span<const CoinLookup> find_coins(const TransactionFact& fact,
+                                                         const IndexedCoins& coins);
 
     const Parameters& parameters_;
     Amount supply_max_;
     FactTables& facts_;
     SignatureVerifier& signatures_;
+    std::vector<CoinLookup> found_;  ///< a buffer, so that a check allocates nothing
 };
 
 }  // namespace bezant

@@ -40,7 +40,7 @@ std::vector<bool> SignatureMemo::are_valid(std::span<const SignedHash> signature
     verified_ += unknown.size();
     for (std::size_t i = 0; i < unknown.size(); ++i) {
         verdicts[places[i].first] = found[i];
-        remember(places[i].second, found[i]);
+        if (found[i]) remember(places[i].second, true);
     }
     return verdicts;
 }

@@ -27,6 +27,7 @@ public:
     [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
                                 const Signature& signature) override;
 
+    /// Remembers only the valid ones: a refusal counts when `is_valid` has confirmed it.
     [[nodiscard]] std::vector<bool> are_valid(std::span<const SignedHash> signatures) override;
 
     /// Remembers the signature as valid, and counts it as verified.

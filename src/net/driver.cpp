@@ -85,7 +85,8 @@ Result<void, StartError> Driver::open_participant(std::unique_ptr<storage::Store
     participant_ = *std::move(participant);
     participant_->watch_writes([this] { write_begins(); }, [this] { notify_listeners(); });
     if (recorder_) recorder_->watch(*participant_, *this);
-    read_ahead_.emplace(executor_, archive(), pool_, read_ahead_hooks());
+    read_ahead_.emplace(executor_, archive(), participant_->facts().signatures(), pool_,
+                        read_ahead_hooks());
     return {};
 }
 
@@ -100,10 +101,6 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
             [this](PeerId peer, const FullTransactionId& payment) {
                 const auto known = archive().transactions().find(payment);
                 return known && participant().is_awaited(*known, peer);
-            },
-        .verify_together =
-            [this](std::span<const SignedHash> signatures) {
-                return participant_->facts().signatures().are_valid(signatures);
             },
         .find_coin = [this](const OutPoint& outpoint) { return find_coin(outpoint); }};
 }

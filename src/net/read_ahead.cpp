@@ -10,7 +10,6 @@
 #include "ledger/codec.hpp"
 #include "node/messages/message_codec.hpp"
 #include "node/messages/message_kind.hpp"
-#include "rules/sound_payment.hpp"
 
 namespace bezant::net {
 
@@ -53,11 +52,13 @@ BlockFindings identify(const Block& block, ByteView encoding) {
 }  // namespace
 
 ReadAhead::ReadAhead(const boost::asio::any_io_executor& executor, const Archive& archive,
-                     workers::CheckingPool& pool, Hooks hooks)
+                     SignatureVerifier& signatures, workers::CheckingPool& pool, Hooks hooks)
     : executor_(executor),
       archive_(archive),
+      signatures_(signatures),
       pool_(pool),
       hooks_(std::move(hooks)),
+      batch_(archive.parameters(), archive.supply_max()),
       gathering_ends_(executor) {}
 
 // Messages are queued as bytes, because indices of the archive may have a different meaning later.
@@ -70,6 +71,7 @@ void ReadAhead::arrived(PeerId peer, ByteView bytes) {
     if (waiting_.empty() && is_of_kind(MessageKind::payment, bytes) &&
         gather(peer, bytes.subspan(1)))
         return;
+    deliver_gathered_of(peer);
     if (waiting_.empty()) return hooks_.take(peer, bytes);
     push({.peer = peer, .bytes = bytes.size(), .what = Bytes{bytes.begin(), bytes.end()}});
 }
@@ -106,14 +108,12 @@ bool ReadAhead::gather(PeerId peer, ByteView encoding) {
     auto payment = transaction_from_bytes(encoding);
     if (!payment) return false;
     const TransactionId id = transaction_id(*payment);
-    const auto fee = unread_.contains(id) ? std::nullopt : gather_signatures(*payment, gathering_);
-    if (!fee) return false;
+    if (unread_.contains(id) || !add_to(batch_, payments_.size(), *payment)) return false;
     payments_.push_back({.peer = peer,
                          .message = {.payment = Boxed{*std::move(payment)}, .full_id = full_id},
-                         .found = {.id = id, .fee = fee},
-                         .signatures_end = gathering_.gathered().size()});
+                         .found = {.id = id, .fee = {}}});
     unread_.emplace(id, &*payments_.back().message.payment);
-    if (gathering_.gathered().size() >= enough_signatures) {
+    if (batch_.signatures() >= enough_signatures) {
         deliver_gathered();
     } else if (payments_.size() == 1) {
         gathering_ends_.expires_after(gathering_time);
@@ -124,37 +124,37 @@ bool ReadAhead::gather(PeerId peer, ByteView encoding) {
     return true;
 }
 
-/// Returns the payment's fee. Returns nothing if a coin is unknown, or the payment is not sound
-/// whatever its signatures.
-std::optional<Amount> ReadAhead::gather_signatures(const Transaction& payment,
-                                                   GatheringVerifier& gathering) {
+/// Returns false if a coin is unknown, or the payment is not sound whatever its signatures.
+bool ReadAhead::add_to(PaymentBatch& batch, std::size_t number, const Transaction& payment) {
     const auto spent = spent_by(payment);
-    if (!spent) return std::nullopt;
-    return fee_if_sound(payment, *spent, archive_.parameters(), archive_.supply_max(), gathering);
+    return spent && batch.add(number, payment, *spent);
 }
 
 void ReadAhead::verify_together(std::span<const Transaction> payments) {
-    GatheringVerifier gathering;
+    PaymentBatch batch{archive_.parameters(), archive_.supply_max()};
     std::vector<TransactionId> added;
     for (const Transaction& payment : payments) {
+        if (!add_to(batch, added.size(), payment)) continue;
         const TransactionId id = transaction_id(payment);
-        if (!gather_signatures(payment, gathering)) continue;
         if (unread_.emplace(id, &payment).second) added.push_back(id);
     }
     for (const TransactionId& id : added) unread_.erase(id);
-    hooks_.verify_together(gathering.gathered());
+    batch.verify(signatures_);
+}
+
+/// Passes on all gathered payments, if one of them is from this peer.
+void ReadAhead::deliver_gathered_of(PeerId peer) {
+    if (std::ranges::find(payments_, peer, &GatheredPayment::peer) != payments_.end())
+        deliver_gathered();
 }
 
 void ReadAhead::deliver_gathered() {
     if (payments_.empty()) return;
     gathering_ends_.cancel();
-    const std::vector<bool> verdicts = hooks_.verify_together(gathering_.gathered());
-    gathering_.clear();
     std::vector<GatheredPayment> payments = std::exchange(payments_, {});
+    for (const auto& [place, fee] : batch_.verify(signatures_)) payments[place].found.fee = fee;
     for (const GatheredPayment& each : payments) unread_.erase(each.found.id);
-    for (std::size_t at = 0; GatheredPayment & each : payments) {
-        for (; at < each.signatures_end; ++at)
-            if (!verdicts[at]) each.found.fee.reset();
+    for (GatheredPayment& each : payments) {
         each.message.found = std::make_shared<PaymentFindings>(each.found);
         hooks_.take_payment(each.peer, std::move(each.message));
     }
@@ -232,8 +232,7 @@ void ReadAhead::help_later() {
 }
 
 void ReadAhead::finish(PeerId peer) {
-    if (std::ranges::find(payments_, peer, &GatheredPayment::peer) != payments_.end())
-        deliver_gathered();
+    deliver_gathered_of(peer);
     while (std::ranges::find(waiting_, peer, &Waiting::peer) != waiting_.end()) deliver();
 }
 

@@ -15,7 +15,7 @@
 #include "net/lifetime.hpp"
 #include "node/event.hpp"
 #include "node/message.hpp"
-#include "rules/signature_verifier.hpp"
+#include "rules/sound_payment.hpp"
 #include "workers/checking_pool.hpp"
 
 namespace bezant::net {
@@ -35,7 +35,10 @@ inline constexpr std::size_t read_ahead_bytes_max = 8'000'000;
 ///
 /// Requested payments that arrive outside of blocks wait for a few milliseconds, or until there are
 /// enough of them. Then their signatures are verified together, which costs much less than one by
-/// one. Other messages pass them, except for those about blocks, which may contain them.
+/// one. Messages of other peers pass them, except for those about blocks, which may contain them.
+///
+/// No message ever passes an earlier one of the same peer. The participant judges a peer by that
+/// order: a pong that passed an answer would prove a lie.
 class ReadAhead {
 public:
     struct Hooks {
@@ -47,15 +50,13 @@ public:
         std::function<bool(BlockIndex)> is_body_wanted;
         /// Whether the payment was requested from the peer and has not arrived.
         std::function<bool(PeerId, const FullTransactionId&)> is_payment_awaited;
-        /// Verifies signatures, and remembers the verdicts for the participant.
-        std::function<std::vector<bool>(std::span<const SignedHash>)> verify_together;
         /// As Archive::find_coin.
         std::function<std::optional<CoinIndex>(const OutPoint&)> find_coin;
     };
 
-    /// All arguments must outlive this object.
+    /// All arguments must outlive this object. `signatures` remembers verdicts for the participant.
     ReadAhead(const boost::asio::any_io_executor& executor, const Archive& archive,
-              workers::CheckingPool& pool, Hooks hooks);
+              SignatureVerifier& signatures, workers::CheckingPool& pool, Hooks hooks);
 
     /// Accepts a message, which is passed on either at once or later from the event loop.
     void arrived(PeerId peer, ByteView bytes);
@@ -84,14 +85,13 @@ private:
     struct GatheredPayment {
         PeerId peer;
         NewPayment message;
-        PaymentFindings found;           ///< its fee holds only if the signatures are valid
-        std::size_t signatures_end = 0;  ///< among those that are gathered
+        PaymentFindings found;
     };
 
     bool begin(PeerId peer, Block block, ByteView bytes);
     bool gather(PeerId peer, ByteView encoding);
-    std::optional<Amount> gather_signatures(const Transaction& payment,
-                                            GatheringVerifier& gathering);
+    bool add_to(PaymentBatch& batch, std::size_t number, const Transaction& payment);
+    void deliver_gathered_of(PeerId peer);
     void deliver_gathered();
     [[nodiscard]] std::vector<PaymentCheck> checks_of(Reading& reading);
     [[nodiscard]] std::optional<std::vector<Output>> spent_by(const Transaction& payment);
@@ -108,12 +108,13 @@ private:
 
     boost::asio::any_io_executor executor_;
     const Archive& archive_;
+    SignatureVerifier& signatures_;
     workers::CheckingPool& pool_;
     Hooks hooks_;
     std::deque<Waiting> waiting_;
     std::size_t bytes_ = 0;
     bool is_helping_ = false;
-    GatheringVerifier gathering_;
+    PaymentBatch batch_;  ///< of `payments_`
     std::vector<GatheredPayment> payments_;
     boost::asio::steady_timer gathering_ends_;
     /// Transactions that wait, whose outputs later ones may spend.

@@ -4,19 +4,20 @@
 #include <utility>
 
 #include "base/check.hpp"
-#include "ledger/codec.hpp"
-#include "rules/block_coins.hpp"
 #include "rules/money.hpp"
-#include "rules/payment_checker.hpp"
 #include "rules/refusal.hpp"
 #include "rules/transaction_format.hpp"
+#include "rules/transaction_rules.hpp"
 
 namespace bezant {
 
 namespace {
 
-Result<void, Rejection> check_size(const Block& block, const Parameters& parameters) {
-    const std::size_t size = encoded_size(block);
+/// By position, the fees of the payments that are known to be sound.
+using SoundFees = std::vector<std::optional<Amount>>;
+
+Result<void, Rejection> check_size(const BlockView& block, const Parameters& parameters) {
+    const std::size_t size = block.bytes();
     if (size > parameters.block_bytes_max) {
         return refuse(Reason::oversized_block, shown(size) + " bytes",
                       "at most " + shown(parameters.block_bytes_max));
@@ -24,135 +25,111 @@ Result<void, Rejection> check_size(const Block& block, const Parameters& paramet
     return {};
 }
 
-std::vector<FullTransactionId> full_ids(const Block& block) {
-    std::vector<FullTransactionId> ids;
-    ids.reserve(block.transactions.size());
-    for (const Transaction& transaction : block.transactions)
-        ids.push_back(full_transaction_id(transaction));
-    return ids;
-}
-
-Result<void, Rejection> check_merkle_root(const Block& block,
-                                          std::span<const FullTransactionId> ids) {
-    const MerkleRoot root = merkle_root(ids);
-    if (block.header.merkle_root != root)
-        return refuse(Reason::merkle_root_mismatch, shown(block.header.merkle_root), shown(root));
-    return {};
-}
-
-Result<void, Rejection> check_coinbase_position(const Block& block) {
-    if (block.transactions.empty())
+Result<void, Rejection> check_coinbase_position(const BlockView& block) {
+    if (block.transaction_count() == 0)
         return refuse(Reason::missing_coinbase, "no transactions", "a coinbase");
-    if (!block.transactions.front().is_coinbase())
+    if (!block.transaction(0).is_coinbase())
         return refuse_in(0, Reason::missing_coinbase, "a payment", "a coinbase");
-    for (std::size_t i = 1; i < block.transactions.size(); ++i) {
-        if (block.transactions[i].is_coinbase())
+    for (std::size_t i = 1; i < block.transaction_count(); ++i) {
+        if (block.transaction(i).is_coinbase())
             return refuse_in(i, Reason::extra_coinbase, "a coinbase", "a payment");
     }
     return {};
 }
 
-Result<void, Rejection> check_formats(const Block& block, const Parameters& parameters) {
-    const Amount supply_max = maximum_supply(parameters);
-    auto coinbase = check_coinbase_format(block.transactions.front(), parameters, supply_max);
-    if (!coinbase) return in_transaction(0, std::move(coinbase).error());
-    for (std::size_t i = 1; i < block.transactions.size(); ++i) {
-        auto payment = check_payment_format(block.transactions[i], parameters, supply_max);
-        if (!payment) return in_transaction(i, std::move(payment).error());
-    }
-    return {};
-}
-
-/// Checks all rules of check_block_contents except for the size.
-Result<void, Rejection> check_transactions(const Block& block, Height height,
-                                           const Parameters& parameters,
-                                           SignatureVerifier& signatures) {
-    const std::vector<FullTransactionId> ids = full_ids(block);
-    if (auto root = check_merkle_root(block, ids); !root) return root;
-    if (auto position = check_coinbase_position(block); !position) return position;
-    const MerkleRoot payments = merkle_root(std::span{ids}.subspan(1));
-    auto coinbase = check_coinbase(block.transactions.front(), block.header.previous, height,
-                                   payments, parameters, signatures);
-    if (!coinbase) return coinbase;
-    return check_formats(block, parameters);
-}
-
-}  // namespace
-
-Result<void, Rejection> check_coinbase(const Transaction& coinbase, const BlockHash& previous,
-                                       Height height, const MerkleRoot& payments,
-                                       const Parameters& parameters,
-                                       SignatureVerifier& signatures) {
+/// Checks the coinbase's height and its miner's signature, which covers the parent and the
+/// payments.
+Result<void, Rejection> check_coinbase(const BlockView& block, Height height,
+                                       const BlockRules& rules) {
+    const Transaction& coinbase = block.transaction(0);
     if (coinbase.lock_height != height) {
         return refuse_in(0, Reason::coinbase_wrong_height, shown(coinbase.lock_height),
                          shown(height));
     }
     const Input& input = coinbase.inputs.front();
-    const Hash256 message =
-        coinbase_signature_message(coinbase, previous, payments, parameters.genesis_hash);
-    if (!signatures.is_valid(input.public_key, message, input.signature)) {
+    const Hash256 message = coinbase_signature_message(
+        coinbase, block.header().previous, block.payments_root(), rules.parameters.genesis_hash);
+    if (!rules.signatures.is_valid(input.public_key, message, input.signature)) {
         return refuse_in(0, Reason::coinbase_bad_signature, "an invalid signature",
                          shown_signature(input.public_key, message));
     }
     return {};
 }
 
-Result<void, Rejection> check_claim(const Transaction& coinbase, Amount subsidy,
-                                    BlockEffect& effect) {
+/// Checks the rules that come before those of the single transactions.
+Result<void, Rejection> check_frame(const BlockView& block, const ParentContext& parent,
+                                    const BlockRules& rules) {
+    if (auto size = check_size(block, rules.parameters); !size) return size;
+    if (auto header = check_header(block.header(), parent, rules.parameters); !header)
+        return header;
+    if (auto root = check_merkle_root(block.header(), block.root()); !root) return root;
+    if (auto position = check_coinbase_position(block); !position) return position;
+    return check_coinbase(block, next(parent.height), rules);
+}
+
+Result<void, Rejection> check_formats(const BlockView& block, const SoundFees& sound,
+                                      const BlockRules& rules) {
+    auto coinbase = check_coinbase_format(block.transaction(0), rules.parameters, rules.supply_max);
+    if (!coinbase) return in_transaction(0, std::move(coinbase).error());
+    for (std::size_t i = 1; i < sound.size(); ++i) {
+        if (sound[i]) continue;
+        auto format =
+            check_payment_format(block.transaction(i), rules.parameters, rules.supply_max);
+        if (!format) return in_transaction(i, std::move(format).error());
+    }
+    return {};
+}
+
+/// Checks the payments in order, each on the coins that those before it leave. Returns their fees.
+Result<Amount, Rejection> check_payments(BlockView& block, Height height, const SoundFees& sound,
+                                         const BlockRules& rules) {
+    block.connect(0, {});
+    Amount fees;
+    std::vector<CoinLookup> coins;
+    for (std::size_t i = 1; i < sound.size(); ++i) {
+        coins.clear();
+        block.find_coins(i, coins);
+        auto fee = check_payment(block.transaction(i), coins, height, sound[i], rules.parameters,
+                                 rules.signatures);
+        if (!fee) return in_transaction(i, std::move(fee).error());
+        fees = sum_of_checked(fees, *fee);
+        block.connect(i, coins);
+    }
+    return fees;
+}
+
+Result<BlockMoney, Rejection> check_claim(const Transaction& coinbase, Amount subsidy,
+                                          Amount fees) {
     const Amount claimed = sum_of_checked(coinbase.outputs, &Output::amount);
-    const Amount allowed = sum_of_checked(subsidy, effect.fees);
+    const Amount allowed = sum_of_checked(subsidy, fees);
     if (claimed > allowed) {
         return refuse_in(0, Reason::coinbase_overclaims, shown(claimed),
                          "at most " + shown(allowed));
     }
-    effect.issued = checked_subtract(claimed, effect.fees).value_or(Amount{});
-    effect.destroyed = checked_subtract(effect.fees, claimed).value_or(Amount{});
-    return {};
+    return BlockMoney{.fees = fees,
+                      .issued = checked_subtract(claimed, fees).value_or(Amount{}),
+                      .destroyed = checked_subtract(fees, claimed).value_or(Amount{})};
 }
 
-Result<void, Rejection> check_block_contents(const Block& block, Height height,
-                                             const Parameters& parameters,
-                                             SignatureVerifier& signatures) {
-    if (auto size = check_size(block, parameters); !size) return size;
-    return check_transactions(block, height, parameters, signatures);
+}  // namespace
+
+Result<void, Rejection> check_merkle_root(const BlockHeader& header, const MerkleRoot& root) {
+    if (root == header.merkle_root) return {};
+    return refuse(Reason::merkle_root_mismatch, shown(header.merkle_root), shown(root));
 }
 
-Result<BlockEffect, Rejection> check_block_on_coins(const Block& block, Height height,
-                                                    const CoinView& coins,
-                                                    const Parameters& parameters,
-                                                    SignatureVerifier& signatures) {
-    CHECK(!block.transactions.empty(), "a block's contents are checked before its coins");
-    const Transaction& coinbase = block.transactions.front();
-    BlockEffect effect;
-    BlockCoins now{coins, block, height, effect};
-    now.connect_coinbase(coinbase);
-
-    PaymentChecker checker{height, now, parameters, signatures};
-    for (std::size_t i = 1; i < block.transactions.size(); ++i) {
-        auto fee = checker.check(block.transactions[i]);
-        if (!fee) return in_transaction(i, std::move(fee).error());
-        effect.fees = sum_of_checked(effect.fees, *fee);
-        now.connect_payment(block.transactions[i], checker.spent());
-    }
-
-    auto claim = check_claim(coinbase, subsidy_at(height, parameters), effect);
-    if (!claim) return unexpected{std::move(claim).error()};
-    return effect;
-}
-
-Result<BlockEffect, Rejection> check_block(const Block& block, const ParentContext& parent,
-                                           const CoinView& coins, const Parameters& parameters,
-                                           SignatureVerifier& signatures) {
+Result<BlockMoney, Rejection> check_block(BlockView& block, const ParentContext& parent,
+                                          const BlockRules& rules) {
+    if (auto frame = check_frame(block, parent, rules); !frame)
+        return unexpected{std::move(frame).error()};
+    const SoundFees sound = block.sound_fees();
+    CHECK(sound.size() == block.transaction_count(), "a view speaks of each transaction");
+    if (auto formats = check_formats(block, sound, rules); !formats)
+        return unexpected{std::move(formats).error()};
     const Height height = next(parent.height);
-    if (auto size = check_size(block, parameters); !size)
-        return unexpected{std::move(size).error()};
-    if (auto work = check_header_work(block.header, parameters); !work)
-        return unexpected{std::move(work).error()};
-    if (auto header = check_header_on_parent(block.header, parent, parameters); !header)
-        return unexpected{std::move(header).error()};
-    if (auto contents = check_transactions(block, height, parameters, signatures); !contents)
-        return unexpected{std::move(contents).error()};
-    return check_block_on_coins(block, height, coins, parameters, signatures);
+    auto fees = check_payments(block, height, sound, rules);
+    if (!fees) return unexpected{std::move(fees).error()};
+    return check_claim(block.transaction(0), subsidy_at(height, rules.parameters), *fees);
 }
 
 }  // namespace bezant

@@ -5,6 +5,7 @@
 
 #include "base/result.hpp"
 #include "ledger/parameters.hpp"
+#include "rules/block_view.hpp"
 #include "rules/coin_view.hpp"
 #include "rules/header_rules.hpp"
 #include "rules/reason.hpp"
@@ -33,34 +34,33 @@ struct BlockEffect {
     friend bool operator==(const BlockEffect&, const BlockEffect&) = default;
 };
 
-/// Checks the height of a coinbase and its miner's signature, which covers the parent and the
-/// merkle root of the payments.
-[[nodiscard]] Result<void, Rejection> check_coinbase(const Transaction& coinbase,
-                                                     const BlockHash& previous, Height height,
-                                                     const MerkleRoot& payments,
-                                                     const Parameters& parameters,
-                                                     SignatureVerifier& signatures);
+/// The money of a valid block, as in BlockEffect.
+struct BlockMoney {
+    Amount fees;
+    Amount issued;
+    Amount destroyed;
+};
 
-/// Checks that the coinbase claims no more than the subsidy and `effect.fees`. Sets the money that
-/// the effect issues and destroys.
-[[nodiscard]] Result<void, Rejection> check_claim(const Transaction& coinbase, Amount subsidy,
-                                                  BlockEffect& effect);
+/// What the rules need to check any block of a network.
+struct BlockRules {
+    const Parameters& parameters;
+    Amount supply_max;  ///< maximum_supply of the parameters
+    SignatureVerifier& signatures;
+};
 
-/// Checks the rules of a block's contents that need no coins: size, merkle root, coinbase and
-/// formats. Hashes every transaction once and verifies one signature.
-[[nodiscard]] Result<void, Rejection> check_block_contents(const Block& block, Height height,
-                                                           const Parameters& parameters,
-                                                           SignatureVerifier& signatures);
+/// Checks that `root`, the merkle root of some transactions, is the header's.
+[[nodiscard]] Result<void, Rejection> check_merkle_root(const BlockHeader& header,
+                                                        const MerkleRoot& root);
 
-/// Checks the rules that need the coins after the parent: those of each payment in order, then the
-/// coinbase's claim. check_block_contents must have succeeded before. A payment may spend coins
+/// Checks a block by all rules except for the clock's, in the order of the reasons. Nodes,
+/// simulations and `bezant verify` accept a block by this function alone. A payment may spend coins
 /// that earlier payments of the block created.
-[[nodiscard]] Result<BlockEffect, Rejection> check_block_on_coins(const Block& block, Height height,
-                                                                  const CoinView& coins,
-                                                                  const Parameters& parameters,
-                                                                  SignatureVerifier& signatures);
+[[nodiscard]] Result<BlockMoney, Rejection> check_block(BlockView& block,
+                                                        const ParentContext& parent,
+                                                        const BlockRules& rules);
 
-/// Checks a block by all rules except for the clock's, in the order of the reasons.
+/// Does the same for a block of which nothing is known, on the coins after its parent. Hashes each
+/// transaction, and verifies the signatures of the payments together.
 [[nodiscard]] Result<BlockEffect, Rejection> check_block(const Block& block,
                                                          const ParentContext& parent,
                                                          const CoinView& coins,

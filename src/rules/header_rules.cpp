@@ -61,9 +61,9 @@ Result<void, Rejection> check_header_work(const BlockHeader& header, const Param
     return {};
 }
 
-Result<void, Rejection> check_header_on_parent(const BlockHeader& header,
-                                               const ParentContext& parent,
-                                               const Parameters& parameters) {
+Result<void, Rejection> check_header(const BlockHeader& header, const ParentContext& parent,
+                                     const Parameters& parameters) {
+    if (auto work = check_header_work(header, parameters); !work) return work;
     const CompactTarget target = next_target(parent, parameters);
     if (header.target != target)
         return refuse(Reason::wrong_target, shown(header.target), shown(target));

@@ -37,11 +37,11 @@ inline constexpr std::size_t median_time_blocks = 11;
 [[nodiscard]] Result<void, Rejection> check_header_work(const BlockHeader& header,
                                                         const Parameters& parameters);
 
-/// Checks the rules that need the parent: the target, and a time above the median of the last 11
-/// blocks.
-[[nodiscard]] Result<void, Rejection> check_header_on_parent(const BlockHeader& header,
-                                                             const ParentContext& parent,
-                                                             const Parameters& parameters);
+/// Checks all rules of a header but the clock's: those of check_header_work, then the target that
+/// the parent prescribes, and a time above the median of the last 11 blocks.
+[[nodiscard]] Result<void, Rejection> check_header(const BlockHeader& header,
+                                                   const ParentContext& parent,
+                                                   const Parameters& parameters);
 
 /// Checks that a header's time is not too far ahead of the participant's clock. A block that is
 /// refused for this may be valid later.

@@ -31,12 +31,6 @@ std::vector<bool> DirectVerifier::are_valid(std::span<const SignedHash> signatur
     return verify_each(signatures);
 }
 
-bool GatheringVerifier::is_valid(const PublicKey& key, const Hash256& message,
-                                 const Signature& signature) {
-    gathered_.push_back({key, message, signature});
-    return true;
-}
-
 DeferringVerifier::~DeferringVerifier() { settle(); }
 
 void DeferringVerifier::expect_valid(const PublicKey& key, const Hash256& message,

@@ -21,6 +21,7 @@ public:
     [[nodiscard]] virtual bool is_valid(const PublicKey& key, const Hash256& message,
                                         const Signature& signature) = 0;
     /// Returns the verdict on each signature. Many together can cost much less than one by one.
+    /// Confirm a refusal by `is_valid` before it has any consequence.
     [[nodiscard]] virtual std::vector<bool> are_valid(std::span<const SignedHash> signatures);
 
     /// Verifies a signature that this program has just made, at once or in the background. Stops
@@ -37,19 +38,6 @@ public:
     [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
                                 const Signature& signature) override;
     [[nodiscard]] std::vector<bool> are_valid(std::span<const SignedHash> signatures) override;
-};
-
-/// Takes every signature to be valid, and keeps it to be verified together with others.
-class GatheringVerifier final : public SignatureVerifier {
-public:
-    [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
-                                const Signature& signature) override;
-    /// All signatures since the last call of `clear`, in the order of the calls.
-    [[nodiscard]] const std::vector<SignedHash>& gathered() const { return gathered_; }
-    void clear() { gathered_.clear(); }
-
-private:
-    std::vector<SignedHash> gathered_;
 };
 
 /// Verifies the program's own signatures together, when there are enough of them, and all others at

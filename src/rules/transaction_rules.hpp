@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <vector>
+#include <optional>
+#include <span>
 
 #include "base/result.hpp"
 #include "ledger/parameters.hpp"
@@ -11,18 +12,15 @@
 
 namespace bezant {
 
-/// What a valid payment does to the ledger.
-struct PaymentEffect {
-    std::vector<Coin> spent;  ///< in the order of the inputs
-    Amount fee;
-};
-
-/// Checks a payment in a block of this height on these coins (locked to outputs_exceed_inputs).
-/// check_payment_format must have succeeded before. Each rule is checked for all inputs before the
-/// next rule. Costs a lookup and a signature for each input.
-[[nodiscard]] Result<PaymentEffect, Rejection> check_payment(const Transaction& transaction,
-                                                             Height height, const CoinView& coins,
-                                                             const Parameters& parameters,
-                                                             SignatureVerifier& signatures);
+/// Returns the fee of a payment in a block of this height, or the first rule from `locked` to
+/// `outputs_exceed_inputs` that it breaks. Each rule is checked for all inputs before the next
+/// rule. check_payment_format must have succeeded before.
+///
+/// `coins` has the state of each input's coin. `sound_fee` is the fee, if the payment is known to
+/// be sound (rules/sound_payment.hpp); then a valid payment costs no hashing and no allocation.
+/// Otherwise the signatures are verified one by one, up to the first invalid one.
+[[nodiscard]] Result<Amount, Rejection> check_payment(
+    const Transaction& payment, std::span<const CoinLookup> coins, Height height,
+    std::optional<Amount> sound_fee, const Parameters& parameters, SignatureVerifier& signatures);
 
 }  // namespace bezant

@@ -35,17 +35,11 @@ std::vector<std::span<PaymentCheck>> portions_of(std::span<PaymentCheck> checks)
 /// Sets the fees of these payments. Their signatures are verified together.
 void check_together(std::span<PaymentCheck> checks, const Parameters& parameters,
                     Amount supply_max) {
-    GatheringVerifier signatures;
-    std::vector<std::size_t> ends;  // of each payment's signatures among all
-    for (PaymentCheck& each : checks) {
-        each.fee = fee_if_sound(*each.payment, each.spent, parameters, supply_max, signatures);
-        ends.push_back(signatures.gathered().size());
-    }
-    const std::vector<bool> verdicts = verify_each(signatures.gathered());
-    for (std::size_t i = 0, at = 0; i < checks.size(); ++i) {
-        for (; at < ends[i]; ++at)
-            if (!verdicts[at]) checks[i].fee.reset();
-    }
+    PaymentBatch batch{parameters, supply_max};
+    for (std::size_t i = 0; i < checks.size(); ++i)
+        batch.add(i, *checks[i].payment, checks[i].spent);
+    DirectVerifier verifier;
+    for (const auto& [place, fee] : batch.verify(verifier)) checks[place].fee = fee;
 }
 
 }  // namespace

@@ -4,9 +4,9 @@
 #include <map>
 #include <vector>
 
-#include "rules/transaction_rules.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/coin_map.hpp"
+#include "tests/support/payment_on_coins.hpp"
 
 namespace bezant::test {
 
@@ -66,7 +66,7 @@ private:
     };
 
     bool take(CoinMap& coins, const Transaction& payment, Height height) const {
-        if (!check_payment(payment, height, coins, parameters_, verifier_)) return false;
+        if (!check_on_coins(payment, height, coins, parameters_, verifier_)) return false;
         for (const Input& input : payment.inputs) coins.spend(input.previous);
         coins.add_outputs(payment, height, false);
         return true;

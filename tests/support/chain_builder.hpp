@@ -12,10 +12,10 @@
 #include "base/check.hpp"
 #include "base/random.hpp"
 #include "rules/block_rules.hpp"
-#include "rules/transaction_rules.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/coin_map.hpp"
 #include "tests/support/keys.hpp"
+#include "tests/support/payment_on_coins.hpp"
 
 namespace bezant::test {
 
@@ -154,7 +154,7 @@ public:
     std::optional<Transaction> payment_on(const CoinMap& coins, Height height) {
         if (!payments_.empty() && random_.chance(1, 3)) {
             const Transaction& again = random_.pick(payments_);
-            if (check_payment(again, height, coins, parameters_, verifier_)) return again;
+            if (check_on_coins(again, height, coins, parameters_, verifier_)) return again;
         }
         return new_payment(coins, height);
     }
@@ -178,11 +178,11 @@ public:
 
     /// Applies a valid payment to the coins, and returns its fee.
     Amount apply_payment(CoinMap& coins, const Transaction& payment, Height height) {
-        const auto effect = check_payment(payment, height, coins, parameters_, verifier_);
+        const auto effect = check_on_coins(payment, height, coins, parameters_, verifier_);
         CHECK(effect, "the payment is good");
         for (const Input& input : payment.inputs) coins.spend(input.previous);
         coins.add_outputs(payment, height, false);
-        return effect->fee;
+        return *effect;
     }
 
     /// The output with this outpoint in any branch; an empty one if there is none.

@@ -36,8 +36,7 @@ ParentContext HeaderPresync::context() const {
 
 Result<void, Rejection> HeaderPresync::append(const BlockHeader& header,
                                               const Parameters& parameters) {
-    if (auto worked = check_header_work(header, parameters); !worked) return worked;
-    if (auto fits = check_header_on_parent(header, context(), parameters); !fits) return fits;
+    if (auto valid = check_header(header, context(), parameters); !valid) return valid;
     end_ = block_hash(header);
     height_ = next(height_);
     if (times_.size() == times_.capacity()) times_.erase(times_.begin());

@@ -25,9 +25,7 @@ Result<Amount, Rejection> plain_verdict(const Transaction& payment, Height heigh
     if (auto formed = check_payment_format(payment, parameters, maximum_supply(parameters));
         !formed)
         return unexpected{formed.error()};
-    auto effect = check_payment(payment, height, coins, parameters, verifier);
-    if (!effect) return unexpected{effect.error()};
-    return effect->fee;
+    return test::check_on_coins(payment, height, coins, parameters, verifier);
 }
 
 /// Makes every second payment invalid, each by another rule.

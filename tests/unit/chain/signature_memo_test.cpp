@@ -58,8 +58,22 @@ TEST(SignatureMemo, AsksTogetherOnlyForUnknownVerdicts) {
     EXPECT_EQ(memo.are_valid(signatures), expected);
     EXPECT_EQ(verifier.asked(), 3);
     EXPECT_EQ(memo.verified(), 3U);
-    EXPECT_EQ(memo.are_valid(signatures), expected);
+    EXPECT_EQ(memo.are_valid(std::span{signatures}.subspan(1)), (std::vector{true, true}));
     EXPECT_EQ(verifier.asked(), 3);
+}
+
+TEST(SignatureMemo, KeepsNoRefusalOfASharedCalculation) {
+    Alternating verifier;
+    SignatureMemo memo{verifier};
+    const std::array<SignedHash, 2> signatures{
+        {{{}, {}, Signature{{1}}}, {{}, {}, Signature{{2}}}}};
+    EXPECT_EQ(memo.are_valid(signatures), (std::vector{true, false}));
+    EXPECT_TRUE(memo.is_valid({}, {}, Signature{{2}})) << "it is verified again, alone";
+
+    EXPECT_FALSE(memo.is_valid({}, {}, Signature{{3}}));
+    const SignedHash confirmed{{}, {}, Signature{{3}}};
+    EXPECT_EQ(memo.are_valid({&confirmed, 1}), std::vector{false});
+    EXPECT_EQ(verifier.asked(), 4) << "a confirmed refusal is remembered";
 }
 
 /// Counts expected signatures, and finds all others invalid.

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Compares the fast check of blocks, whose payments were checked before, with the rules in order.
+// Compares the check of an archive's blocks, whose payments may be known, with that of plain
+// blocks.
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -17,16 +18,23 @@ namespace {
 
 using test::ChainBuilder;
 
+std::optional<Amount> fee_if_sound(const Transaction& payment, std::span<const Output> spent,
+                                   const Parameters& parameters) {
+    PaymentBatch batch{parameters, maximum_supply(parameters)};
+    batch.add(0, payment, spent);
+    DirectVerifier verifier;
+    const auto sound = batch.verify(verifier);
+    return sound.empty() ? std::nullopt : std::optional{sound.front().fee};
+}
+
 /// Checks payments one after the other, and counts them.
 class PlainChecks final : public PaymentChecks {
 public:
     explicit PlainChecks(const Parameters& parameters) : parameters_(parameters) {}
 
     void check_all(std::span<PaymentCheck> checks) override {
-        for (PaymentCheck& each : checks) {
-            each.fee = fee_if_sound(*each.payment, each.spent, parameters_,
-                                    maximum_supply(parameters_), verifier_);
-        }
+        for (PaymentCheck& each : checks)
+            each.fee = fee_if_sound(*each.payment, each.spent, parameters_);
         count += checks.size();
     }
 
@@ -34,12 +42,10 @@ public:
 
 private:
     const Parameters& parameters_;
-    DirectVerifier verifier_;
 };
 
 /// Findings about a block, with the fees of some payments.
 BlockFindings findings_of(const Block& block, Archive& archive, Random& random) {
-    DirectVerifier verifier;
     BlockFindings found = identify(block);
     for (std::size_t i = 1; i < block.transactions.size(); ++i) {
         std::vector<Output> spent;
@@ -49,8 +55,7 @@ BlockFindings findings_of(const Block& block, Archive& archive, Random& random) 
             if (output != nullptr) spent.push_back(*output);
         }
         if (spent.size() != block.transactions[i].inputs.size() || random.chance(1, 3)) continue;
-        found.fees[i] = fee_if_sound(block.transactions[i], spent, archive.parameters(),
-                                     maximum_supply(archive.parameters()), verifier);
+        found.fees[i] = fee_if_sound(block.transactions[i], spent, archive.parameters());
     }
     return found;
 }

@@ -108,15 +108,14 @@ TEST(TipCoins, LeadToTheSameVerdictsAndEffectsAsTheCoinTable) {
             const std::size_t tip = builder.random().chance(1, 2)
                                         ? builder[number].parent
                                         : builder.random().below(builder.size());
-            const Height height = block.transactions[0].lock_height;
+            const ParentContext parent = builder.context_of(builder[number].parent);
             ASSERT_EQ(archive.block_fault(shared.index(tip)), nullptr);
             walker.go(tip);
             const CoinsAtTip at_tip = archive.coins_at(shared.index(tip));
             const CoinTableView table{archive.coins(), at_tip};
             const auto one =
-                check_block_on_coins(block, height, walker.coins(), builder.parameters(), verifier);
-            const auto other =
-                check_block_on_coins(block, height, table, builder.parameters(), verifier);
+                check_block(block, parent, walker.coins(), builder.parameters(), verifier);
+            const auto other = check_block(block, parent, table, builder.parameters(), verifier);
             ASSERT_EQ(one, other);
             ++(one ? good : bad);
         }

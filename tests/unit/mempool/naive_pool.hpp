@@ -9,8 +9,8 @@
 
 #include "chain/signature_memo.hpp"
 #include "ledger/codec.hpp"
-#include "rules/transaction_rules.hpp"
 #include "tests/support/chain_builder.hpp"
+#include "tests/support/payment_on_coins.hpp"
 
 namespace bezant::test {
 
@@ -48,10 +48,10 @@ private:
         CoinMap coins = builder_[tip].coins;
         for (const Transaction& held : payments_) apply(coins, held, height);
         const auto effect =
-            check_payment(payment, height, coins, builder_.parameters(), signatures_);
+            test::check_on_coins(payment, height, coins, builder_.parameters(), signatures_);
         if (!effect) return std::nullopt;
         payments_.push_back(payment);
-        return effect->fee;
+        return *effect;
     }
 
     /// Parents come before their children.

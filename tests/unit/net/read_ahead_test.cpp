@@ -5,6 +5,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <map>
+
 #include "ledger/codec.hpp"
 #include "node/messages/message_codec.hpp"
 #include "tests/support/chain_builder.hpp"
@@ -18,6 +20,26 @@ using testing::ElementsAre;
 
 constexpr PeerId alice{1};
 constexpr PeerId bob{2};
+
+/// Passes everything on, and notes how many signatures are verified together.
+class WatchedVerifier final : public SignatureVerifier {
+public:
+    explicit WatchedVerifier(SignatureVerifier& target) : target_(target) {}
+
+    [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
+                                const Signature& signature) override {
+        return target_.is_valid(key, message, signature);
+    }
+    [[nodiscard]] std::vector<bool> are_valid(std::span<const SignedHash> signatures) override {
+        together.push_back(signatures.size());
+        return target_.are_valid(signatures);
+    }
+
+    std::vector<std::size_t> together;
+
+private:
+    SignatureVerifier& target_;
+};
 
 class ReadAheadTest : public testing::Test {
 protected:
@@ -50,6 +72,7 @@ protected:
         const auto* block = std::get_if<NewBlock>(&message);
         if (block != nullptr) take(*block);
         from_.push_back(peer);
+        heard_[peer].push_back(encode_message(message, archive_));
     }
     void take(const NewBlock& message) {
         const auto place = std::ranges::find(path_, message.block->header,
@@ -83,12 +106,14 @@ protected:
     std::size_t payments_ = 0;
     std::vector<std::string> taken_;
     std::vector<PeerId> from_;
+    std::map<PeerId, std::vector<Bytes>> heard_;
     std::vector<Transaction> payments_taken_;
     std::vector<NewPayment> verified_payments_;
     std::vector<std::shared_ptr<const BlockFindings>> found_;
     std::set<BlockIndex> unwanted_;
-    std::optional<PeerId> stranger_;     ///< from whom no payment was requested
-    std::vector<std::size_t> together_;  ///< numbers of signatures that were verified together
+    std::optional<PeerId> stranger_;  ///< from whom no payment was requested
+    WatchedVerifier watched_{archive_.signatures()};
+    std::vector<std::size_t>& together_ = watched_.together;
     boost::asio::io_context loop_;
 
     std::unique_ptr<workers::CheckingPool> pool_ =
@@ -96,6 +121,7 @@ protected:
     ReadAhead ahead_{
         loop_.get_executor(),
         archive_,
+        watched_,
         *pool_,
         {.take = [this](PeerId peer,
                         ByteView bytes) { take(peer, decode_message(bytes, archive_)); },
@@ -111,11 +137,6 @@ protected:
              },
          .is_payment_awaited = [this](PeerId peer,
                                       const FullTransactionId&) { return peer != stranger_; },
-         .verify_together =
-             [this](std::span<const SignedHash> signatures) {
-                 together_.push_back(signatures.size());
-                 return archive_.signatures().are_valid(signatures);
-             },
          .find_coin = [this](const OutPoint& outpoint) { return archive_.find_coin(outpoint); }}};
 
     void TearDown() override { pool_.reset(); }
@@ -218,6 +239,39 @@ TEST_F(ReadAheadTest, VerifiesPaymentsTogetherThatArriveTogether) {
     EXPECT_EQ(archive_.signatures_verified(), verified + 1) << "only the coinbase's signature";
 }
 
+TEST_F(ReadAheadTest, LetsNoPongOvertakeThePaymentsOfItsPeer) {
+    const std::vector<Transaction> payments = payments_to_come();
+    for (const Transaction& payment : payments) ahead_.arrived(alice, message_of(payment));
+    const Bytes pong = encode_message(Pong{.nonce = 1}, archive_);
+    ahead_.arrived(alice, pong);
+    ahead_.finish(alice);
+    ASSERT_EQ(heard_[alice].size(), payments.size() + 1);
+    EXPECT_EQ(heard_[alice].back(), pong);
+}
+
+TEST_F(ReadAheadTest, KeepsTheOrderOfEachPeerInAnyMixture) {
+    std::vector<Bytes> messages{ping(1), encode_message(Pong{.nonce = 2}, archive_)};
+    for (const std::size_t number : path_) {
+        const Block& block = builder_[number].block;
+        messages.push_back(message_of(block));
+        for (const Transaction& payment : std::span{block.transactions}.subspan(1))
+            messages.push_back(message_of(payment));
+    }
+    Random random{27};
+    std::map<PeerId, std::vector<Bytes>> said;
+    for (int i = 0; i < 2'000; ++i) {
+        const PeerId peer = random.chance(1, 2) ? alice : bob;
+        const Bytes& message = messages[random.below(random.chance(1, 4) ? 2 : messages.size())];
+        said[peer].push_back(message);
+        ahead_.arrived(peer, message);
+        if (random.chance(1, 20)) loop_.poll();
+    }
+    ahead_.finish(alice);
+    ahead_.finish(bob);
+    EXPECT_GT(together_.size(), 10U) << "payments did wait";
+    EXPECT_TRUE(heard_ == said);
+}
+
 TEST_F(ReadAheadTest, PassesPaymentsOnWithTheirIdsAndFees) {
     const std::vector<Transaction> payments = payments_to_come();
     for (const Transaction& payment : payments) ahead_.arrived(alice, message_of(payment));
@@ -275,8 +329,7 @@ TEST_F(ReadAheadTest, VerifiesPaymentsTogetherThatSpendEachOther) {
     EXPECT_GT(without_coinbases, 0U) << "those whose coins are known";
     for (const Transaction& payment : payments) ahead_.arrived(alice, message_of(payment));
     ASSERT_TRUE(until_taken(payments.size()));
-    EXPECT_THAT(payments_taken_, testing::UnorderedElementsAreArray(payments))
-        << "those with unknown coins did not wait for the others";
+    EXPECT_EQ(payments_taken_, payments);
     EXPECT_EQ(archive_.signatures_verified(), without_coinbases);
 }
 

@@ -5,7 +5,7 @@
 #include "base/random.hpp"
 #include "rules/reading.hpp"
 #include "rules/transaction_rules.hpp"
-#include "tests/unit/rules/scene.hpp"
+#include "tests/support/scene.hpp"
 
 namespace bezant::test {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "tests/unit/rules/scene.hpp"
+#include "tests/support/scene.hpp"
 
 namespace bezant::test {
 namespace {
@@ -232,35 +232,40 @@ TEST(WithinABlock, SizesMayReachTheirLimits) {
     EXPECT_EQ(verdict(scene), std::nullopt);
 }
 
-/// Checks a block in the parts in which its rules are declared.
-std::optional<Reason> verdict_in_parts(const Scene& scene) {
-    DirectVerifier signatures;
-    auto contents = check_block_contents(scene.block, Scene::height, scene.parameters, signatures);
-    if (!contents) return contents.error().reason;
-    auto effect =
-        check_block_on_coins(scene.block, Scene::height, scene.coins, scene.parameters, signatures);
-    if (!effect) return effect.error().reason;
-    return std::nullopt;
+/// Refuses all signatures that it is asked about together, and counts those that it verifies alone.
+class WrongTogether final : public DirectVerifier {
+public:
+    [[nodiscard]] bool is_valid(const PublicKey& key, const Hash256& message,
+                                const Signature& signature) override {
+        ++alone;
+        return DirectVerifier::is_valid(key, message, signature);
+    }
+    [[nodiscard]] std::vector<bool> are_valid(std::span<const SignedHash> signatures) override {
+        return std::vector<bool>(signatures.size());
+    }
+
+    std::size_t alone = 0;
+};
+
+TEST(SharedVerification, RefusesNoValidBlock) {
+    const Scene scene;
+    WrongTogether signatures;
+    EXPECT_EQ(check_block(scene.block, scene.parent, scene.coins, scene.parameters, signatures),
+              scene.check().value());
 }
 
-TEST(BlockInParts, GetsTheSameVerdict) {
+TEST(SharedVerification, IsConfirmedAloneOnceForAPayment) {
     Scene scene;
-    EXPECT_EQ(verdict_in_parts(scene), std::nullopt);
-    scene.payment(2).inputs.front().signature.bytes[7] ^= 2;
-    EXPECT_EQ(verdict_in_parts(scene), Reason::merkle_root_mismatch);
+    scene.only({scene.pay({scene.alices_coin, scene.bobs_coin, scene.mature_coinbase},
+                          {{bezants(1), Scene::bob.owner}})});
+    for (Input& input : scene.payment(1).inputs) input.signature.bytes[7] ^= 2U;
     scene.seal_again();
-    EXPECT_EQ(verdict_in_parts(scene), Reason::bad_signature);
-    scene.parameters.block_bytes_max = 100;
-    EXPECT_EQ(verdict_in_parts(scene), Reason::oversized_block);
-}
-
-TEST(BlockInPartsDeathTest, ChecksContentsBeforeCoins) {
-    Scene scene;
-    scene.block.transactions.clear();
-    DirectVerifier signatures;
-    EXPECT_DEATH((void)check_block_on_coins(scene.block, Scene::height, scene.coins,
-                                            scene.parameters, signatures),
-                 "contents are checked before");
+    WrongTogether signatures;
+    const auto effect =
+        check_block(scene.block, scene.parent, scene.coins, scene.parameters, signatures);
+    ASSERT_FALSE(effect);
+    EXPECT_EQ(effect.error().reason, Reason::bad_signature);
+    EXPECT_EQ(signatures.alone, 2U) << "the miner's, and the payment's first";
 }
 
 }  // namespace

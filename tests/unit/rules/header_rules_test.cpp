@@ -102,15 +102,14 @@ TEST(HeaderWork, NeedsATargetWithinTheNetworksLimit) {
 
 TEST(HeaderOnParent, MustBeAboveTheMedianTime) {
     const ParentContext parent{Height{3}, 1000, 900};
-    EXPECT_EQ(check_header_on_parent(header_at(900), parent, local).error().reason,
-              Reason::time_too_early);
-    EXPECT_TRUE(check_header_on_parent(header_at(901), parent, local));
+    EXPECT_EQ(check_header(header_at(900), parent, local).error().reason, Reason::time_too_early);
+    EXPECT_TRUE(check_header(header_at(901), parent, local));
 }
 
 TEST(HeaderOnParent, MustHaveTheScheduledTarget) {
     const ParentContext parent{Height{3}, 1000, 900};
     const auto harder = header_at(1000, CompactTarget{0x207ffffe});
-    EXPECT_EQ(check_header_on_parent(harder, parent, local).error().reason, Reason::wrong_target);
+    EXPECT_EQ(check_header(harder, parent, local).error().reason, Reason::wrong_target);
 }
 
 TEST(HeaderClock, AllowsTimesUpToTheNetworksLimit) {

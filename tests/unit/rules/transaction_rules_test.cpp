@@ -6,25 +6,22 @@
 #include "base/hex.hpp"
 #include "base/random.hpp"
 #include "rules/transaction_format.hpp"
-#include "tests/unit/rules/scene.hpp"
+#include "tests/support/payment_on_coins.hpp"
+#include "tests/support/scene.hpp"
 
 namespace bezant::test {
 namespace {
 
-Result<PaymentEffect, Rejection> check(const Scene& scene, const Transaction& payment) {
+Result<Amount, Rejection> check(const Scene& scene, const Transaction& payment) {
     DirectVerifier signatures;
-    return check_payment(payment, Scene::height, scene.coins, scene.parameters, signatures);
+    return check_on_coins(payment, Scene::height, scene.coins, scene.parameters, signatures);
 }
 
-TEST(Payment, HasTheCoinsItSpendsAndItsFee) {
+TEST(Payment, HasItsFee) {
     Scene scene;
-    const auto effect = check(scene, scene.payment(3));
-    ASSERT_TRUE(effect) << to_text(effect.error());
-    EXPECT_EQ(effect->fee, Amount{});
-    const std::vector<Coin> spent{{scene.mature_coinbase.coin, Height{18}, true},
-                                  {scene.bobs_coin.coin, Height{0}, false}};
-    EXPECT_EQ(effect->spent, spent);
-    EXPECT_EQ(check(scene, scene.payment(1))->fee, Scene::units("0.5"));
+    const auto fee = check(scene, scene.payment(3));
+    ASSERT_TRUE(fee) << to_text(fee.error());
+    EXPECT_EQ(*fee, Amount{});
 }
 
 TEST(Payment, HasNoPositionInABlock) {
@@ -39,10 +36,9 @@ TEST(Payment, HasNoPositionInABlock) {
 
 TEST(Payment, MayGiveEverythingAsFee) {
     const Scene scene;
-    const auto effect =
-        check(scene, scene.pay({scene.alices_coin}, {{Amount{1}, scene.bob.owner}}));
-    ASSERT_TRUE(effect);
-    EXPECT_EQ(effect->fee, Scene::units("99.99999999"));
+    const auto fee = check(scene, scene.pay({scene.alices_coin}, {{Amount{1}, scene.bob.owner}}));
+    ASSERT_TRUE(fee);
+    EXPECT_EQ(*fee, Scene::units("99.99999999"));
 }
 
 TEST(Payment, OfAnotherNetworkHasABadSignature) {

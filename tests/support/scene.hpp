@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <vector>
 
 #include "ledger/codec.hpp"
 #include "rules/block_rules.hpp"
@@ -14,9 +15,9 @@ namespace bezant::test {
 
 /// A valid block on a small ledger, which a test can change in one place.
 ///
-/// Before the block, Alice has 100 and Bob 50 from genesis. Miner has two coinbase coins of 10, one
-/// mature in this block and one not. Alice has spent a coin of 7. The block has height 21 and
-/// holds:
+/// Before the block come the twenty blocks of `history`. After them, Alice has 100 and Bob 50 from
+/// genesis. Miner has two coinbase coins of 10, one mature in this block and one not. Alice has
+/// spent a coin of 7. The block has height 21 and holds:
 ///   0  the coinbase, claiming subsidy and all fees
 ///   1  Alice pays 60 to Bob, gets 39.5 back as change, and pays a fee of 0.5
 ///   2  Bob pays 59.9 of these 60 to Carol, and a fee of 0.1
@@ -35,11 +36,11 @@ public:
     Parameters parameters = network("local");
     ParentContext parent{Height{20}, now, now - 50};
     CoinMap coins;
-    Spend alices_coin = before("alice", 100, alice, Height{0}, false);
-    Spend bobs_coin = before("bob", 50, bob, Height{0}, false);
-    Spend mature_coinbase = before("mature", 10, miner, Height{18}, true);
-    Spend immature_coinbase = before("immature", 10, miner, Height{19}, true);
-    Spend spent_coin = before("spent", 7, alice, Height{5}, false);
+    Spend alices_coin = before(0, 0, alice);
+    Spend bobs_coin = before(0, 1, bob);
+    Spend mature_coinbase = before(18, 0, miner);
+    Spend immature_coinbase = before(19, 0, miner);
+    Spend spent_coin = before(5, 0, alice);
     Block block;
 
     Scene() {
@@ -49,9 +50,9 @@ public:
         Transaction second = pay({coin_of(first, 0, bob)}, {{units("59.9"), carol.owner}});
         Transaction third = pay({mature_coinbase, bobs_coin},
                                 {{bezants(30), carol.owner}, {bezants(30), alice.owner}});
-        block = make_block({BlockHash{sha256(as_bytes("parent")).bytes}, height, now,
-                            next_target(parent, parameters)},
-                           miner, {first, second, third}, units("0.6"), parameters);
+        block = make_block(
+            {block_hash(history().back().header), height, now, next_target(parent, parameters)},
+            miner, {first, second, third}, units("0.6"), parameters);
     }
 
     static Parameters network(std::string_view name) {
@@ -59,6 +60,12 @@ public:
             name, std::array{Output{bezants(100), alice.owner}, Output{bezants(50), bob.owner}});
         result.coinbase_maturity = maturity;
         return result;
+    }
+
+    /// The valid blocks before the scene's, by height.
+    static const std::vector<Block>& history() {
+        static const std::vector<Block> blocks = make_history();
+        return blocks;
     }
 
     static Amount units(std::string_view bezants_text) { return *amount_from_text(bezants_text); }
@@ -100,12 +107,32 @@ public:
     }
 
 private:
-    Spend before(std::string_view name, std::uint64_t worth, const Person& owner, Height created,
-                 bool is_coinbase) {
-        const OutPoint outpoint{TransactionId{sha256(as_bytes(name)).bytes}, 7};
-        const Output coin{bezants(worth), owner.owner};
-        coins.add(outpoint, {coin, created, is_coinbase});
-        return {outpoint, coin, &owner};
+    /// Blocks are ten seconds apart. The coinbase of block 5 pays 7 to Alice, who spends them in
+    /// block 10.
+    static std::vector<Block> make_history() {
+        const Parameters rules = network("local");
+        std::vector<Block> blocks{rules.genesis};
+        for (std::uint32_t at = 1; at < height.value; ++at) {
+            std::vector<Transaction> payments;
+            if (at == 10) {
+                const std::array spends{coin_of(blocks[5].transactions.front(), 0, alice)};
+                payments.push_back(make_payment(spends, {{bezants(7), carol.owner}}, rules));
+            }
+            const BlockPlace place{block_hash(blocks.back().header), Height{at},
+                                   now - 10 * (height.value - 1 - at), rules.target_limit};
+            blocks.push_back(make_block(place, miner, std::move(payments), {}, rules));
+            if (at != 5) continue;
+            blocks.back().transactions.front().outputs = {{bezants(7), alice.owner}};
+            seal(blocks.back(), miner, rules);
+        }
+        return blocks;
+    }
+
+    /// Adds an output of the coinbase of an earlier block to the coins.
+    Spend before(std::uint32_t created, std::uint32_t index, const Person& owner) {
+        const Spend coin = coin_of(history()[created].transactions.front(), index, owner);
+        coins.add(coin.outpoint, {coin.coin, Height{created}, created != 0});
+        return coin;
     }
 };
 
