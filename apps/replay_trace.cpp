@@ -160,6 +160,9 @@ struct NoticeWords {
     std::string operator()(const PeerDropped& notice) const {
         return fmt::format("drops peer {}: {}", notice.peer.value, to_text(notice.misconduct));
     }
+    std::string operator()(const DataRefused& notice) const {
+        return fmt::format("refuses {}: {}", notice.what, full_text(notice.refusal));
+    }
     std::string operator()(const ClockDiffers& notice) const {
         return fmt::format("notices that the clocks of its peers are {} ahead",
                            seconds_text(notice.peers_ahead));

@@ -30,7 +30,8 @@ Result<Admission, Refusal> Mempool::add(TransactionIndex payment, BlockIndex tip
     Admission admission{*fee, {}, {}};
     if (!orphans_.empty()) {
         const CoinList& created = archive_.transactions()[payment].creates;
-        admission.adopted_orphans = adopt_orphans({created.begin(), created.end()}, tip);
+        admission.adopted_orphans =
+            adopt_orphans({created.begin(), created.end()}, tip, admission.refused_orphans);
     }
     admission.evicted = evict();
     if (admission.evicted.empty()) return admission;
@@ -142,13 +143,16 @@ bool Mempool::chain_too_long(const TransactionFact& fact) const {
     return !is_within_chain_limits(parents, limits_, ancestors, descendants);
 }
 
-std::vector<TransactionIndex> Mempool::adopt_orphans(std::vector<CoinIndex> created,
-                                                     BlockIndex tip) {
+std::vector<TransactionIndex> Mempool::adopt_orphans(std::vector<CoinIndex> created, BlockIndex tip,
+                                                     std::vector<RefusedOrphan>& refused) {
     std::vector<TransactionIndex> adopted;
     while (!orphans_.empty() && !created.empty()) {
         std::vector<CoinIndex> created_next;
         for (const TransactionIndex orphan : orphans_.take_waiting_for(created)) {
-            if (!admit(orphan, tip, Origin::offered)) continue;
+            if (auto fee = admit(orphan, tip, Origin::offered); !fee) {
+                if (!is_orphan(orphan)) refused.push_back({orphan, std::move(fee).error()});
+                continue;
+            }
             adopted.push_back(orphan);
             const auto& creates = archive_.transactions()[orphan].creates;
             created_next.insert(created_next.end(), creates.begin(), creates.end());

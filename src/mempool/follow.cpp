@@ -69,8 +69,10 @@ PoolChange Mempool::follow(const TipChange& tip) {
     } else {
         rebuild(tip, change);
     }
-    if (!orphans_.empty())
-        change.adopted = adopt_orphans(coins_created_by(archive_, tip.connected), tip.to);
+    if (!orphans_.empty()) {
+        change.adopted = adopt_orphans(coins_created_by(archive_, tip.connected), tip.to,
+                                       change.refused_orphans);
+    }
     reset_floor_if_roomy();
     return change;
 }

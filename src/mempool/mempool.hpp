@@ -28,11 +28,18 @@ struct MempoolLimits {
     std::size_t orphans_max = 100;
 };
 
+/// An orphan that was refused when its parents arrived.
+struct RefusedOrphan {
+    TransactionIndex payment = no_transaction;
+    Refusal refusal;
+};
+
 /// What happened when a payment was added to the pool.
 struct Admission {
     Amount fee;
     std::vector<TransactionIndex> evicted;          ///< removed because the pool was full
     std::vector<TransactionIndex> adopted_orphans;  ///< orphans that it allowed to be added, too
+    std::vector<RefusedOrphan> refused_orphans{};
 };
 
 /// What a change of tip did to the pool.
@@ -47,6 +54,7 @@ struct PoolChange {
         std::optional<TransactionIndex> winner;  ///< the confirmed payment that spent its coin
     };
     std::vector<Dropped> dropped;
+    std::vector<RefusedOrphan> refused_orphans{};
 };
 
 /// The mempool of one participant: payments that wait for a block, by index into the archive. Its
@@ -151,7 +159,8 @@ private:
     [[nodiscard]] bool chain_too_long(const TransactionFact& fact) const;
     [[nodiscard]] bool is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,
                                              BlockIndex tip) const;
-    std::vector<TransactionIndex> adopt_orphans(std::vector<CoinIndex> created, BlockIndex tip);
+    std::vector<TransactionIndex> adopt_orphans(std::vector<CoinIndex> created, BlockIndex tip,
+                                                std::vector<RefusedOrphan>& refused);
 
     std::vector<TransactionIndex> evict();
     void reset_floor_if_roomy();

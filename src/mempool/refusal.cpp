@@ -22,4 +22,9 @@ struct Name {
 
 std::string_view to_text(const Refusal& refusal) { return std::visit(Name{}, refusal); }
 
+std::string full_text(const Refusal& refusal) {
+    const auto* invalid = std::get_if<Invalid>(&refusal);
+    return invalid != nullptr ? to_text(invalid->rejection) : std::string{to_text(refusal)};
+}
+
 }  // namespace bezant

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <variant>
 #include <vector>
@@ -53,5 +54,7 @@ using Refusal = std::variant<AlreadyHeld, AlreadyConfirmed, Conflict, MissingPar
 
 /// The name of the refusal, such as "conflict" or "fee_too_low"; for Invalid, that of the rule.
 [[nodiscard]] std::string_view to_text(const Refusal& refusal);
+/// The name and, for Invalid, where the rule is broken and how.
+[[nodiscard]] std::string full_text(const Refusal& refusal);
 
 }  // namespace bezant

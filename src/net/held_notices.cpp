@@ -40,6 +40,15 @@ struct Keeper {
                  at);
         };
     }
+    std::function<void(const Tell&)> operator()(const DataRefused& notice) const {
+        return [at = at, from = notice.from, what = notice.what, refusal = notice.refusal,
+                is_routine = notice.is_routine](const Tell& tell) {
+            tell(
+                DataRefused{
+                    .from = from, .what = what, .refusal = refusal, .is_routine = is_routine},
+                at);
+        };
+    }
     /// The others refer to nothing.
     template <class Plain>
     std::function<void(const Tell&)> operator()(const Plain& notice) const {

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "base/hex.hpp"
+#include "node/payments/payment_fault.hpp"
 
 namespace bezant::net {
 
@@ -17,6 +18,17 @@ std::string key_text(const PublicKey& key) { return to_hex(key.view()); }
 std::string hours_text(Duration span) {
     const std::int64_t minutes = std::abs(span.microseconds) / seconds(60).microseconds;
     return std::to_string(minutes / 60) + " h " + std::to_string(minutes % 60) + " min";
+}
+
+std::string sender_text(const std::optional<PeerId>& from) {
+    return from ? " of peer " + std::to_string(from->value) : "";
+}
+
+/// A peer is disconnected for its fault. Other refusals cost it nothing, so they could fill the
+/// log.
+spdlog::level::level_enum level_of(const PaymentRefused& notice) {
+    if (is_senders_fault(notice.refusal)) return spdlog::level::warn;
+    return notice.from || is_harmless(notice.refusal) ? spdlog::level::debug : spdlog::level::info;
 }
 
 }  // namespace
@@ -126,8 +138,16 @@ void NodeLog::write(const PaymentAccepted& notice) const {
 
 void NodeLog::write(const PaymentRefused& notice) const {
     spdlog::logger& log = log_.of(LogCategory::pool);
-    if (!log.should_log(spdlog::level::debug)) return;
-    log.debug("payment {} refused: {}", name_of_payment(notice.payment), to_text(notice.refusal));
+    const auto level = level_of(notice);
+    if (!log.should_log(level)) return;
+    log.log(level, "payment {}{} refused: {}", name_of_payment(notice.payment),
+            sender_text(notice.from), full_text(notice.refusal));
+}
+
+void NodeLog::write(const DataRefused& notice) const {
+    log_.of(LogCategory::network)
+        .log(notice.is_routine ? spdlog::level::debug : spdlog::level::warn, "{}{} refused: {}",
+             notice.what, sender_text(notice.from), full_text(notice.refusal));
 }
 
 void NodeLog::write(const DoubleSpendAttempted& notice) const {

@@ -45,6 +45,7 @@ private:
     void write(const PeerDropped&) const {}
     void write(const SubmissionRefused& notice) const;
     void write(const ClockDiffers& notice) const;
+    void write(const DataRefused& notice) const;
 
     [[nodiscard]] std::string name_of_block(BlockIndex block) const;
     [[nodiscard]] std::string name_of_payment(TransactionIndex payment) const;

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <variant>
 
@@ -104,9 +105,18 @@ struct ClockDiffers {
     Duration peers_ahead;  ///< negative if the peers are behind; zero once the clocks agree again
 };
 
+/// Something was refused that no other notice reports: a header or block that is not kept, bytes
+/// that are no block or payment, or an orphan whose parents have arrived.
+struct DataRefused {
+    std::optional<PeerId> from;
+    const std::string& what;  ///< such as "header 0000a1…"
+    const Refusal& refusal;
+    bool is_routine = false;  ///< honest peers cause it, too, or it costs the sender nothing
+};
+
 using Notice = std::variant<TipMoved, BlockMined, BlockRefused, BlockLeftStale, PaymentAccepted,
                             PaymentRefused, DoubleSpendAttempted, OrderPaid, OrderFailed,
-                            PeerDropped, SubmissionRefused, ClockDiffers>;
+                            PeerDropped, SubmissionRefused, ClockDiffers, DataRefused>;
 
 /// The work that handling an event took, for a simulation that charges it in virtual time.
 struct Verification {

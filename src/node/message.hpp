@@ -17,6 +17,7 @@
 #include "ledger/transaction.hpp"
 #include "node/addresses/network_address.hpp"
 #include "node/messages/message_kind.hpp"
+#include "rules/reason.hpp"
 
 namespace bezant {
 
@@ -123,6 +124,8 @@ struct Malformed {
 
     /// The name of the field at fault or of a broken rule; never text from the sender.
     std::string_view fault;
+    /// The broken rule, if the message is about blocks or a payment.
+    std::optional<Boxed<Rejection>> rejection{};
 
     friend bool operator==(const Malformed&, const Malformed&) = default;
 };

@@ -104,6 +104,12 @@ struct Describe {
         object["misconduct"] = to_text(dropped.misconduct);
         return object;
     }
+    json::object operator()(const DataRefused& refused) const {
+        json::object object = line("data_refused");
+        object["subject"] = refused.what;
+        object["reason"] = to_text(refused.refusal);
+        return object;
+    }
     json::object operator()(const ClockDiffers& clock) const {
         json::object object = line("clock_differs");
         object["peers_ahead_us"] = clock.peers_ahead.microseconds;

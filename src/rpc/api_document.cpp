@@ -74,6 +74,9 @@ batches, and notifications. (A notification has no `id` and gets no answer; if a
 status 204.) A call without `"jsonrpc": "2.0"` is answered as bitcoind answers version 1, with both `result` and
 `error`, one of which is null. The status is 200 for every other answer in JSON, errors included.
 
+If a result is not all that was asked for, as when a block is refused, the answer has a further member, `warning`, that
+says why. The HTTP header `X-Bezant-Warning` repeats the first warning of a request, and `bezant rpc` prints it.
+
 Methods and members have the names of bitcoind where they mean the same.
 
 - **Amounts** are numbers of BZT with exactly eight decimals. They are written without rounding; a program that needs

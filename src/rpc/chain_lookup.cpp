@@ -7,6 +7,7 @@
 
 #include "base/hex.hpp"
 #include "ledger/codec.hpp"
+#include "rules/reading.hpp"
 
 namespace bezant::rpc {
 
@@ -71,11 +72,8 @@ Result<Transaction, RpcError> transaction_from_hex(std::string_view digits) {
                     fmt::format("got {} characters, expected hexadecimal digits, two for each byte",
                                 digits.size()));
     }
-    auto transaction = transaction_from_bytes(*bytes);
-    if (!transaction) {
-        return fail(ErrorCode::deserialization_error,
-                    "these bytes are not a transaction: " + to_text(transaction.error()));
-    }
+    auto transaction = read_transaction(*bytes);
+    if (!transaction) return fail(ErrorCode::deserialization_error, to_text(transaction.error()));
     return *std::move(transaction);
 }
 

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <boost/json.hpp>
+#include <utility>
 
 #include "rpc/argument_order.hpp"
 #include "rpc/batched_payments.hpp"
@@ -33,7 +34,8 @@ json::object error_in_json(const RpcError& error) {
     return {{"code", static_cast<int>(error.code)}, {"message", error.message}};
 }
 
-std::string answer_text(const Answer& answer, const AnswerForm& form) {
+std::string answer_text(const Answer& answer, const AnswerForm& form,
+                        std::string_view warning = {}) {
     std::string text = form.version_2 ? R"({"jsonrpc":"2.0",)" : "{";
     if (answer) {
         text += R"("result":)" + json_text(*answer);
@@ -42,7 +44,17 @@ std::string answer_text(const Answer& answer, const AnswerForm& form) {
         if (!form.version_2) text += R"("result":null,)";
         text += R"("error":)" + json::serialize(error_in_json(answer.error()));
     }
+    if (!warning.empty()) text += R"(,"warning":)" + json::serialize(warning);
     return text + R"(,"id":)" + form.id + "}";
+}
+
+/// Returns the warning of the last call. That of the first call of a request also becomes a header.
+std::string take_warning(Afterwards& afterwards) {
+    std::string warning = std::exchange(afterwards.warning, {});
+    const auto is_warning = [](const auto& header) { return header.first == warning_header; };
+    if (!warning.empty() && std::ranges::none_of(afterwards.headers, is_warning))
+        afterwards.headers.emplace_back(warning_header, warning);
+    return warning;
 }
 
 /// Reads the members besides `method` and `params`; an error if one of them is malformed.
@@ -129,8 +141,9 @@ Dispatcher::Task<std::optional<std::string>> Dispatcher::answer_one(const json::
         co_return answer_text(unexpected{form.error()}, {});
     }
     const Answer answer = co_await call(*object, !form->version_2, afterwards);
+    const std::string warning = take_warning(afterwards);
     if (form->notification) co_return std::nullopt;
-    co_return answer_text(answer, *form);
+    co_return answer_text(answer, *form, warning);
 }
 
 Dispatcher::Task<Answer> Dispatcher::call(const json::object& request, bool is_version_1,

@@ -23,14 +23,14 @@ namespace bezant::rpc {
 
 /// The path at which getwork waits until the tip changes. Its header X-Long-Polling names the path.
 inline constexpr std::string_view long_poll_path = "/longpoll";
-/// The HTTP header with a sentence for whoever called by hand: why a good answer is not all that
-/// was asked for.
+/// The HTTP header that repeats the first warning of a request.
 inline constexpr std::string_view warning_header = "X-Bezant-Warning";
 
 /// What the server does besides sending the answer.
 struct Afterwards {
     bool stop_node = false;                                           ///< after the answer was sent
     std::vector<std::pair<std::string_view, std::string>> headers{};  ///< of HTTP, for the answer
+    std::string warning{};  ///< of the present call: why a result is not all that was asked for
 };
 
 /// Everything that a method gets for one call.

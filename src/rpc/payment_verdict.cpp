@@ -30,13 +30,14 @@ public:
     RpcError operator()(const MissingParents& missing) const {
         const OutPoint& first = archive_.coins().outpoint(missing.coins.front());
         return {ErrorCode::verify_error,
-                fmt::format("{} of the coins that it spends are not known here, the first is {}:{}",
+                fmt::format("unknown_coin: {} of the coins that it spends are not known here, the "
+                            "first is {}:{}",
                             missing.coins.size(), shown(first.transaction), first.index)};
     }
     RpcError operator()(const FeeTooLow& fee) const {
         return {ErrorCode::verify_rejected,
-                fmt::format("fee too low: got {} BZT, expected at least {} BZT",
-                            to_text(fee.offered), to_text(fee.required))};
+                fmt::format("got {} BZT, expected at least {} BZT", to_text(fee.offered),
+                            to_text(fee.required))};
     }
     RpcError operator()(const TooLongChain&) const {
         return {ErrorCode::verify_rejected,
@@ -59,7 +60,10 @@ private:
 }  // namespace
 
 RpcError error_for(const Archive& archive, const Refusal& refusal) {
-    return std::visit(Explanation{archive}, refusal);
+    RpcError error = std::visit(Explanation{archive}, refusal);
+    if (!std::holds_alternative<Invalid>(refusal))
+        error.message = fmt::format("{}: {}", to_text(refusal), error.message);
+    return error;
 }
 
 std::optional<RpcError> submit(net::RunningNode& node, Transaction payment) {

@@ -4,9 +4,14 @@
 #include "base/bytes.hpp"
 #include "base/result.hpp"
 #include "ledger/block.hpp"
+#include "ledger/codec.hpp"
 #include "rules/reason.hpp"
 
 namespace bezant {
+
+/// Returns the rejection malformed_block or malformed_transaction for an error of the decoder.
+[[nodiscard]] Rejection malformed_block(const DecodeError& error);
+[[nodiscard]] Rejection malformed_transaction(const DecodeError& error);
 
 /// Decodes a block. The rejection malformed_block names the field and the offset at fault.
 [[nodiscard]] Result<Block, Rejection> read_block(ByteView bytes);

@@ -165,6 +165,7 @@ struct Recorder::Describe {
         add_detail("peerDropped", to_text(dropped.misconduct));
     }
     void operator()(const ClockDiffers& /*clock*/) const {}
+    void operator()(const DataRefused& /*refused*/) const {}
     void operator()(const OrderPaid& /*paid*/) const {}
     void operator()(const SubmissionRefused& /*refused*/) const {}
 };

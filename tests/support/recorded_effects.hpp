@@ -57,6 +57,9 @@ struct NoticeReader {
     Noticed operator()(const PeerDropped& n) const {
         return {"peer_dropped", std::string{to_text(n.misconduct)}, n.peer};
     }
+    Noticed operator()(const DataRefused& n) const {
+        return {"data_refused", std::string{to_text(n.refusal)}, n.from};
+    }
     Noticed operator()(const ClockDiffers& n) const {
         return {
             "clock_differs", std::to_string(unix_seconds(Time{n.peers_ahead.microseconds})), {}};

@@ -64,6 +64,7 @@ public:
     void operator()(const OrderFailed& notice) { mixer_.word(notice.order); }
     void operator()(const PeerDropped& notice) { mixer_.word(notice.peer.value); }
     void operator()(const ClockDiffers&) {}
+    void operator()(const DataRefused&) {}
 
 private:
     void block(BlockIndex block) { mixer_.bytes(archive_.blocks()[block].hash); }
@@ -119,9 +120,10 @@ void EffectsMix::stop_mining() {
     target().stop_mining();
 }
 
-/// ClockDiffers is left out, so that records of versions without this notice can still be replayed.
+/// Two notices are left out, so that records of versions without them can still be replayed.
 void EffectsMix::notice(const Notice& notice) {
-    if (!std::holds_alternative<ClockDiffers>(notice)) {
+    if (!std::holds_alternative<ClockDiffers>(notice) &&
+        !std::holds_alternative<DataRefused>(notice)) {
         mix(mixer_, Mixed::notice, notice.index());
         std::visit(NoticeMix{mixer_, archive_}, notice);
     }

@@ -8,6 +8,7 @@
 #include "node/participant_state.hpp"
 #include "node/peers/conduct.hpp"
 #include "node/turn.hpp"
+#include "rules/refusal.hpp"
 
 namespace bezant {
 
@@ -35,6 +36,17 @@ void report_invalid_descendants(Turn& turn, const TipChange& change) {
     }
 }
 
+/// Only the first early header is news while the peer's headers are postponed.
+void report_early_header(Turn& turn, const Peer& from, BlockIndex block,
+                         const Rejection& rejection) {
+    const std::string what = "header " + shown(turn.self.archive.blocks()[block].hash);
+    const Refusal refusal = Invalid{rejection};
+    turn.effects.notice(DataRefused{.from = from.id,
+                                    .what = what,
+                                    .refusal = refusal,
+                                    .is_routine = from.future_header_at.has_value()});
+}
+
 /// Handles the changes that a new body has caused.
 void process_new_body(Turn& turn, const TipChange& change) {
     report_invalid_descendants(turn, change);
@@ -58,6 +70,7 @@ bool take_header(Turn& turn, Peer& from, BlockIndex block) {
         return true;
     }
     if (taken.error().reason == Reason::time_too_late) {
+        report_early_header(turn, from, block, taken.error());
         postpone_early_header(turn, from, block);
         return false;
     }
@@ -85,6 +98,11 @@ void take_body(Turn& turn, Peer& from, BlockIndex block) {
     }
     process_new_body(turn, *change);
     if (change->moved() && block == self.chain.best_header()) prefer_sender(turn, from);
+}
+
+void refuse_body(Turn& turn, Peer& from, BlockIndex block, Rejection rejection) {
+    penalise_for(turn, from, Misconduct::malformed_message,
+                 "block " + shown(turn.self.archive.blocks()[block].hash), std::move(rejection));
 }
 
 std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block) {

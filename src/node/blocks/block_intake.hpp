@@ -21,6 +21,9 @@ bool take_header(Turn& turn, Peer& from, BlockIndex block);
 /// Adds a body from a peer. Its header must be known, and the body must be new.
 void take_body(Turn& turn, Peer& from, BlockIndex block);
 
+/// Penalises a peer that sent other transactions than those of this block.
+void refuse_body(Turn& turn, Peer& from, BlockIndex block, Rejection rejection);
+
 /// Adds a block that this participant mined or its user submitted. The body must be in the archive,
 /// and new to the participant. Returns the rule that the block breaks, if any.
 [[nodiscard]] std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block);

@@ -43,15 +43,16 @@ void offer_held(PartialBlock& partial, const ParticipantState& self) {
 /// Handles a completed body with the wrong merkle root. If a payment was chosen by its short id
 /// alone, it may have been the wrong one: nobody is to blame, and the whole block is fetched.
 /// Otherwise the peer sent transactions that are not in the block.
-void handle_wrong_body(Turn& turn, Peer& peer, const PartialBlock& partial) {
-    if (!partial.has_guesses()) return penalise(turn, peer, Misconduct::malformed_message);
+void handle_wrong_body(Turn& turn, Peer& peer, const PartialBlock& partial, Rejection rejection) {
+    if (!partial.has_guesses())
+        return refuse_body(turn, peer, partial.block(), std::move(rejection));
     if (!turn.self.block_requests.is_asked(partial.block()))
         ask_for_whole_body(turn, peer, partial.block());
 }
 
 void finish_body(Turn& turn, Peer& peer, const PartialBlock& partial) {
-    if (!turn.self.archive.add_body(partial.block(), partial.parts()))
-        return handle_wrong_body(turn, peer, partial);
+    if (auto added = turn.self.archive.add_body(partial.block(), partial.parts()); !added)
+        return handle_wrong_body(turn, peer, partial, std::move(added).error());
     take_body(turn, peer, partial.block());
 }
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <vector>
 
+#include "chain/parent_faults.hpp"
 #include "node/blocks/block_intake.hpp"
 #include "node/blocks/block_sync.hpp"
 #include "node/blocks/header_sync.hpp"
@@ -12,6 +13,7 @@
 #include "node/peers/clock_comparison.hpp"
 #include "node/peers/conduct.hpp"
 #include "node/turn.hpp"
+#include "rules/refusal.hpp"
 
 namespace bezant {
 
@@ -22,6 +24,8 @@ enum class Standing : std::uint8_t {
     weak,         ///< its chain has not shown enough work
     strong,
 };
+
+std::string header_text(const BlockHeader& header) { return "header " + shown(block_hash(header)); }
 
 std::optional<BlockIndex> known_block(const ParticipantState& self, const BlockHash& hash) {
     const auto block = self.archive.blocks().find(hash);
@@ -83,7 +87,8 @@ void keep(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
         const auto block = turn.self.archive.add_valid_header(header);
         if (!block) {
             take_headers(turn, peer, added);
-            return penalise(turn, peer, Misconduct::invalid_header);
+            return penalise_for(turn, peer, Misconduct::invalid_header, header_text(header),
+                                block.error());
         }
         added.push_back(*block);
     }
@@ -108,12 +113,6 @@ void drop_weak_chain(Turn& turn, Peer& peer) {
     finish_header_request(turn, peer, 0, start);
 }
 
-bool are_early(const Turn& turn, std::span<const BlockHeader> headers) {
-    return std::ranges::any_of(headers, [&](const BlockHeader& header) {
-        return !check_header_clock(header, turn.now, turn.self.archive.parameters());
-    });
-}
-
 /// Drops a chain that has not shown enough work, because some of its headers are ahead of our
 /// clock.
 void drop_early_chain(Turn& turn, Peer& peer, const BlockHeader& newest) {
@@ -125,10 +124,17 @@ void drop_early_chain(Turn& turn, Peer& peer, const BlockHeader& newest) {
 /// Handles headers of the first download of a chain.
 void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
     HeaderPresync& presync = *peer.presync;
-    if (are_early(turn, headers)) return drop_early_chain(turn, peer, headers.back());
-    if (!presync.check(headers, turn.self.archive.parameters())) {
+    const Parameters& parameters = turn.self.archive.parameters();
+    for (const BlockHeader& header : headers) {
+        if (auto timely = check_header_clock(header, turn.now, parameters); !timely) {
+            report_routine_refusal(turn, peer, header_text(header), std::move(timely).error());
+            return drop_early_chain(turn, peer, headers.back());
+        }
+    }
+    if (auto valid = presync.check(headers, parameters); !valid) {
+        const std::string what = "the header after " + shown(presync.end());
         peer.presync.reset();
-        return penalise(turn, peer, Misconduct::invalid_header);
+        return penalise_for(turn, peer, Misconduct::invalid_header, what, std::move(valid).error());
     }
     if (presync.work() >= least_work(turn.self)) {
         presync.begin_second_download();
@@ -166,6 +172,10 @@ bool take_header_of_block(Turn& turn, Peer& peer, BlockIndex block) {
     return taken;
 }
 
+void report_unconnected(Turn& turn, const Peer& peer, const BlockHeader& header) {
+    report_routine_refusal(turn, peer, header_text(header), unknown_parent(header));
+}
+
 /// Handles headers in either form.
 template <class Headers>
 void process_by_standing(Turn& turn, Peer& peer, Standing standing, const Headers& headers,
@@ -196,6 +206,7 @@ void process_headers(Turn& turn, Peer& peer, std::span<const BlockIndex> headers
 void process_headers(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
     const bool is_next = continues_presync(peer, headers.front().previous);
     const Standing standing = is_next ? Standing::weak : standing_of(turn.self, headers);
+    if (standing == Standing::unconnected) report_unconnected(turn, peer, headers.front());
     process_by_standing(turn, peer, standing, headers, [&] { return headers; });
 }
 
@@ -208,10 +219,14 @@ bool keep_header(Turn& turn, Peer& peer, BlockIndex block) {
 
 std::optional<BlockIndex> keep_header(Turn& turn, Peer& peer, const BlockHeader& header) {
     const Standing standing = standing_of(turn.self, std::span{&header, 1});
-    if (standing == Standing::unconnected) process_unconnected_headers(turn, peer);
+    if (standing == Standing::unconnected) {
+        report_unconnected(turn, peer, header);
+        process_unconnected_headers(turn, peer);
+    }
     if (standing != Standing::strong) return std::nullopt;
     const auto block = turn.self.archive.add_valid_header(header);
-    if (!block) penalise(turn, peer, Misconduct::invalid_header);
+    if (!block)
+        penalise_for(turn, peer, Misconduct::invalid_header, header_text(header), block.error());
     return block && take_header_of_block(turn, peer, *block) ? std::optional{*block} : std::nullopt;
 }
 

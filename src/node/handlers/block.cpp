@@ -78,8 +78,8 @@ void on_message(Turn& turn, Peer& peer, const NewBlock& message) {
     if (!block) return refuse_unrequested_block(turn, peer);
     if (!is_wanted(turn, peer, *block)) return;
     if (!fits(turn, *block, body_bytes(*message.block))) return;
-    if (!turn.self.archive.add_block(*message.block, message.found.get()))
-        return penalise(turn, peer, Misconduct::malformed_message);
+    if (auto added = turn.self.archive.add_block(*message.block, message.found.get()); !added)
+        return refuse_body(turn, peer, *block, std::move(added).error());
     take_body(turn, peer, *block);
 }
 

@@ -44,8 +44,9 @@ void on_message(Turn& turn, Peer& peer, const Pong& pong) {
     process_pong(turn, peer);
 }
 
-void on_message(Turn& turn, Peer& peer, const Malformed&) {
-    penalise(turn, peer, Misconduct::malformed_message);
+void on_message(Turn& turn, Peer& peer, const Malformed& message) {
+    if (!message.rejection) return penalise(turn, peer, Misconduct::malformed_message);
+    penalise_for(turn, peer, Misconduct::malformed_message, "a message", **message.rejection);
 }
 
 }  // namespace bezant

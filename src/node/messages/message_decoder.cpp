@@ -5,6 +5,7 @@
 #include "node/addresses/network_address_codec.hpp"
 #include "node/messages/compact_block_codec.hpp"
 #include "node/messages/message_codec.hpp"
+#include "rules/reading.hpp"
 #include "rules/transaction_format.hpp"
 
 namespace bezant {
@@ -12,7 +13,13 @@ namespace bezant {
 namespace {
 
 Malformed malformed(const DecodeError& error) { return {.fault = error.field}; }
-Malformed malformed(const Rejection& rejection) { return {.fault = to_text(rejection.reason)}; }
+Malformed malformed(const Rejection& rejection) {
+    return {.fault = to_text(rejection.reason), .rejection = Boxed{rejection}};
+}
+/// For a message that contains headers, a block or a part of one.
+Malformed no_block_data(const DecodeError& error) {
+    return {.fault = error.field, .rejection = Boxed{malformed_block(error)}};
+}
 
 /// Reads the count of a list, whose elements have at least `bytes_each` bytes. Fails if it is
 /// greater than `count_max`.
@@ -108,7 +115,9 @@ Message read_get_headers(Decoder& in, Archive& archive) {
 Message read_payment(Decoder& in, Archive& archive) {
     const ByteView encoding = in.rest();
     Transaction payment = decode_transaction(in);
-    if (const auto end = in.finish(); !end) return malformed(end.error());
+    if (const auto end = in.finish(); !end)
+        return Malformed{.fault = end.error().field,
+                         .rejection = Boxed{malformed_transaction(end.error())}};
     if (const auto form = check_payment_format(payment, archive.parameters(), archive.supply_max());
         !form)
         return malformed(form.error());
@@ -130,7 +139,7 @@ Message read_headers(Decoder& in, Archive& archive) {
     std::vector<BlockHeader> headers(
         count(in, "header count", headers_per_message_max, header_bytes));
     for (BlockHeader& header : headers) header = decode_header(in);
-    if (const auto end = in.finish(); !end) return malformed(end.error());
+    if (const auto end = in.finish(); !end) return no_block_data(end.error());
     if (!is_a_chain(headers)) return Malformed{.fault = "previous block"};
     Headers message;
     for (const BlockHeader& header : headers) {
@@ -143,7 +152,7 @@ Message read_headers(Decoder& in, Archive& archive) {
 
 Message read_block(Decoder& in, Archive& archive) {
     Block block = decode_block(in);
-    if (const auto end = in.finish(); !end) return malformed(end.error());
+    if (const auto end = in.finish(); !end) return no_block_data(end.error());
     const auto known = archive.blocks().find(block_hash(block.header));
     if (!known || !archive.has_body(*known)) return NewBlock{.block = Boxed{std::move(block)}};
     const auto same = archive.add_block(block);
@@ -159,7 +168,7 @@ std::size_t transactions_max(const Archive& archive) {
 Message read_compact_block(Decoder& in, Archive& archive) {
     const BlockHeader header = decode_header(in);
     CompactBlock outline = decode_outline(in, transactions_max(archive));
-    if (const auto end = in.finish(); !end) return malformed(end.error());
+    if (const auto end = in.finish(); !end) return no_block_data(end.error());
     const auto block = archive.blocks().find(block_hash(header));
     if (!block) return NewCompactBlock{.header = Boxed{header}, .outline = std::move(outline)};
     outline.block = *block;
@@ -186,6 +195,7 @@ Message read_get_missing_transactions(Decoder& in, Archive& archive) {
 Message read_missing_transactions(Decoder& in, Archive& archive) {
     MissingTransactions answer{.block = read_known_block(in, archive), .transactions = {}};
     answer.transactions = decode_transactions(in, transactions_max(archive));
+    if (const auto end = in.finish(); !end) return no_block_data(end.error());
     return answer;
 }
 

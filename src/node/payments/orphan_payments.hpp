@@ -35,12 +35,15 @@ public:
         return orphans_ | std::views::transform(&Orphan::payment);
     }
 
+    [[nodiscard]] std::optional<PeerId> sender_of(TransactionIndex payment) const {
+        const auto found = std::ranges::find(orphans_, payment, &Orphan::payment);
+        return found == orphans_.end() ? std::nullopt : found->from;
+    }
+
     /// Returns and forgets the sender.
     std::optional<PeerId> take(TransactionIndex payment) {
-        const auto found = std::ranges::find(orphans_, payment, &Orphan::payment);
-        if (found == orphans_.end()) return std::nullopt;
-        const std::optional<PeerId> from = found->from;
-        orphans_.erase(found);
+        const std::optional<PeerId> from = sender_of(payment);
+        std::erase_if(orphans_, [&](const Orphan& orphan) { return orphan.payment == payment; });
         return from;
     }
 

@@ -9,6 +9,7 @@
 #include "node/payments/payment_fault.hpp"
 #include "node/peers/conduct.hpp"
 #include "node/turn.hpp"
+#include "rules/refusal.hpp"
 
 namespace bezant {
 
@@ -106,11 +107,23 @@ void adopt(Turn& turn, std::span<const TransactionIndex> orphans) {
     }
 }
 
+void report_refused(Turn& turn, std::span<const RefusedOrphan> orphans) {
+    for (const auto& [orphan, refusal] : orphans) {
+        if (is_harmless(refusal)) continue;
+        const std::string what = "payment " + shown(turn.self.archive.transactions()[orphan].id);
+        turn.effects.notice(DataRefused{.from = turn.self.orphans.sender_of(orphan),
+                                        .what = what,
+                                        .refusal = refusal,
+                                        .is_routine = true});
+    }
+}
+
 void admit(Turn& turn, TransactionIndex payment, const std::optional<PeerId>& from,
            std::span<const PeerId> announcers, const Admission& admission) {
     ParticipantState& self = turn.self;
     record_accepted(turn, payment, from, announcers);
     adopt(turn, admission.adopted_orphans);
+    report_refused(turn, admission.refused_orphans);
     remove_evicted(self, admission.evicted);
     schedule_announcements(turn);
     consider_fee_floor(turn);
@@ -157,6 +170,7 @@ void follow_pool(Turn& turn, const PoolChange& change) {
     }
     self.refused.clear();
     adopt(turn, change.adopted);
+    report_refused(turn, change.refused_orphans);
     schedule_announcements(turn);
     consider_fee_floor(turn);
 }

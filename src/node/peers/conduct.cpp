@@ -2,6 +2,7 @@
 #include "node/peers/conduct.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "node/limits.hpp"
 #include "node/participant_state.hpp"
@@ -36,6 +37,20 @@ std::uint32_t conduct_score(Misconduct misconduct) {
 void penalise(Turn& turn, Peer& peer, Misconduct misconduct) {
     peer.score += conduct_score(misconduct);
     if (peer.score >= conduct_score_max) disconnect_for_misconduct(turn, peer, misconduct);
+}
+
+void penalise_for(Turn& turn, Peer& peer, Misconduct misconduct, const std::string& what,
+                  Rejection rejection) {
+    const Refusal refusal = Invalid{std::move(rejection)};
+    turn.effects.notice(DataRefused{.from = peer.id, .what = what, .refusal = refusal});
+    penalise(turn, peer, misconduct);
+}
+
+void report_routine_refusal(Turn& turn, const Peer& peer, const std::string& what,
+                            Rejection rejection) {
+    const Refusal refusal = Invalid{std::move(rejection)};
+    turn.effects.notice(
+        DataRefused{.from = peer.id, .what = what, .refusal = refusal, .is_routine = true});
 }
 
 void charge_useless_message(Turn& turn, Peer& peer, std::uint64_t times) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 
 #include "node/effects.hpp"
 #include "node/peers/peer.hpp"
@@ -17,6 +18,15 @@ class Turn;
 /// Adds to a peer's score for something that no honest peer does. Afterwards `peer.dropped` says
 /// whether the peer was disconnected.
 void penalise(Turn& turn, Peer& peer, Misconduct misconduct);
+
+/// Reports which rule something from the peer breaks, and penalises the peer. `what` is as in
+/// DataRefused.
+void penalise_for(Turn& turn, Peer& peer, Misconduct misconduct, const std::string& what,
+                  Rejection rejection);
+
+/// Reports why something is not kept that an honest peer may send, too.
+void report_routine_refusal(Turn& turn, const Peer& peer, const std::string& what,
+                            Rejection rejection);
 
 /// Charges a peer's credit for a message that is of no use to us, or for a request whose answer is
 /// of no use to the peer. Honest peers send some of those, too. A peer without credit is flooding.

@@ -11,6 +11,7 @@
 #include "rpc/ledger_json.hpp"
 #include "rpc/limits.hpp"
 #include "rpc/methods/groups.hpp"
+#include "rules/reading.hpp"
 
 namespace bezant::rpc {
 
@@ -36,11 +37,10 @@ awaitable<std::optional<Block>> search_block(const Call& call, BlockSearch& sear
 
 /// Tells the caller why there are fewer blocks.
 void warn_of_missing_blocks(const Call& call, std::size_t found, std::uint32_t count) {
-    call.afterwards.headers.emplace_back(
-        warning_header,
-        fmt::format("found {} of {} blocks within the allowed nonces; a larger 'maxtries' allows "
-                    "more",
-                    found, count));
+    call.afterwards.warning = fmt::format(
+        "found {} of {} blocks within the allowed nonces; a larger 'maxtries' allows "
+        "more",
+        found, count);
 }
 
 awaitable<Answer> generate(const Call& call, std::uint32_t count, BlockSearch search) {
@@ -120,12 +120,14 @@ Answer submit_block(const Call& call) {
                     "parameter 'hexdata': expected the bytes of a block in hexadecimal digits, two "
                     "for each byte");
     }
-    auto block = block_from_bytes(*bytes);
+    auto block = read_block(*bytes);
     if (!block) {
         return fail(ErrorCode::deserialization_error,
-                    "parameter 'hexdata': these bytes are not a block: " + to_text(block.error()));
+                    "parameter 'hexdata': " + to_text(block.error()));
     }
-    return bip22_verdict(mining::submit(call.node, *std::move(block)));
+    const BlockVerdict verdict = mining::submit(call.node, *std::move(block));
+    if (verdict.rejection) call.afterwards.warning = to_text(*verdict.rejection);
+    return bip22_verdict(verdict);
 }
 
 }  // namespace
@@ -144,7 +146,7 @@ std::vector<Method> block_making_methods() {
            "each block",
            "null"}},
          "A list of the blocks' hashes. It is shorter than `nblocks` if not all were found; then "
-         "the HTTP header `X-Bezant-Warning` says so, and `bezant rpc` prints it. The node does "
+         "a warning says so. The node does "
          "its other work meanwhile.",
          {{ErrorCode::invalid_parameter, "`nblocks` is above 10000"},
           {ErrorCode::invalid_address_or_key, "`address` is not an address of this network"},
@@ -162,7 +164,7 @@ std::vector<Method> block_making_methods() {
          "`duplicate` (the node had the block already), `inconclusive` (valid, but a block seen "
          "before has as much work), or the reason for the rejection: `high-hash`, `bad-diffbits`, "
          "`bad-prevblk`, `bad-txnmrklroot`, `bad-cb-flag`, `bad-version`, `time-too-old`, "
-         "`time-too-new`, `rejected`. The log says more.",
+         "`time-too-new`, `rejected`. A warning names the broken rule.",
          {{ErrorCode::deserialization_error,
            "the bytes are not a block; the message says where reading failed"}},
          "00",

@@ -77,6 +77,7 @@ Answer take_work(const Call& call, const std::string& digits) {
     auto block = call.mining.getworks.find(*header);
     if (!block) return json::value(false);
     const auto verdict = mining::submit(call.node, *std::move(block));
+    if (verdict.rejection) call.afterwards.warning = to_text(*verdict.rejection);
     return json::value(verdict.kind == mining::BlockVerdict::Kind::accepted);
 }
 
