@@ -53,6 +53,12 @@ target_compile_options(bezant_test_support PRIVATE ${test_options})
 target_include_directories(bezant_test_support PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(bezant_test_support PUBLIC bezant_project_file bezant_ledger GTest::gtest)
 
+# Each is for another processor, and as slow as a layer would be without optimisation. Vectors of 512 bits are passed
+# only among functions of one file.
+file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/crypto/kernels/*.cpp)
+bezant_compile_alone(${kernels})
+set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
+
 set(tested_layers base statistics crypto ledger wallet rules chain storage workers mempool node server net mining rpc sim
                   report fidelity view sweep fleet live)
 foreach(layer ${tested_layers})

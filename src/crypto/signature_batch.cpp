@@ -41,21 +41,14 @@ constexpr auto signature_implementations = std::to_array<SignatureImplementation
 #endif
 });
 
-const SignatureImplementation& implementation_of(SignatureKernel kernel) {
-    const auto found =
-        std::ranges::find(signature_implementations, kernel, &SignatureImplementation::kernel);
-    CHECK(found != signature_implementations.end(), "the kernel was made for this processor");
-    return *found;
-}
-
 constexpr std::size_t signatures_at_once = 64;
 
 /// Adds the verdicts on at most 64 signatures.
 void verify_some(std::span<const SignedHash> signed_hashes,
-                 const SignatureImplementation& implementation, std::vector<bool>& verdicts) {
+                 const signatures::KernelFunctions& functions, std::vector<bool>& verdicts) {
     const std::size_t count = signed_hashes.size();
     std::array<Hash512, signatures_at_once> hashes;
-    implementation.functions->hash(signed_hashes, std::span{hashes}.first(count));
+    functions.hash(signed_hashes, std::span{hashes}.first(count));
     // Equations with tables fill the list from its front, the others from its back, so that at
     // most one group of lanes has both kinds.
     std::array<signatures::Equation, signatures_at_once> equations;
@@ -69,8 +62,7 @@ void verify_some(std::span<const SignedHash> signed_hashes,
                                 each.multiples};
     }
     std::array<bool, signatures_at_once> hold{};
-    implementation.functions->evaluate(std::span{equations}.first(count),
-                                       std::span{hold}.first(count));
+    functions.evaluate(std::span{equations}.first(count), std::span{hold}.first(count));
     for (std::size_t i = 0; i < count; ++i)
         verdicts.push_back(hold[places[i]] &&
                            has_valid_encoding(signed_hashes[i].key, signed_hashes[i].signature));
@@ -102,26 +94,34 @@ std::span<const SignatureKernel> available_signature_kernels() {
 
 SignatureKernel fastest_signature_kernel() { return available_signature_kernels().back(); }
 
+const signatures::KernelFunctions& signatures::kernel_functions(SignatureKernel kernel) {
+    const auto found =
+        std::ranges::find(signature_implementations, kernel, &SignatureImplementation::kernel);
+    CHECK(found != signature_implementations.end() && found->is_available(),
+          "the processor can run the kernel");
+    return *found->functions;
+}
+
 signatures::Fraction signatures::multiply_base(const Scalar& number) {
-    static const KernelFunctions& fastest =
-        *implementation_of(fastest_signature_kernel()).functions;
+    static const KernelFunctions& fastest = kernel_functions(fastest_signature_kernel());
     return fastest.multiply_base(number);
 }
 
-std::vector<bool> verify_each(std::span<const SignedHash> signatures, SignatureKernel kernel) {
-    CHECK(std::ranges::find(available_signature_kernels(), kernel) !=
-              available_signature_kernels().end(),
-          "the processor can run the kernel");
+std::vector<bool> signatures::verify_each_with(const KernelFunctions& functions,
+                                               std::span<const SignedHash> signed_hashes) {
     std::vector<bool> verdicts;
-    verdicts.reserve(signatures.size());
-    while (!signatures.empty()) {
-        const auto some = signatures.first(std::min(signatures_at_once, signatures.size()));
+    verdicts.reserve(signed_hashes.size());
+    while (!signed_hashes.empty()) {
+        const auto some = signed_hashes.first(std::min(signatures_at_once, signed_hashes.size()));
         // A single one takes as long as a group does, or less.
-        verify_some(some, implementation_of(some.size() == 1 ? SignatureKernel::scalar : kernel),
-                    verdicts);
-        signatures = signatures.subspan(some.size());
+        verify_some(some, some.size() == 1 ? scalar_functions : functions, verdicts);
+        signed_hashes = signed_hashes.subspan(some.size());
     }
     return verdicts;
+}
+
+std::vector<bool> verify_each(std::span<const SignedHash> signatures, SignatureKernel kernel) {
+    return signatures::verify_each_with(signatures::kernel_functions(kernel), signatures);
 }
 
 }  // namespace bezant

@@ -4,6 +4,7 @@
 #include <immintrin.h>
 
 #define BEZANT_KERNEL_TARGET [[gnu::target("avx512f,avx512dq,avx512ifma")]]
+#include "crypto/signatures/avx512_processor.hpp"
 #include "crypto/signatures/evaluation.hpp"
 #include "crypto/signatures/vector_field.hpp"
 
@@ -11,37 +12,8 @@ namespace bezant::signatures {
 
 namespace {
 
-/// Eight lanes. The processor multiplies integers of 52 bits and adds the lower or the upper half
-/// of the product to a third number.
-struct Avx512Processor {
-    static constexpr unsigned lanes = 8;
-    using Word [[gnu::vector_size(64)]] = std::uint64_t;
-    using Five = std::array<Word, 5>;
-
-    /// Exchanges lanes of one word with those of another one, `distance` lanes apart.
-    template <unsigned distance>
-    BEZANT_KERNEL_INLINE static void exchange(Word& a, Word& b) {
-        const Word old = a;
-        if constexpr (distance == 1) {
-            a = __builtin_shufflevector(old, b, 0, 8, 2, 10, 4, 12, 6, 14);
-            b = __builtin_shufflevector(old, b, 1, 9, 3, 11, 5, 13, 7, 15);
-        } else if constexpr (distance == 2) {
-            a = __builtin_shufflevector(old, b, 0, 1, 8, 9, 4, 5, 12, 13);
-            b = __builtin_shufflevector(old, b, 2, 3, 10, 11, 6, 7, 14, 15);
-        } else {
-            a = __builtin_shufflevector(old, b, 0, 1, 2, 3, 8, 9, 10, 11);
-            b = __builtin_shufflevector(old, b, 4, 5, 6, 7, 12, 13, 14, 15);
-        }
-    }
-    BEZANT_KERNEL_INLINE static void transpose(std::array<Word, 8>& words) {
-#pragma GCC unroll 4
-        for (std::size_t i = 0; i < 4; ++i) exchange<1>(words[2 * i], words[2 * i + 1]);
-#pragma GCC unroll 4
-        for (unsigned i = 0; i < 4; ++i)
-            exchange<2>(words[i + i / 2 * 2], words[i + i / 2 * 2 + 2]);
-#pragma GCC unroll 4
-        for (std::size_t i = 0; i < 4; ++i) exchange<4>(words[i], words[i + 4]);
-    }
+struct IfmaInstructions {
+    using Word = EightLanes;
 
     BEZANT_KERNEL_INLINE static void add_low(Word& to, const Word& a, const Word& b) {
         to = reinterpret_cast<Word>(_mm512_madd52lo_epu64(reinterpret_cast<__m512i>(to),
@@ -53,60 +25,12 @@ struct Avx512Processor {
                                                           reinterpret_cast<__m512i>(a),
                                                           reinterpret_cast<__m512i>(b)));
     }
-    /// 2^255 is 19.
-    BEZANT_KERNEL_INLINE static Five fold(const std::array<Word, 10>& columns) {
-        Five folded;
-        for (unsigned i = 0; i < 5; ++i) {
-            const Word above = columns[i + 5];
-            folded[i] = columns[i] + above + (above << 1U) + (above << 4U);
-        }
-        return folded;
-    }
-    // The upper half of the product of limbs i and j has the weight 2 * 2^(51 (i + j + 1)).
-    BEZANT_KERNEL_INLINE static Five product(const Five& a, const Five& b) {
-        std::array<Word, 10> columns{};
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 5; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = 0; j < 5; ++j) add_high(columns[i + j + 1], a[i], b[j]);
-        }
-#pragma GCC unroll 10
-        for (unsigned i = 1; i < 10; ++i) columns[i] += columns[i];
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 5; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = 0; j < 5; ++j) add_low(columns[i + j], a[i], b[j]);
-        }
-        return fold(columns);
-    }
-    /// The product of two different limbs counts twice.
-    BEZANT_KERNEL_INLINE static Five square(const Five& a) {
-        std::array<Word, 10> columns{};
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 4; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = i + 1; j < 5; ++j) add_high(columns[i + j + 1], a[i], a[j]);
-        }
-#pragma GCC unroll 10
-        for (unsigned i = 2; i < 9; ++i) columns[i] += columns[i];
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 5; ++i) add_high(columns[2 * i + 1], a[i], a[i]);
-#pragma GCC unroll 5
-        for (unsigned i = 0; i < 4; ++i) {
-#pragma GCC unroll 5
-            for (unsigned j = i + 1; j < 5; ++j) add_low(columns[i + j], a[i], a[j]);
-        }
-#pragma GCC unroll 10
-        for (unsigned i = 1; i < 10; ++i) columns[i] += columns[i];
-#pragma GCC unroll 5
-        for (std::size_t i = 0; i < 5; ++i) add_low(columns[2 * i], a[i], a[i]);
-        return fold(columns);
-    }
 };
 
 }  // namespace
 
-constinit const KernelFunctions avx512_functions = functions_of<VectorField<Avx512Processor>>();
+constinit const KernelFunctions avx512_functions =
+    functions_of<VectorField<Avx512Processor<IfmaInstructions>>>();
 
 }  // namespace bezant::signatures
 

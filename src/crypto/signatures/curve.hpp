@@ -9,7 +9,7 @@
 #endif
 #define BEZANT_KERNEL_INLINE BEZANT_KERNEL_TARGET [[gnu::always_inline]] inline
 
-#include "crypto/signatures/limbs.hpp"
+#include "crypto/signatures/limb_bounds.hpp"
 
 namespace bezant::signatures {
 
@@ -28,7 +28,8 @@ constexpr Limbs root_of_minus_one{0x61b274a0ea0b0, 0x0d5a5fc8f189d, 0x7ef5e9cbd0
 /// Arithmetic on points -x^2 + y^2 = 1 + d x^2 y^2. `Field` calculates modulo p. It has the types
 /// Word (one 64-bit number a lane), Element (a number that can be multiplied) and Wide (a product,
 /// or a sum of a few, that has not been reduced); what each function does is said in
-/// scalar_field.hpp.
+/// scalar_field.hpp. The coordinates of a point are reduced numbers, and those of an addend can be
+/// multiplied.
 template <class Field>
 struct Curve {
     using Word = typename Field::Word;
@@ -46,9 +47,11 @@ struct Curve {
         Element sum, difference, t, z;
     };
 
+    /// Takes at most factor_max, and returns a reduced number.
     BEZANT_KERNEL_INLINE static Element multiply(const Element& a, const Element& b) {
         return Field::factor(Field::product(a, b));
     }
+    /// Takes at most factor_max, and returns a reduced number.
     BEZANT_KERNEL_INLINE static Element square(const Element& a) {
         return Field::factor(Field::square(a));
     }
@@ -81,8 +84,8 @@ struct Curve {
                           Field::factor(Field::minus(b, a)), Field::factor(h));
     }
 
-    /// add-2008-hwcd-3, which is right for all pairs of points. `has_z` is false for an addend
-    /// with Z = 1.
+    /// add-2008-hwcd-3, which is right for all pairs of points of the curve. For others it can give
+    /// Z = 0, as doubling can. `has_z` is false for an addend with Z = 1.
     template <bool with_t, bool has_z>
     BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add(Point& point, const Addend& addend) {
         const Wide a = Field::product(Field::difference(point.y, point.x), addend.difference);
@@ -143,8 +146,9 @@ struct Curve {
         return multiply(square_often(powers_of(a).long_one, 2), a);
     }
 
-    /// Returns the only representation below p.
+    /// Takes a reduced number, and returns its only representation below p, with limbs of 51 bits.
     BEZANT_KERNEL_TARGET static Element canonical(Element limbs) {
+        CHECK_LIMBS(limbs, reduced_max);
         carry(limbs);
         carry(limbs);
         // Adding 19 gives a carry out of the highest limb if the number is at least p.
@@ -166,6 +170,7 @@ struct Curve {
         limbs[0] += (limbs[4] >> limb_bits) * 19;
         limbs[4] &= limb_mask;
     }
+    /// Takes and returns a reduced number.
     BEZANT_KERNEL_INLINE static Element negative(const Element& a) {
         return Field::reduce(Field::minus(Field::widen(constant({})), Field::widen(a)));
     }
@@ -192,6 +197,7 @@ struct Curve {
         point.t = multiply(point.x, point.y);
         return is_root | is_other;
     }
+    /// Takes any limbs, and returns all bits set in the lanes that hold a multiple of p.
     BEZANT_KERNEL_INLINE static Word is_zero(const Wide& a) {
         const Element limbs = canonical(Field::reduce(a));
         return Field::is_zero(limbs[0] | limbs[1] | limbs[2] | limbs[3] | limbs[4]);

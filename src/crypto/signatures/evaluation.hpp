@@ -238,6 +238,14 @@ struct Evaluation {
                    : calculate_by_doubling(equations);
     }
 
+    /// Refuses the lanes with Z = 0, and sets their Z to 1. Only a key that is not on the curve
+    /// leads there, and a zero would spoil the inverses of all that share the inversion.
+    BEZANT_KERNEL_TARGET static void make_invertible(Candidate& candidate) {
+        const Word is_zero = C::is_zero(Field::widen(candidate.z));
+        candidate.z = Field::choose(is_zero, C::constant({1}), candidate.z);
+        candidate.is_on_curve &= ~is_zero;
+    }
+
     BEZANT_KERNEL_TARGET static void compare(std::span<const Equation> equations,
                                              const Candidate& candidate, const Element& inverse,
                                              std::span<bool> verdicts) {
@@ -254,7 +262,8 @@ struct Evaluation {
             verdicts[lane] = holds.lane[lane] != 0;
     }
 
-    /// Groups of lanes that share one inversion (Montgomery's method).
+    /// Groups of lanes that share one inversion (Montgomery's method). Equations share nothing
+    /// else, and no Z in it is 0, so each gets exactly the inverse that it would get alone.
     static constexpr std::size_t groups_max = 8;
 
     BEZANT_KERNEL_TARGET static void evaluate_groups(std::span<const Equation> equations,
@@ -264,6 +273,7 @@ struct Evaluation {
         const std::size_t count = (equations.size() + lanes - 1) / lanes;
         for (std::size_t i = 0; i < count; ++i) {
             candidates[i] = calculate(group(equations, i));
+            make_invertible(candidates[i]);
             products[i] = i == 0 ? candidates[i].z : C::multiply(products[i - 1], candidates[i].z);
         }
         Element inverse = C::inverse(products[count - 1]);

@@ -96,6 +96,7 @@ Limbs without_sign(const SignedLimbs& number, std::int64_t sign) {
 
 // There are at most 15 rounds, so the factors stay below 16 p.
 Limbs open_inverse(const Limbs& number) {
+    CHECK_LIMBS(number, limb_mask);
     int delta = 1;
     SignedLimbs f = modulus;
     auto g = std::bit_cast<SignedLimbs>(number);

@@ -5,8 +5,8 @@
 
 namespace bezant::signatures {
 
-/// Returns the inverse modulo p of a canonical number, or 0 for 0. The result is below 2 p, and can
-/// be multiplied. This is faster than a power, but its time depends on the number, so the number
+/// Returns the inverse modulo p of a canonical number, or 0 for 0. The result is reduced.
+/// This is faster than a power, but its time depends on the number, so the number
 /// must be no secret.
 [[nodiscard]] Limbs open_inverse(const Limbs& number);
 

@@ -9,8 +9,10 @@ namespace {
 
 /// Numbers modulo p side by side, of five limbs each. `Processor` defines what differs between
 /// processors: Word, how reduced numbers are multiplied, and how lanes are transposed.
+/// Bounds are those of each limb (limb_bounds.hpp).
 template <class Processor>
 struct VectorField : Processor {
+    static constexpr LimbBounds bounds = vector_bounds;
     using Word = typename Processor::Word;
     using Element = std::array<Word, 5>;
     using Wide = std::array<Word, 5>;
@@ -61,21 +63,69 @@ struct VectorField : Processor {
         }
     }
 
+    /// Takes and returns reduced numbers.
     BEZANT_KERNEL_INLINE static Element sum(const Element& a, const Element& b) {
-        return reduce(plus(a, b));
+        CHECK_LIMBS(a, reduced_max);
+        CHECK_LIMBS(b, reduced_max);
+        return reduce(added(a, b));
     }
+    /// Takes and returns reduced numbers.
     BEZANT_KERNEL_INLINE static Element difference(const Element& a, const Element& b) {
+        CHECK_LIMBS(a, reduced_max);
+        CHECK_LIMBS(b, reduced_max);
         return reduce(plus_multiple<2>(a, b));
     }
 
-    BEZANT_KERNEL_INLINE static Wide widen(const Element& a) { return a; }
+    /// Takes reduced numbers, and returns at most product_max.
+    BEZANT_KERNEL_INLINE static Wide product(const Element& a, const Element& b) {
+        CHECK_LIMBS(a, bounds.factor_max);
+        CHECK_LIMBS(b, bounds.factor_max);
+        return Processor::product(a, b);
+    }
+    /// Takes a reduced number, and returns at most product_max.
+    BEZANT_KERNEL_INLINE static Wide square(const Element& a) {
+        CHECK_LIMBS(a, bounds.factor_max);
+        return Processor::square(a);
+    }
+
+    /// Takes a reduced number, and returns it to be used like a product.
+    BEZANT_KERNEL_INLINE static Wide widen(const Element& a) {
+        CHECK_LIMBS(a, reduced_max);
+        return a;
+    }
+    /// Takes at most 2 product_max and product_max, and adds the limbs without a carry.
     BEZANT_KERNEL_INLINE static Wide plus(const Wide& a, const Wide& b) {
+        CHECK_LIMBS(a, 2 * bounds.product_max);
+        CHECK_LIMBS(b, bounds.product_max);
+        return added(a, b);
+    }
+    /// Takes at most 3 product_max and 2 product_max, and returns at most wide_max.
+    BEZANT_KERNEL_INLINE static Wide minus(const Wide& a, const Wide& b) {
+        CHECK_LIMBS(a, 3 * bounds.product_max);
+        CHECK_LIMBS(b, 2 * bounds.product_max);
+        return plus_multiple<1024>(a, b);
+    }
+
+    /// Takes at most wide_max, and returns a reduced number.
+    BEZANT_KERNEL_INLINE static Element factor(const Wide& a) {
+        CHECK_LIMBS(a, bounds.wide_max);
+        return reduce(a);
+    }
+    /// Takes any limbs, and returns a reduced number. All limbs at the same time give what they
+    /// have above 51 bits to the next one.
+    BEZANT_KERNEL_INLINE static Element reduce(const Wide& a) {
+        Element reduced;
+        const Word above = a[4] >> limb_bits;
+        reduced[0] = (a[0] & limb_mask) + above + (above << 1U) + (above << 4U);
+        for (unsigned i = 1; i < 5; ++i) reduced[i] = (a[i] & limb_mask) + (a[i - 1] >> limb_bits);
+        return reduced;
+    }
+
+private:
+    BEZANT_KERNEL_INLINE static Wide added(const Wide& a, const Wide& b) {
         Wide sum;
         for (unsigned i = 0; i < 5; ++i) sum[i] = a[i] + b[i];
         return sum;
-    }
-    BEZANT_KERNEL_INLINE static Wide minus(const Wide& a, const Wide& b) {
-        return plus_multiple<512>(a, b);
     }
     /// Returns a + factor p - b. No limb of b may be above that of factor p.
     template <std::uint64_t factor>
@@ -84,16 +134,6 @@ struct VectorField : Processor {
         difference[0] = a[0] + (limb_mask - 18) * factor - b[0];
         for (unsigned i = 1; i < 5; ++i) difference[i] = a[i] + limb_mask * factor - b[i];
         return difference;
-    }
-
-    BEZANT_KERNEL_INLINE static Element factor(const Wide& a) { return reduce(a); }
-    /// All limbs at the same time: each gives what it has above 51 bits to the next one.
-    BEZANT_KERNEL_INLINE static Element reduce(const Wide& a) {
-        Element reduced;
-        const Word above = a[4] >> limb_bits;
-        reduced[0] = (a[0] & limb_mask) + above + (above << 1U) + (above << 4U);
-        for (unsigned i = 1; i < 5; ++i) reduced[i] = (a[i] & limb_mask) + (a[i - 1] >> limb_bits);
-        return reduced;
     }
 };
 

@@ -10,60 +10,15 @@
 #include "crypto/reference_verification.hpp"
 #include "crypto/signatures/equations.hpp"
 #include "crypto/signatures/multiples.hpp"
-#include "tests/seeds.hpp"
+#include "tests/unit/crypto/signature_paths.hpp"
 #include "tests/unit/crypto/slow_ed25519.hpp"
 
 namespace bezant {
 namespace {
 
-template <class Fixed>
-Fixed random_fixed(Random& random) {
-    Fixed fixed;
-    for (Byte& byte : fixed.bytes) byte = static_cast<Byte>(random.below(256));
-    return fixed;
-}
-
-/// Checks that every kernel gives these verdicts, in whatever lanes the signatures are and however
-/// many are verified together.
-void expect_kernel_verdicts(std::vector<SignedHash> signatures, std::vector<bool> expected) {
-    for (const SignatureKernel kernel : available_signature_kernels()) {
-        for (std::size_t shift = 0; shift < 8; ++shift) {
-            ASSERT_EQ(verify_each(signatures, kernel), expected) << to_text(kernel);
-            std::ranges::rotate(signatures, signatures.begin() + 1);
-            std::rotate(expected.begin(), expected.begin() + 1, expected.end());
-        }
-        for (std::size_t size = 0; size < std::min<std::size_t>(signatures.size(), 20); ++size) {
-            const std::vector<bool> some(expected.begin(),
-                                         expected.begin() + static_cast<std::ptrdiff_t>(size));
-            ASSERT_EQ(verify_each(std::span{signatures}.first(size), kernel), some)
-                << size << " with " << to_text(kernel);
-        }
-    }
-}
-
-/// Checks that `verify` and all kernels give these verdicts, whichever keys have tables.
-void expect_verdicts(std::vector<SignedHash> signatures, const std::vector<bool>& expected) {
-    for (std::size_t i = 0; i < signatures.size(); ++i) {
-        const SignedHash& each = signatures[i];
-        ASSERT_EQ(verify(each.key, each.message.view(), each.signature), expected[i]) << i;
-    }
-    expect_kernel_verdicts(signatures, expected);
-    std::vector<std::unique_ptr<const KeyMultiples>> tables;
-    for (const std::size_t first : {0U, 1U}) {
-        SCOPED_TRACE(first == 0 ? "every second key has a table" : "all keys have tables");
-        for (std::size_t i = first; i < signatures.size(); i += 2)
-            signatures[i].multiples = tables.emplace_back(multiples_of(signatures[i].key)).get();
-        expect_kernel_verdicts(signatures, expected);
-    }
-}
-
-SignedHash random_signature(Random& random) {
-    SecretSeed seed;
-    for (Byte& byte : seed.writable()) byte = static_cast<Byte>(random.below(256));
-    const SigningKey key = SigningKey::from_seed(seed);
-    const auto message = random_fixed<Hash256>(random);
-    return {key.public_key(), message, key.sign(message.view())};
-}
+using test::expect_verdicts;
+using test::random_fixed;
+using test::random_signature;
 
 /// Changes one bit of key, message or signature.
 void alter(SignedHash& signature, Random& random) {
@@ -86,46 +41,6 @@ TEST(SignatureBatch, KernelsAgreeWithLibsodiumOnGoodAndAlteredSignatures) {
     }
     EXPECT_GT(std::ranges::count(expected, true), 50);
     EXPECT_GT(std::ranges::count(expected, false), 50);
-    expect_verdicts(signatures, expected);
-}
-
-/// Signs with a key and an R to which points of small order were added. For one of eight messages
-/// the equation without the cofactor holds nevertheless.
-SignedHash signature_of_mixed_order(Random& random, const test::SlowPoint& order8) {
-    const test::Number a =
-        test::number_of(random_fixed<Hash256>(random).view()) % test::group_order;
-    const test::Number r =
-        test::number_of(random_fixed<Hash256>(random).view()) % test::group_order;
-    SignedHash made;
-    made.key.bytes = encoded(a * test::slow_base + test::Number{random.below(8)} * order8);
-    made.message = random_fixed<Hash256>(random);
-    const auto encoded_r = encoded(r * test::slow_base + test::Number{random.below(8)} * order8);
-    Bytes hashed(encoded_r.begin(), encoded_r.end());
-    hashed.insert(hashed.end(), made.key.bytes.begin(), made.key.bytes.end());
-    hashed.insert(hashed.end(), made.message.bytes.begin(), made.message.bytes.end());
-    const test::Number k = test::number_of(sha512(hashed).view());
-    std::ranges::copy(encoded_r, made.signature.bytes.begin());
-    test::write_number((r + k * a) % test::group_order, std::span{made.signature.bytes}.last<32>());
-    return made;
-}
-
-TEST(SignatureBatch, KernelsAgreeWithTheSlowTwinOnPointsOfMixedOrder) {
-    // L times a point whose order is 8 L.
-    const std::array<Byte, 32> small{0xc7, 0x17, 0x6a, 0x70, 0x3d, 0x4d, 0xd8, 0x4f,
-                                     0xba, 0x3c, 0x0b, 0x76, 0x0d, 0x10, 0x67, 0x0f,
-                                     0x2a, 0x20, 0x53, 0xfa, 0x2c, 0x39, 0xcc, 0xc6,
-                                     0x4e, 0xc7, 0xfd, 0x77, 0x92, 0xac, 0x03, 0x7a};
-    const test::SlowPoint order8 = test::decoded(small).value();
-    ASSERT_EQ(test::Number{8} * order8, test::SlowPoint{});
-    ASSERT_NE(test::Number{4} * order8, test::SlowPoint{});
-    Random random{32};
-    std::vector<SignedHash> signatures;
-    std::vector<bool> expected;
-    for (std::size_t i = 0; i < 24 || std::ranges::count(expected, true) < 3; ++i) {
-        const SignedHash made = signature_of_mixed_order(random, order8);
-        signatures.push_back(made);
-        expected.push_back(test::slowly_verify(made.key, made.message.view(), made.signature));
-    }
     expect_verdicts(signatures, expected);
 }
 
@@ -164,31 +79,24 @@ TEST(SignatureBatch, TheSlowTwinAgreesWithLibsodium) {
 
 /// x/z and y/z as numbers.
 std::pair<test::Number, test::Number> coordinates(const signatures::Fraction& point) {
-    const auto number = [](const signatures::Limbs& limbs) {
-        test::Number sum = 0;
-        for (std::size_t i = limbs.size(); i-- > 0;)
-            sum = (sum << signatures::limb_bits) + limbs[i];
-        return test::in_field(sum);
-    };
-    const test::Number scale = test::inverse_in_field(number(point.z));
-    return {test::in_field(number(point.x) * scale), test::in_field(number(point.y) * scale)};
+    const test::Number scale = test::inverse_in_field(test::value_of(point.z));
+    return {test::in_field(test::value_of(point.x) * scale),
+            test::in_field(test::value_of(point.y) * scale)};
 }
 
 TEST(SignatureBatch, KernelsMultiplyTheBasePointAlike) {
-    std::vector kernels{&signatures::scalar_functions};
-#if defined(__x86_64__)
-    const auto available = available_signature_kernels();
-    if (available.size() > 1) kernels.push_back(&signatures::avx2_functions);
-    if (available.size() > 2) kernels.push_back(&signatures::avx512_functions);
-#endif
     Random random{35};
-    for (int i = 0; i < 20; ++i) {
-        const auto number = signatures::to_scalar(random_fixed<Hash512>(random));
-        const test::SlowPoint slow = test::number_of(number.view()) * test::slow_base;
+    // The digits of 16 and 496 are the largest that a table has.
+    std::vector<test::Number> numbers{0, 1, 16, 496, test::group_order - 1};
+    while (numbers.size() < 20) numbers.push_back(test::random_scalar(random));
+    for (const test::Number& each : numbers) {
+        signatures::Scalar number;
+        test::write_number(each, number.bytes);
+        const test::SlowPoint slow = each * test::slow_base;
         const test::Number scale = test::inverse_in_field(slow.z);
         const std::pair expected{test::in_field(slow.x * scale), test::in_field(slow.y * scale)};
-        for (const auto* kernel : kernels)
-            ASSERT_EQ(coordinates(kernel->multiply_base(number)), expected);
+        for (const auto& [name, kernel] : test::tested_kernels())
+            ASSERT_EQ(coordinates(kernel->multiply_base(number)), expected) << name;
     }
 }
 
@@ -216,6 +124,12 @@ TEST(SignatureBatchDeathTest, TheTableOfAnotherKeyStopsTheProgram) {
     const auto other = multiples_of(random_signature(random).key);
     signature.multiples = other.get();
     EXPECT_DEATH((void)verify_each({&signature, 1}), "a table belongs to its key");
+}
+
+// The two others run on every processor.
+TEST(SignatureBatch, TheAvx2KernelIsTestedOrThisSaysThatItIsNot) {
+    if (!test::has_avx2_kernel()) GTEST_SKIP() << "this processor cannot run the AVX2 kernel";
+    EXPECT_GE(test::tested_kernels().size(), 3U);
 }
 
 TEST(SignatureBatch, KernelsHaveNames) {

@@ -4,6 +4,7 @@
 #include <boost/multiprecision/cpp_int.hpp>
 #include <optional>
 
+#include "base/random.hpp"
 #include "crypto/ed25519.hpp"
 #include "crypto/hash.hpp"
 
@@ -39,6 +40,18 @@ inline void write_number(Number number, std::span<Byte> little_endian) {
         byte = static_cast<Byte>(number & 255U);
         number >>= 8;
     }
+}
+
+/// Returns the number that limbs of 51 bits stand for.
+inline Number value_of(const std::array<std::uint64_t, 5>& limbs) {
+    Number sum = 0;
+    for (std::size_t i = limbs.size(); i-- > 0;) sum = (sum << 51) + limbs[i];
+    return sum;
+}
+inline Number random_scalar(Random& random) {
+    Number number = 0;
+    for (int i = 0; i < 4; ++i) number = number << 64 | random.next();
+    return number % group_order;
 }
 
 /// A point in homogeneous coordinates.
