@@ -16,9 +16,12 @@
 #include <vector>
 
 #include "base/check.hpp"
+#include "base/hex.hpp"
+#include "storage/blob_check.hpp"
 #include "storage/folder_state.hpp"
 #include "storage/rocksdb_options.hpp"
 #include "storage/store_files.hpp"
+#include "storage/store_marks.hpp"
 #include "storage/table_errors.hpp"
 
 namespace bezant::storage {
@@ -72,8 +75,10 @@ OpenError system_fault(int error, const std::string& folder) {
 }
 
 /// RocksDB's status is only a hint: it may report a file that cannot be opened as corruption.
-OpenError explain(const rocksdb::Status& status, int system_error, const std::string& folder) {
-    if (system_error != 0) return system_fault(system_error, folder);
+OpenError explain(const rocksdb::Status& status, const StoreFiles& files,
+                  const std::string& folder) {
+    if (const int error = files.first_error()) return system_fault(error, folder);
+    if (const auto damage = files.first_damage()) return damaged(folder, *damage);
     if (status.IsIOError() && !status.IsPathNotFound()) return system_fault(EIO, folder);
     return damaged(folder, status.ToString());
 }
@@ -97,7 +102,7 @@ struct Database::Handle {
     std::unique_ptr<rocksdb::DB> database;
     std::vector<rocksdb::ColumnFamilyHandle*> families;  ///< null if the family does not exist
     bool is_torn = false;
-    bool is_changed = false;
+    bool is_writable = false;  ///< it was opened with write access, and accepted
     // While another thread writes: its result, and the state before.
     std::future<rocksdb::Status> writing;
     const rocksdb::Snapshot* before_writing = nullptr;
@@ -113,10 +118,10 @@ struct Database::Handle {
     Handle& operator=(const Handle&) = delete;
     ~Handle() {
         if (writing.valid()) (void)finish_write();
-        if (is_changed) mark_end();
+        const bool is_in_tables = is_writable && write_tables().ok();
         for (rocksdb::ColumnFamilyHandle* family : families)
             if (family != nullptr) (void)database->DestroyColumnFamilyHandle(family);
-        if (database) (void)database->Close();
+        if (database && database->Close().ok() && is_in_tables) mark_closed(folder);
     }
 
     [[nodiscard]] rocksdb::ColumnFamilyHandle* of(Family family) const {
@@ -124,8 +129,11 @@ struct Database::Handle {
     }
 
     /// Deletes all records of a family. The next opening creates the family again, empty.
-    [[nodiscard]] rocksdb::Status drop(Family family) const {
-        return database->DropColumnFamily(of(family));
+    [[nodiscard]] rocksdb::Status drop(Family family) {
+        const rocksdb::Status status = database->DropColumnFamily(of(family));
+        if (!status.ok()) return status;
+        return database->DestroyColumnFamilyHandle(
+            std::exchange(families[static_cast<std::size_t>(family)], nullptr));
     }
 
     [[nodiscard]] std::optional<OpenError> open() {
@@ -138,14 +146,16 @@ struct Database::Handle {
         chosen.statistics = table_errors;
         if (state.is_torn)
             chosen.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
+        files->begin_recovery(state.log_faults);
         const rocksdb::Status status = open(chosen);
-        if (status.ok()) return std::nullopt;
+        files->end_recovery();
+        if (status.ok()) return accept();
         if (status.IsNotSupported()) {
             return open_error(OpenFault::newer_format, folder,
                               "was written by a later version of Bezant: update Bezant, or "
                               "choose another folder");
         }
-        return explain(status, files->first_error(), folder);
+        return explain(status, *files, folder);
     }
 
     [[nodiscard]] rocksdb::Status write(rocksdb::WriteBatch& changes) const {
@@ -160,7 +170,6 @@ struct Database::Handle {
     [[nodiscard]] rocksdb::Status finish_write() {
         const rocksdb::Status status = writing.get();
         database->ReleaseSnapshot(std::exchange(before_writing, nullptr));
-        is_changed = is_changed || status.ok();
         return status;
     }
 
@@ -191,10 +200,18 @@ struct Database::Handle {
     }
 
     [[nodiscard]] OpenError fault(const rocksdb::Status& status) const {
-        return explain(status, files->first_error(), folder);
+        return explain(status, *files, folder);
     }
 
 private:
+    /// Checks what RocksDB does not check when it opens a store.
+    [[nodiscard]] std::optional<OpenError> accept() {
+        if (const auto damage = blob_damage(*database, folder)) return damaged(folder, *damage);
+        is_writable = options.access == Access::write;
+        if (is_writable) mark_open(folder);
+        return std::nullopt;
+    }
+
     [[nodiscard]] rocksdb::Status open(const rocksdb::DBOptions& chosen) {
         std::vector<std::string> names;
         if (is_database(folder)) {
@@ -228,11 +245,14 @@ private:
         return status;
     }
 
-    /// Writes an empty mark after the last write. Without it, damage to the last write would look
-    /// like a write that was cut off by a loss of power. The next opening ignores the mark.
-    void mark_end() const {
-        rocksdb::WriteBatch mark;
-        if (mark.PutLogData("end").ok()) (void)write(mark);
+    /// Moves the data of the logs into tables. Then the next opening has no log to read, and damage
+    /// to the last write cannot look like a write that a loss of power cut off.
+    [[nodiscard]] rocksdb::Status write_tables() const {
+        std::vector<rocksdb::ColumnFamilyHandle*> existing = families;
+        std::erase(existing, nullptr);
+        rocksdb::FlushOptions chosen;
+        chosen.allow_write_stall = true;  // so that it does not wait for compactions
+        return database->Flush(chosen, existing);
     }
 };
 
@@ -292,6 +312,8 @@ std::optional<Bytes> Database::get(Family family, ByteView key) const {
     const rocksdb::Status status = handle_->checked(
         handle_->database->Get(handle_->reading(), handle_->of(family), slice(key), &value));
     if (status.IsNotFound()) return std::nullopt;
+    if (status.IsCorruption() && family == Family::blocks && handle_->files->first_error() == 0)
+        fail("block " + to_hex_reversed(key) + " cannot be read: " + status.ToString());
     if (!status.ok()) end_program(handle_->options, handle_->fault(status));
     const ByteView bytes = view(value);
     return Bytes{bytes.begin(), bytes.end()};
@@ -341,6 +363,7 @@ Result<void, OpenError> Database::copy_to(const std::string& folder,
                                      "cannot be made (" + status.ToString() +
                                          "): check the disk and the folder's permissions")};
     }
+    mark_closed(folder);  // a checkpoint leaves out empty logs
     Handle copy{folder, handle_->options};
     if (auto fault = copy.open()) return unexpected{std::move(*fault)};
     for (const Family family : left_out) {
@@ -352,7 +375,6 @@ Result<void, OpenError> Database::copy_to(const std::string& folder,
 
 Result<void, StorageError> Database::write(Batch&& batch) {
     if (!handle_->write(batch.changes_->list).ok()) return unexpected{StorageError::write_failed};
-    handle_->is_changed = true;
     return {};
 }
 

@@ -77,6 +77,7 @@ public:
     /// Opens the database in this folder. With write access it is created if it does not exist.
     [[nodiscard]] static Result<Database, OpenError> open(const std::string& folder,
                                                           DatabaseOptions options = {});
+    /// With write access, moves the latest writes from the log into tables.
     ~Database();
     Database(Database&&) noexcept;
     Database& operator=(Database&&) noexcept;

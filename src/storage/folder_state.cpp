@@ -5,10 +5,13 @@
 #include <array>
 #include <filesystem>
 #include <fstream>
+#include <ranges>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "storage/log_state.hpp"
+#include "storage/store_marks.hpp"
 
 namespace bezant::storage {
 
@@ -25,28 +28,89 @@ bool is_of_beginning(const path& file) {
            std::ranges::any_of(beginnings, [&](auto begin) { return name.starts_with(begin); });
 }
 
+/// Returns the files of a folder. Logs are in the order of their numbers.
 std::vector<path> files_in(const std::string& folder) {
     std::vector<path> files;
     std::error_code failure;
     for (const auto& entry : std::filesystem::directory_iterator{folder, failure})
         files.push_back(entry.path());
-    std::ranges::sort(files);
+    std::ranges::sort(files, {},
+                      [](const path& file) { return std::pair{file.native().size(), file}; });
     return files;
 }
 
-/// Returns the path of the current manifest.
-path manifest_of(const std::string& folder) {
-    std::ifstream current{path{folder} / "CURRENT"};
-    std::string name;
-    std::getline(current, name);
-    return path{folder} / name;
+bool has_file_named(const std::vector<path>& files, std::string_view beginning) {
+    return std::ranges::any_of(
+        files, [&](const path& file) { return file.filename().string().starts_with(beginning); });
+}
+
+/// A file that cannot be reached for another reason is not missing.
+bool is_missing(const path& file) {
+    std::error_code failure;
+    return !std::filesystem::exists(file, failure) && !failure;
+}
+
+std::string invalid_record(const path& file) {
+    return "the file " + file.filename().string() + " has an invalid record";
+}
+
+bool is_manifest(const path& file) {
+    constexpr std::string_view beginning = "MANIFEST-";
+    const std::string name = file.filename().string();
+    return name.starts_with(beginning) &&
+           name.find_first_not_of("0123456789", beginning.size()) == std::string::npos;
+}
+
+std::optional<std::string> manifest_damage(const std::string& folder) {
+    if (is_missing(path{folder} / "CURRENT")) return missing_file("CURRENT");
+    const path manifest = manifest_of(folder);
+    // If CURRENT cannot be opened, RocksDB fails, and the system's error is reported.
+    if (!std::ifstream{path{folder} / "CURRENT"}) return std::nullopt;
+    if (!is_manifest(manifest)) return "the file CURRENT names no manifest";
+    if (is_missing(manifest)) return missing_file(manifest);
+    const LogState state = state_of_log(manifest.string());
+    if (state == LogState::damaged || (state == LogState::torn && is_marked_closed(folder)))
+        return invalid_record(manifest);
+    return std::nullopt;
+}
+
+/// Finds missing logs without their marks, too. RocksDB writes its options after it has created its
+/// first log, and has a log from then on.
+bool lacks_all_logs(const std::string& folder, const std::vector<path>& files) {
+    return has_file_named(files, "OPTIONS-") && std::ranges::none_of(files, is_log) &&
+           std::ranges::none_of(files, is_log_mark) && !is_marked_closed(folder);
+}
+
+/// Only the last write can be incomplete. Each recovery that was interrupted leaves a later log,
+/// but without changes.
+void check_logs(const std::vector<path>& files, FolderState& state) {
+    bool do_changes_follow = false;
+    for (const path& file : files | std::views::reverse) {
+        if (is_log_mark(file) && is_missing(log_of_mark(file)))
+            state.log_faults[log_of_mark(file).filename()] = missing_file(log_of_mark(file));
+        if (!is_log(file)) continue;
+        const LogState log = state_of_log(file.string());
+        if (log == LogState::damaged || (log == LogState::torn && do_changes_follow))
+            state.log_faults[file.filename()] = invalid_record(file);
+        else if (log == LogState::torn)
+            state.is_torn = true;
+        do_changes_follow = do_changes_follow || has_changes(file.string());
+    }
 }
 
 }  // namespace
 
+std::string missing_file(const path& file) {
+    return "the file " + file.filename().string() + " is missing";
+}
+
 bool is_database(const std::string& folder) {
     std::error_code failure;
-    return std::filesystem::exists(path{folder} / "CURRENT", failure);
+    if (std::filesystem::exists(path{folder} / "CURRENT", failure)) return true;
+    const std::vector<path> files = files_in(folder);
+    return std::ranges::any_of(files, is_manifest) &&
+           std::ranges::any_of(
+               files, [](const path& file) { return is_log(file) || file.extension() == ".sst"; });
 }
 
 std::optional<OpenError> make_folder(const std::string& folder) {
@@ -58,7 +122,7 @@ std::optional<OpenError> make_folder(const std::string& folder) {
                           "cannot be created or read (" + failure.message() +
                               "): choose a folder that this user can write to");
     }
-    // Without the file CURRENT, the store was never finished, so nothing can be lost.
+    // A store with only these files was never finished, so nothing can be lost.
     if (is_database(folder) || std::ranges::all_of(files_in(folder), is_of_beginning))
         return std::nullopt;
     return open_error(OpenFault::not_a_store, folder,
@@ -68,14 +132,11 @@ std::optional<OpenError> make_folder(const std::string& folder) {
 FolderState state_of_folder(const std::string& folder) {
     FolderState state;
     if (!is_database(folder)) return state;
-    const path manifest = manifest_of(folder);
-    if (state_of_log(manifest.string()) == LogState::damaged) state.damage = manifest.filename();
-    for (const path& file : files_in(folder)) {
-        if (file.extension() != ".log") continue;
-        const LogState log = state_of_log(file.string());
-        if (log == LogState::damaged) state.damage = file.filename();
-        state.is_torn = log == LogState::torn;  // names sort by time, so the last log decides
-    }
+    const std::vector<path> files = files_in(folder);
+    state.damage = manifest_damage(folder);
+    if (!state.damage && lacks_all_logs(folder, files))
+        state.damage = "its file NUMBER.log, which has the newest data, is missing";
+    check_logs(files, state);
     return state;
 }
 

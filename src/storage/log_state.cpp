@@ -7,6 +7,7 @@
 
 #include <bit>
 #include <boost/crc.hpp>
+#include <filesystem>
 #include <fstream>
 #include <optional>
 #include <utility>
@@ -21,6 +22,7 @@ namespace {
 constexpr std::size_t block_bytes = 32'768;
 constexpr std::size_t head_bytes = 7;
 constexpr std::size_t kind_place = 6;
+constexpr std::size_t empty_write_bytes = 12;  // a sequence number and a count
 constexpr Byte whole_write = 1;
 constexpr Byte first_of_write = 2;
 constexpr Byte last_of_write = 4;
@@ -57,6 +59,10 @@ bool begins_write(ByteView record) {
     return record[kind_place] == whole_write || record[kind_place] == first_of_write;
 }
 
+bool ends_write(ByteView record) {
+    return record[kind_place] == whole_write || record[kind_place] == last_of_write;
+}
+
 /// Checks a log block by block.
 class LogCheck {
 public:
@@ -66,6 +72,7 @@ public:
             const ByteView rest = block.subspan(at);
             if (const auto bytes = valid_record(rest)) {
                 is_damaged_ = is_torn_ && begins_write(rest);
+                is_in_write_ = !ends_write(rest);
                 at += *bytes;
                 continue;
             }
@@ -74,11 +81,13 @@ public:
             if (std::exchange(is_torn_, true)) return;
             at = next_valid_run(block, at + 1);
         }
+        // The file ends within the head of a record.
+        if (block.size() < block_bytes && at < block.size()) is_in_write_ = true;
     }
 
     [[nodiscard]] LogState state() const {
         if (is_damaged_) return LogState::damaged;
-        return is_torn_ ? LogState::torn : LogState::whole;
+        return is_torn_ || is_in_write_ ? LogState::torn : LogState::whole;
     }
 
 private:
@@ -99,6 +108,7 @@ private:
         return true;
     }
 
+    bool is_in_write_ = false;
     bool is_torn_ = false;
     bool is_damaged_ = false;
 };
@@ -114,6 +124,12 @@ LogState state_of_log(const std::string& file) {
         check.read(ByteView{block}.first(static_cast<std::size_t>(in.gcount())));
     }
     return check.state();
+}
+
+bool has_changes(const std::string& file) {
+    std::error_code failure;
+    const std::uintmax_t bytes = std::filesystem::file_size(file, failure);
+    return !failure && bytes > head_bytes + empty_write_bytes;
 }
 
 }  // namespace bezant::storage

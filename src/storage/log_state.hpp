@@ -18,4 +18,8 @@ enum class LogState : std::uint8_t {
 /// file.
 [[nodiscard]] LogState state_of_log(const std::string& file);
 
+/// Returns whether a change was written to a write-ahead log, completely or not. The empty write
+/// with which RocksDB begins a log after an incomplete one does not count.
+[[nodiscard]] bool has_changes(const std::string& file);
+
 }  // namespace bezant::storage

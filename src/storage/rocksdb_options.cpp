@@ -10,6 +10,8 @@
 #include <cstdarg>
 #include <utility>
 
+#include "storage/table_check.hpp"
+
 namespace bezant::storage {
 
 namespace {
@@ -19,10 +21,37 @@ constexpr double memory_filter_share = 0.02;
 constexpr std::uint64_t blob_bytes_min = 512;
 constexpr std::size_t address_bytes = 32;
 
+// RocksDB's defaults change between its versions. These three functions set all that decides the
+// form of the files, so that a store stays readable by RocksDB 7.8, whichever version writes it.
+
+void pin_format(rocksdb::BlockBasedTableOptions& table) {
+    table.format_version = table_version;
+    table.checksum = rocksdb::kXXH3;
+    table.data_block_index_type = rocksdb::BlockBasedTableOptions::kDataBlockBinarySearch;
+    table.optimize_filters_for_memory = false;
+}
+
+void pin_format(rocksdb::ColumnFamilyOptions& family) {
+    // Hashes, keys and signatures cannot be compressed.
+    family.compression = rocksdb::kNoCompression;
+    family.bottommost_compression = rocksdb::kNoCompression;
+    family.blob_compression_type = rocksdb::kNoCompression;
+    family.level_compaction_dynamic_level_bytes = false;
+}
+
+/// storage/log_state.cpp reads only plain records.
+void pin_format(rocksdb::DBOptions& store) {
+    store.wal_compression = rocksdb::kNoCompression;
+    store.recycle_log_file_num = 0;
+    store.track_and_verify_wals_in_manifest = false;
+    store.write_dbid_to_manifest = false;
+}
+
 /// Filters and indices are loaded in parts and share the cache, so memory stays bounded no matter
 /// how many coins there are.
 rocksdb::BlockBasedTableOptions table_options(std::shared_ptr<rocksdb::Cache> cache) {
     rocksdb::BlockBasedTableOptions table;
+    pin_format(table);
     table.block_cache = std::move(cache);
     table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(bloom_bits_per_key));
     table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
@@ -56,6 +85,7 @@ std::optional<Family> family_named(std::string_view name) {
 rocksdb::ColumnFamilyOptions family_options(Family family, const DatabaseOptions& chosen,
                                             std::shared_ptr<rocksdb::Cache> cache) {
     rocksdb::ColumnFamilyOptions options;
+    pin_format(options);
     options.table_factory.reset(
         rocksdb::NewBlockBasedTableFactory(table_options(std::move(cache))));
     // Look-ups of coins and addresses also search the latest writes in memory. These filters speed
@@ -69,8 +99,6 @@ rocksdb::ColumnFamilyOptions family_options(Family family, const DatabaseOptions
     if (family == Family::coins)
         options.memtable_insert_with_hint_prefix_extractor.reset(
             rocksdb::NewFixedPrefixTransform(0));
-    // Hashes, keys and signatures cannot be compressed.
-    options.compression = rocksdb::kNoCompression;
     // Blocks and undo data are written once and read as a whole, so compaction should not move them
     // through the levels.
     options.enable_blob_files = family == Family::blocks || family == Family::undo;
@@ -83,6 +111,7 @@ rocksdb::ColumnFamilyOptions family_options(Family family, const DatabaseOptions
 
 rocksdb::DBOptions database_options(const DatabaseOptions& chosen) {
     rocksdb::DBOptions options;
+    pin_format(options);
     options.create_if_missing = true;
     options.create_missing_column_families = true;
     options.paranoid_checks = true;

@@ -5,9 +5,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
+#include <filesystem>
 #include <utility>
 
+#include "storage/store_marks.hpp"
 #include "storage/table_check.hpp"
 
 namespace bezant::storage {
@@ -94,6 +97,11 @@ int StoreFiles::lock(Access access) {
     return access == Access::read && errno == ENOENT ? 0 : errno;
 }
 
+void StoreFiles::begin_recovery(LogFaults faults) {
+    log_faults_ = std::move(faults);
+    is_recovering_ = true;
+}
+
 IOStatus StoreFiles::note_error(IOStatus status) {
     const int error = errno;
     int none = 0;
@@ -101,9 +109,22 @@ IOStatus StoreFiles::note_error(IOStatus status) {
     return status;
 }
 
+IOStatus StoreFiles::note_damage(const std::string& what) {
+    const std::scoped_lock held{damage_mutex_};
+    if (!first_damage_) first_damage_ = what;
+    return IOStatus::Corruption(what);
+}
+
+std::optional<std::string> StoreFiles::first_damage() const {
+    const std::scoped_lock held{damage_mutex_};
+    return first_damage_;
+}
+
 IOStatus StoreFiles::NewSequentialFile(const std::string& name, const rocksdb::FileOptions& options,
                                        std::unique_ptr<rocksdb::FSSequentialFile>* file,
                                        IODebugContext* debug) {
+    const auto fault = log_faults_.find(std::filesystem::path{name}.filename());
+    if (is_recovering_ && fault != log_faults_.end()) return note_damage(fault->second);
     return note_error(target()->NewSequentialFile(name, options, file, debug));
 }
 
@@ -112,7 +133,10 @@ IOStatus StoreFiles::NewRandomAccessFile(const std::string& name,
                                          std::unique_ptr<rocksdb::FSRandomAccessFile>* file,
                                          IODebugContext* debug) {
     auto status = note_error(target()->NewRandomAccessFile(name, options, file, debug));
-    if (!status.ok() || !name.ends_with(".sst")) return status;
+    if (!name.ends_with(".sst")) return status;
+    // RocksDB would try another extension, and report that name.
+    if (status.IsPathNotFound()) return note_damage(missing_file(name));
+    if (!status.ok()) return status;
     std::uint64_t bytes = 0;
     if (GetFileSize(name, {}, &bytes, debug).ok() && has_fatal_damage(**file, bytes))
         return IOStatus::Corruption("the properties of a table are invalid", name);
@@ -124,9 +148,38 @@ IOStatus StoreFiles::NewWritableFile(const std::string& name, const rocksdb::Fil
                                      IODebugContext* debug) {
     auto status = note_error(target()->NewWritableFile(name, options, file, debug));
     // Files outside the folder belong to a copy, whose errors do not concern the store.
-    if (status.ok() && name.starts_with(folder_ + "/"))
-        *file = std::make_unique<WrittenFile>(std::move(*file), write_failed_);
+    if (!status.ok() || !name.starts_with(folder_ + "/")) return status;
+    *file = std::make_unique<WrittenFile>(std::move(*file), write_failed_);
+    return is_log(name) ? mark_log(name) : status;
+}
+
+/// The folder is synced first, so that no loss of power leaves the mark without its log. RocksDB
+/// syncs it again with the first write to the log.
+IOStatus StoreFiles::mark_log(const std::string& log) {
+    std::unique_ptr<rocksdb::FSDirectory> folder;
+    if (auto opened = NewDirectory(folder_, {}, &folder, nullptr); !opened.ok()) return opened;
+    if (auto synced = note_error(folder->Fsync({}, nullptr)); !synced.ok()) return synced;
+    if (auto closed = note_error(folder->Close({}, nullptr)); !closed.ok()) return closed;
+    std::unique_ptr<rocksdb::FSWritableFile> mark;
+    const IOStatus made =
+        note_error(target()->NewWritableFile(mark_of_log(log), {}, &mark, nullptr));
+    return made.ok() ? note_error(mark->Close({}, nullptr)) : made;
+}
+
+IOStatus StoreFiles::GetChildren(const std::string& folder, const IOOptions& options,
+                                 std::vector<std::string>* names, IODebugContext* debug) {
+    IOStatus status = target()->GetChildren(folder, options, names, debug);
+    std::error_code ignored;
+    if (!is_recovering_ || !std::filesystem::equivalent(folder, folder_, ignored)) return status;
+    for (const auto& [log, fault] : log_faults_)
+        if (std::ranges::find(*names, log) == names->end()) names->push_back(log);
     return status;
+}
+
+IOStatus StoreFiles::DeleteFile(const std::string& name, const IOOptions& options,
+                                IODebugContext* debug) {
+    if (is_log(name)) (void)target()->DeleteFile(mark_of_log(name), options, debug);
+    return target()->DeleteFile(name, options, debug);
 }
 
 IOStatus StoreFiles::NewDirectory(const std::string& name, const IOOptions& options,

@@ -6,9 +6,13 @@
 #include <atomic>
 #include <functional>
 #include <memory>
+#include <mutex>
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "storage/database.hpp"
+#include "storage/folder_state.hpp"
 
 namespace bezant::storage {
 
@@ -18,6 +22,8 @@ namespace bezant::storage {
 /// other names: a file that cannot be opened because too many are open is "corruption". And once a
 /// write has failed, RocksDB fails an assertion at the next access. So the owner of the store is
 /// called at once, from any thread, and its function must not return.
+///
+/// It also keeps a mark beside each log (storage/store_marks.hpp).
 class StoreFiles final : public rocksdb::FileSystemWrapper {
 public:
     using WriteFailed = std::function<void(int error)>;
@@ -35,6 +41,15 @@ public:
     /// Returns the system's first error, or 0 if there was none. Missing files do not count.
     [[nodiscard]] int first_error() const { return first_error_; }
 
+    /// Returns why the first file was refused that is missing or has lost data, if there was one.
+    [[nodiscard]] std::optional<std::string> first_damage() const;
+
+    /// Until `end_recovery`, these logs are listed even if they are missing, and opening one fails
+    /// with its fault. So RocksDB refuses the store if it needs one of them, and only then. Must be
+    /// called once, before RocksDB uses the files.
+    void begin_recovery(LogFaults faults);
+    void end_recovery() { is_recovering_ = false; }
+
     [[nodiscard]] const char* Name() const override { return "bezant.StoreFiles"; }
 
     rocksdb::IOStatus NewSequentialFile(const std::string& name,
@@ -51,6 +66,11 @@ public:
     rocksdb::IOStatus NewDirectory(const std::string& name, const rocksdb::IOOptions& options,
                                    std::unique_ptr<rocksdb::FSDirectory>* folder,
                                    rocksdb::IODebugContext* debug) override;
+    rocksdb::IOStatus GetChildren(const std::string& folder, const rocksdb::IOOptions& options,
+                                  std::vector<std::string>* names,
+                                  rocksdb::IODebugContext* debug) override;
+    rocksdb::IOStatus DeleteFile(const std::string& name, const rocksdb::IOOptions& options,
+                                 rocksdb::IODebugContext* debug) override;
     /// Does nothing: `lock` has already locked the store.
     rocksdb::IOStatus LockFile(const std::string& name, const rocksdb::IOOptions& options,
                                rocksdb::FileLock** lock, rocksdb::IODebugContext* debug) override;
@@ -59,10 +79,16 @@ public:
 
 private:
     rocksdb::IOStatus note_error(rocksdb::IOStatus status);
+    rocksdb::IOStatus note_damage(const std::string& what);
+    rocksdb::IOStatus mark_log(const std::string& log);
 
     std::string folder_;
     WriteFailed write_failed_;
+    LogFaults log_faults_;
+    std::atomic<bool> is_recovering_ = false;
     std::atomic<int> first_error_ = 0;
+    mutable std::mutex damage_mutex_;
+    std::optional<std::string> first_damage_;
     int lock_ = -1;
 };
 

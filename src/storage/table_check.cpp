@@ -11,7 +11,6 @@ namespace bezant::storage {
 namespace {
 
 constexpr std::size_t footer_bytes = 53;
-constexpr std::uint32_t table_version = 5;
 constexpr std::size_t bytes_after_block = 5;
 constexpr Byte hash_index_bit = 0x80;  // of a block's last byte
 

@@ -49,14 +49,17 @@ class DiskTest(ProgramTest):
         return bezant("wallet", "create", "my.bzw", "--network", "local", "--password-file", "password",
                       folder=self.folder, **options)
 
-    def make_store(self, *flags, blocks=40):
-        """Makes a store with blocks both in a table and in the log, and with a wallet's records."""
+    def make_store(self, *flags, blocks=40, crashes=False):
+        """Makes a store with blocks and a wallet's records. After a crash, half of the blocks are only in the log."""
         self.assertEqual(self.make_wallet().returncode, GOOD)
-        for _ in range(2):
+        for is_last in (False, True):
             node = self.start("--wallet", self.folder / "my.bzw", *flags)
             own = self.call("getnewaddress").stdout.strip()
             self.assertEqual(self.call("generatetoaddress", blocks, own).returncode, GOOD)
-            self.assertEqual(node.stop(), GOOD)
+            if crashes and is_last:
+                node.kill()
+            else:
+                self.assertEqual(node.stop(), GOOD)
         return 2 * blocks
 
 
@@ -135,7 +138,7 @@ class DamagedDiskTest(DiskTest):
 
     def test_a_damaged_log_is_refused_and_not_changed(self):
         """To go on would lose all records after the damage, including those of the wallet."""
-        self.make_store()
+        self.make_store(crashes=True)
         log = max((self.data / "store").glob("*.log"), key=lambda file: file.stat().st_size)
         content = bytearray(log.read_bytes())
         content[len(content) // 2] ^= 1
@@ -144,6 +147,54 @@ class DamagedDiskTest(DiskTest):
         self.assertEqual(node.process.wait(60), INPUT)
         self.assertIn("is damaged", node.log())
         self.assertEqual(log.read_bytes(), content)
+
+    def test_a_damaged_block_is_named_when_it_is_read(self):
+        """A start reads no block, so the node finds the damage later. `verify` finds it at once."""
+        self.make_store()
+        node = self.start()
+        block = self.call("getblockhash", 20).stdout.strip()
+        content = bytes.fromhex(self.call("getblock", block, 0).stdout)
+        self.assertEqual(node.stop(), GOOD)
+        file, = (file for file in (self.data / "store").iterdir() if content in file.read_bytes())
+        file.write_bytes(file.read_bytes().replace(content, content[:-1] + bytes([content[-1] ^ 1])))
+        checked = bezant("verify", self.data)
+        self.assertEqual(checked.returncode, INPUT)
+        self.assertIn("is damaged", checked.stderr)
+        node = self.start()
+        self.assertNotEqual(self.call("getblock", block).returncode, GOOD)
+        self.assertEqual(node.process.wait(60), INPUT)
+        self.assertIn(f"is damaged (block {block} cannot be read", node.log())
+
+
+class MissingFileTest(DiskTest):
+    def files_needed(self, height):
+        """Removes each file in turn. Either `verify` and the node name it, or both have all blocks. Returns the
+        extensions of the files that they name."""
+        store = self.data / "store"
+        whole = shutil.copytree(store, self.folder / "whole")
+        needed = set()
+        for file in sorted(whole.iterdir()):
+            shutil.rmtree(store)
+            shutil.copytree(whole, store, ignore=shutil.ignore_patterns(file.name))
+            checked = bezant("verify", self.data)
+            if checked.returncode == GOOD:
+                self.assertRegex(checked.stdout, rf"height +{height}\n", file.name)
+                node = self.start()
+                self.assertEqual(self.call("getblockcount").stdout.strip(), str(height), file.name)
+                self.assertEqual(node.stop(), GOOD)
+                continue
+            node = self.start(waits=False)
+            self.assertEqual((checked.returncode, node.process.wait(60)), (INPUT, INPUT), file.name)
+            for text in (checked.stderr, node.log()):
+                self.assertIn(f"is damaged (the file {file.name} is missing)", text)
+            needed.add(file.suffix)
+        return needed
+
+    def test_after_a_stop(self):
+        self.assertEqual(self.files_needed(self.make_store("--index", blocks=5)), {"", ".sst"})
+
+    def test_after_a_crash(self):
+        self.assertEqual(self.files_needed(self.make_store("--index", blocks=5, crashes=True)), {"", ".sst", ".log"})
 
 
 class OtherDiskTest(DiskTest):

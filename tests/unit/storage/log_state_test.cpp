@@ -13,6 +13,7 @@
 #include "storage/log_state.hpp"
 #include "tests/seeds.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/unit/storage/crashed_copy.hpp"
 
 namespace bezant::storage {
 namespace {
@@ -36,41 +37,44 @@ void write(const std::string& file, ByteView bytes) {
 class Log : public testing::Test {
 protected:
     /// Creates a store with this many writes in its log, some of them longer than one of its
-    /// blocks.
+    /// blocks. A short write follows them.
     void make_store(int writes) {
-        auto database = Database::open(store).value();
+        auto database = Database::open(running).value();
         for (int i = 0; i < writes; ++i) {
             const bool is_last = i + 1 == writes;
             Bytes value(is_last || random.below(3) == 0 ? 150'000 : 50 + random.below(500));
             for (Byte& byte : value) byte = static_cast<Byte>(random.below(256));
             Database::Batch batch{database};
             batch.put(Family::coins, as_bytes(std::to_string(i)), value);
-            before_last = is_last ? std::filesystem::file_size(log()) : 0;
+            before_last = is_last ? std::filesystem::file_size(log_of(running)) : 0;
             ASSERT_TRUE(database.write(std::move(batch)));
         }
-        after_last = std::filesystem::file_size(log());
+        after_last = std::filesystem::file_size(log_of(running));
+        Database::Batch batch{database};
+        batch.put(Family::bans, as_bytes("end"), {});
+        ASSERT_TRUE(database.write(std::move(batch)));
+        test::copy_as_crashed(running, store);
     }
     /// Creates a new store whose first write ends at this byte of the log. Two short writes follow.
     void make_store_with_first_write_up_to(std::size_t end) {
         constexpr std::size_t bytes_beside_value = 26;
-        std::filesystem::remove_all(store);
-        auto database = Database::open(store, {.synced = false}).value();
+        std::filesystem::remove_all(running);
+        auto database = Database::open(running, {.synced = false}).value();
         const auto put = [&](std::string_view key, std::size_t bytes) {
             Database::Batch batch{database};
             batch.put(Family::coins, as_bytes(key), Bytes(bytes, 1));
             ASSERT_TRUE(database.write(std::move(batch)));
         };
         put("0", end - bytes_beside_value);
-        ASSERT_EQ(std::filesystem::file_size(log()), end);
+        ASSERT_EQ(std::filesystem::file_size(log_of(running)), end);
         put("1", 10);
         put("2", 10);
+        test::copy_as_crashed(running, store);
     }
-    [[nodiscard]] std::string log() const {
-        std::vector<std::string> logs;
-        for (const auto& entry : std::filesystem::directory_iterator{store})
-            if (entry.path().extension() == ".log") logs.push_back(entry.path());
-        return std::ranges::max(logs);
+    [[nodiscard]] static std::string log_of(const std::string& where) {
+        return where + "/" + test::names_in(where, ".log").back();
     }
+    [[nodiscard]] std::string log() const { return log_of(store); }
     [[nodiscard]] LogState state_of(ByteView bytes) const {
         write(folder.file("copy"), bytes);
         return state_of_log(folder.file("copy"));
@@ -79,12 +83,13 @@ protected:
 
     Random random{1};
     const TemporaryFolder folder;
-    const std::string store = folder.file("store");
-    std::size_t before_last = 0;  ///< where the last write begins
+    const std::string running = folder.file("running");
+    const std::string store = folder.file("store");  ///< what a crash leaves of `running`
+    std::size_t before_last = 0;                     ///< where the last write begins
     std::size_t after_last = 0;
 };
 
-TEST_F(Log, IsWholeAfterClosing) {
+TEST_F(Log, IsWholeBetweenTwoWrites) {
     make_store(8);
     EXPECT_EQ(state_of_log(log()), LogState::whole);
 }
@@ -143,6 +148,12 @@ TEST_F(Log, IsAtMostTornIfItIsCutOffAnywhere) {
         const std::size_t size = random.below(sound.size());
         EXPECT_NE(state_of(ByteView{sound}.first(size)), LogState::damaged) << size << " bytes";
     }
+}
+
+TEST_F(Log, IsTornIfItEndsBetweenTwoRecordsOfAWrite) {
+    make_store(1);
+    EXPECT_EQ(state_of(ByteView{read(log())}.first(block_bytes)), LogState::torn);
+    EXPECT_EQ(state_of(ByteView{read(log())}.first(after_last + 3)), LogState::torn);
 }
 
 TEST_F(Log, IsTornIfPagesOfTheLastWriteAreMissing) {

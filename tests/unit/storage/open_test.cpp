@@ -126,7 +126,7 @@ TEST(OpeningAStore, ThatWasNeverFinishedIsCreatedAgain) {
     make_store(folder.file("store"));
     for (const auto& entry : std::filesystem::directory_iterator{folder.file("store")}) {
         const std::string name = entry.path().filename();
-        if (name == "CURRENT" || name.ends_with(".log") || name.ends_with(".sst"))
+        if (name == "CURRENT" || entry.path().has_extension())
             std::filesystem::remove(entry.path());
     }
     make_store(folder.file("store"));

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-// A damaged table is reported, and does not end the program at an assertion of RocksDB.
+// Tables have one format. A damaged one is reported, and does not end the program at an assertion
+// of RocksDB.
 #include <gtest/gtest.h>
+#include <rocksdb/sst_file_reader.h>
 
 #include <filesystem>
 #include <fstream>
 
+#include "ledger/codec.hpp"
 #include "storage/database.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -19,7 +22,6 @@ std::filesystem::path make_table(const std::string& store) {
         batch.put(Family::coins, as_bytes("key"), as_bytes("value"));
         EXPECT_TRUE(database.write(std::move(batch)));
     }
-    EXPECT_TRUE(Database::open(store)) << "it turns the log into a table";
     for (const auto& entry : std::filesystem::directory_iterator{store})
         if (entry.path().extension() == ".sst") return entry.path();
     return {};
@@ -36,6 +38,24 @@ std::optional<OpenFault> fault_of_reading(const std::string& store) {
     if (!database) return database.error().fault;
     const auto read = database->read_all();
     return read ? std::nullopt : std::optional{read.error().fault};
+}
+
+// RocksDB 7.8 cannot read what 9.10 writes by default.
+TEST(Table, HasTheSameFormatWithAnyVersionOfRocksDb) {
+    const test::TemporaryFolder folder;
+    const auto table = make_table(folder.file("store"));
+    std::ifstream file{table, std::ios::binary};
+    file.seekg(-53, std::ios::end);
+    const Bytes footer{std::istreambuf_iterator<char>{file}, {}};
+    Decoder in{footer};
+    EXPECT_EQ(in.u8("kind of checksum"), 4) << "XXH3";
+    (void)in.raw(40, "positions");
+    EXPECT_EQ(in.u32("version"), 5U);
+
+    rocksdb::SstFileReader reader{rocksdb::Options{}};
+    ASSERT_TRUE(reader.Open(table).ok());
+    EXPECT_EQ(reader.GetTableProperties()->compression_name, "NoCompression");
+    EXPECT_EQ(reader.GetTableProperties()->filter_policy_name, "bloomfilter");
 }
 
 TEST(Table, IsDamagedIfItsPropertiesAnnounceAHashIndex) {
