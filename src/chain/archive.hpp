@@ -227,6 +227,8 @@ public:
 
     /// Reads a known body into memory, if it is not there.
     void load(BlockIndex block);
+    /// Reads this owner's coins from the storage into memory. Linear in all stored coins.
+    [[nodiscard]] std::vector<CoinIndex> load_coins_of(const PublicKeyHash& owner);
 
     /// What a valid block does to the coins, as check_block gives it. Its body must be in memory,
     /// and the block above the window's edge.

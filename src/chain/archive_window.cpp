@@ -46,6 +46,15 @@ void Archive::load(BlockIndex block) {
     facts_.add_body(block, std::move(body));
 }
 
+std::vector<CoinIndex> Archive::load_coins_of(const PublicKeyHash& owner) {
+    std::vector<CoinIndex> coins;
+    stored_->each_coin([&](const OutPoint& outpoint, const Coin& coin) {
+        if (coin.output.owner == owner) coins.push_back(name_coin(outpoint));
+        return true;
+    });
+    return coins;
+}
+
 /// The index of a coin, which is read from the storage if it is there, and new otherwise.
 CoinIndex Archive::name_coin(const OutPoint& outpoint) {
     const auto known = find_coin(outpoint);

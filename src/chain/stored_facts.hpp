@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -30,6 +31,9 @@ public:
     /// ancestor.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(
         const BlockHash& hash) const = 0;
+    /// Visits the coins that are unspent after the stored tip, until `visit` returns false.
+    virtual void each_coin(
+        const std::function<bool(const OutPoint& outpoint, const Coin& coin)>& visit) const = 0;
 };
 
 }  // namespace bezant

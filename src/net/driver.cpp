@@ -11,6 +11,7 @@
 #include "net/entropy.hpp"
 #include "net/spawn.hpp"
 #include "net/wall_clock.hpp"
+#include "node/limits.hpp"
 #include "node/messages/message_codec.hpp"
 
 namespace bezant::net {
@@ -19,6 +20,11 @@ namespace {
 
 /// Longest time for which changes may stay unwritten during the initial download.
 constexpr Duration unsynced_time_max = seconds(1);
+
+/// Memory of blocks and coins that calls may read from the store before unused facts are forgotten.
+constexpr std::size_t loaded_bytes_max = forgetting_bytes_min / 4;
+/// Memory of a coin whose transaction is not in memory (chain/coin_table.hpp).
+constexpr std::size_t loaded_coin_bytes = 120;
 
 /// One processor is left to the event loop, which helps to verify.
 unsigned default_checking_threads() {
@@ -102,7 +108,7 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
                 const auto known = archive().transactions().find(payment);
                 return known && participant().is_awaited(*known, peer);
             },
-        .find_coin = [this](const OutPoint& outpoint) { return find_coin(outpoint); }};
+        .find_coin = [this](const OutPoint& outpoint) { return load_coin(outpoint); }};
 }
 
 void Driver::begin(PeerLinks& links) {
@@ -174,20 +180,42 @@ void Driver::end_record() {
     if (recorder_) recorder_->end();
 }
 
+/// Forgets unused facts if there are many. The participant does so only after an event, and any
+/// number of calls may come before the next one.
+void Driver::make_room() {
+    CHECK(!handling_, "facts are added between two events");
+    if (loaded_bytes_ < loaded_bytes_max && !participant().is_forgetting_due()) return;
+    flush();
+    if (recorder_) recorder_->record_forgetting();
+    participant_->forget_unused();
+    loaded_bytes_ = 0;
+}
+
 void Driver::load(BlockIndex block) {
     if (archive().is_loaded(block)) return;
-    CHECK(!handling_, "facts are added between two events");
+    make_room();
     if (recorder_) recorder_->record_load(archive().blocks()[block].hash);
+    const std::size_t before = archive().transactions().known_memory_bytes();
     participant_->facts().load(block);
+    loaded_bytes_ += archive().transactions().known_memory_bytes() - before;
 }
 
 TransactionIndex Driver::add_transaction(Transaction transaction) {
-    CHECK(!handling_, "facts are added between two events");
+    make_room();
     if (recorder_) recorder_->record_transaction(transaction);
     return participant_->facts().add_transaction(std::move(transaction));
 }
 
 std::optional<CoinIndex> Driver::find_coin(const OutPoint& outpoint) {
+    if (const auto known = archive().coins().find(outpoint)) return known;
+    make_room();
+    const auto coin = load_coin(outpoint);
+    if (coin) loaded_bytes_ += loaded_coin_bytes;
+    return coin;
+}
+
+/// Forgets nothing. Reading ahead needs no more, because an event follows.
+std::optional<CoinIndex> Driver::load_coin(const OutPoint& outpoint) {
     if (const auto known = archive().coins().find(outpoint)) return known;
     CHECK(!handling_, "facts are added between two events");
     if (recorder_) recorder_->record_coin_search(outpoint);

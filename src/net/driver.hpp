@@ -47,7 +47,8 @@ struct DriverOptions {
 /// are notified only of what is on the disk.
 class Driver final : public PeerEvents, private Effects {
 public:
-    /// Opens the store and loads the participant. The time it takes grows with the ledger.
+    /// Opens the store and loads the participant. The time it takes grows with the number of
+    /// blocks.
     [[nodiscard]] static Result<std::unique_ptr<Driver>, StartError> open(
         const boost::asio::any_io_executor& executor, const Parameters& parameters,
         const SigningKey& miner_key, DriverOptions options);
@@ -78,7 +79,8 @@ public:
         participant_->storage().remove_companion(companion);
     }
 
-    // These add facts to the archive that others than the participant need; see RunningNode.
+    // These add facts to the archive that others than the participant need; see RunningNode. Each
+    // may first forget the facts of earlier calls.
     void load(BlockIndex block);
     TransactionIndex add_transaction(Transaction transaction);
     std::optional<CoinIndex> find_coin(const OutPoint& outpoint);
@@ -119,6 +121,8 @@ private:
     void take_block(PeerId peer, NewBlock block);
     void take_payment(PeerId peer, NewPayment payment);
     [[nodiscard]] bool is_body_wanted(BlockIndex block) const;
+    [[nodiscard]] std::optional<CoinIndex> load_coin(const OutPoint& outpoint);
+    void make_room();
     void flush_later();
     void write_begins();
     void notify_listeners();
@@ -151,6 +155,8 @@ private:
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;
     bool will_flush_ = false;
+    /// Memory of the blocks and coins that calls have read since `make_room` last forgot.
+    std::size_t loaded_bytes_ = 0;
 
     std::optional<ReadAhead> read_ahead_;
     Lifetime lifetime_;

@@ -91,12 +91,12 @@ public:
 
     [[nodiscard]] virtual const Participant& participant() const = 0;
     /// The facts that are in memory. Indices of transactions and coins are valid until the caller
-    /// returns to the event loop.
+    /// returns to the event loop, handles an event, or brings other facts into memory.
     [[nodiscard]] virtual const Archive& archive() const = 0;
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) = 0;
-    // The next four bring facts into memory. They must not be called from a listener.
+    // The next four bring facts into memory and may forget others. No listener may call them.
     /// Loads the body of a known block.
     virtual void load(BlockIndex block) = 0;
     virtual TransactionIndex add_transaction(Transaction transaction) = 0;

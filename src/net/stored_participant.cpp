@@ -139,6 +139,11 @@ void StoredParticipant::flush() {
     if (write_done_) write_done_();
 }
 
+void StoredParticipant::forget_unused() {
+    flush();
+    participant_->forget_unused();
+}
+
 void StoredParticipant::begin_write() {
     if (finish_write() && write_done_) write_done_();
     const BlockIndex tip = participant_->chain().tip();

@@ -37,7 +37,7 @@ struct ParticipantStart {
 /// world (net/driver.hpp) or from a record (net/record/replay.hpp).
 class StoredParticipant {
 public:
-    /// Loads the stored ledger. The time it takes grows with the ledger.
+    /// Loads the stored ledger. Reads all headers, and no body or coin.
     [[nodiscard]] static Result<std::unique_ptr<StoredParticipant>, StartError> open(
         std::unique_ptr<storage::StoredLedger> ledger, const Parameters& parameters,
         ParticipantStart start);
@@ -51,6 +51,9 @@ public:
     [[nodiscard]] bool is_unsynced() const;
     /// Writes all changes to the disk. A replay must do this at the same moments as the node did.
     void flush();
+    /// Writes all changes, and then forgets the facts that the participant does not use, between
+    /// two events. A replay must do this at the same moments as the node did.
+    void forget_unused();
     /// Sets functions that are called when a write begins and when it is on the disk. The second is
     /// called before the participant forgets what the write contained.
     void watch_writes(std::function<void()> begun, std::function<void()> done) {

@@ -30,14 +30,6 @@ void forget_names(ParticipantState& self) {
     self.forget_at.names = 2 * transactions.unknown_count();
 }
 
-bool is_worth_forgetting(const ParticipantState& self) {
-    const TransactionTable& transactions = self.archive.transactions();
-    return transactions.known_count() >=
-               std::max(self.forget_at.transactions, self.options.transactions_in_memory_min) ||
-           transactions.known_memory_bytes() >=
-               std::max(self.forget_at.bytes, forgetting_bytes_min);
-}
-
 }  // namespace
 
 void hold_waiting_facts(const ParticipantState& self, HeldFacts& held) {
@@ -59,7 +51,18 @@ HeldFacts facts_held(const ParticipantState& self) {
 
 void forget_buried(ParticipantState& self) {
     forget_names(self);
-    if (!is_worth_forgetting(self)) return;
+    if (is_forgetting_due(self)) forget_unused(self);
+}
+
+bool is_forgetting_due(const ParticipantState& self) {
+    const TransactionTable& transactions = self.archive.transactions();
+    return transactions.known_count() >=
+               std::max(self.forget_at.transactions, self.options.transactions_in_memory_min) ||
+           transactions.known_memory_bytes() >=
+               std::max(self.forget_at.bytes, forgetting_bytes_min);
+}
+
+void forget_unused(ParticipantState& self) {
     Archive& archive = self.archive;
     const std::uint32_t top = archive.blocks()[archive.stored_tip()].height.value;
     const Height buried{top - std::min(top, blocks_in_memory_min)};

@@ -23,4 +23,10 @@ void hold_waiting_facts(const ParticipantState& self, HeldFacts& held);
 /// stays in proportion to the facts in use and the last blocks.
 void forget_buried(ParticipantState& self);
 
+/// Returns whether memory has grown enough for `forget_buried`.
+[[nodiscard]] bool is_forgetting_due(const ParticipantState& self);
+
+/// Forgets buried facts that nothing refers to, however few. Linear in the facts in memory.
+void forget_unused(ParticipantState& self);
+
 }  // namespace bezant

@@ -119,7 +119,7 @@ inline constexpr Duration fee_floor_spacing_min = seconds(10);
 inline constexpr std::uint32_t fee_floors_per_ping_max = 2'000;
 
 /// Minimum number of blocks below the stored tip that an archive with a storage keeps in memory.
-/// Requests about new blocks are answered from them.
+/// Requests about new blocks are answered from them. After a start they are read when needed.
 inline constexpr std::uint32_t blocks_in_memory_min = 24;
 
 /// Score at which a peer is disconnected (node/peers/conduct.hpp).

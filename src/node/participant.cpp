@@ -27,12 +27,8 @@ Participant::Participant(Archive& archive, std::unique_ptr<const Signer> key,
                          std::optional<RememberedPeers> remembered)
     : state_(std::make_unique<ParticipantState>(archive, std::move(key), options, random,
                                                 std::move(remembered))) {
-    watch_genesis(*state_);
-    for (const BlockIndex block : stored) {
-        take_stored_block(*state_, block);
-        if (archive.has_storage()) bezant::forget_buried(*state_);
-    }
-    state_->wallet.keep_unspent(state_->chain);
+    for (const BlockIndex block : stored) take_stored_block(*state_, block);
+    start_wallet(*state_, stored);
 }
 
 Participant::~Participant() = default;
@@ -47,6 +43,7 @@ void Participant::handle(const Event& event, Time now, Effects& effects) {
 }
 
 Amount Participant::spendable(Amount enough) const {
+    complete_wallet(*state_);
     return state_->wallet.spendable(enough, state_->chain, state_->archive);
 }
 
@@ -55,6 +52,8 @@ void Participant::hold_waiting_facts(HeldFacts& held) const {
 }
 
 void Participant::forget_buried() { bezant::forget_buried(*state_); }
+bool Participant::is_forgetting_due() const { return bezant::is_forgetting_due(*state_); }
+void Participant::forget_unused() { bezant::forget_unused(*state_); }
 
 Block Participant::next_block(Time now, const BlockPreferences& preferences) const {
     return bezant::next_block(*state_, now, preferences);
@@ -70,6 +69,7 @@ const Mempool& Participant::mempool() const { return state_->pool; }
 const Wallet& Participant::wallet() const { return state_->wallet; }
 
 Balance Participant::balance() const {
+    complete_wallet(*state_);
     return state_->wallet.balance(state_->chain, state_->pool, state_->archive);
 }
 

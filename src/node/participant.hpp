@@ -116,6 +116,10 @@ public:
     /// it between two events, after new facts were stored. Costs nothing until there is enough to
     /// free.
     void forget_buried();
+    /// Whether there is enough to free for `forget_buried`.
+    [[nodiscard]] bool is_forgetting_due() const;
+    /// Frees memory as `forget_buried` does, however little. Linear in the facts in memory.
+    void forget_unused();
 
     /// Marks the facts that this participant may still use. For a driver of several participants
     /// that share an archive, before the archive forgets buried facts.
@@ -130,6 +134,8 @@ public:
 
     [[nodiscard]] const LocalChain& chain() const;
     [[nodiscard]] const Mempool& mempool() const;
+    /// With a storage, the wallet lacks its coins from before the start until the first PayOrder,
+    /// `balance` or `spendable`, which reads all stored coins.
     [[nodiscard]] const Wallet& wallet() const;
     [[nodiscard]] Balance balance() const;
     /// Returns how far the clocks of most peers are ahead of this one, as the last ClockDiffers

@@ -55,6 +55,7 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     Archive& archive;
     bool peers_dropped = false;  ///< some peers must be removed at the end of the turn
     bool tip_held_back = false;  ///< the tip was not announced (node/blocks/block_announcer.hpp)
+    bool wallet_lacks_stored_coins = false;  ///< see node/blocks/chain_follow.hpp
     Peers peers;
     PaymentRelay relay;
 

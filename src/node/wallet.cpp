@@ -134,6 +134,17 @@ void Wallet::watch_output(const TransactionFact& transaction, std::uint32_t outp
     put(coin_of(transaction, output), pool);
 }
 
+void Wallet::watch_coin(CoinIndex coin, const LocalChain& chain, const CoinTable& coins,
+                        const Mempool& pool) {
+    const CoinLookup found = chain.coin(coin);
+    if (found.state != CoinState::unspent) return;
+    put({.amount = found.coin.output.amount,
+         .outpoint = coins.outpoint(coin),
+         .coin = coin,
+         .coinbase_height = found.coin.coinbase ? found.coin.height : Height{}},
+        pool);
+}
+
 void Wallet::forget_outputs(const TransactionFact& transaction) {
     for_each_output(transaction, [this](const OwnCoin& own) { take_out(own); });
 }

@@ -80,6 +80,9 @@ public:
     /// Remembers one output of this transaction, which must belong to the wallet. Idempotent.
     void watch_output(const TransactionFact& transaction, std::uint32_t output,
                       const Mempool& pool);
+    /// Remembers a coin of this wallet if it is unspent on the chain. Idempotent.
+    void watch_coin(CoinIndex coin, const LocalChain& chain, const CoinTable& coins,
+                    const Mempool& pool);
     /// Updates coins for a payment that entered the pool: adds its outputs, and marks its inputs as
     /// spent.
     void add_pending(const TransactionFact& payment, const CoinTable& coins, const Mempool& pool);

@@ -30,6 +30,8 @@ public:
     [[nodiscard]] std::optional<Block> block(const BlockHash& hash) const override;
     [[nodiscard]] std::optional<std::vector<SpentCoin>> spent_by(
         const BlockHash& hash) const override;
+    void each_coin(const std::function<bool(const OutPoint& outpoint, const Coin& coin)>& visit)
+        const override;
 
     /// Returns the encoding of a stored block.
     [[nodiscard]] std::optional<Bytes> block_bytes(const BlockHash& hash) const;
@@ -41,10 +43,6 @@ public:
     /// Visits every block except genesis in order of arrival, with its sequence number, from 1.
     void each_block(
         const std::function<void(std::uint64_t sequence, const BlockRecord& record)>& visit) const;
-
-    /// Visits the unspent coins until `visit` returns false.
-    void each_coin(
-        const std::function<bool(const OutPoint& outpoint, const Coin& coin)>& visit) const;
 
     [[nodiscard]] Database& database() { return database_; }
     [[nodiscard]] const Database& database() const { return database_; }

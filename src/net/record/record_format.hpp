@@ -24,7 +24,8 @@ enum class FrameKind : std::uint8_t {
     transaction_added = 5,
     coin_sought = 6,
     end = 7,
-    stored = 8,  ///< changes were written to the disk between two events
+    stored = 8,     ///< changes were written to the disk between two events
+    forgotten = 9,  ///< unused facts were forgotten between two events
 };
 
 /// Identifies the content of a store: its blocks, in order, and its tip.

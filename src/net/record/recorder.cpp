@@ -150,6 +150,8 @@ void Recorder::record_coin_search(const OutPoint& outpoint) {
 
 void Recorder::record_flush() { put_frame(FrameKind::stored, {}); }
 
+void Recorder::record_forgetting() { put_frame(FrameKind::forgotten, {}); }
+
 void Recorder::end() {
     Bytes content;
     Encoder out{content};

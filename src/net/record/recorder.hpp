@@ -61,6 +61,8 @@ public:
     void record_coin_search(const OutPoint& outpoint);
     /// Call this before changes are written to the disk between two events.
     void record_flush();
+    /// Records that unused facts are forgotten between two events.
+    void record_forgetting();
 
     /// Ends the record.
     void end();

@@ -186,6 +186,8 @@ void Replay::play(const Frame& frame) {
             });
         case FrameKind::stored:
             return read_whole(frame, [&](Decoder&) { participant_->flush(); });
+        case FrameKind::forgotten:
+            return read_whole(frame, [&](Decoder&) { participant_->forget_unused(); });
         case FrameKind::end:
             return read_whole(frame, [&](Decoder& in) { compare_end(in); });
         case FrameKind::start:

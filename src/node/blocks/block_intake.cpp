@@ -123,7 +123,7 @@ void take_stored_block(ParticipantState& self, BlockIndex block) {
     const Time then = from_unix_seconds(self.archive.blocks()[block].header.time);
     self.stored.insert(block.value);
     if (!self.chain.accept_header(block, then)) return;
-    if (self.chain.accept_body(block)) watch_stored_block(self, block);
+    [[maybe_unused]] const auto accepted = self.chain.accept_body(block);
 }
 
 }  // namespace bezant

@@ -2,6 +2,7 @@
 #include "node/blocks/chain_follow.hpp"
 
 #include <ranges>
+#include <utility>
 
 #include "node/blocks/block_announcer.hpp"
 #include "node/participant_state.hpp"
@@ -25,18 +26,27 @@ void forget_confirmed(ParticipantState& self, BlockIndex block) {
     self.block_requests.take_sender(block);
 }
 
-}  // namespace
-
-void watch_stored_block(ParticipantState& self, BlockIndex block) {
-    self.archive.load(block);
+void watch_block(ParticipantState& self, BlockIndex block) {
     for (const TransactionIndex index : self.archive.body(block))
         self.wallet.watch(self.archive.transactions()[index], self.pool);
 }
 
-void watch_genesis(ParticipantState& self) {
-    if (self.archive.has_storage()) return watch_stored_block(self, genesis_index);
+}  // namespace
+
+void start_wallet(ParticipantState& self, std::span<const BlockIndex> stored) {
+    self.wallet_lacks_stored_coins = self.archive.has_storage();
+    if (self.wallet_lacks_stored_coins) return;
     for (const auto& [transaction, output] : self.archive.genesis_outputs_of(self.wallet.owner()))
         self.wallet.watch_output(self.archive.transactions()[transaction], output, self.pool);
+    for (const BlockIndex block : stored)
+        if (self.chain.has_body(block) && !self.chain.fault(block)) watch_block(self, block);
+    self.wallet.keep_unspent(self.chain);
+}
+
+void complete_wallet(ParticipantState& self) {
+    if (!std::exchange(self.wallet_lacks_stored_coins, false)) return;
+    for (const CoinIndex coin : self.archive.load_coins_of(self.wallet.owner()))
+        self.wallet.watch_coin(coin, self.chain, self.archive.coins(), self.pool);
 }
 
 void update_wallet(ParticipantState& self, const TipChange& change) {

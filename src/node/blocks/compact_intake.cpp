@@ -26,6 +26,7 @@ void offer_replaced(PartialBlock& partial, const ParticipantState& self) {
     const BlockIndex fork = blocks.fork_point(self.chain.tip(), partial.block());
     BlockIndex block = self.chain.tip();
     for (std::size_t left = replaced_blocks_max; left > 0 && block != fork; --left) {
+        self.archive.load(block);
         offer(partial, self.archive, self.archive.body(block).subspan(1));
         block = blocks[block].parent;
     }

@@ -26,6 +26,7 @@ void on_message(Turn& turn, Peer& peer, const GetCompactBlock& request) {
     if (!may_be_served_block(turn, peer, request.block)) return;
     if (is_deeper_than(self, request.block, compact_depth_max))
         return turn.send(peer, BlockMessage{.block = request.block});
+    self.archive.load(request.block);
     turn.send(peer, make_compact_block(self.archive, request.block, self.draw_public_nonce()));
 }
 
@@ -36,6 +37,7 @@ void on_message(Turn& turn, Peer& peer, const GetMissingTransactions& request) {
     if (!may_be_served_block(turn, peer, request.block)) return;
     if (is_deeper_than(self, request.block, missing_transactions_depth_max))
         return turn.send(peer, BlockMessage{.block = request.block});
+    self.archive.load(request.block);
     const auto body = self.archive.body(request.block);
     if (!is_well_formed(request, body.size()))
         return penalise(turn, peer, Misconduct::malformed_message);

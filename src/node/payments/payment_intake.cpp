@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/payments/payment_intake.hpp"
+#include "node/blocks/chain_follow.hpp"
 
 #include <algorithm>
 
@@ -180,6 +181,7 @@ void pay(Turn& turn, const PayOrder& order) {
     const auto fail = [&](PayError error) {
         turn.effects.notice(OrderFailed{.order = order.order, .error = error});
     };
+    complete_wallet(self);
     auto payment = self.wallet.pay(order, self.chain, self.pool, self.archive);
     if (!payment) return fail(payment.error());
     const TransactionIndex index = self.archive.add_transaction(std::move(*payment));

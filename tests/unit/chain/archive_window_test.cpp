@@ -44,6 +44,9 @@ public:
         if (!number || !builder_.is_ancestor(*number, tip_)) return std::nullopt;
         return builder_[*number].effect.spent;
     }
+    void each_coin(const std::function<bool(const OutPoint&, const Coin&)>&) const override {
+        ADD_FAILURE() << "validation reads single coins";
+    }
 
 private:
     [[nodiscard]] std::optional<std::size_t> find(const BlockHash& hash) const {
