@@ -8,6 +8,7 @@
 #include "apps/command.hpp"
 #include "apps/config_file.hpp"
 #include "report/wrapped_text.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -43,7 +44,7 @@ std::string comment_of(const std::string& text) {
 }
 
 ExitCode print_config(const CLI::App& node) {
-    fmt::print(head, BEZANT_VERSION);
+    fmt::print(head, program_version());
     for (const CLI::Option* option : node.get_options(may_be_in_config)) {
         fmt::print("\n{}# {} = {}\n", comment_of(option->get_description()),
                    option->get_lnames().front(), value_of(*option));

@@ -16,6 +16,7 @@
 #include "ledger/target.hpp"
 #include "rpc/default_port.hpp"
 #include "server/endpoint.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -292,7 +293,7 @@ Outcome<NodeOptions> node_options(const NodeFlags& flags) {
     auto parameters = network_named(flags.network);
     if (!parameters) return unexpected{parameters.error()};
     options.parameters = *std::move(parameters);
-    options.version = BEZANT_VERSION;
+    options.version = program_version();
     options.folder = flags.folder.empty() ? default_data_folder(options.parameters.name)
                                           : std::filesystem::path{flags.folder};
     options.participant = net::default_participant_options(options.parameters);

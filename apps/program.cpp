@@ -12,6 +12,7 @@
 #include "apps/terminal.hpp"
 #include "apps/usage_error.hpp"
 #include "report/wrapped_text.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -73,7 +74,7 @@ ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
                      "bezant"};
     program.formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it and the group
     program.group("Commands");
-    program.set_version_flag("--version", std::string{"bezant "} + BEZANT_VERSION);
+    program.set_version_flag("--version", fmt::format("bezant {}", program_version()));
     program.require_subcommand(1);
     program.footer(footer);
     std::vector<Command> commands;

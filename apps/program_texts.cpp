@@ -6,6 +6,7 @@
 
 #include "apps/command.hpp"
 #include "apps/known_words.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -66,7 +67,7 @@ void print_manual_options(const CLI::App& app) {
 }
 
 ExitCode print_manual(const CLI::App& program) {
-    fmt::print(".TH BEZANT 1 \"\" \"bezant {}\"\n.SH NAME\nbezant \\- {}\n", BEZANT_VERSION,
+    fmt::print(".TH BEZANT 1 \"\" \"bezant {}\"\n.SH NAME\nbezant \\- {}\n", program_version(),
                roff(program.get_description()));
     fmt::print(".SH SYNOPSIS\n.B bezant\nCOMMAND [OPTION]...\n.SH OPTIONS\n");
     print_manual_options(program);

@@ -17,6 +17,7 @@
 #include "report/people.hpp"
 #include "report/relay_report.hpp"
 #include "sim/relay/relay_world.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -107,8 +108,8 @@ ExitCode simulate_relay(const LoadedScenario& loaded, const RelayOptions& option
     const auto summary = run(world);
     const double wall = std::chrono::duration<double>(Clock::now() - started).count();
     const std::string json =
-        summary ? report::relay_summary_json(*summary, BEZANT_VERSION, wall, warnings_of(loaded))
-                : report::relay_failure_json(summary.error(), world, BEZANT_VERSION, wall);
+        summary ? report::relay_summary_json(*summary, program_version(), wall, warnings_of(loaded))
+                : report::relay_failure_json(summary.error(), world, program_version(), wall);
     if (!options.out.empty()) {
         if (const auto done = write_output(options.out, world, loaded.topology, json); !done) {
             print_error(done.error().what, "choose another folder with --out");

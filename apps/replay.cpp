@@ -13,6 +13,7 @@
 #include "base/hex.hpp"
 #include "net/record/replay.hpp"
 #include "report/text_style.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -122,11 +123,11 @@ ExitCode verdict_of(const ReplayReport& report) {
     if (report.divergence) {
         print_error(fmt::format("event {}, of {} UTC: the participant {}", report.divergence->event,
                                 moment_text(report.divergence->at), report.divergence->what),
-                    report.start.version == BEZANT_VERSION
+                    report.start.version == program_version()
                         ? "--trace shows the events before it"
                         : fmt::format("the record was written by bezant {}, and this is {}: replay "
                                       "it with the version that wrote it",
-                                      report.start.version, BEZANT_VERSION));
+                                      report.start.version, program_version()));
         return ExitCode::check_failed;
     }
     if (!report.damage) return ExitCode::good;

@@ -11,6 +11,7 @@
 #include "apps/scenario_flags.hpp"
 #include "base/hex.hpp"
 #include "sim/scenario_file.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -90,7 +91,7 @@ Outcome<void> write_report(const FigureChoice& choice, std::string_view page) {
 
 report::RunSource source_of(const ScenarioChoice& choice, const LoadedScenario& loaded) {
     return {.command = command_of(choice),
-            .version = BEZANT_VERSION,
+            .version = std::string{program_version()},
             .scenario = sim::scenario_to_toml(loaded.scenario),
             .sources = to_hex(loaded.source.view())};
 }

@@ -5,16 +5,19 @@
 
 #include "report/network_drawing.hpp"
 #include "report/wrapped_text.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
 void print_opening(const report::TextStyle& style, const LoadedScenario& loaded,
                    const std::vector<std::string>& names) {
     const sim::Scenario& scenario = loaded.scenario;
-    fmt::print("{}\n\n",
-               report::toned(style, report::Tone::strong,
-                             fmt::format("Bezant {}: {}, {} participants, seed {}", BEZANT_VERSION,
-                                         scenario.name, scenario.participants, scenario.seed)));
+    std::string title =
+        report::wrapped(style, "",
+                        fmt::format("Bezant {}: {}, {} participants, seed {}", program_version(),
+                                    scenario.name, scenario.participants, scenario.seed));
+    title.pop_back();  // the newline at the end
+    fmt::print("{}\n\n", report::toned(style, report::Tone::strong, title));
     if (!scenario.description.empty())
         fmt::print("{}", report::wrapped(style, "", scenario.description));
     for (const std::string& remark : loaded.remarks)

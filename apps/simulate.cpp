@@ -29,6 +29,7 @@
 #include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -98,10 +99,10 @@ public:
         const auto started = std::chrono::steady_clock::now();
         const auto summary = world_.run();
         const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - started;
-        const std::string json =
-            summary
-                ? report::summary_json(*summary, BEZANT_VERSION, wall.count(), warnings_of(loaded_))
-                : report::failure_json(summary.error(), world_, BEZANT_VERSION, wall.count());
+        const std::string json = summary ? report::summary_json(*summary, program_version(),
+                                                                wall.count(), warnings_of(loaded_))
+                                         : report::failure_json(summary.error(), world_,
+                                                                program_version(), wall.count());
         if (output_) {
             if (auto done = output_->finish(world_, loaded_.topology, json); !done)
                 return failed(done.error());

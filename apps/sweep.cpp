@@ -20,6 +20,7 @@
 #include "sweep/result_text.hpp"
 #include "sweep/several_processes.hpp"
 #include "sweep/sweep.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -92,14 +93,14 @@ Outcome<void> write_figures(const SweepOptions& options, const sweep::Plan& plan
     return write_report(options.figures,
                         sweep::sweep_document(plan, result, charts,
                                               {.command = command_of(options.choice),
-                                               .version = BEZANT_VERSION,
+                                               .version = std::string{program_version()},
                                                .plan = text_of_plan(options.choice)}));
 }
 
 ExitCode print_result(const SweepOptions& options, const sweep::Plan& plan,
                       const sweep::SweepResult& result) {
     if (options.json) {
-        fmt::print("{}\n", sweep::result_json(plan, result, BEZANT_VERSION));
+        fmt::print("{}\n", sweep::result_json(plan, result, program_version()));
     } else {
         fmt::print("{}\nwritten to {}: results.sqlite, runs.csv, cells.csv, differences.csv\n",
                    sweep::result_text(output_style(options.colour), plan, result),
@@ -138,7 +139,7 @@ ExitCode run_sweep(const SweepOptions& options) {
     auto task = load_sweep(options.choice);
     if (task) {
         task->folder = folder_of(options);
-        task->version = BEZANT_VERSION;
+        task->version = program_version();
         task->threads = options.threads == 0 ? sweep::default_threads() : options.threads;
         task->report = [&](const sweep::Progress& state) { progress.show(state); };
         task->warn = [](const sim::IdleKey& idle) {

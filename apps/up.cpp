@@ -27,6 +27,7 @@
 #include "report/summary_json.hpp"
 #include "report/wrapped_text.hpp"
 #include "rpc/host_text.hpp"
+#include "version/version.hpp"
 
 namespace bezant::apps {
 
@@ -191,7 +192,7 @@ private:
     void print(const sim::Summary& summary, fleet::Fleet& fleet, const report::People& people,
                double wall_seconds) {
         if (flags_.json) {
-            std::cout << report::summary_json(summary, BEZANT_VERSION, wall_seconds,
+            std::cout << report::summary_json(summary, program_version(), wall_seconds,
                                               warnings_of(loaded_))
                       << '\n';
             return;

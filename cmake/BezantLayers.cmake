@@ -1,19 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
 # A layer is a folder under src/ and the static library made of its .cpp files: bezant_NAME here, bezant::NAME for others.
 
-# bezant_layer(NAME [DEPENDS layer...] [LIBRARIES target...] [VERSIONED])
-# VERSIONED: the sources see the project's version as BEZANT_VERSION.
+# bezant_layer(NAME [DEPENDS layer...] [LIBRARIES target...])
 function(bezant_layer name)
-  cmake_parse_arguments(LAYER "VERSIONED" "" "DEPENDS;LIBRARIES" ${ARGN})
+  cmake_parse_arguments(LAYER "" "" "DEPENDS;LIBRARIES" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${name}/*.cpp)
   list(TRANSFORM LAYER_DEPENDS PREPEND bezant_)
   if(sources)
     bezant_units(units ${name} ${PROJECT_SOURCE_DIR}/src ${sources})
     add_library(bezant_${name} STATIC ${units})
     set(scope PUBLIC)
-    if(LAYER_VERSIONED)
-      target_compile_definitions(bezant_${name} PRIVATE BEZANT_VERSION="${PROJECT_VERSION}")
-    endif()
   else()
     add_library(bezant_${name} INTERFACE)
     set(scope INTERFACE)

@@ -13,7 +13,6 @@ list(REMOVE_ITEM sources ${simulate_sources} ${PROJECT_SOURCE_DIR}/apps/simulate
 
 bezant_units(units simulate ${PROJECT_SOURCE_DIR} ${simulate_sources})
 add_library(bezant_simulate_command STATIC ${units})
-target_compile_definitions(bezant_simulate_command PRIVATE BEZANT_VERSION="${PROJECT_VERSION}")
 target_include_directories(bezant_simulate_command PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(bezant_simulate_command PUBLIC bezant_view bezant_workers CLI11::CLI11 bezant_allocator)
 target_compile_options(bezant_simulate_command PRIVATE ${program_options})
@@ -24,7 +23,6 @@ bezant_take_functions_of_layers(bezant_simulate)
 
 bezant_units(units bezant ${PROJECT_SOURCE_DIR} ${sources})
 add_executable(bezant ${units})
-target_compile_definitions(bezant PRIVATE BEZANT_VERSION="${PROJECT_VERSION}")
 target_compile_options(bezant PRIVATE ${program_options})
 target_link_libraries(bezant PRIVATE bezant_simulate_command bezant_sweep bezant_live bezant_fidelity)
 bezant_take_functions_of_layers(bezant)

@@ -16,13 +16,14 @@ from pathlib import Path
 IN_ORDER = ["base", "crypto", "ledger", "rules", "chain", "mempool", "node", "sim", "report"]
 MAY_INCLUDE = {layer: set(IN_ORDER[:place]) for place, layer in enumerate(IN_ORDER)}
 MAY_INCLUDE["statistics"] = {"base"}
+MAY_INCLUDE["version"] = set()
 MAY_INCLUDE["report"].add("statistics")
 MAY_INCLUDE["wallet"] = {*MAY_INCLUDE["ledger"], "ledger"}
 MAY_INCLUDE["storage"] = {*MAY_INCLUDE["chain"], "chain"}
 MAY_INCLUDE["workers"] = MAY_INCLUDE["storage"]
 MAY_INCLUDE["server"] = {*MAY_INCLUDE["node"], "node"}
 MAY_INCLUDE["page"] = {*MAY_INCLUDE["server"], "server"}
-MAY_INCLUDE["view"] = {*MAY_INCLUDE["report"], "report", "server", "page"}
+MAY_INCLUDE["view"] = {*MAY_INCLUDE["report"], "report", "server", "page", "version"}
 MAY_INCLUDE["net"] = {*MAY_INCLUDE["server"], "server", "storage", "wallet", "workers"}
 MAY_INCLUDE["mining"] = {*MAY_INCLUDE["net"], "net"}
 MAY_INCLUDE["rpc"] = {*MAY_INCLUDE["mining"], "mining", "page"}

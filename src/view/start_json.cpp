@@ -5,6 +5,7 @@
 
 #include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
+#include "version/version.hpp"
 
 namespace bezant::view {
 
@@ -51,7 +52,7 @@ json::array keys() {
 std::string start_in_json(const Choice& first, WorldKind kind) {
     return json::serialize(
         json::object{{"kind", kind == WorldKind::simulation ? "simulation" : "nodes"},
-                     {"version", BEZANT_VERSION},
+                     {"version", program_version()},
                      {"choice",
                       {{"scenario", first.scenario},
                        {"settings", json::array(first.settings.begin(), first.settings.end())},

@@ -79,7 +79,7 @@ class PackageTest(ProgramTest):
             self.assertIn(library, depends)
         self.assertNotIn("mpi", depends, "clusters have their own MPI")
         version = re.search(r"^Version: (.*)$", control, re.MULTILINE).group(1)
-        self.assertEqual(f"bezant {version}\n", self.run_good("--version"))
+        self.assertEqual(f"bezant {version}", self.run_good("--version").split("+")[0])
         changelog = (SOURCE / "deploy/debian/changelog").read_text()
         self.assertTrue(changelog.startswith(f"bezant ({version}) "), "the changelog is of another version")
 

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """The texts that the program prints about itself: version, help, manual page and completions."""
+import json
 import os
 import re
 import shutil
@@ -17,7 +18,14 @@ WALLET_COMMANDS = ("create", "restore", "show", "address", "export", "sign", "si
 class TextsTest(ProgramTest):
     def test_version_is_the_project_s(self):
         version = re.search(r"VERSION (\d+\.\d+\.\d+)", (SOURCE / "CMakeLists.txt").read_text())[1]
-        self.assertEqual(self.run_good("--version"), f"bezant {version}\n")
+        self.assertRegex(self.run_good("--version"),
+                         rf"^bezant {version}\+([0-9a-f]{{10}}(\.changed\.[0-9a-f]{{6}})?|unknown)\n$")
+
+    def test_results_name_the_version_that_the_program_prints(self):
+        version = self.run_good("--version").split()[1]
+        self.assertEqual(json.loads(self.run_good("simulate", "--json"))["version"], version)
+        self.assertIn(f"Bezant {version}: ", self.run_good("simulate", "--report", "report.html"))
+        self.assertIn(version, (self.folder / "report.html").read_text())
 
     def test_every_help_has_an_example_and_names_its_flags(self):
         self.assertIn("Exit codes", self.run_good("--help"))

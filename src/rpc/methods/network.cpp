@@ -53,7 +53,7 @@ Answer get_net_totals(const Call& call) {
                         {"uploadtarget", json::object{{"target", 0}, {"target_reached", false}}}};
 }
 
-/// The version as a number, as bitcoind computes it: 10203 for 1.2.3.
+/// The version as a number, as bitcoind computes it: 10203 for 1.2.3, whatever commit follows.
 std::uint32_t number_of_version(std::string_view version) {
     std::uint32_t number = 0;
     for (int part = 0; part < 3; ++part) {
@@ -130,8 +130,10 @@ std::vector<Method> network_methods() {
          group,
          "Returns this node's version, identity, connections and addresses",
          {},
-         "An object: `version` (a text, such as `1.2.3`; in the answer to a call of JSON-RPC 1 a "
-         "number, as in bitcoind: `10203`), `subversion` (`/Bezant:1.2.3/`), `protocolversion`, "
+         "An object: `version` (a text with release and commit, such as `1.2.3+0123456789`; in "
+         "the answer to a call of JSON-RPC 1 a "
+         "number, as in bitcoind: `10203`), `subversion` (`/Bezant:1.2.3+0123456789/`), "
+         "`protocolversion`, "
          "`identity` (the node's public key), "
          "`connections`, `connections_in`, `connections_out`, `timeoffset` (by how many seconds "
          "the clocks of most peers are ahead of this node's, if it refuses blocks because of that; "
