@@ -19,6 +19,7 @@
 #include "sweep/result_document.hpp"
 #include "sweep/result_text.hpp"
 #include "sweep/several_processes.hpp"
+#include "sweep/stored_results.hpp"
 #include "sweep/sweep.hpp"
 #include "version/version.hpp"
 
@@ -31,6 +32,7 @@ using Port = std::unique_ptr<sweep::MessagePort>;
 struct SweepOptions {
     SweepChoice choice;
     std::string out;
+    std::string show;  ///< a folder with results; if set, nothing is run
     FigureChoice figures;
     unsigned threads = 0;  ///< 0: one per processor
     bool json = false;
@@ -86,25 +88,31 @@ Failure as_failure(const sweep::SweepFailure& failure) {
 }
 
 Outcome<void> write_figures(const SweepOptions& options, const sweep::Plan& plan,
-                            const sweep::SweepResult& result) {
+                            const sweep::SweepResult& result, const sweep::SweepSource& source) {
     if (options.figures.is_empty()) return {};
     const auto charts = sweep::charts_of(plan, result.results);
     if (auto done = write_plots(options.figures, charts); !done) return done;
-    return write_report(options.figures,
-                        sweep::sweep_document(plan, result, charts,
-                                              {.command = command_of(options.choice),
-                                               .version = std::string{program_version()},
-                                               .plan = text_of_plan(options.choice)}));
+    return write_report(options.figures, sweep::sweep_document(plan, result, charts, source));
 }
 
-ExitCode print_result(const SweepOptions& options, const sweep::Plan& plan,
-                      const sweep::SweepResult& result) {
+/// Says where the results are, and whose they are.
+std::string closing_line(const SweepOptions& options, const sweep::SweepResult& result) {
+    if (!options.show.empty())
+        return fmt::format("read from {}: runs of Bezant {}", options.show, result.version);
+    return fmt::format("written to {}: results.sqlite, runs.csv, cells.csv, differences.csv",
+                       folder_of(options));
+}
+
+/// Writes the figures and prints the results.
+ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
+                 const sweep::SweepResult& result, const sweep::SweepSource& source) {
+    if (auto done = write_figures(options, plan, result, source); !done)
+        return print_failure(done.error());
     if (options.json) {
-        fmt::print("{}\n", sweep::result_json(plan, result, program_version()));
+        fmt::print("{}\n", sweep::result_json(plan, result));
     } else {
-        fmt::print("{}\nwritten to {}: results.sqlite, runs.csv, cells.csv, differences.csv\n",
-                   sweep::result_text(output_style(options.colour), plan, result),
-                   folder_of(options));
+        fmt::print("{}\n{}\n", sweep::result_text(output_style(options.colour), plan, result),
+                   closing_line(options, result));
         if (!options.figures.report.empty())
             fmt::print("report written to {}\n", options.figures.report);
     }
@@ -127,11 +135,18 @@ ExitCode assist_first(sweep::MessagePort& port, const Outcome<sweep::Task>& task
     return ExitCode::good;
 }
 
+ExitCode show_sweep(const SweepOptions& options) {
+    const auto stored = sweep::read_results(options.show);
+    if (!stored) return print_failure(as_failure(stored.error()));
+    return present(options, stored->plan, stored->result, stored->source);
+}
+
 ExitCode run_sweep(const SweepOptions& options) {
     if (options.list) {
         print_plans(output_style(options.colour));
         return ExitCode::good;
     }
+    if (!options.show.empty()) return show_sweep(options);
     use_memory_freely();
     const auto port = connect_to_processes();
     if (!port) return print_failure(port.error());
@@ -158,9 +173,13 @@ ExitCode run_sweep(const SweepOptions& options) {
     }
     const auto result = sweep::carry_out(*task, port->get());
     if (!result) return print_failure(as_failure(result.error()));
-    if (auto done = write_figures(options, task->plan, *result); !done)
-        return print_failure(done.error());
-    return print_result(options, task->plan, *result);
+    if (result->version != task->version) {
+        print_warning(
+            fmt::format("nothing was run: {} holds the finished runs of Bezant {}, and this is {}; "
+                        "for new runs, choose another folder with --out",
+                        task->folder, result->version, task->version));
+    }
+    return present(options, task->plan, *result, task->source);
 }
 
 }  // namespace
@@ -172,6 +191,9 @@ Command add_sweep(CLI::App& program) {
     const auto option = [&](const char* name, auto& value, const char* type, const char* meaning) {
         return app->add_option(name, value, meaning)->option_text(type);
     };
+    const auto needs_folder = [](const std::string& folder) {
+        return std::string{folder.empty() ? "needs the name of a folder" : ""};
+    };
     option("plan", options->choice.file, "NAME|FILE",
            "Plan of the sweep: a built-in one, or a TOML file (default: latency)");
     option("--threads", options->threads, "NUMBER",
@@ -179,15 +201,18 @@ Command add_sweep(CLI::App& program) {
         ->check(CLI::Range(1U, 1'024U));
     option("--out", options->out, "FOLDER",
            "Write the results to this folder (default: NAME.sweep, after the plan)")
-        ->check([](const std::string& folder) {
-            return std::string{folder.empty() ? "needs the name of a folder" : ""};
-        });
+        ->check(needs_folder);
     option("--seeds", options->choice.seeds, "NUMBER",
            "Number of runs, each with its own seed, for each combination of settings (default: as "
            "in the plan)");
     option("--set", options->choice.settings, "KEY=VALUE",
            "Set any key of the scenario for all runs; may be repeated")
         ->allow_extra_args(false);
+    option("--show", options->show, "FOLDER",
+           "Run nothing: print, report or plot the results that any version has written to this "
+           "folder")
+        ->check(needs_folder)
+        ->excludes("plan", "--threads", "--out", "--seeds", "--set");
     add_figure_flags(*app, options->figures);
     app->add_flag("--json", options->json, "Print only the results, as JSON");
     app->add_flag("--list", options->list, "List the built-in plans");

@@ -49,6 +49,12 @@ Outcome<PlanText> read_plan(const std::string& name) {
     if (const auto text = sim::built_in_file(built_in))
         return PlanText{std::string{*text}, built_in, {}};
     if (!std::filesystem::exists(name)) return unexpected(no_such_plan(name));
+    if (std::filesystem::is_directory(name)) {
+        return unexpected(
+            input_failure({fmt::format("{} is a folder, not a plan", name),
+                           fmt::format("'bezant sweep --show {}' prints the results that it holds",
+                                       shell_word(name))}));
+    }
     auto text = read_text(name, plan_bytes_max);
     if (!text) return unexpected(input_failure({text.error().what, "name a plan: a TOML file"}));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
@@ -78,6 +84,14 @@ sweep::Preparation preparation(const std::filesystem::path& folder) {
     };
 }
 
+/// Returns the command `bezant sweep` with this choice, for a shell.
+std::string sweep_command_of(const SweepChoice& choice) {
+    std::string command = "bezant sweep " + shell_word(choice.file);
+    if (choice.seeds) command += " --seeds " + shell_word(*choice.seeds);
+    for (const std::string& setting : choice.settings) command += " --set " + shell_word(setting);
+    return command;
+}
+
 }  // namespace
 
 std::vector<PlanHelp> built_in_plans() {
@@ -97,18 +111,6 @@ std::string plan_name(const std::string& file) {
     return name.string();
 }
 
-std::string command_of(const SweepChoice& choice) {
-    std::string command = "bezant sweep " + shell_word(choice.file);
-    if (choice.seeds) command += " --seeds " + shell_word(*choice.seeds);
-    for (const std::string& setting : choice.settings) command += " --set " + shell_word(setting);
-    return command;
-}
-
-std::string text_of_plan(const SweepChoice& choice) {
-    const auto source = read_plan(choice.file);
-    return source ? source->text : std::string{};
-}
-
 Outcome<sweep::Task> load_sweep(const SweepChoice& choice) {
     const auto source = read_plan(choice.file);
     if (!source) return unexpected(source.error());
@@ -124,7 +126,8 @@ Outcome<sweep::Task> load_sweep(const SweepChoice& choice) {
                        .folder = {},
                        .version = {},
                        .threads = 1,
-                       .report = {}};
+                       .report = {},
+                       .source = {.command = sweep_command_of(choice), .plan = source->text}};
 }
 
 }  // namespace bezant::apps

@@ -28,12 +28,6 @@ struct PlanHelp {
 /// The name of a plan: its file name without folder and extensions.
 [[nodiscard]] std::string plan_name(const std::string& file);
 
-/// Returns the command `bezant sweep` with this choice, for a shell.
-[[nodiscard]] std::string command_of(const SweepChoice& choice);
-
-/// Returns the text of the plan's file, or an empty text if it cannot be read.
-[[nodiscard]] std::string text_of_plan(const SweepChoice& choice);
-
 /// Reads the plan, applies the changes of the command line, and returns a task that can run it.
 [[nodiscard]] Outcome<sweep::Task> load_sweep(const SweepChoice& choice);
 

@@ -8,26 +8,26 @@ namespace bezant::sweep {
 Database::State::~State() { sqlite3_close_v2(handle); }
 
 void Database::note_failure(State& state) {
-    if (state.error.empty()) state.error = sqlite3_errmsg(state.handle);
+    if (!state.error.empty()) return;
+    state.error = sqlite3_errmsg(state.handle);
+    state.is_locked = sqlite3_errcode(state.handle) == SQLITE_BUSY;
+}
+
+Database::Database(const std::string& path, int flags) : state_(std::make_shared<State>()) {
+    if (sqlite3_open_v2(path.c_str(), &state_->handle, flags | SQLITE_OPEN_NOMUTEX, nullptr) !=
+        SQLITE_OK)
+        note_failure(*state_);
 }
 
 Result<Database, std::string> Database::open(const std::string& path) {
-    Database database;
-    database.state_ = std::make_shared<State>();
-    constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
-    if (sqlite3_open_v2(path.c_str(), &database.state_->handle, flags, nullptr) != SQLITE_OK)
-        note_failure(*database.state_);
-    // If the process is killed, no transaction is lost. If the power fails, the last ones may be;
-    // their runs are then done again. Waiting for the disk after each run would slow down short
-    // runs.
-    database.run(
-        "PRAGMA locking_mode = EXCLUSIVE;"
-        "PRAGMA journal_mode = WAL;"
-        "PRAGMA synchronous = NORMAL;"
-        "BEGIN IMMEDIATE; COMMIT;");
+    Database database{path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE};
+    database.run("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT;");
     if (database.failed()) return unexpected(database.error());
     return database;
 }
+
+// With SQLITE_OPEN_READONLY, SQLite would leave a file of its own beside an interrupted sweep.
+Database Database::open_to_read(const std::string& path) { return {path, SQLITE_OPEN_READWRITE}; }
 
 void Database::run(const std::string& statements) {
     if (failed()) return;

@@ -20,8 +20,11 @@ class Statement;
 /// operations.
 class Database {
 public:
-    /// Opens the file, or creates it. The error gives the reason without the file's name.
+    /// Opens the file, or creates it, and locks it against all other processes. The error gives the
+    /// reason without the file's name.
     [[nodiscard]] static Result<Database, std::string> open(const std::string& path);
+    /// Opens a file that exists, and may be write-protected. `error` says if that has failed.
+    [[nodiscard]] static Database open_to_read(const std::string& path);
 
     /// Runs one or more statements that have no results.
     void run(const std::string& statements);
@@ -30,6 +33,8 @@ public:
 
     [[nodiscard]] const std::string& error() const { return state_->error; }
     [[nodiscard]] bool failed() const { return !state_->error.empty(); }
+    /// Whether the first failure was that another process uses the file.
+    [[nodiscard]] bool is_locked() const { return state_->is_locked; }
 
 private:
     friend class Statement;
@@ -38,7 +43,9 @@ private:
         ~State();
         sqlite3* handle = nullptr;
         std::string error;
+        bool is_locked = false;
     };
+    Database(const std::string& path, int flags);
     static void note_failure(State& state);
 
     std::shared_ptr<State> state_;

@@ -88,7 +88,7 @@ std::string baseline_text(const Plan& plan) {
 
 std::string value_text(const KeyValue& value) {
     std::string text = value.written;
-    std::erase(text, '"');
+    std::erase_if(text, [](char letter) { return letter == '"' || letter == '\''; });
     return text;
 }
 

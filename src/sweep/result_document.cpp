@@ -148,11 +148,16 @@ void add_failed(report::Page& page, const std::vector<FailedRun>& failed) {
 
 void add_source(report::Page& page, const SweepResult& result, const SweepSource& source) {
     page.heading("Repeat this sweep");
-    page.paragraph("The same command gives the same results:");
-    page.literal(source.command);
+    if (source.command.empty()) {
+        page.paragraph("The file of these results names neither their command nor their plan.");
+    } else {
+        page.paragraph("With this version, the same command gives the same results:");
+        page.literal(source.command);
+    }
     page.table({.head = {},
-                .rows = {{"Version of the program", source.version},
+                .rows = {{"Version of the program", result.version},
                          {"Hash of the plan and its files", to_hex(result.plan_hash.view())}}});
+    if (source.plan.empty()) return;
     page.heading("Plan");
     page.literal(source.plan, "plan.sweep.toml");
 }
@@ -188,6 +193,7 @@ std::string sweep_document(const Plan& plan, const SweepResult& result,
     page.paragraph(fmt::format("{} of the scenario {}, in {}.",
                                report::counted(runs, "run", "runs"), plan.scenario,
                                report::counted(plan.cells.size(), "cell", "cells")));
+    if (!result.is_finished) page.paragraph("The sweep is not finished: runs are missing.");
     if (has_differences(plan)) {
         page.paragraph(
             fmt::format("Changes are from {}, in runs with the same seeds.", baseline_text(plan)));

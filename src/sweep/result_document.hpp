@@ -11,13 +11,6 @@
 
 namespace bezant::sweep {
 
-/// How a sweep can be repeated.
-struct SweepSource {
-    std::string command;  ///< as it is typed into a shell
-    std::string version;  ///< of the program
-    std::string plan;     ///< the plan's text
-};
-
 /// A chart for each measure that differs between cells, over the first key with numbers as values.
 /// Other keys make a line each. A measure is drawn beside its theory where the sweep has both.
 [[nodiscard]] std::vector<report::Chart> charts_of(const Plan& plan, const Results& results);

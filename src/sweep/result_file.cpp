@@ -2,9 +2,11 @@
 #include "sweep/result_file.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 
 #include "base/hex.hpp"
 #include "report/measure_law.hpp"
@@ -12,8 +14,6 @@
 namespace bezant::sweep {
 
 namespace {
-
-constexpr std::int64_t format = 1;
 
 constexpr std::array<std::string_view, 3> kind_names{"number", "proportion", "count"};
 
@@ -40,11 +40,13 @@ constexpr const char* tables =
     "CREATE TABLE statistics (cell INTEGER NOT NULL, measure TEXT NOT NULL, n INTEGER NOT NULL,"
     " mean REAL, low REAL, high REAL, PRIMARY KEY (cell, measure)) WITHOUT ROWID;";
 
-/// Releases before this table did not compare cells; their files get it when they are opened.
-constexpr const char* table_of_differences =
+/// Some releases do not write these tables; their files get them when they are opened.
+constexpr const char* later_tables =
     "CREATE TABLE IF NOT EXISTS differences (cell INTEGER NOT NULL, baseline INTEGER NOT NULL,"
     " measure TEXT NOT NULL, n INTEGER NOT NULL, mean REAL, low REAL, high REAL,"
-    " PRIMARY KEY (cell, measure)) WITHOUT ROWID";
+    " PRIMARY KEY (cell, measure)) WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS plan (name TEXT PRIMARY KEY NOT NULL, value TEXT NOT NULL)"
+    " WITHOUT ROWID;";
 
 /// The measures of a plan that are stored: those that it names, and those that count the cases of
 /// which they are shares. Empty if it keeps all.
@@ -71,12 +73,18 @@ void bind_or_null(Statement& statement, const std::string& text) {
 
 }  // namespace
 
+std::vector<KnownMeasure> measures_in(Database& database) {
+    std::vector<KnownMeasure> known;
+    auto rows = database.prepare("SELECT measure, kind FROM measure_kinds ORDER BY measure");
+    while (rows.step()) known.push_back({rows.text(0), kind_from(rows.text(1))});
+    return known;
+}
+
 ResultFile::ResultFile(Database database, const Plan& plan)
     : database_(std::move(database)), plan_(&plan), stored_measures_(stored_measures(plan)) {}
 
 Result<ResultFile, FileFailure> ResultFile::open(const std::string& path, const Plan& plan,
-                                                 const Hash256& plan_hash,
-                                                 std::string_view version) {
+                                                 const SweepIdentity& identity) {
     const auto unusable = [&](const std::string& why) {
         return unexpected(FileFailure{FileFault::unusable,
                                       {fmt::format("cannot use {}: {}", path, why),
@@ -89,24 +97,46 @@ Result<ResultFile, FileFailure> ResultFile::open(const std::string& path, const 
     auto count = file.database_.prepare("SELECT count(*) FROM sqlite_schema");
     const bool is_new = count.step() && count.integer(0) == 0;
     count.run();
-    if (is_new) file.create(plan_hash, version);
+    file.version_ = identity.version;
+    const auto fits = is_new ? Result<void, Problem>{} : file.check(path, identity);
     if (!file.error().empty()) return unusable(file.error());
-    if (!file.is_of(plan_hash, version)) {
-        return unexpected(FileFailure{
-            FileFault::another_plan,
-            {fmt::format("{} holds the results of another plan, scenario or version", path),
-             "choose another folder with --out, or remove this one"}});
-    }
-    file.database_.run(table_of_differences);
-    file.add_run_ = file.database_.prepare("INSERT INTO runs VALUES (?, ?, ?, ?, ?, ?)");
-    file.add_measure_ = file.database_.prepare("INSERT INTO measures VALUES (?, ?, ?, ?)");
-    file.add_kind_ = file.database_.prepare("INSERT OR IGNORE INTO measure_kinds VALUES (?, ?)");
+    if (!fits) return unexpected(FileFailure{FileFault::another_plan, fits.error()});
+    file.prepare_to_write(identity, is_new);
     if (!file.error().empty()) return unusable(file.error());
     return file;
 }
 
-void ResultFile::create(const Hash256& plan_hash, std::string_view version) {
-    database_.run("BEGIN");
+/// Checks that the file holds the results of this sweep, and takes its version.
+Result<void, Problem> ResultFile::check(const std::string& path, const SweepIdentity& identity) {
+    const auto stored = read_stored_sweep(database_, path);
+    if (!stored) return unexpected(stored.error());
+    version_ = stored->version;
+    const auto reasons = mismatches(*stored, *plan_, identity);
+    if (reasons.empty()) return {};
+    return unexpected(Problem{
+        fmt::format("{} holds the results of another sweep:\n  {}", path,
+                    fmt::join(reasons, "\n  ")),
+        fmt::format(
+            "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
+            std::filesystem::path{path}.parent_path().string())});
+}
+
+void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {
+    // If the process is killed, no transaction is lost. If the power fails, the last ones may be;
+    // their runs are then done again. Waiting for the disk after each run would slow down short
+    // runs.
+    database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN");
+    if (is_new) create(identity);
+    database_.run(later_tables);
+    auto add_fact = database_.prepare("INSERT OR REPLACE INTO plan VALUES (?, ?)");
+    for (const auto& [name, value] : identity.facts) add_fact.bind(name).bind(value).run();
+    database_.run("COMMIT");
+    add_run_ = database_.prepare("INSERT INTO runs VALUES (?, ?, ?, ?, ?, ?)");
+    add_measure_ = database_.prepare("INSERT INTO measures VALUES (?, ?, ?, ?)");
+    add_kind_ = database_.prepare("INSERT OR IGNORE INTO measure_kinds VALUES (?, ?)");
+}
+
+void ResultFile::create(const SweepIdentity& identity) {
     database_.run(tables);
     std::string columns = "cell INTEGER PRIMARY KEY";
     std::string places = "?";
@@ -123,22 +153,12 @@ void ResultFile::create(const Hash256& plan_hash, std::string_view version) {
         add_cell.run();
     }
     database_.prepare("INSERT INTO sweep VALUES (?, ?, ?, ?, ?, 0)")
-        .bind(format)
+        .bind(result_format)
         .bind(plan_->name)
         .bind(plan_->scenario)
-        .bind(version)
-        .bind(to_hex(plan_hash.view()))
+        .bind(identity.version)
+        .bind(to_hex(identity.plan_hash.view()))
         .run();
-    database_.run("COMMIT");
-}
-
-bool ResultFile::is_of(const Hash256& plan_hash, std::string_view version) {
-    auto row = database_.prepare(
-        "SELECT 1 FROM sqlite_schema WHERE name = 'sweep' AND sql LIKE '%plan_hash%'");
-    if (!row.step()) return false;
-    auto found = database_.prepare("SELECT format, version, plan_hash FROM sweep");
-    return found.step() && found.integer(0) == format && found.text(1) == version &&
-           found.text(2) == to_hex(plan_hash.view());
 }
 
 void ResultFile::for_each_run(const std::string& measure,
@@ -188,9 +208,7 @@ void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32
 }
 
 std::vector<KnownMeasure> ResultFile::measures() {
-    std::vector<KnownMeasure> known;
-    auto rows = database_.prepare("SELECT measure, kind FROM measure_kinds ORDER BY measure");
-    while (rows.step()) known.push_back({rows.text(0), kind_from(rows.text(1))});
+    std::vector<KnownMeasure> known = measures_in(database_);
     if (plan_->measures.empty()) return known;
     std::vector<KnownMeasure> chosen;
     for (const std::string& name : plan_->measures) {

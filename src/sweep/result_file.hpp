@@ -9,11 +9,11 @@
 #include <vector>
 
 #include "base/result.hpp"
-#include "crypto/hash.hpp"
 #include "sweep/cell_statistics.hpp"
 #include "sweep/database.hpp"
 #include "sweep/plan.hpp"
 #include "sweep/run.hpp"
+#include "sweep/sweep_identity.hpp"
 
 namespace bezant::sweep {
 
@@ -28,15 +28,22 @@ struct FileFailure {
     Failure failure;
 };
 
+/// Returns the measures that the runs of a result file have, by name.
+[[nodiscard]] std::vector<KnownMeasure> measures_in(Database& database);
+
 /// The results of a sweep in an SQLite file (docs/sweeps.md). Each run is stored completely or not
 /// at all.
 class ResultFile {
 public:
-    /// Creates the file, or opens it to continue the same sweep. The plan must outlive this object.
+    /// Creates the file, or opens it to continue the same sweep. A file that is refused is not
+    /// changed. The plan must outlive this object.
     [[nodiscard]] static Result<ResultFile, FileFailure> open(const std::string& path,
                                                               const Plan& plan,
-                                                              const Hash256& plan_hash,
-                                                              std::string_view version);
+                                                              const SweepIdentity& identity);
+
+    /// The version of the program that the runs are from. If it is not this program's, the sweep is
+    /// finished, and no run may be added.
+    [[nodiscard]] const std::string& version() const { return version_; }
 
     /// Visits all stored runs, in the order of cells and numbers. Each result has only the error
     /// and the measure with this name, if the run has them, and after a share the measure that
@@ -60,12 +67,15 @@ public:
 private:
     ResultFile(Database database, const Plan& plan);
 
-    void create(const Hash256& plan_hash, std::string_view version);
-    [[nodiscard]] bool is_of(const Hash256& plan_hash, std::string_view version);
+    [[nodiscard]] Result<void, Problem> check(const std::string& path,
+                                              const SweepIdentity& identity);
+    void prepare_to_write(const SweepIdentity& identity, bool is_new);
+    void create(const SweepIdentity& identity);
     void make_view();
 
     Database database_;
     const Plan* plan_;
+    std::string version_;
     std::set<std::string, std::less<>> stored_measures_;  ///< empty: all
     std::optional<Statement> add_run_;
     std::optional<Statement> add_measure_;

@@ -72,13 +72,13 @@ std::optional<double> number_or_nothing(const Statement& row, int column) {
 
 /// Reads a table of estimates, by measure, then by cell. The columns are: cell, measure, n, mean,
 /// low, high.
-std::vector<std::vector<Estimate>> estimates_in(ResultFile& file, const Plan& plan,
+std::vector<std::vector<Estimate>> estimates_in(Database& database, const Plan& plan,
                                                 const std::vector<KnownMeasure>& measures,
                                                 std::string_view table) {
     std::vector<std::vector<Estimate>> estimates(measures.size(),
                                                  std::vector<Estimate>(plan.cells.size()));
-    auto rows = file.database().prepare(
-        fmt::format("SELECT cell, measure, n, mean, low, high FROM {}", table));
+    auto rows =
+        database.prepare(fmt::format("SELECT cell, measure, n, mean, low, high FROM {}", table));
     while (rows.step()) {
         const auto found = std::ranges::find(measures, rows.text(1), &KnownMeasure::name);
         if (found == measures.end()) continue;
@@ -106,15 +106,15 @@ Result<void, std::string> write_estimates(ResultFile& file, const Plan& plan,
 
 }  // namespace
 
-Results results_of(ResultFile& file, const Plan& plan) {
-    const std::vector<KnownMeasure> measures = file.measures();
+Results results_of(Database& database, const Plan& plan,
+                   const std::vector<KnownMeasure>& measures) {
     Results results{.measures = measures,
-                    .estimates = estimates_in(file, plan, measures, "statistics"),
-                    .differences = estimates_in(file, plan, measures, "differences"),
+                    .estimates = estimates_in(database, plan, measures, "statistics"),
+                    .differences = estimates_in(database, plan, measures, "differences"),
                     .runs = std::vector<std::uint32_t>(plan.cells.size()),
                     .failed = {}};
     auto runs =
-        file.database().prepare("SELECT cell, number, seed, error FROM runs ORDER BY cell, number");
+        database.prepare("SELECT cell, number, seed, error FROM runs ORDER BY cell, number");
     while (runs.step()) {
         const Job job{static_cast<std::uint32_t>(runs.integer(0)),
                       static_cast<std::uint32_t>(runs.integer(1))};

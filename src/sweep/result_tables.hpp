@@ -28,8 +28,9 @@ struct Results {
     std::vector<FailedRun> failed;
 };
 
-/// Reads the results from a finished file.
-[[nodiscard]] Results results_of(ResultFile& file, const Plan& plan);
+/// Reads the results of these measures from a result file whose statistics are made.
+[[nodiscard]] Results results_of(Database& database, const Plan& plan,
+                                 const std::vector<KnownMeasure>& measures);
 
 /// Writes runs.csv, cells.csv and differences.csv (docs/sweeps.md) into this folder. An error names
 /// the file.

@@ -22,7 +22,12 @@ class Table {
 public:
     explicit Table(std::vector<std::string> head) { add(std::move(head)); }
 
-    void add(std::vector<std::string> row) { rows_.push_back(std::move(row)); }
+    void add(std::vector<std::string> row) {
+        widths_.resize(row.size());
+        for (std::size_t i = 0; i < row.size(); ++i)
+            widths_[i] = std::max(widths_[i], row[i].size());
+        rows_.push_back(std::move(row));
+    }
 
     /// The table as text. Columns from `first_right` on are right-aligned.
     [[nodiscard]] std::string text(std::size_t first_right) const {
@@ -30,7 +35,7 @@ public:
         for (const auto& row : rows_) {
             std::string line;
             for (std::size_t i = 0; i < row.size(); ++i) {
-                const std::size_t padding = width_of(i) - row[i].size();
+                const std::size_t padding = widths_[i] - row[i].size();
                 const std::string spaces(padding, ' ');
                 line += "  " + (i >= first_right ? spaces + row[i] : row[i] + spaces);
             }
@@ -41,12 +46,7 @@ public:
     }
 
 private:
-    [[nodiscard]] std::size_t width_of(std::size_t column) const {
-        std::size_t width = 0;
-        for (const auto& row : rows_) width = std::max(width, row[column].size());
-        return width;
-    }
-
+    std::vector<std::size_t> widths_;
     std::vector<std::vector<std::string>> rows_;
 };
 
@@ -138,6 +138,7 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
         fmt::format("{}, {} of {}\n", report::counted(sum_of(result.results.runs), "run", "runs"),
                     report::counted(plan.cells.size(), "cell", "cells"),
                     plan.name.empty() ? plan.scenario : plan.name);
+    if (!result.is_finished) text += "the sweep is not finished: runs are missing\n";
     if (has_differences(plan))
         text += fmt::format("change: from {}, in runs with the same seeds\n", baseline_text(plan));
     for (std::size_t i = 0; i < result.results.measures.size(); ++i) {
@@ -147,7 +148,7 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
     return text + failed_text(style, result.results.failed);
 }
 
-std::string result_json(const Plan& plan, const SweepResult& result, std::string_view version) {
+std::string result_json(const Plan& plan, const SweepResult& result) {
     json::array cells;
     for (std::size_t cell = 0; cell < plan.cells.size(); ++cell)
         cells.push_back(json_of(plan, result.results, cell));
@@ -158,8 +159,9 @@ std::string result_json(const Plan& plan, const SweepResult& result, std::string
     }
     return json::serialize(json::object{{"name", plan.name},
                                         {"scenario", plan.scenario},
-                                        {"version", version},
+                                        {"version", result.version},
                                         {"plan_hash", to_hex(result.plan_hash.view())},
+                                        {"finished", result.is_finished},
                                         {"runs", sum_of(result.results.runs)},
                                         {"failed", result.results.failed.size()},
                                         {"cells", std::move(cells)},

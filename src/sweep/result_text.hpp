@@ -15,7 +15,6 @@ namespace bezant::sweep {
                                       const SweepResult& result);
 
 /// The results as one JSON object (docs/sweeps.md).
-[[nodiscard]] std::string result_json(const Plan& plan, const SweepResult& result,
-                                      std::string_view version);
+[[nodiscard]] std::string result_json(const Plan& plan, const SweepResult& result);
 
 }  // namespace bezant::sweep

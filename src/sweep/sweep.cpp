@@ -61,23 +61,31 @@ Result<std::vector<Hash256>, Problem> check_cells(const Task& task) {
     return sources;
 }
 
+/// Hashes what all processes of a sweep must have in common.
+Hash256 common_hash(const SweepIdentity& identity) {
+    Sha256 hasher = tagged_hasher("bezant/sweep/processes");
+    hasher.update(identity.plan_hash.view());
+    hasher.update(as_bytes(identity.version));
+    return hasher.finish();
+}
+
 /// Does the runs on the threads of this process, while it also serves the other processes, if there
 /// are any.
-Result<void, Problem> work(const Task& task, const Hash256& plan_hash, Coordinator& coordinator,
-                           MessagePort* port) {
+Result<void, Problem> work(const Task& task, const SweepIdentity& identity,
+                           Coordinator& coordinator, MessagePort* port) {
     if (port == nullptr) {
         run_jobs(coordinator, task.plan, task.prepare, task.threads);
         return {};
     }
     const std::jthread here{[&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); }};
-    return serve(*port, coordinator, plan_hash);
+    return serve(*port, coordinator, common_hash(identity));
 }
 
 SweepFailure environment_failure(std::string what, std::string advice) {
     return {SweepFault::environment, {std::move(what), std::move(advice)}};
 }
 
-Result<ResultFile, SweepFailure> open_file(const Task& task, const Hash256& plan_hash) {
+Result<ResultFile, SweepFailure> open_file(const Task& task, const SweepIdentity& identity) {
     std::error_code error;
     std::filesystem::create_directories(task.folder, error);
     if (error) {
@@ -85,8 +93,7 @@ Result<ResultFile, SweepFailure> open_file(const Task& task, const Hash256& plan
             fmt::format("cannot make the folder {}: {}", task.folder, error.message()),
             "choose another folder with --out"));
     }
-    auto file =
-        ResultFile::open(task.folder + "/results.sqlite", task.plan, plan_hash, task.version);
+    auto file = ResultFile::open(task.folder + "/results.sqlite", task.plan, identity);
     if (file) return *std::move(file);
     const bool is_input = file.error().fault == FileFault::another_plan;
     return unexpected(
@@ -95,8 +102,9 @@ Result<ResultFile, SweepFailure> open_file(const Task& task, const Hash256& plan
 
 SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file) {
     if (file.error().empty()) file.finish();
-    SweepResult result{plan_hash, {}};
-    if (file.error().empty()) result.results = results_of(file, task.plan);
+    SweepResult result{.plan_hash = plan_hash, .results = {}, .version = file.version()};
+    if (file.error().empty())
+        result.results = results_of(file.database(), task.plan, file.measures());
     const auto written = write_tables(file, task.plan, task.folder);
     const std::string error = written ? file.error() : written.error();
     if (!error.empty()) {
@@ -116,11 +124,15 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
     };
     const auto sources = check_cells(task);
     if (!sources) return give_up({SweepFault::input, sources.error()});
-    const Hash256 plan_hash = hash_of(task.plan, *sources);
-    auto file = open_file(task, plan_hash);
+    const SweepIdentity identity = identity_of(task.plan, *sources, task.version, task.source);
+    auto file = open_file(task, identity);
     if (!file) return give_up(file.error());
+    if (file->version() != task.version) {
+        if (port != nullptr) dismiss_helpers(*port);
+        return finish(task, identity.plan_hash, *file);
+    }
     Coordinator coordinator{task.plan, *sources, *file, task.report};
-    if (const auto done = work(task, plan_hash, coordinator, port); !done)
+    if (const auto done = work(task, identity, coordinator, port); !done)
         return unexpected(SweepFailure{SweepFault::environment, done.error()});
     if (coordinator.has_seen_changes()) {
         return unexpected(
@@ -128,14 +140,14 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
                                 "restore the files to continue with the same command, or choose "
                                 "another folder with --out for the new ones"));
     }
-    return finish(task, plan_hash, *file);
+    return finish(task, identity.plan_hash, *file);
 }
 
 void help_first_process(const Task& task, MessagePort& port) {
     const auto sources = check_cells(task);
     if (!sources) return decline_to_help(port, sources.error().what);
     Hello hello;
-    hello.plan_hash = hash_of(task.plan, *sources);
+    hello.plan_hash = common_hash(identity_of(task.plan, *sources, task.version, task.source));
     hello.workers = task.threads;
     run_remote_jobs(port, hello, task.plan, task.prepare);
 }

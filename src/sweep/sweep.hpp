@@ -12,6 +12,7 @@
 #include "sweep/plan.hpp"
 #include "sweep/result_tables.hpp"
 #include "sweep/run.hpp"
+#include "sweep/sweep_identity.hpp"
 
 namespace bezant::sweep {
 
@@ -26,6 +27,7 @@ struct Task {
     /// Called before the first run for each key that the user set and that changes nothing in any
     /// cell.
     std::function<void(const sim::IdleKey&)> warn{};
+    SweepSource source{};  ///< is stored with the results
 };
 
 enum class SweepFault : std::uint8_t {
@@ -43,11 +45,13 @@ struct SweepFailure {
 struct SweepResult {
     Hash256 plan_hash;
     Results results;
+    std::string version;  ///< of the program that did the runs
+    bool is_finished = true;
 };
 
 /// Does all runs that are missing in the result file, and writes the result files. It uses the
 /// threads of this process and, if `port` is not null, those of the other processes. This process
-/// must be the first.
+/// must be the first. To a finished sweep of another version it adds no runs.
 [[nodiscard]] Result<SweepResult, SweepFailure> carry_out(const Task& task, MessagePort* port);
 
 /// In the other processes: does runs for the first process until there are no more. The folder and

@@ -213,10 +213,6 @@ class SweepTest(SweepCase):
         self.assert_refused(INPUT, "unknown key", "sweep", "bad.toml")
         (self.folder / "file").write_text("")
         self.assert_refused(ENVIRONMENT, "cannot make the folder", "sweep", "latency", "--out", "file/out")
-        self.sweep("out", "--seeds", 2)
-        self.assert_refused(INPUT, "another plan", "sweep", "small.sweep.toml", "--seeds", 3, "--out", "out")
-        (self.folder / "small.toml").write_text(SCENARIO + "# changed\n")
-        self.assert_refused(INPUT, "another plan", "sweep", "small.sweep.toml", "--seeds", 2, "--out", "out")
 
 
 @unittest.skipUnless(os.environ.get("BEZANT_MPI") == "ON", "built without MPI")

@@ -123,7 +123,7 @@ TEST_F(SweepResults, AreTheSameInEveryFormat) {
     EXPECT_EQ(in_csv(file_of(done, "cells.csv")), means);
     EXPECT_EQ(in_csv(file_of(done, "differences.csv")), differences);
 
-    const json::value printed = json::parse(result_json(done.plan, result, "1"));
+    const json::value printed = json::parse(result_json(done.plan, result));
     const std::string text = result_text({}, done.plan, result);
     for (const json::value& cell : printed.at("cells").as_array()) {
         const std::int64_t number = cell.at("cell").as_int64();

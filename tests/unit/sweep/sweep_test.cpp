@@ -155,12 +155,12 @@ TEST_F(Sweep, ContinuesAfterAnInterruption) {
         good(whole);
         for (const int runs_before : {1, 7, 11}) {
             const Task cut = task(plan, fmt::format("{}-cut-{}", plan.size(), runs_before));
-            const Hash256 plan_hash = hash_of(
-                cut.plan, std::vector(cut.plan.cells.size(), small_world(cut.plan, 0, 1)->source));
+            const SweepIdentity identity = identity_of(
+                cut.plan, std::vector(cut.plan.cells.size(), small_world(cut.plan, 0, 1)->source),
+                "1", {});
             std::filesystem::create_directories(cut.folder);
             {
-                auto file =
-                    ResultFile::open(cut.folder + "/results.sqlite", cut.plan, plan_hash, "1");
+                auto file = ResultFile::open(cut.folder + "/results.sqlite", cut.plan, identity);
                 ASSERT_TRUE(file);
                 // Finishes runs out of order, as threads do.
                 for (int i = 0; i < runs_before; ++i) {
@@ -193,17 +193,16 @@ TEST_F(Sweep, RefusesResultsOfAnotherPlan) {
     const Task first = task(small_plan, "results");
     good(first);
     Task other = task(stopping_plan, "results");
-    EXPECT_THAT(error_of(other), HasSubstr("another plan, scenario or version"));
+    EXPECT_THAT(error_of(other), HasSubstr("stop.measure of the plan: not set in the file"));
     other = first;
     other.version = "2";
-    EXPECT_THAT(error_of(other), HasSubstr("another plan, scenario or version"));
-    other = first;
     other.prepare = [](const Plan& plan, std::uint32_t cell, std::int64_t seed) {
         auto run = small_world(plan, cell, seed);
         if (run) run->source.bytes[0] = 2;
         return run;
     };
-    EXPECT_THAT(error_of(other), HasSubstr("another plan, scenario or version"));
+    EXPECT_THAT(error_of(other),
+                HasSubstr("has another text\n  version of Bezant: 1 in the file, 2 now"));
     std::filesystem::create_directories(folder_.path() / "noise");
     std::ofstream{folder_.path() / "noise/results.sqlite"}
         << "this is no database, however long it may be";
@@ -249,7 +248,7 @@ TEST_F(Sweep, StoresFailedRunsWithTheirErrors) {
     EXPECT_THAT(file_of(failing, "runs.csv"), HasSubstr("\n0,1,2,1,\"no_convergence: "));
     EXPECT_THAT(file_of(failing, "cells.csv"), HasSubstr("\n0,1,blocks.mined,0,,,\n"));
     EXPECT_THAT(result_text({}, failing.plan, result), HasSubstr("2 runs failed"));
-    EXPECT_THAT(result_json(failing.plan, result, "1"), HasSubstr("\"failed\":2"));
+    EXPECT_THAT(result_json(failing.plan, result), HasSubstr("\"failed\":2"));
 }
 
 TEST_F(Sweep, HasNoMeasuresIfAllRunsFail) {
@@ -345,6 +344,10 @@ TEST_F(Sweep, EndsIfProcessesHaveDifferentFiles) {
     EXPECT_THAT(
         with_helper([&](MessagePort& port) { help_first_process(task(stopping_plan, ""), port); }),
         HasSubstr("process 1 has read another plan"));
+    Task later = task(small_plan, "");
+    later.version = "2";
+    EXPECT_THAT(with_helper([&](MessagePort& port) { help_first_process(later, port); }),
+                HasSubstr("or is another version of Bezant"));
     EXPECT_THAT(with_helper([&](MessagePort& port) { decline_to_help(port, "there is no plan"); }),
                 HasSubstr("process 1: there is no plan"));
     EXPECT_THAT(with_helper([&](MessagePort& port) {
