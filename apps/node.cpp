@@ -18,6 +18,7 @@
 #include "apps/config_file.hpp"
 #include "apps/core_files.hpp"
 #include "apps/memory.hpp"
+#include "apps/miner_key_warning.hpp"
 #include "apps/node_options.hpp"
 #include "apps/service_manager.hpp"
 #include "apps/wallet/wallet_access.hpp"
@@ -193,6 +194,9 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     const auto node =
         net::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return failed(node.error());
+    MinerKeyWarning miner_key_warning{**node, **log};
+    const bool mines = options->mining_threads != 0 || stratum->has_value();
+    if (mines && !options->participant.payout) miner_key_warning.warn_of_missing_payout();
     const auto stratum_server = start_stratum(loop, **node, *stratum, **log);
     if (!stratum_server) return failed(stratum_server.error());
     if (*rpc && *stratum_server) (*rpc)->workers = &(*stratum_server)->workers();

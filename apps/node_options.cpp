@@ -221,7 +221,7 @@ void add_mining_flags(CLI::App& app, NodeFlags& flags) {
         ->check(CLI::Range(0.001, 1e15));
     option("--payout", flags.payout, "ADDRESS",
            "Address that receives the rewards of mining (default: the wallet, or without one the "
-           "node's own key)");
+           "node's miner.key, from which 'bezant rpc collectrewards' pays)");
 }
 
 void add_rpc_flags(CLI::App& app, NodeFlags& flags) {

@@ -21,6 +21,7 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> peer_methods();
 [[nodiscard]] std::vector<Method> ban_methods();
 [[nodiscard]] std::vector<Method> mining_methods();
+[[nodiscard]] std::vector<Method> reward_methods();
 [[nodiscard]] std::vector<Method> block_making_methods();
 [[nodiscard]] std::vector<Method> work_methods();
 [[nodiscard]] std::vector<Method> wallet_methods();
@@ -45,6 +46,7 @@ inline constexpr std::array method_files{chain_methods,
                                          peer_methods,
                                          ban_methods,
                                          mining_methods,
+                                         reward_methods,
                                          block_making_methods,
                                          work_methods,
                                          wallet_methods,

@@ -33,14 +33,16 @@ Answer get_mining_info(const Call& call) {
     const Archive& archive = call.node.archive();
     const net::MiningReport mining = call.node.mining();
     const CompactTarget target = archive.blocks()[chain.tip()].header.target;
-    return json::object{{"blocks", chain.height().value},
-                        {"bits", shown_bits(target)},
-                        {"difficulty", difficulty_of(target)},
-                        {"networkhashps", network_hashes_per_second(call)},
-                        {"pooledtx", call.node.participant().mempool().size()},
-                        {"chain", archive.parameters().name},
-                        {"threads", mining.threads},
-                        {"hashps", mining.hashes_per_second}};
+    return json::object{
+        {"blocks", chain.height().value},
+        {"bits", shown_bits(target)},
+        {"difficulty", difficulty_of(target)},
+        {"networkhashps", network_hashes_per_second(call)},
+        {"pooledtx", call.node.participant().mempool().size()},
+        {"chain", archive.parameters().name},
+        {"threads", mining.threads},
+        {"hashps", mining.hashes_per_second},
+        {"uncollected", in_json(call.node.participant().wallet().confirmed(chain))}};
 }
 
 Answer set_mining(const Call& call) {
@@ -87,7 +89,8 @@ std::vector<Method> mining_methods() {
          "An object: `blocks` (height of the tip), `bits` and `difficulty` of the tip, "
          "`networkhashps` (estimated hashes per second of the network, from the last 120 blocks), "
          "`pooledtx` (number of payments in the pool), `chain` (name of the network), and for this "
-         "node `threads` (0: it does not mine) and `hashps` (hashes per second).",
+         "node `threads` (0: it does not mine), `hashps` (hashes per second) and `uncollected` "
+         "(BZT that belong to its `miner.key`, in no wallet: see collectrewards).",
          {},
          "",
          get_mining_info},
