@@ -1,0 +1,154 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""Files that released programs have written (tests/samples) open with their whole content."""
+import json
+import shutil
+import signal
+import unittest
+from decimal import Decimal
+
+from nodes import Node, wait_until
+from program import INPUT, SOURCE, ProgramTest, bezant
+from wallet_nodes import rpc_result
+
+SAMPLES = SOURCE / "tests/samples"
+# Members that depend on the time of the call.
+CHANGING = {"time_remaining"}
+
+
+class Samples:
+    """The tests for the samples of one release, which is `commit`."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(SAMPLES / self.commit, self.folder, dirs_exist_ok=True)
+        self.data = self.folder / "data"
+        (self.folder / "node").rename(self.data)
+        for secret in (*self.data.glob("*.key"), self.folder / "wallet.bzw"):
+            secret.chmod(0o600)  # git does not keep this
+        self.expected = json.loads((self.folder / "expected.json").read_text())
+
+    def start(self):
+        """Starts a node on the sample, and waits until it has submitted its wallet's waiting payment again."""
+        node = Node(self.folder, "--wallet", self.folder / "wallet.bzw", "--index", "--outbound", 0)
+        self.addCleanup(node.stop, signal.SIGKILL)
+        wait_until(lambda: self.call("getrawmempool"), "the waiting payment is in the pool")
+        return node
+
+    def call(self, *words):
+        named = ["--named"] if any("=" in str(word) for word in words) else []
+        return rpc_result(self.run_good("rpc", "--data", self.data, "--wait", 60, *named, *words))
+
+    def assert_contains(self, got, expected, place):
+        """Checks that everything expected is there. Later releases may add members to objects."""
+        if isinstance(expected, dict):
+            for name in expected.keys() - CHANGING:
+                self.assertIn(name, got, place)
+                self.assert_contains(got[name], expected[name], f"{place}: {name}")
+        elif isinstance(expected, list):
+            self.assertEqual(len(got), len(expected), place)
+            for number, (one, other) in enumerate(zip(got, expected)):
+                self.assert_contains(one, other, f"{place}: {number}")
+        else:
+            self.assertEqual(got, expected, place)
+
+    def expected_sweep(self, name):
+        """The first release prints each mean and each end of an interval as a list of one number."""
+        expected = self.expected[name]
+        for cell in expected["cells"]:
+            for measure in cell["measures"].values():
+                measure.update({part: value[0] for part, value in measure.items() if isinstance(value, list)})
+        return expected
+
+    def test_the_store_is_sound(self):
+        said = self.run_good("verify", self.data)
+        self.assertIn(self.expected["calls"]["getbestblockhash"], said)
+        self.assertIn("sound, from the first byte to the last", said)
+
+    def test_a_node_gives_the_same_blocks_balances_history_and_index(self):
+        node = self.start()
+        calls = self.expected["calls"]
+        for words, answer in calls.items():
+            self.assert_contains(self.call(*words.split()), rpc_result(answer), words)
+        self.assertEqual(node.stop(), 0)
+        self.start()
+        for words in calls.keys() - {"getnewaddress"}:
+            self.assert_contains(self.call(*words.split()), rpc_result(calls[words]), f"{words} after a restart")
+
+    def test_the_wallet_and_the_miner_key_can_spend(self):
+        self.run_good("wallet", "create", "new.bzw", "--network", "local", "--password-file", "password")
+        address = self.run_good("wallet", "address", "new.bzw").strip()
+        node = self.start()
+        self.run_good("wallet", "send", address, 25, "--data", self.data, "--password-file", "password")
+        collected = self.call("collectrewards", address)
+        self.assertEqual(collected["amount"] + collected["fee"], 10)
+        self.call("generatetoaddress", 1, self.call("getnewaddress"))
+        self.assertEqual(self.call("getrawmempool"), [])
+        self.assertEqual(self.call("getaddressbalance", address)["balance"], 25 + collected["amount"])
+        self.assertEqual(node.stop(), 0)
+        self.run_good("verify", self.data)
+
+    def test_the_ledger_file_has_the_same_tip_and_supply(self):
+        said = self.run_good("verify", "ledger.bzt")
+        facts = [line.strip() for line in self.expected["verify"] if not line.strip().startswith("checked")]
+        for fact in facts:
+            self.assertIn(fact, said)
+
+    def test_the_record_is_replayed_to_its_end(self):
+        self.assert_contains(json.loads(self.run_good("replay", "peer.bzr", "--json")), self.expected["replay"], "replay")
+
+    def test_sweeps_are_printed_reported_and_plotted_without_their_plans(self):
+        for plan in self.folder.glob("*.toml"):
+            plan.unlink()
+        for name in ("small.sweep", "latency.sweep"):
+            before = (self.folder / name / "results.sqlite").read_bytes()
+            shown, expected = json.loads(self.run_good("sweep", "--show", name, "--json")), self.expected_sweep(name)
+            self.assert_contains(shown, expected, name)
+            self.assertEqual(list(shown["cells"][0]["measures"]), list(expected["cells"][0]["measures"]))
+            text = self.run_good("sweep", "--show", name, "--report", "report.html", "--plot", "propagation.p50_ms.svg")
+            mean = expected["cells"][0]["measures"]["propagation.p50_ms"]["mean"]
+            self.assertRegex(text, rf"\n  80 ms .* {mean:.5g} ")
+            self.assertIn("runs of Bezant 0.1.0\n", text)
+            self.assertIn(f">{mean:.6g}<", (self.folder / "report.html").read_text())
+            self.assertIn("link.latency_max", (self.folder / "propagation.p50_ms.svg").read_text())
+            self.assertEqual([path.read_bytes() for path in (self.folder / name).iterdir()], [before])
+
+    def test_the_command_of_a_finished_sweep_prints_it_again(self):
+        result = bezant("sweep", "small.sweep.toml", "--json", folder=self.folder)
+        self.assertIn("nothing was run: small.sweep holds the finished runs of Bezant 0.1.0, and this is", result.stderr)
+        printed, expected = json.loads(result.stdout), self.expected_sweep("small.sweep")
+        self.assertEqual((printed["version"], printed["runs"]), ("0.1.0", expected["runs"]))
+        for cell, old in zip(printed["cells"], expected["cells"], strict=True):
+            for name, measure in old["measures"].items():
+                self.assertAlmostEqual(cell["measures"][name]["mean"], measure["mean"])
+
+    def test_a_sweep_that_cannot_go_on_says_what_differs(self):
+        for message in ("seeds of the plan: 2 in the file, 20 now", "version of Bezant: 0.1.0 in the file, ",
+                        "bezant sweep --show latency.sweep"):
+            self.assert_refused(INPUT, message, "sweep", "latency")
+        self.assert_refused(INPUT, "the text of the scenario classroom, or the plan's set, measures or stop",
+                            "sweep", "latency", "--seeds", 2, "--set", "workload.rounds=1")
+
+
+class Samples2439818(Samples, ProgramTest):
+    commit = "2439818"
+
+
+class Samples402c79f(Samples, ProgramTest):
+    commit = "402c79f"
+
+    def test_the_unsigned_payment_is_signed_and_accepted(self):
+        self.run_good("wallet", "sign", "wallet.bzw", "payment.bzu", "signed.hex", "--yes", "--password-file", "password")
+        self.start()
+        txid = self.call("sendrawtransaction", (self.folder / "signed.hex").read_text().strip())
+        self.assertIn(Decimal("2.5"), [output["value"] for output in self.call("getrawtransaction", txid, 1)["vout"]])
+
+
+class AllSamples(unittest.TestCase):
+    def test_every_folder_is_opened(self):
+        self.assertEqual({path.parent.name for path in SAMPLES.glob("*/expected.json")},
+                         {case.commit for case in Samples.__subclasses__()})
+
+
+if __name__ == "__main__":
+    unittest.main()
