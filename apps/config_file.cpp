@@ -9,14 +9,13 @@
 
 #include "apps/failure.hpp"
 #include "apps/files.hpp"
+#include "sim/scenario/toml_parser.hpp"
 
 namespace bezant::apps {
 
 namespace {
 
 using net::StartError;
-
-constexpr std::size_t config_bytes_max = std::size_t{1} << 20U;
 
 /// The value as it would be written on the command line; nothing if it is a table, list or date.
 std::optional<std::string> word_of(const toml::node& node) {
@@ -47,17 +46,13 @@ public:
     ConfigFile(CLI::App& app, std::string path) : app_(app), path_(std::move(path)) {}
 
     Result<void, StartError> read() {
-        const auto text = read_text(path_, config_bytes_max);
+        const auto text = read_text(path_, sim::toml_bytes_max);
         if (!text) return unexpected{StartError{.what = text.error().what, .advice = {}}};
-        try {
-            const toml::table table = toml::parse(*text);
-            // All lines of the example are comments, so this is no error.
-            if (table.empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
-            return apply(table);
-        } catch (const toml::parse_error& error) {
-            return fault(error.source(), std::string{error.description()},
-                         "write the file in TOML (toml.io)");
-        }
+        const auto table = sim::parse_toml(*text);
+        if (!table) return fault(table.error().line, table.error().what, table.error().advice);
+        // All lines of the example are comments, so this is no error.
+        if (table->empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
+        return apply(*table);
     }
 
 private:
@@ -69,14 +64,15 @@ private:
     }
 
     Result<void, StartError> apply(const std::string& key, const toml::node& node) {
+        const std::size_t line = node.source().begin.line;
         CLI::Option* const option = app_.get_option_no_throw("--" + key);
         if (option == nullptr || !may_be_in_config(option)) {
-            return fault(node.source(), fmt::format("there is no flag --{}", key),
+            return fault(line, fmt::format("there is no flag --{}", key),
                          fmt::format("'bezant {} --help' lists all flags", app_.get_name()));
         }
         auto words = words_of(node);
         if (!words) {
-            return fault(node.source(), key + " is a table or a date",
+            return fault(line, key + " is a table or a date",
                          "write a text, a number, true, false, or a list of texts");
         }
         if (option->count() != 0) return {};
@@ -84,17 +80,16 @@ private:
             for (std::string& word : *words) option->add_result(std::move(word));
             if (!words->empty()) option->run_callback();
         } catch (const CLI::ParseError& error) {
-            return fault(node.source(), error.what(),
+            return fault(line, error.what(),
                          fmt::format("'bezant {} --help' explains the flag", app_.get_name()));
         }
         return {};
     }
 
-    unexpected<StartError> fault(const toml::source_region& where, const std::string& what,
+    unexpected<StartError> fault(std::size_t line, const std::string& what,
                                  std::string advice) const {
-        return unexpected{
-            StartError{.what = fmt::format("{}, line {}: {}", path_, where.begin.line, what),
-                       .advice = std::move(advice)}};
+        return unexpected{StartError{.what = fmt::format("{}, line {}: {}", path_, line, what),
+                                     .advice = std::move(advice)}};
     }
 
     CLI::App& app_;

@@ -10,6 +10,7 @@
 #include "apps/scenario_source.hpp"
 #include "apps/shell_word.hpp"
 #include "base/suggestion.hpp"
+#include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario/toml_text.hpp"
 #include "sim/scenario_file.hpp"
 #include "sweep/plan_file.hpp"
@@ -18,7 +19,6 @@ namespace bezant::apps {
 
 namespace {
 
-constexpr std::size_t plan_bytes_max = 1'000'000;
 constexpr std::string_view plan_ending = ".sweep.toml";
 
 Failure as_failure(const sim::ScenarioError& error) {
@@ -55,7 +55,7 @@ Outcome<PlanText> read_plan(const std::string& name) {
                            fmt::format("'bezant sweep --show {}' prints the results that it holds",
                                        shell_word(name))}));
     }
-    auto text = read_text(name, plan_bytes_max);
+    auto text = read_text(name, sim::toml_bytes_max);
     if (!text) return unexpected(input_failure({text.error().what, "name a plan: a TOML file"}));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }

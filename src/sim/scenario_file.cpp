@@ -10,7 +10,9 @@
 #include "base/check.hpp"
 #include "base/suggestion.hpp"
 #include "sim/scenario/scenario_keys.hpp"
+#include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario/toml_text.hpp"
+#include "sim/topology/foreign_text.hpp"
 
 namespace bezant::sim {
 
@@ -184,20 +186,22 @@ Result<void, ScenarioError> set_scenario_key(Scenario& scenario, std::string_vie
                                              std::string_view value, std::string_view source) {
     const std::string where =
         source.empty() ? fmt::format("--set {}={}", key, value) : std::string{source};
-    toml::table table;
-    try {
-        table = toml::parse(fmt::format("{} = {}", key, value));
-    } catch (const toml::parse_error&) {  // a shell has removed the quotes
-        try {
-            table = toml::parse(fmt::format("{} = '''{}'''", key, value));
-        } catch (const toml::parse_error&) {
-            return unexpected(ScenarioError{.where = where,
-                                            .what = "this is not KEY=VALUE",
-                                            .advice = "write for example --set link.loss=0.01",
-                                            .key = {}});
-        }
+    auto table = parse_toml(fmt::format("{} = {}", key, value));
+    // A shell may have removed the quotes.
+    if (!table) table = parse_toml(fmt::format("{} = '''{}'''", key, value));
+    if (!table) {
+        const TomlError& error = table.error();
+        return unexpected(error.is_beyond_limits
+                              ? ScenarioError{.where = sim::quoted(where),
+                                              .what = error.what,
+                                              .advice = error.advice,
+                                              .key = {}}
+                              : ScenarioError{.where = where,
+                                              .what = "this is not KEY=VALUE",
+                                              .advice = "write for example --set link.loss=0.01",
+                                              .key = {}});
     }
-    auto done = Reader{scenario, where}.read(table);
+    auto done = Reader{scenario, where}.read(*table);
     if (!done) done.error().where = where;
     return done;
 }

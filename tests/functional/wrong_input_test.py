@@ -97,6 +97,21 @@ class WrongInputTest(ProgramTest):
         self.assert_refused(INPUT, "there is no scenario or file 'gone.toml'", "simulate", "gone.toml")
         self.assert_refused(INPUT, "/dev/null is not a whole ledger file", "verify", "/dev/null")
 
+    def test_toml_beyond_the_limits(self):
+        key = "a." * 200_000 + "a"
+        texts = [(f"{key} = 1", "more than 16 dotted parts"), (f"[{key}]", "more than 16 dotted parts"),
+                 ("a = " + "[{a=" * 100_000, "nested more than 16 deep"), ("\n" * 2_000_000, "x.toml is larger than")]
+        readers = [["simulate", "x.toml"], ["sweep", "x.toml"],
+                   ["simulate", "--topology", "geographic", "--set", "topology.regions=x.toml"],
+                   ["node", "--config", "x.toml", "--data", "node", "--no-listen", "--no-rpc"]]
+        for text, message in texts:
+            (self.folder / "x.toml").write_text(text)
+            for reader in readers:
+                with self.subTest(message=message, reader=reader):
+                    self.assert_refused(INPUT, message, *reader)
+        for command in (["simulate"], ["sweep", "latency"]):
+            self.assert_refused(INPUT, "more than 16 dotted parts", *command, "--set", "a." * 60_000 + "a=1")
+
     def test_folders_that_cannot_be_created(self):
         (self.folder / "file").write_text("")
         closed = self.folder / "closed"

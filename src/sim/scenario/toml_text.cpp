@@ -3,35 +3,31 @@
 
 #include <fmt/format.h>
 
+#include <utility>
+
+#include "sim/scenario/toml_parser.hpp"
+
 namespace bezant::sim {
 
 namespace {
 
-constexpr std::size_t text_bytes_max = 1'000'000;
+std::string location_of_line(std::size_t line, std::string_view source) {
+    return line == 0 ? std::string{source} : fmt::format("{}:{}", source, line);
+}
 
 }  // namespace
 
 Result<toml::table, ScenarioError> table_from_toml(std::string_view text, std::string_view source) {
-    if (text.size() > text_bytes_max) {
-        return unexpected(ScenarioError{.where = std::string{source},
-                                        .what = "the file is too large for a scenario",
-                                        .advice = "check that it is the right file",
-                                        .key = {}});
-    }
-    try {
-        return toml::parse(text);
-    } catch (const toml::parse_error& error) {
-        return unexpected(
-            ScenarioError{.where = fmt::format("{}:{}", source, error.source().begin.line),
-                          .what = fmt::format("this is not TOML: {}", error.description()),
-                          .advice = "https://toml.io describes the format",
-                          .key = {}});
-    }
+    auto table = parse_toml(text);
+    if (table) return *std::move(table);
+    return unexpected(ScenarioError{.where = location_of_line(table.error().line, source),
+                                    .what = table.error().what,
+                                    .advice = table.error().advice,
+                                    .key = {}});
 }
 
 std::string location_of(const toml::node& node, std::string_view source) {
-    const auto line = node.source().begin.line;
-    return line == 0 ? std::string{source} : fmt::format("{}:{}", source, line);
+    return location_of_line(node.source().begin.line, source);
 }
 
 }  // namespace bezant::sim

@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/scenario/toml_parser.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/link_value.hpp"
 
@@ -280,12 +281,10 @@ Read<RegionModel> read_model(const toml::table& table) {
 }  // namespace
 
 Result<RegionModel, TopologyError> regions_from_toml(std::string_view text) {
-    try {
-        return read_model(toml::parse(text));
-    } catch (const toml::parse_error& error) {
-        return unexpected(TopologyError{TopologyFault::malformed, error.source().begin.line,
-                                        fmt::format("not TOML: {}", error.description())});
-    }
+    const auto table = parse_toml(text);
+    if (table) return read_model(*table);
+    return unexpected(
+        TopologyError{TopologyFault::malformed, table.error().line, table.error().what});
 }
 
 }  // namespace bezant::sim
