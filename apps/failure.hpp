@@ -27,6 +27,10 @@ void print_error(std::string_view what, std::string_view advice = {});
 /// Prints "bezant: warning: WHAT" to standard error.
 void print_warning(std::string_view what);
 
+/// Says that the memory has run out, and ends the program at once. It allocates nothing, so
+/// std::set_new_handler can use it.
+[[noreturn]] void exit_without_memory(const char* advice);
+
 /// Prints the failure to standard error and returns its exit code.
 [[nodiscard]] inline ExitCode print_failure(const Failure& failure) {
     print_error(failure.what, failure.advice);

@@ -14,38 +14,73 @@ namespace bezant::apps {
 namespace {
 
 FileError system_error(const std::filesystem::path& path, std::string_view doing) {
-    return {fmt::format("cannot {} {}: {}", doing, path.string(), std::strerror(errno)), false};
+    const int code = errno;
+    return {.what = fmt::format("cannot {} {}: {}", doing, path.string(), std::strerror(code)),
+            .is_missing = code == ENOENT || code == ENOTDIR};
 }
 
 }  // namespace
 
-Result<Bytes, FileError> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
+Problem file_problem(const FileError& error, std::string advice) {
+    if (error.is_forbidden)
+        advice = "name the file on the command line, or in the scenario file that is named there";
+    return {error.what, std::move(advice)};
+}
+
+Result<InputFile, FileError> InputFile::open(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) {
         return unexpected(FileError{fmt::format("cannot read {}: it is a folder", path.string())});
     }
+    InputFile file{path};
     errno = 0;
-    std::ifstream file{path, std::ios::binary};
-    if (!file) return unexpected(system_error(path, "read"));
+    file.stream_.open(path, std::ios::binary);
+    if (!file.stream_) return unexpected(system_error(path, "read"));
+    return file;
+}
+
+std::size_t InputFile::read(std::span<Byte> buffer) {
+    stream_.read(reinterpret_cast<char*>(buffer.data()),
+                 static_cast<std::streamsize>(buffer.size()));
+    if (stream_.bad() && !error_) error_ = system_error(path_, "read");
+    const auto count = static_cast<std::size_t>(stream_.gcount());
+    bytes_read_ += count;
+    return count;
+}
+
+std::optional<std::uint64_t> InputFile::size() const {
+    std::error_code error;
+    const std::uint64_t bytes = std::filesystem::file_size(path_, error);
+    return error ? std::nullopt : std::optional{bytes};
+}
+
+FileError oversized_file(const std::filesystem::path& path, std::size_t bytes_max) {
+    return {.what = fmt::format("{} is larger than {} bytes", path.string(), bytes_max),
+            .too_large = true};
+}
+
+Result<Bytes, FileError> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
+    auto file = InputFile::open(path);
+    if (!file) return unexpected(file.error());
+    if (file->size().value_or(0) > bytes_max) return unexpected(oversized_file(path, bytes_max));
     Bytes bytes;
     Bytes chunk(std::size_t{1} << 16U);
-    while (file) {
-        file.read(reinterpret_cast<char*>(chunk.data()),
-                  static_cast<std::streamsize>(chunk.size()));
-        const auto count = static_cast<std::size_t>(file.gcount());
-        if (bytes.size() + count > bytes_max) {
-            return unexpected(FileError{
-                fmt::format("{} is larger than {} bytes", path.string(), bytes_max), true});
-        }
+    while (const std::size_t count = file->read(chunk)) {
+        if (bytes.size() + count > bytes_max) return unexpected(oversized_file(path, bytes_max));
         bytes.insert(bytes.end(), chunk.begin(),
                      chunk.begin() + static_cast<std::ptrdiff_t>(count));
     }
-    if (file.bad()) return unexpected(system_error(path, "read"));
+    if (file->error()) return unexpected(*file->error());
     return bytes;
 }
 
 Result<std::string, FileError> read_text(const std::filesystem::path& path, std::size_t bytes_max) {
-    const auto bytes = read_file(path, bytes_max);
+    return read_text(read_file, path, bytes_max);
+}
+
+Result<std::string, FileError> read_text(const FileReader& files, const std::filesystem::path& path,
+                                         std::size_t bytes_max) {
+    const auto bytes = files(path, bytes_max);
     if (!bytes) return unexpected(bytes.error());
     std::string text = text_in_utf8({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
     if (const auto line = first_line_not_in_utf8(text)) {

@@ -25,8 +25,6 @@ namespace {
 using boost::asio::ip::tcp;
 using net::NodeOptions;
 
-constexpr std::size_t ledger_bytes_max = std::size_t{1} << 30U;  ///< of a file for --network
-
 std::optional<std::uint16_t> port_in(std::string_view digits) {
     std::uint16_t port = 0;
     const auto [end, fault] = std::from_chars(digits.begin(), digits.end(), port);
@@ -355,14 +353,17 @@ Outcome<Parameters> network_named(const std::string& name) {
                     .advice = "write main, test, local, classroom, or the name of a ledger file "
                               "(.bzt)"}};
     };
-    const auto bytes = read_file(name, ledger_bytes_max);
-    if (!bytes) return refused(bytes.error().what);
-    auto ledger = LedgerReader::open(*bytes);
-    if (!ledger) return refused(to_text(ledger.error()));
+    auto file = InputFile::open(name);
+    if (!file) return refused(file.error().what);
+    const auto damaged = [&](const DecodeError& error) {
+        return refused(file->error() ? file->error()->what : to_text(error));
+    };
+    auto ledger = LedgerReader::open(file->source());
+    if (!ledger) return damaged(ledger.error());
     while (ledger->blocks_left() > 0) {
-        if (const auto block = ledger->next_block(); !block) return refused(to_text(block.error()));
+        if (const auto block = ledger->next_block(); !block) return damaged(block.error());
     }
-    if (const auto whole = ledger->check_trailer(); !whole) return refused(to_text(whole.error()));
+    if (const auto whole = ledger->check_trailer(); !whole) return damaged(whole.error());
     return ledger->parameters();
 }
 

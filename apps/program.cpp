@@ -1,9 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
+#ifdef BEZANT_MIMALLOC
+#include <mimalloc.h>
+#endif
+
+#include <cerrno>
 #include <cstdio>
+#include <cstdlib>
 #include <exception>
 #include <memory>
+#include <new>
 #include <string>
 #include <vector>
 
@@ -69,6 +76,21 @@ private:
     report::TextStyle style_ = output_style(Colour::never);
 };
 
+/// Makes the program end with a message, and not abort, when the memory runs out.
+void handle_lack_of_memory() {
+    std::set_new_handler(
+        [] { exit_without_memory("give the program more memory, or a smaller task"); });
+#ifdef BEZANT_MIMALLOC
+    // mimalloc's operator new aborts without calling the handler.
+    mi_register_error(
+        [](int error, void* /*argument*/) {
+            if (error != ENOMEM) return;
+            if (const std::new_handler handler = std::set_new_handler(nullptr)) handler();
+        },
+        nullptr);
+#endif
+}
+
 ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     CLI::App program{"Bezant: a distributed cryptocurrency, simulated or on a real network",
                      "bezant"};
@@ -108,10 +130,17 @@ void print_warning(std::string_view what) {
     fmt::print(stderr, "bezant: warning: {}\n", what);
 }
 
+void exit_without_memory(const char* advice) {
+    std::fflush(stdout);
+    std::fprintf(stderr, "bezant: error: there is not enough memory\n  %s\n", advice);
+    std::_Exit(static_cast<int>(ExitCode::environment));
+}
+
 int run_program(int argc, char** argv, std::span<const AddCommand> commands) {
+    handle_lack_of_memory();
     try {
         return static_cast<int>(run_command(argc, argv, commands));
-    } catch (const std::exception& error) {  // from a library: out of memory, unknown locale
+    } catch (const std::exception& error) {  // from a library: an unknown locale, for example
         print_error(error.what());
         return static_cast<int>(ExitCode::environment);
     }

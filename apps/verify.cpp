@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <memory>
+#include <new>
 
 #include "apps/command.hpp"
 #include "apps/files.hpp"
@@ -21,7 +22,6 @@ namespace bezant::apps {
 
 namespace {
 
-constexpr std::size_t verified_bytes_max = std::size_t{8} << 30U;
 constexpr std::uint32_t blocks_between_progress = 256;
 
 void print_account(const LedgerAccount& account, const std::string& checked) {
@@ -76,20 +76,19 @@ std::pair<Account, double> timed(Check&& check) {
 }
 
 ExitCode verify_file(const std::string& path) {
-    const auto file = read_file(path, verified_bytes_max);
-    if (!file) {
-        print_error(file.error().what,
-                    file.error().too_large
-                        ? "no ledger file is that large; check the name"
-                        : "name a ledger file, as 'bezant simulate --out FOLDER' writes it");
-        return file.error().too_large ? ExitCode::input : ExitCode::environment;
-    }
+    const auto unreadable = [](const FileError& error) {
+        print_error(error.what, "name a ledger file, as 'bezant simulate --out FOLDER' writes it");
+        return ExitCode::environment;
+    };
+    auto file = InputFile::open(path);
+    if (!file) return unreadable(file.error());
     const auto [account, seconds] = timed([&](SignatureVerifier& signatures) {
-        return verify_ledger(*file, signatures, show_progress);
+        return verify_ledger(file->source(), signatures, show_progress);
     });
+    if (file->error()) return unreadable(*file->error());
     if (account) {
-        print_account(*account,
-                      fmt::format("{} bytes in {:.2f} s", report::grouped(file->size()), seconds));
+        print_account(*account, fmt::format("{} bytes in {:.2f} s",
+                                            report::grouped(file->bytes_read()), seconds));
         return ExitCode::good;
     }
     const LedgerFault& fault = account.error();
@@ -131,6 +130,9 @@ ExitCode verify_folder(const std::filesystem::path& path) {
 }
 
 ExitCode verify(const std::string& path) {
+    std::set_new_handler([] {
+        exit_without_memory("verify keeps all unspent coins in memory; use a machine with more");
+    });
     std::error_code ignored;
     return std::filesystem::is_directory(path, ignored) ? verify_folder(path) : verify_file(path);
 }

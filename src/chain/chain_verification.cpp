@@ -30,7 +30,7 @@ Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
     }
     auto effect = check_block(block, parent_context(), coins_, account_.parameters, signatures_);
     if (!effect) return unexpected(fault(block, height, effect.error()));
-    coins_.connect(*effect);
+    coins_.connect_for_good(*effect);
     account_.height = height;
     account_.tip = block_hash(block.header);
     account_.transactions += block.transactions.size();

@@ -36,7 +36,8 @@ struct LedgerFault {
     std::string detail;                        ///< what was found and what was expected
 };
 
-/// Checks a chain block by block, by all rules but the clock's.
+/// Checks a chain block by block, by all rules but the clock's. It keeps the unspent coins in
+/// memory, and a hash of eight bytes for each spent one.
 class ChainVerification {
 public:
     /// Starts at the genesis block. `signatures` must outlive the object.

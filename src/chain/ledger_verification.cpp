@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "chain/ledger_verification.hpp"
 
-#include "ledger/ledger_file.hpp"
+#include <utility>
 
 namespace bezant {
 
@@ -14,9 +14,9 @@ LedgerFault frame_fault(const DecodeError& error, std::optional<Height> height =
 }  // namespace
 
 Result<LedgerAccount, LedgerFault> verify_ledger(
-    ByteView file, SignatureVerifier& signatures,
+    ByteSource file, SignatureVerifier& signatures,
     const std::function<void(Height, std::uint32_t block_count)>& progress) {
-    auto reader = LedgerReader::open(file);
+    auto reader = LedgerReader::open(std::move(file));
     if (!reader) return unexpected(frame_fault(reader.error()));
     ChainVerification chain{reader->parameters(), signatures};
     for (Height height{1}; reader->blocks_left() > 0; height = next(height)) {

@@ -7,7 +7,9 @@ namespace bezant {
 
 CoinLookup TipCoins::find(const OutPoint& outpoint) const {
     const auto found = coins_.find(outpoint);
-    return found == coins_.end() ? CoinLookup{} : found->second;
+    if (found != coins_.end()) return found->second;
+    const bool is_spent = spent_for_good_.contains(OutPointHasher{}(outpoint));
+    return {.state = is_spent ? CoinState::spent : CoinState::unknown, .coin = {}};
 }
 
 // A block may spend a coin that it creates, so all coins are created before any is spent. Undoing
@@ -15,6 +17,15 @@ CoinLookup TipCoins::find(const OutPoint& outpoint) const {
 void TipCoins::connect(const BlockEffect& effect) {
     for (const SpentCoin& created : effect.created) create(created);
     for (const SpentCoin& spent : effect.spent) spend(spent);
+}
+
+void TipCoins::connect_for_good(const BlockEffect& effect) {
+    connect(effect);
+    for (const SpentCoin& spent : effect.spent) {
+        coins_.erase(spent.outpoint);
+        spent_for_good_.insert(OutPointHasher{}(spent.outpoint));
+    }
+    spent_count_ -= effect.spent.size();
 }
 
 void TipCoins::disconnect(const BlockEffect& effect) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstddef>
 
 #include "rules/block_rules.hpp"
@@ -20,12 +21,17 @@ public:
     /// these coins. Linear in the effect.
     void connect(const BlockEffect& effect);
 
+    /// Like connect, for a block that is never disconnected. Of each coin that it spends only a
+    /// hash is kept, so `find` gives the state without the coin. If the hash of an unknown outpoint
+    /// equals one of these, it is called spent, which refuses a payment just as well.
+    void connect_for_good(const BlockEffect& effect);
+
     /// Moves back to the parent of the present block, whose effect this is.
     void disconnect(const BlockEffect& effect);
 
     // Numbers of coins.
     [[nodiscard]] std::size_t unspent_count() const { return coins_.size() - spent_count_; }
-    [[nodiscard]] std::size_t spent_count() const { return spent_count_; }
+    [[nodiscard]] std::size_t spent_count() const { return spent_count_ + spent_for_good_.size(); }
     /// The sum of the unspent coins.
     [[nodiscard]] Amount unspent_sum() const { return unspent_sum_; }
 
@@ -38,6 +44,7 @@ private:
     CoinLookup& coin_in(const OutPoint& outpoint, CoinState state);
 
     boost::unordered_flat_map<OutPoint, CoinLookup, OutPointHasher> coins_;
+    boost::unordered_flat_set<std::size_t> spent_for_good_;  ///< hashes of outpoints
     std::size_t spent_count_ = 0;
     Amount unspent_sum_;
 };

@@ -2,6 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 """`bezant verify` from its command line: a valid ledger, and every kind of file that is not one."""
 import os
+import resource
+import subprocess
 import unittest
 
 from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
@@ -45,6 +47,36 @@ class VerifyTest(ProgramTest):
         self.assert_refused(ENVIRONMENT, "nothing.bzt", "verify", "nothing.bzt")
         self.assert_refused(ENVIRONMENT, "folder", "verify", ".")
         self.assert_refused(USAGE, "", "verify")
+
+    def test_a_file_without_end_is_refused_by_its_first_bytes(self):
+        self.assert_refused(INPUT, "magic at byte 0", "verify", "/dev/zero")
+
+    def test_a_huge_file_is_refused_by_its_first_bytes(self):
+        with (self.folder / "disk.iso").open("wb") as image:
+            image.truncate(10**10)
+        self.assert_refused(INPUT, "magic at byte 0", "verify", "disk.iso")
+        self.assert_refused(USAGE, "magic at byte 0", "node", "--network", "disk.iso", "--data", "node", "--no-listen",
+                            "--no-rpc")
+
+    def test_it_says_when_the_memory_runs_out(self):
+        def limit():
+            resource.setrlimit(resource.RLIMIT_AS, (700_000_000, 700_000_000))
+        if bezant("--version", preexec_fn=limit).returncode != 0:
+            self.skipTest("sanitizers need more address space")
+        data = self.ledger()
+        prefix = 13 + data[12]  # after magic, version and name
+        genesis_length = prefix + 1 + data[prefix] + 41
+        path = self.folder / "large.bzt"
+        path.write_bytes(data[:genesis_length] + (10**9).to_bytes(4, "little"))
+        os.truncate(path, 2 * 10**9)
+        result = bezant("verify", path, preexec_fn=limit)
+        self.assertEqual(result.returncode, ENVIRONMENT, result.stderr)
+        self.assertIn("there is not enough memory", result.stderr)
+
+    def test_a_ledger_comes_through_a_pipe(self):
+        data = self.ledger()
+        result = subprocess.run([os.environ["BEZANT"], "verify", "/dev/stdin"], input=data, capture_output=True, check=True)
+        self.assertIn(f"{len(data):,} bytes", result.stdout.decode())
 
 
 if __name__ == "__main__":

@@ -90,6 +90,27 @@ TEST(TipCoins, EqualTheCoinTableAtEveryTip) {
     }
 }
 
+TEST(TipCoins, KeepOnlyTheStateOfCoinsThatAreSpentForGood) {
+    ChainBuilder builder{1};
+    TipCoins coins;
+    coins.connect(genesis_effect(builder.parameters().genesis));
+    std::size_t tip = 0;
+    for (int height = 1; height <= 30; ++height) {
+        tip = builder.grow(tip);
+        coins.connect_for_good(builder[tip].effect);
+    }
+    for (const auto& [outpoint, expected] : builder[tip].coins.all()) {
+        EXPECT_EQ(coins.find(outpoint).state, expected.state);
+        const bool is_spent = expected.state == CoinState::spent;
+        EXPECT_EQ(coins.find(outpoint).coin, is_spent ? Coin{} : expected.coin);
+    }
+    EXPECT_EQ(coins.find({}).state, CoinState::unknown);
+    EXPECT_GT(coins.spent_count(), 0U);
+    EXPECT_EQ(coins.spent_count(), count_of(builder[tip], CoinState::spent));
+    EXPECT_EQ(coins.unspent_count(), count_of(builder[tip], CoinState::unspent));
+    EXPECT_EQ(coins.unspent_sum(), builder[tip].coins.unspent_sum());
+}
+
 TEST(TipCoins, LeadToTheSameVerdictsAndEffectsAsTheCoinTable) {
     std::size_t good = 0;
     std::size_t bad = 0;

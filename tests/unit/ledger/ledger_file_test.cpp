@@ -22,9 +22,9 @@ std::vector<Block> some_blocks(std::size_t count) {
     return blocks;
 }
 
-Bytes file_of(const std::vector<Block>& blocks) {
+Bytes file_of(const std::vector<Block>& blocks, const Parameters& parameters = network()) {
     Bytes file;
-    LedgerWriter writer{network(), static_cast<std::uint32_t>(blocks.size()), [&](ByteView piece) {
+    LedgerWriter writer{parameters, static_cast<std::uint32_t>(blocks.size()), [&](ByteView piece) {
                             file.insert(file.end(), piece.begin(), piece.end());
                         }};
     for (const Block& block : blocks) writer.add(block);
@@ -69,8 +69,8 @@ TEST(LedgerFile, ReportsThePositionOfEachBlock) {
     for (std::uint32_t height = 1; height <= 3; ++height) {
         const auto next = reader.next_block().value();
         EXPECT_EQ(next.height, Height{height});
-        EXPECT_TRUE(std::ranges::equal(next.bytes, encoded(blocks[height - 1])));
-        EXPECT_EQ(next.bytes.data(), file.data() + next.offset);
+        const Bytes bytes = encoded(blocks[height - 1]);
+        EXPECT_TRUE(std::ranges::equal(ByteView{file}.subspan(next.offset, bytes.size()), bytes));
     }
     EXPECT_TRUE(reader.check_trailer());
 }
@@ -130,6 +130,61 @@ TEST(LedgerFile, ReportsAnErrorInABlockByItsOffsetInTheFile) {
     ASSERT_FALSE(refusal);
     EXPECT_EQ(refusal.error().offset, first.offset + header_bytes);
     EXPECT_EQ(refusal.error().field, "transaction count");
+}
+
+/// Gives these bytes and then zeros without end, as a pipe might, and counts what is taken.
+ByteSource endless_after(ByteView bytes, std::size_t& taken) {
+    const auto read = [first = memory_source(bytes), &taken](std::span<Byte> buffer) {
+        std::ranges::fill(buffer, Byte{0});
+        (void)first.read(buffer);
+        taken += buffer.size();
+        return buffer.size();
+    };
+    return {.read = read, .size = {}};
+}
+
+TEST(LedgerFile, RefusesAnotherKindOfFileByItsFirstBytes) {
+    std::size_t taken = 0;
+    EXPECT_EQ(LedgerReader::open(endless_after({}, taken)).error().reason, DecodeReason::bad_magic);
+    EXPECT_LE(taken, 4'096U);
+}
+
+TEST(LedgerFile, ReadsNoFurtherThanTheNextBlock) {
+    const auto blocks = some_blocks(100);
+    const Bytes file = file_of(blocks);
+    std::size_t taken = 0;
+    auto reader = LedgerReader::open(endless_after(file, taken)).value();
+    for (const Block& block : blocks) {
+        const auto next = reader.next_block().value();
+        EXPECT_EQ(next.block, block);
+        EXPECT_LE(taken, std::max<std::size_t>(4'096, next.offset + encoded_size(block)));
+    }
+    const DecodeError end = reader.check_trailer().error();
+    EXPECT_EQ(end.reason, DecodeReason::trailing_bytes);
+    EXPECT_EQ(end.offset, file.size());
+}
+
+TEST(LedgerFile, RefusesALengthThatNoBlockHasWithoutReadingOn) {
+    Bytes file = file_of(some_blocks(1));
+    const std::size_t offset = LedgerReader::open(file)->next_block()->offset;
+    file[offset - 1] = 0xff;
+    std::size_t taken = 0;
+    const DecodeError error = LedgerReader::open(endless_after(file, taken))->next_block().error();
+    EXPECT_EQ(error.field, "block length");
+    EXPECT_EQ(error.offset, offset - 4);
+    EXPECT_LE(taken, 4'096U);
+}
+
+// The sizes lie around the first piece that the reader takes, and far beyond it.
+TEST(LedgerFile, ReadsAGenesisBlockOfAnySize) {
+    for (const std::size_t coins : {95U, 96U, 97U, 98U, 99U, 30'000U}) {
+        const std::vector<Output> gifts(coins, Output{bezants(1), PublicKeyHash{}});
+        const Parameters parameters = built_in_parameters("classroom", gifts).value();
+        const auto blocks = some_blocks(3);
+        const Bytes file = file_of(blocks, parameters);
+        EXPECT_EQ(LedgerReader::open(file)->parameters(), parameters);
+        EXPECT_EQ(read_all(file).value(), blocks);
+    }
 }
 
 TEST(LedgerFileDeathTest, MistakesOfTheProgramAreCaught) {
