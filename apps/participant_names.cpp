@@ -6,15 +6,12 @@
 #include <algorithm>
 #include <string_view>
 
-#include "apps/files.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/labelled_graph.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-constexpr std::size_t names_bytes_max = 100'000'000;
 
 /// Returns the lines without blanks around them; empty ones stay, so that errors can name lines.
 std::vector<std::string> lines_of(std::string_view text) {
@@ -30,14 +27,15 @@ std::vector<std::string> lines_of(std::string_view text) {
 }  // namespace
 
 Result<std::vector<std::string>, Problem> participant_names(const sim::ParticipantNames& names,
-                                                            const std::filesystem::path& folder) {
+                                                            const std::filesystem::path& folder,
+                                                            const FileReader& files) {
     std::vector<std::string> found = names.list;
     std::string where = "names";
     if (!names.file.empty()) {
         where = (folder / names.file).string();
-        const auto text = read_text(where, names_bytes_max);
+        const auto text = read_text(files, where, names_bytes_max);
         if (!text)
-            return unexpected(Problem{text.error().what, "name a file with one name a line"});
+            return unexpected(file_problem(text.error(), "name a file with one name a line"));
         found = lines_of(*text);
     }
     for (std::size_t i = 0; i < found.size(); ++i) {

@@ -8,11 +8,11 @@
 #include <utility>
 #include <vector>
 
-#include "apps/files.hpp"
 #include "apps/participant_names.hpp"
 #include "base/random.hpp"
 #include "base/suggestion.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/region_model.hpp"
@@ -23,7 +23,6 @@ namespace bezant::apps {
 
 namespace {
 
-constexpr std::size_t scenario_bytes_max = 1'000'000;
 constexpr std::string_view stand_in_topology = "barabasi-albert:2";
 
 std::string text_of(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
@@ -51,20 +50,25 @@ Problem no_such_scenario(const std::string& name) {
 }
 
 struct Source {
+    FileReader files;
     std::string text;
     std::filesystem::path folder;  ///< file names in the scenario are relative to it
     std::string name;              ///< for errors
     bool is_built_in = false;
 };
 
-Result<Source, Problem> read_source(const std::string& name) {
+Result<Source, Problem> read_source(const std::string& name, const FileReader& files) {
     if (const auto text = sim::built_in_file(name + ".toml")) {
-        return Source{std::string{*text}, {}, name + ".toml", true};
+        return Source{files, std::string{*text}, {}, name + ".toml", true};
     }
-    if (!std::filesystem::exists(name)) return unexpected(no_such_scenario(name));
-    auto text = read_text(name, scenario_bytes_max);
-    if (!text) return unexpected(Problem{text.error().what, "name a scenario: a TOML file"});
-    return Source{*std::move(text), std::filesystem::path{name}.parent_path(), name};
+    auto text = read_text(files, name, sim::toml_bytes_max);
+    if (text)
+        return Source{files, *std::move(text), std::filesystem::path{name}.parent_path(), name};
+    if (text.error().is_missing) return unexpected(no_such_scenario(name));
+    if (text.error().is_forbidden)
+        return unexpected(Problem{fmt::format("there is no scenario '{}'", name),
+                                  "choose one that is built in, or the command line's"});
+    return unexpected(Problem{text.error().what, "name a scenario: a TOML file"});
 }
 
 /// A key of the scenario that the command line sets.
@@ -163,17 +167,17 @@ void choose_topology(sim::Scenario& scenario, const ScenarioChoice& choice, bool
 
 /// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
 /// kind of file, for errors.
-Result<std::string, Problem> named_text(const std::string& name,
+Result<std::string, Problem> named_text(const FileReader& files, const std::string& name,
                                         const std::filesystem::path& folder,
-                                        const std::string& what) {
+                                        const std::string& what, std::size_t bytes_max) {
     const auto path = folder / name;
-    if (std::filesystem::exists(path)) {
-        const auto bytes = read_file(path, sim::edge_list_bytes_max);
-        if (!bytes)
-            return unexpected(Problem{bytes.error().what, fmt::format("name a {} file", what)});
-        return text_of(*bytes);
-    }
-    if (const auto text = sim::built_in_file(name)) return std::string{*text};
+    const auto bytes = files(path, bytes_max);
+    if (bytes) return text_of(*bytes);
+    const FileError& error = bytes.error();
+    const auto built_in = sim::built_in_file(name);
+    if (built_in && (error.is_missing || error.is_forbidden)) return std::string{*built_in};
+    if (!error.is_missing)
+        return unexpected(file_problem(error, fmt::format("name a {} file", what)));
     std::string advice = "give the name of a file";
     if (what == "network") {
         advice = "name a file, or one of these generators:";
@@ -190,7 +194,7 @@ bool needs_regions(const sim::Scenario& scenario) {
 Result<sim::RegionModel, Problem> read_regions(const sim::Scenario& scenario, const Source& source,
                                                Sha256& texts) {
     const std::string& name = scenario.topology.regions;
-    const auto text = named_text(name, source.folder, "regions");
+    const auto text = named_text(source.files, name, source.folder, "regions", sim::toml_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read = sim::regions_from_toml(*text);
@@ -211,7 +215,8 @@ Result<sim::Topology, Problem> from_file(const sim::Scenario& scenario, const So
                                          bool named_by_flag, Sha256& texts) {
     const std::string& name = scenario.topology.file;
     const auto text =
-        named_text(name, named_by_flag ? std::filesystem::path{} : source.folder, "network");
+        named_text(source.files, name, named_by_flag ? std::filesystem::path{} : source.folder,
+                   "network", sim::edge_list_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read =
@@ -300,7 +305,7 @@ Result<bool, Problem> take_names(LoadedScenario& loaded, const Source& source,
                                  const Settings& settings, std::vector<std::string>& names) {
     sim::Scenario& scenario = loaded.scenario;
     const bool is_by_flag = flag_of("names", settings) != nullptr;
-    auto read = participant_names(scenario.names, is_by_flag ? "" : source.folder);
+    auto read = participant_names(scenario.names, is_by_flag ? "" : source.folder, source.files);
     if (!read) return unexpected(read.error());
     names = *std::move(read);
     const bool has_own_network = !source.is_built_in && !scenario.topology.file.empty();
@@ -350,8 +355,9 @@ std::string warning_of_ignored(const LoadedScenario& loaded) {
 
 }  // namespace
 
-Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice) {
-    const auto source = read_source(choice.scenario);
+Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice,
+                                              const LoaderAccess& access) {
+    const auto source = read_source(choice.scenario, access.files);
     if (!source) return unexpected(source.error());
     const auto read = sim::scenario_from_toml(source->text, source->name);
     if (!read) return unexpected(as_problem(read.error()));
@@ -376,6 +382,9 @@ Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice) {
         if (!regions) return unexpected(regions.error());
         loaded.regions = *std::move(regions);
     }
+    if (access.admit && !scenario.topology.generator.empty()) {
+        if (auto admitted = access.admit(scenario); !admitted) return unexpected(admitted.error());
+    }
     auto topology = scenario.topology.generator.empty()
                         ? from_file(scenario, *source, choice.topology.has_value(), texts)
                         : generated(scenario, loaded.regions);
@@ -391,6 +400,25 @@ Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice) {
     loaded.doubts = doubts_about(scenario, *source, *settings);
     loaded.source = texts.finish();
     return loaded;
+}
+
+void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
+    const auto source = read_source(choice.scenario, files);
+    const auto settings = settings_of(choice);
+    if (!source || !settings) return;
+    auto scenario = sim::scenario_from_toml(source->text, source->name);
+    if (!scenario) return;
+    const auto read_all = [&](const std::filesystem::path& folder_of_names) {
+        const auto read = [&](const auto& folder, const std::string& name, std::size_t bytes_max) {
+            if (!name.empty()) (void)files(folder / name, bytes_max);
+        };
+        read(folder_of_names, scenario->names.file, names_bytes_max);
+        read(source->folder, scenario->topology.file, sim::edge_list_bytes_max);
+        read(source->folder, scenario->topology.regions, sim::toml_bytes_max);
+    };
+    read_all(source->folder);
+    if (apply(*scenario, *settings))
+        read_all(flag_of("names", *settings) != nullptr ? "" : source->folder);
 }
 
 std::vector<std::string> warnings_of(const LoadedScenario& loaded) {

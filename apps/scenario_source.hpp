@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "apps/files.hpp"
 #include "base/problem.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
@@ -46,9 +48,26 @@ struct LoadedScenario {
     Hash256 source;                           ///< SHA-256 of all texts read, concatenated
 };
 
+/// What the loader may do. It has no other way to a file.
+struct LoaderAccess {
+    FileReader files;
+    /// May refuse a scenario before its network is generated. May be empty.
+    std::function<Result<void, Problem>(const sim::Scenario&)> admit;
+};
+
 /// Reads the scenario and its network, from files or built-in texts, and applies the changes of the
-/// command line. A problem names the flag, or the file and line, that is wrong.
-[[nodiscard]] Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice);
+/// choice. A problem names the flag, or the file and line, that is wrong.
+[[nodiscard]] Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice,
+                                                            const LoaderAccess& access);
+
+/// The same for a choice of the user's own, which may name any file.
+[[nodiscard]] inline Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice) {
+    return load_scenario(choice, {.files = read_file, .admit = {}});
+}
+
+/// Asks the reader for each file that the scenario or a setting names, also for those that the
+/// choice overrides or does not need. Errors are ignored.
+void read_named_files(const ScenarioChoice& choice, const FileReader& files);
 
 /// Returns a sentence for each setting that changes nothing, or may not mean what the user thinks.
 [[nodiscard]] std::vector<std::string> warnings_of(const LoadedScenario& loaded);

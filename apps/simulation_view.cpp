@@ -10,8 +10,10 @@
 #include <string_view>
 #include <utility>
 
+#include "apps/kept_files.hpp"
 #include "apps/run_figures.hpp"
 #include "sim/scenario_file.hpp"
+#include "view/run_limits.hpp"
 #include "view/simulation_site.hpp"
 
 namespace bezant::apps {
@@ -59,13 +61,10 @@ ScenarioChoice flags_of(const view::Choice& choice) {
     return flags;
 }
 
-/// Loads what the page chooses. `file` is the only file that it may name.
-Result<view::RunSetup, Problem> load(const view::Choice& choice, const std::string& file) {
-    if (choice.scenario != file && !sim::built_in_file(choice.scenario + ".toml"))
-        return unexpected(Problem{fmt::format("there is no scenario '{}'", choice.scenario),
-                                  "choose one that is built in"});
+/// Loads a choice as the page writes it.
+Result<view::RunSetup, Problem> load(const view::Choice& choice, const LoaderAccess& access) {
     const ScenarioChoice flags = flags_of(choice);
-    auto loaded = load_scenario(flags);
+    auto loaded = load_scenario(flags, access);
     if (!loaded) return unexpected(loaded.error());
     sim::Scenario& scenario = loaded->scenario;
     if (scenario.model == sim::Model::relay)
@@ -86,14 +85,37 @@ Result<view::RunSetup, Problem> load(const view::Choice& choice, const std::stri
                           .source = std::move(source)};
 }
 
+/// Loads what requests choose, within the limits and from these files alone.
+view::SimulationSite::Loader loader_of_requests(KeptFiles files, const view::RunLimits& limits) {
+    const LoaderAccess access{.files = std::move(files).closed_reader(),
+                              .admit = [limits](const sim::Scenario& scenario) {
+                                  return limits.check(scenario.participants, 0);
+                              }};
+    return [access, limits](const view::Choice& choice) -> Result<view::RunSetup, Problem> {
+        auto setup = load(choice, access);
+        if (!setup) return setup;
+        const auto within = limits.check(setup->graph.node_count(), setup->graph.edges().size());
+        if (!within) return unexpected(within.error());
+        return setup;
+    };
+}
+
+/// Checks the command line's choice, and returns a loader that has its files.
+Result<view::SimulationSite::Loader, Problem> loader_after(const view::Choice& first) {
+    KeptFiles files;
+    const auto setup = load(first, {.files = files.collecting_reader(), .admit = {}});
+    if (!setup) return unexpected(setup.error());
+    read_named_files(flags_of(first), files.collecting_reader());
+    return loader_of_requests(std::move(files), view::RunLimits::admitting(setup->graph));
+}
+
 }  // namespace
 
 ExitCode view_simulation(const ScenarioChoice& choice, const ViewOptions& options) {
     const view::Choice first = first_choice(choice);
-    if (const auto setup = load(first, choice.scenario); !setup)
-        return print_failure(input_failure(setup.error()));
-    auto site = std::make_unique<view::SimulationSite>(
-        first, [file = choice.scenario](const view::Choice& wanted) { return load(wanted, file); });
+    auto loader = loader_after(first);
+    if (!loader) return print_failure(input_failure(loader.error()));
+    auto site = std::make_unique<view::SimulationSite>(first, *std::move(loader));
     const auto served = serve_page(std::move(site), options);
     return served ? ExitCode::good : print_failure(served.error());
 }

@@ -77,9 +77,9 @@ void add_view_flags(CLI::App& app, ViewOptions& options) {
 
 Outcome<void> serve_page(std::unique_ptr<server::HttpService> site, const ViewOptions& options) {
     boost::asio::io_context loop;
+    boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
     const auto server = start_server(loop, std::move(site), options);
     if (!server) return unexpected(server.error());
-    boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
     signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });
     loop.run();
     return {};

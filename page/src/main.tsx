@@ -8,5 +8,9 @@ import { followTheme } from "./theme";
 followTheme();
 const session = new Session();
 void session.open();
+window.addEventListener("pagehide", (event) => {
+  // A page that the browser keeps may be shown again.
+  if (!event.persisted) session.leave();
+});
 const root = document.getElementById("page");
 if (root) createRoot(root).render(<App session={session} />);

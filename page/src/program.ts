@@ -18,6 +18,11 @@ const silence: Failure = {
   advice: "It may have ended. Start it again in the terminal, and open the address that it prints.",
 };
 
+const tooLong: Failure = {
+  what: "This request is larger than the program allows.",
+  advice: "Use fewer or shorter settings.",
+};
+
 function isFailure(answer: unknown): answer is Failure {
   return typeof answer === "object" && answer !== null && "what" in answer && "advice" in answer;
 }
@@ -36,6 +41,7 @@ export async function ask<Answer>(path: string, body?: unknown, signal?: AbortSi
   const answer: unknown = await response.json().catch(() => null);
   if (response.ok && answer !== null) return answer as Answer;
   if (isFailure(answer)) throw new ProgramError(answer);
+  if (response.status === 413) throw new ProgramError(tooLong);
   throw new ProgramError({
     what: `The program gave an unexpected answer to ${path} (status ${response.status}).`,
     advice: "Reload the page. If it happens again, the program's output in the terminal may say more.",
@@ -45,6 +51,11 @@ export async function ask<Answer>(path: string, body?: unknown, signal?: AbortSi
 export const askStart = (): Promise<Start | NodeStart> => ask<Start | NodeStart>("api/start");
 
 export const askRun = (choice: Choice): Promise<Started> => ask<Started>("api/run", choice);
+
+/** Ends a simulation that nobody waits for any more. This also works while the page is being closed. */
+export function cancelRun(run: number): void {
+  fetch(`api/cancel?run=${run}`, { method: "POST", keepalive: true }).catch(() => undefined);
+}
 
 type Known = Pick<Run, "events" | "blocks" | "payments" | "transfers">;
 

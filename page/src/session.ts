@@ -3,7 +3,7 @@
 import { readAddress } from "./address";
 import { firstRun, longerRun, type Run } from "./moment";
 import { Player } from "./player";
-import { askPart, askRun, askStart, failureOf, pause } from "./program";
+import { askPart, askRun, askStart, cancelRun, failureOf, pause } from "./program";
 import type { Action, Choice, Failure, NodeStart, Start } from "./protocol";
 
 export interface Shown {
@@ -79,6 +79,13 @@ export class Session {
     }
   }
 
+  /** Stops fetching the run that is shown, and cancels it if the program still simulates it. */
+  leave(): void {
+    this.fetching.abort();
+    const { shown } = this.current;
+    if (shown?.start.kind === "simulation" && !shown.run.isOver) cancelRun(shown.run.number);
+  }
+
   forgetFailure(): void {
     this.change({ failure: null });
   }
@@ -96,14 +103,16 @@ export class Session {
     const { signal } = fetching;
     let part = await askPart(number, null, signal);
     let run = firstRun(number, part);
-    while (at !== null && run.now < at && !run.isOver) {
+    while (place === this.choices && at !== null && run.now < at && !run.isOver) {
       part = await askPart(number, run, signal);
       run = longerRun(run, part);
       if (part.events.length === 0) await pause(50);
-      if (place !== this.choices) return;
     }
-    if (place !== this.choices) return;
-    this.fetching.abort();
+    if (place !== this.choices) {
+      if (start.kind === "simulation") cancelRun(number);
+      return;
+    }
+    this.leave();
     this.fetching = fetching;
     this.current.shown?.player.end();
     const player = new Player(run, start.kind === "nodes", before?.player.state());

@@ -13,6 +13,7 @@ namespace bezant::view {
 namespace {
 
 constexpr std::size_t actions_max = 1'000;
+constexpr std::size_t settings_max = 1'000;
 
 constexpr auto fault_kinds = std::to_array<std::pair<std::string_view, sim::FaultKind>>({
     {"partition", sim::FaultKind::partition},
@@ -94,6 +95,7 @@ Result<Choice, Problem> choice_from_json(std::string_view text) {
         if (!reader.outcome()) break;
         choice.settings.emplace_back(setting.get_string());
     }
+    if (choice.settings.size() > settings_max) reader.fail("settings", "give at most 1,000");
     const auto& actions = reader.list("actions");
     if (actions.size() > actions_max) reader.fail("actions", "give at most 1,000");
     if (!reader.outcome()) return unexpected(reader.outcome().error());

@@ -17,11 +17,8 @@ SimulatedRun::SimulatedRun(RunSetup setup)
     world_.add_observer(recorder_);
     world_.add_observer(payments_);
     world_.keep_history();
-    world_.give_up_when([this] { return is_given_up_ || recording_.is_full(); });
-    thread_ = std::jthread{[this] { simulate(); }};
+    world_.give_up_when([this] { return recording_.is_full(); });
 }
-
-SimulatedRun::~SimulatedRun() { is_given_up_ = true; }
 
 void SimulatedRun::simulate() {
     auto summary = world_.run();

@@ -4,7 +4,6 @@
 #include <atomic>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "report/document/run_charts.hpp"
@@ -24,14 +23,15 @@ struct RunSetup {
     report::RunSource source;
 };
 
-/// A simulation on a thread of its own. It never waits for those who look at it.
+/// A simulation that other threads may look at while it runs. It never waits for them.
 class SimulatedRun {
 public:
     explicit SimulatedRun(RunSetup setup);
     SimulatedRun(const SimulatedRun&) = delete;
     SimulatedRun& operator=(const SimulatedRun&) = delete;
-    /// Gives up the simulation if it is not over.
-    ~SimulatedRun();
+
+    /// Runs to the end, or until the recording is full. To be called once.
+    void simulate();
 
     [[nodiscard]] const Recording& recording() const { return recording_; }
 
@@ -50,8 +50,6 @@ public:
     [[nodiscard]] std::string report() const;
 
 private:
-    void simulate();
-
     report::RunSource source_;
     sim::World world_;
     report::People people_;
@@ -60,8 +58,6 @@ private:
     report::PaymentCount payments_;
     std::optional<Finished> finished_;
     std::atomic<bool> is_finished_ = false;
-    std::atomic<bool> is_given_up_ = false;
-    std::jthread thread_;
 };
 
 }  // namespace bezant::view

@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <utility>
 
 #include "view/alteration_json.hpp"
@@ -21,10 +20,26 @@ server::HttpResponse nothing_there() {
     return failure_response(404, {"there is nothing at this path", "open /"});
 }
 
+server::HttpResponse run_is_gone() {
+    return failure_response(404, {"this run is no longer kept", "reload the page"});
+}
+
+server::HttpResponse response_of(Reply reply) {
+    server::HttpResponse response = json_response(std::move(reply.body));
+    response.status = reply.status;
+    if (reply.form == Reply::Form::svg) response.content_type = "image/svg+xml";
+    if (reply.form == Reply::Form::csv) response.content_type = "text/csv; charset=utf-8";
+    if (reply.form == Reply::Form::report) {
+        response.content_type = "text/html; charset=utf-8";
+        response.more_headers = {{"Content-Disposition", "attachment; filename=\"bezant.html\""}};
+    }
+    return response;
+}
+
 }  // namespace
 
-SimulationSite::SimulationSite(Choice first, Loader loader)
-    : first_(std::move(first)), loader_(std::move(loader)) {}
+SimulationSite::SimulationSite(Choice first, Loader loader, std::size_t memory_bytes_max)
+    : first_(std::move(first)), loader_(std::move(loader)), memory_bytes_max_(memory_bytes_max) {}
 
 std::optional<server::HttpResponse> SimulationSite::refuse(const server::RequestHead& head) const {
     return refuse_strangers(head);
@@ -32,67 +47,59 @@ std::optional<server::HttpResponse> SimulationSite::refuse(const server::Request
 
 boost::asio::awaitable<server::HttpResponse> SimulationSite::answer(const server::RequestHead& head,
                                                                     std::string_view body) {
-    if (head.method == "GET") co_return read(head.target);
-    if (head.target == "/api/run") co_return start_run(body);
-    if (head.target == "/api/alter") co_return alter(body);
+    const std::string_view path = path_of(head.target);
+    const std::uint64_t run = number_of(head.target, "run");
+    if (head.method == "GET") {
+        if (auto file = page_file(path)) co_return *std::move(file);
+        if (path == "/api/start")
+            co_return json_response(start_in_json(first_, WorldKind::simulation));
+        if (path.starts_with("/api/")) co_return co_await ask_run(run, head.target, body);
+    } else if (path == "/api/run") {
+        co_return co_await start_run(body);
+    } else if (path == "/api/alter") {
+        const auto request = alteration_from_json(body);
+        if (!request) co_return failure_response(400, request.error());
+        co_return co_await ask_run(request->run, path, body);
+    } else if (path == "/api/cancel") {
+        cancel(run);
+        co_return json_response("{}");
+    }
     co_return nothing_there();
 }
 
-server::HttpResponse SimulationSite::read(std::string_view target) {
-    const std::string_view path = path_of(target);
-    if (auto file = page_file(path)) return *std::move(file);
-    if (path == "/api/start") return json_response(start_in_json(first_, WorldKind::simulation));
-    const SimulatedRun* run = find_run(number_of(target, "run"));
-    if (run == nullptr)
-        return path.starts_with("/api/")
-                   ? failure_response(404, {"this run is no longer kept", "reload the page"})
-                   : nothing_there();
-    if (path == "/api/run") return json_response(run->recording().part(seen_in(target)));
-    if (run->finished() == nullptr)
-        return failure_response(409, {"this run is not over", "wait until it is"});
-    if (path == "/api/figure") return figure(*run, target);
-    if (path == "/api/report")
-        return {.content_type = "text/html; charset=utf-8",
-                .body = run->report(),
-                .more_headers = {{"Content-Disposition", "attachment; filename=\"bezant.html\""}}};
-    return nothing_there();
+void SimulationSite::close() {
+    while (!runs_.empty()) cancel(runs_.begin()->first);
 }
 
-server::HttpResponse SimulationSite::figure(const SimulatedRun& run, std::string_view target) {
-    const auto& charts = run.finished()->charts;
-    const auto chart =
-        std::ranges::find(charts, parameter_of(target, "name"), &report::Chart::name);
-    if (chart == charts.end())
-        return failure_response(404, {"this run has no such figure", "choose another one"});
-    if (parameter_of(target, "as") == "csv")
-        return {.content_type = "text/csv; charset=utf-8", .body = report::chart_csv(*chart)};
-    return {.content_type = "image/svg+xml", .body = report::svg_file(*chart)};
-}
-
-server::HttpResponse SimulationSite::start_run(std::string_view text) {
+boost::asio::awaitable<server::HttpResponse> SimulationSite::start_run(std::string_view text) {
     const auto choice = choice_from_json(text);
-    if (!choice) return failure_response(400, choice.error());
-    auto setup = loader_(*choice);
-    if (!setup) return failure_response(400, setup.error());
-    if (runs_.size() >= runs_max) runs_.erase(runs_.begin());
-    runs_.emplace(++last_run_, std::make_unique<SimulatedRun>(*std::move(setup)));
-    return json_response(fmt::format(R"({{"run":{}}})", last_run_));
+    if (!choice) co_return failure_response(400, choice.error());
+    if (runs_.size() >= runs_max) cancel(runs_.begin()->first);
+    const std::uint64_t number = ++last_run_;
+    const RunOrder order{.load = [&] { return loader_(*choice); },
+                         .memory_bytes_max = memory_bytes_max_};
+    runs_.emplace(number, std::make_shared<RunProcess>(order));
+    server::HttpResponse built = co_await ask_run(number, std::string_view{}, std::string_view{});
+    if (built.status == 200) co_return json_response(fmt::format(R"({{"run":{}}})", number));
+    cancel(number);
+    co_return built;
 }
 
-server::HttpResponse SimulationSite::alter(std::string_view text) {
-    const auto request = alteration_from_json(text);
-    if (!request) return failure_response(400, request.error());
-    const SimulatedRun* run = find_run(request->run);
-    if (run == nullptr || run->finished() == nullptr)
-        return failure_response(409, {"this run is not over", "wait until it is"});
-    const auto altered = alter_in(*run, *request);
-    if (!altered) return failure_response(400, altered.error());
-    return json_response(*altered);
-}
-
-SimulatedRun* SimulationSite::find_run(std::uint64_t number) const {
+boost::asio::awaitable<server::HttpResponse> SimulationSite::ask_run(std::uint64_t number,
+                                                                     std::string_view target,
+                                                                     std::string_view body) {
     const auto found = runs_.find(number);
-    return found == runs_.end() ? nullptr : found->second.get();
+    if (found == runs_.end()) co_return run_is_gone();
+    const std::shared_ptr<RunProcess> run = found->second;
+    Reply reply = co_await run->ask(target, body);
+    co_return response_of(std::move(reply));
+}
+
+void SimulationSite::cancel(std::uint64_t number) {
+    const auto found = runs_.find(number);
+    if (found == runs_.end()) return;
+    found->second->cancel();
+    runs_.erase(found);
 }
 
 }  // namespace bezant::view

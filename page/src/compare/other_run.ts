@@ -3,7 +3,7 @@
 import { useEffect, useState } from "react";
 import { settingOf, without, withSetting } from "../laboratory/settings";
 import { firstRun, longerRun, type Run } from "../moment";
-import { askPart, askRun, failureOf, pause } from "../program";
+import { askPart, askRun, cancelRun, failureOf, pause } from "../program";
 import type { Choice, Failure } from "../protocol";
 
 export interface Difference {
@@ -38,6 +38,8 @@ export function useOtherRun(choice: Choice | null): OtherRun {
     const { signal } = fetching;
     const fetchAll = async (): Promise<void> => {
       const { run: number } = await askRun(JSON.parse(text) as Choice);
+      if (signal.aborted) return cancelRun(number);
+      signal.addEventListener("abort", () => cancelRun(number));
       let run = firstRun(number, await askPart(number, null, signal));
       for (;;) {
         if (signal.aborted) return;

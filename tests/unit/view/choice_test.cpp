@@ -60,6 +60,10 @@ TEST(Choice, SaysWhatIsWrong) {
     std::string many = R"({"kind":"heal","at":1})";
     for (int i = 0; i < 1'000; ++i) many += R"(,{"kind":"heal","at":1})";
     EXPECT_THAT(with_action(many), HasSubstr("at most 1,000"));
+    std::string settings = R"("seed=1")";
+    for (int i = 0; i < 1'000; ++i) settings += R"(,"seed=1")";
+    EXPECT_THAT(error_of(R"({"scenario":"x","settings":[)" + settings + "]}"),
+                HasSubstr("'settings'; give at most 1,000"));
 }
 
 }  // namespace

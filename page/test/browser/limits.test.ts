@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+// A link that asks for too much is refused in words, and a run that nobody looks at any more is cancelled.
+import assert from "node:assert/strict";
+import { eventually, visits } from "./visit";
+
+const visit = visits();
+
+const refusals = [
+  ["participants=1000000", "this run has 1,000,000 participants, and the page allows 10,000"],
+  ["names=class.txt", "the page may not read the file 'class.txt'"],
+];
+for (const [setting, refusal] of refusals) {
+  visit(`a link with ${setting} shows the refusal`, async (visitor) => {
+    await visitor.page.goto(`${visitor.program.address}#scenario=classroom&set=${setting}`);
+    await visitor.page.getByRole("alert").getByText(refusal).waitFor();
+    // The browser reports the refusal by itself.
+    visitor.faults.splice(0, visitor.faults.length, ...visitor.faults.filter((fault) => !fault.includes("status of 400")));
+  });
+}
+
+visit("a run that never ends is cancelled when another is shown", async (visitor) => {
+  await visitor.open("#scenario=classroom&set=network.hashes_per_block=1000000000000000");
+  const endless = await visitor.number();
+  await visitor.begin(() => visitor.open("#scenario=classroom&set=seed=2"));
+  await eventually(async () => {
+    const answer = await fetch(`${visitor.program.address}api/run?run=${endless}`);
+    assert.equal(answer.status, 404);
+  });
+});

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "base/problem.hpp"
+#include "view/simulated_run.hpp"
+
+namespace bezant::view {
+
+/// The answer to a request about a run.
+struct Reply {
+    enum class Form : std::uint8_t { json, svg, csv, report };
+
+    unsigned status = 200;  ///< as in HTTP
+    Form form = Form::json;
+    std::string body{};
+};
+
+/// A reply with a `Failure`.
+[[nodiscard]] Reply failure_reply(unsigned status, const Problem& problem);
+
+/// Answers a request for a part, a figure, the report or an alteration; page/src/protocol.ts
+/// describes them. An alteration may take as long as mining a block did.
+[[nodiscard]] Reply reply_about(const SimulatedRun& run, std::string_view target,
+                                std::string_view body);
+
+}  // namespace bezant::view
