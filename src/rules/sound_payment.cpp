@@ -58,6 +58,8 @@ Result<Amount, Rejection> check_spending(const Transaction& payment, std::span<c
                                          const Parameters& parameters,
                                          SignatureVerifier& signatures) {
     auto fee = check_but_signatures(payment, spent);
+    CHECK(fee || fee.error().reason != Reason::amount_overflow,
+          "parts of the money there is add up to no more than all of it");
     if (!fee && fee.error().reason < Reason::bad_signature) return fee;
     const Hash256 message = signature_message(payment, spent, parameters.genesis_hash);
     for (std::size_t i = 0; i < payment.inputs.size(); ++i) {

@@ -21,7 +21,8 @@
 namespace bezant {
 
 /// Returns the fee of a payment whose format is valid, or the first rule of owners, signatures and
-/// sums that it breaks. Verifies the signatures one by one, up to the first invalid one.
+/// sums that it breaks. The spent coins must exist. Verifies the signatures one by one, up to the
+/// first invalid one.
 [[nodiscard]] Result<Amount, Rejection> check_spending(const Transaction& payment,
                                                        std::span<const Output> spent,
                                                        const Parameters& parameters,
