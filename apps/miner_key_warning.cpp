@@ -8,7 +8,6 @@ namespace bezant::apps {
 MinerKeyWarning::MinerKeyWarning(net::RunningNode& node, const net::Log& log)
     : node_(node), participant_(node.participant()), log_(log) {
     node_.add_listener(*this);
-    warn_of_coins();
 }
 
 void MinerKeyWarning::warn_of_missing_payout() const {
@@ -24,15 +23,12 @@ void MinerKeyWarning::noticed(const Notice& notice, Time /*now*/) {
 }
 
 void MinerKeyWarning::warn_of_coins() {
-    if (has_warned_) return;
-    const Amount held = participant_.wallet().confirmed(participant_.chain());
-    if (held == Amount{}) return;
+    if (has_warned_ || participant_.wallet().confirmed(participant_.chain()) == Amount{}) return;
     has_warned_ = true;
     log_.of(net::LogCategory::mining)
         .warn(
-            "{} BZT belong to this node's miner.key, and are lost if that file is: move them to a "
-            "wallet with 'bezant rpc collectrewards ADDRESS'",
-            to_text(held));
+            "coins belong to this node's miner.key, and are lost if that file is: move them to a "
+            "wallet with 'bezant rpc collectrewards ADDRESS'");
 }
 
 }  // namespace bezant::apps

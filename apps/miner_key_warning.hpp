@@ -7,7 +7,7 @@
 namespace bezant::apps {
 
 /// Tells a node's owner about money that goes to `miner.key`, which no wallet has and no backup of
-/// a wallet covers. It warns once in a run, as soon as that key has a coin.
+/// a wallet covers. It warns once in a run, as soon as that key gets a coin.
 class MinerKeyWarning final : public net::NodeListener {
 public:
     /// Both arguments must outlive this object.

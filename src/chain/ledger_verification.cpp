@@ -3,12 +3,18 @@
 
 #include <utility>
 
+#include "rules/reading.hpp"
+
 namespace bezant {
 
 namespace {
 
-LedgerFault frame_fault(const DecodeError& error, std::optional<Height> height = {}) {
-    return {height, {}, {}, std::string{to_text(error.reason)}, to_text(error)};
+LedgerFault frame_fault(const DecodeError& error) {
+    return {{}, {}, {}, std::string{to_text(error.reason)}, to_text(error)};
+}
+
+LedgerFault unread_block(const DecodeError& error, Height height) {
+    return {height, {}, {}, std::string{to_text(error.reason)}, to_text(malformed_block(error))};
 }
 
 }  // namespace
@@ -21,7 +27,7 @@ Result<LedgerAccount, LedgerFault> verify_ledger(
     ChainVerification chain{reader->parameters(), signatures};
     for (Height height{1}; reader->blocks_left() > 0; height = next(height)) {
         const auto entry = reader->next_block();
-        if (!entry) return unexpected(frame_fault(entry.error(), height));
+        if (!entry) return unexpected(unread_block(entry.error(), height));
         if (auto added = chain.add(entry->block); !added) return unexpected(added.error());
         if (progress) progress(height, reader->block_count());
     }

@@ -1,10 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-// A payment is *sound* if it obeys all rules that depend on the payment alone: those of its format,
-// owners, signatures and sums. They do not depend on the chain, since a coin's name commits to its
-// amount and owner. So a sound payment is valid on every chain on which its coins can be spent.
-//
-// `spent` are the outputs that a payment spends, in the order of its inputs; they may be invalid
-// themselves. `supply_max` is maximum_supply of the parameters.
 #pragma once
 
 #include <cstddef>
@@ -19,6 +13,13 @@
 #include "rules/signature_verifier.hpp"
 
 namespace bezant {
+
+// A payment is *sound* if it obeys all rules that depend on the payment alone: those of its format,
+// owners, signatures and sums. They do not depend on the chain, since a coin's name commits to its
+// amount and owner. So a sound payment is valid on every chain on which its coins can be spent.
+//
+// `spent` are the outputs that a payment spends, in the order of its inputs; they may be invalid
+// themselves. `supply_max` is maximum_supply of the parameters.
 
 /// Returns the fee of a payment whose format is valid, or the first rule of owners, signatures and
 /// sums that it breaks. The spent coins must exist. Verifies the signatures one by one, up to the

@@ -11,7 +11,7 @@ from wallet_nodes import WalletNodesTest
 
 ELSEWHERE = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
 NO_PAYOUT = "start the node with --wallet FILE or --payout ADDRESS"
-COINS = r"[\d.]+ BZT belong to this node's miner.key.*bezant rpc collectrewards ADDRESS"
+COINS = r"coins belong to this node's miner.key.*bezant rpc collectrewards ADDRESS"
 MATURITY = 10
 REWARD = 10
 
@@ -56,7 +56,6 @@ class RewardsTest(WalletNodesTest):
         self.assertEqual(node.stop(), 0)
 
         node = self.start("miner", "--record", self.folder / "miner.bzr")
-        node.wait_for(COINS)
         self.assertEqual(self.call(node, "getmininginfo")["uncollected"], blocks * REWARD)
         collected = self.call(node, "collectrewards", self.call(node, "getnewaddress"))
         self.assertEqual(collected["amount"] + collected["fee"], blocks * REWARD)

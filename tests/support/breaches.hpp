@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-// One case for each rule: a block that breaks only this rule, and that an attacker has mined again
-// to obey all others.
 #pragma once
 
 #include <functional>
@@ -11,6 +9,9 @@
 #include "tests/support/scene.hpp"
 
 namespace bezant::test::breaches {
+
+// One case for each rule: a block that breaks only this rule, and that an attacker has mined again
+// to obey all others.
 
 using Place = std::optional<std::uint32_t>;
 using Deed = std::function<void(Scene&)>;

@@ -33,16 +33,15 @@ Answer get_mining_info(const Call& call) {
     const Archive& archive = call.node.archive();
     const net::MiningReport mining = call.node.mining();
     const CompactTarget target = archive.blocks()[chain.tip()].header.target;
-    return json::object{
-        {"blocks", chain.height().value},
-        {"bits", shown_bits(target)},
-        {"difficulty", difficulty_of(target)},
-        {"networkhashps", network_hashes_per_second(call)},
-        {"pooledtx", call.node.participant().mempool().size()},
-        {"chain", archive.parameters().name},
-        {"threads", mining.threads},
-        {"hashps", mining.hashes_per_second},
-        {"uncollected", in_json(call.node.participant().wallet().confirmed(chain))}};
+    return json::object{{"blocks", chain.height().value},
+                        {"bits", shown_bits(target)},
+                        {"difficulty", difficulty_of(target)},
+                        {"networkhashps", network_hashes_per_second(call)},
+                        {"pooledtx", call.node.participant().mempool().size()},
+                        {"chain", archive.parameters().name},
+                        {"threads", mining.threads},
+                        {"hashps", mining.hashes_per_second},
+                        {"uncollected", in_json(call.node.participant().balance().confirmed)}};
 }
 
 Answer set_mining(const Call& call) {
