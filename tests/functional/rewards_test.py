@@ -56,13 +56,11 @@ class RewardsTest(WalletNodesTest):
         self.assertEqual(node.stop(), 0)
 
         node = self.start("miner", "--record", self.folder / "miner.bzr")
-        self.assertEqual(self.call(node, "getmininginfo")["uncollected"], blocks * REWARD)
         collected = self.call(node, "collectrewards", self.call(node, "getnewaddress"))
         self.assertEqual(collected["amount"] + collected["fee"], blocks * REWARD)
         self.assertEqual((collected["remaining"], collected["immature"]), (0, 0))
         self.assertIn("no coins that can be spent now", self.refusal(node, ELSEWHERE))
         self.call(node, "generatetoaddress", 1, ELSEWHERE)
-        self.assertEqual(self.call(node, "getmininginfo")["uncollected"], 0)
         self.assertEqual(self.call(node, "getbalance"), collected["amount"])
 
         self.run_good("wallet", "send", ELSEWHERE, "all", "--data", node.folder / "data", "--password-file", "password")

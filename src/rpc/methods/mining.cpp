@@ -40,8 +40,7 @@ Answer get_mining_info(const Call& call) {
                         {"pooledtx", call.node.participant().mempool().size()},
                         {"chain", archive.parameters().name},
                         {"threads", mining.threads},
-                        {"hashps", mining.hashes_per_second},
-                        {"uncollected", in_json(call.node.participant().balance().confirmed)}};
+                        {"hashps", mining.hashes_per_second}};
 }
 
 Answer set_mining(const Call& call) {
@@ -88,8 +87,7 @@ std::vector<Method> mining_methods() {
          "An object: `blocks` (height of the tip), `bits` and `difficulty` of the tip, "
          "`networkhashps` (estimated hashes per second of the network, from the last 120 blocks), "
          "`pooledtx` (number of payments in the pool), `chain` (name of the network), and for this "
-         "node `threads` (0: it does not mine), `hashps` (hashes per second) and `uncollected` "
-         "(BZT that belong to its `miner.key`, in no wallet: see collectrewards).",
+         "node `threads` (0: it does not mine) and `hashps` (hashes per second).",
          {},
          "",
          get_mining_info},
