@@ -74,11 +74,16 @@ std::optional<std::string> manifest_damage(const std::string& folder) {
     return std::nullopt;
 }
 
-/// Finds missing logs without their marks, too. RocksDB writes its options after it has created its
-/// first log, and has a log from then on.
-bool lacks_all_logs(const std::string& folder, const std::vector<path>& files) {
-    return has_file_named(files, "OPTIONS-") && std::ranges::none_of(files, is_log) &&
-           std::ranges::none_of(files, is_log_mark) && !is_marked_closed(folder);
+/// Finds missing logs even if their marks are lost, or are those of older logs. RocksDB writes its
+/// options after it has created its first log, and has a log from then on.
+std::optional<std::string> loss_of_all_logs(const std::string& folder,
+                                            const std::vector<path>& files) {
+    if (!has_file_named(files, "OPTIONS-") || std::ranges::any_of(files, is_log) ||
+        is_marked_closed(folder))
+        return std::nullopt;
+    for (const path& file : files | std::views::reverse)
+        if (is_log_mark(file)) return missing_file(log_of_mark(file));
+    return "its file NUMBER.log, which has the newest data, is missing";
 }
 
 /// Only the last write can be incomplete. Each recovery that was interrupted leaves a later log,
@@ -134,8 +139,7 @@ FolderState state_of_folder(const std::string& folder) {
     if (!is_database(folder)) return state;
     const std::vector<path> files = files_in(folder);
     state.damage = manifest_damage(folder);
-    if (!state.damage && lacks_all_logs(folder, files))
-        state.damage = "its file NUMBER.log, which has the newest data, is missing";
+    if (!state.damage) state.damage = loss_of_all_logs(folder, files);
     check_logs(files, state);
     return state;
 }

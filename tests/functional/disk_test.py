@@ -196,6 +196,17 @@ class MissingFileTest(DiskTest):
     def test_after_a_crash(self):
         self.assertEqual(self.files_needed(self.make_store("--index", blocks=5, crashes=True)), {"", ".sst", ".log"})
 
+    def test_the_mark_of_an_old_log_hides_no_loss(self):
+        """A release that knows no marks leaves them behind, and makes none for its own logs."""
+        self.make_store(blocks=5, crashes=True)
+        store = self.data / "store"
+        for file in [*store.glob("*.log"), *store.glob("*.expected")]:
+            file.unlink()
+        (store / "000001.expected").touch()
+        checked = bezant("verify", self.data)
+        self.assertEqual(checked.returncode, INPUT)
+        self.assertRegex(checked.stderr, r"is damaged .*\.log is missing")
+
 
 class OtherDiskTest(DiskTest):
     def test_a_wallet_on_a_file_system_without_rename_flags(self):
