@@ -10,7 +10,7 @@ const session = new Session();
 void session.open();
 window.addEventListener("pagehide", (event) => {
   // A page that the browser keeps may be shown again.
-  if (!event.persisted) session.leave();
+  if (!event.persisted) session.close();
 });
 const root = document.getElementById("page");
 if (root) createRoot(root).render(<App session={session} />);

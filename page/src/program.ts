@@ -50,11 +50,25 @@ export async function ask<Answer>(path: string, body?: unknown, signal?: AbortSi
 
 export const askStart = (): Promise<Start | NodeStart> => ask<Start | NodeStart>("api/start");
 
-export const askRun = (choice: Choice): Promise<Started> => ask<Started>("api/run", choice);
+/** Tells this page's runs from those of other pages. */
+const page = 1 + Math.floor(Math.random() * 2 ** 48);
+let hasRuns = false;
 
-/** Ends a simulation that nobody waits for any more. This also works while the page is being closed. */
-export function cancelRun(run: number): void {
-  fetch(`api/cancel?run=${run}`, { method: "POST", keepalive: true }).catch(() => undefined);
+export function askRun(choice: Choice): Promise<Started> {
+  hasRuns = true;
+  return ask<Started>(`api/run?page=${page}`, choice);
+}
+
+function cancel(which: string): void {
+  fetch(`api/cancel?${which}`, { method: "POST", keepalive: true }).catch(() => undefined);
+}
+
+/** Ends a simulation that nobody waits for any more. */
+export const cancelRun = (run: number): void => cancel(`run=${run}`);
+
+/** Ends all simulations of this page, also those that are being built. This works while the page is being closed. */
+export function cancelAllRuns(): void {
+  if (hasRuns) cancel(`page=${page}`);
 }
 
 type Known = Pick<Run, "events" | "blocks" | "payments" | "transfers">;

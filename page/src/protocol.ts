@@ -51,7 +51,8 @@ export interface NodeStart {
 /**
  * Answer to POST api/run, whose body is a Choice. Real nodes have only run 1: they carry out the actions of each request
  * once and at once, whatever `at` says, and ignore the rest of the choice. They can only pay.
- * POST api/cancel?run=R ends a simulated run and forgets it. docs/view.md states the limits of requests.
+ * POST api/cancel?run=R ends a simulated run and forgets it. POST api/cancel?page=P does so with all runs that
+ * POST api/run?page=P has asked for, also while they are built. docs/view.md states the limits of requests.
  */
 export interface Started {
   run: number;

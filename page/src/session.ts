@@ -3,7 +3,7 @@
 import { readAddress } from "./address";
 import { firstRun, longerRun, type Run } from "./moment";
 import { Player } from "./player";
-import { askPart, askRun, askStart, cancelRun, failureOf, pause } from "./program";
+import { askPart, askRun, askStart, cancelAllRuns, cancelRun, failureOf, pause } from "./program";
 import type { Action, Choice, Failure, NodeStart, Start } from "./protocol";
 
 export interface Shown {
@@ -80,10 +80,16 @@ export class Session {
   }
 
   /** Stops fetching the run that is shown, and cancels it if the program still simulates it. */
-  leave(): void {
+  private leave(): void {
     this.fetching.abort();
     const { shown } = this.current;
     if (shown?.start.kind === "simulation" && !shown.run.isOver) cancelRun(shown.run.number);
+  }
+
+  /** Ends all that the page has started, because it is being closed. */
+  close(): void {
+    this.fetching.abort();
+    if (this.current.shown?.start.kind !== "nodes") cancelAllRuns();
   }
 
   forgetFailure(): void {

@@ -35,7 +35,7 @@ std::optional<server::HttpResponse> NodesSite::refuse(const server::RequestHead&
 boost::asio::awaitable<server::HttpResponse> NodesSite::answer(const server::RequestHead& head,
                                                                std::string_view body) {
     if (head.method == "GET") co_return read(head.target);
-    if (head.target == "/api/run") co_return act(body);
+    if (view::path_of(head.target) == "/api/run") co_return act(body);
     co_return view::failure_response(404, {"real nodes cannot do that", "use a simulation"});
 }
 

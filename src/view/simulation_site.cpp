@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <utility>
+#include <vector>
 
 #include "view/alteration_json.hpp"
 #include "view/site.hpp"
@@ -15,6 +16,8 @@ namespace {
 
 /// Those of one page: the run that it shows, one to compare it with, and some to go back to.
 constexpr std::size_t runs_max = 8;
+/// Runs that are being built. They replace no other run, since they may be refused.
+constexpr std::size_t builds_max = 4;
 
 server::HttpResponse nothing_there() {
     return failure_response(404, {"there is nothing at this path", "open /"});
@@ -49,19 +52,21 @@ boost::asio::awaitable<server::HttpResponse> SimulationSite::answer(const server
                                                                     std::string_view body) {
     const std::string_view path = path_of(head.target);
     const std::uint64_t run = number_of(head.target, "run");
+    const std::uint64_t page = number_of(head.target, "page");
     if (head.method == "GET") {
         if (auto file = page_file(path)) co_return *std::move(file);
         if (path == "/api/start")
             co_return json_response(start_in_json(first_, WorldKind::simulation));
         if (path.starts_with("/api/")) co_return co_await ask_run(run, head.target, body);
     } else if (path == "/api/run") {
-        co_return co_await start_run(body);
+        co_return co_await start_run(body, page);
     } else if (path == "/api/alter") {
         const auto request = alteration_from_json(body);
         if (!request) co_return failure_response(400, request.error());
         co_return co_await ask_run(request->run, path, body);
     } else if (path == "/api/cancel") {
         cancel(run);
+        if (page != 0) cancel_runs_of(page);
         co_return json_response("{}");
     }
     co_return nothing_there();
@@ -71,18 +76,23 @@ void SimulationSite::close() {
     while (!runs_.empty()) cancel(runs_.begin()->first);
 }
 
-boost::asio::awaitable<server::HttpResponse> SimulationSite::start_run(std::string_view text) {
+boost::asio::awaitable<server::HttpResponse> SimulationSite::start_run(std::string_view text,
+                                                                       std::uint64_t page) {
     const auto choice = choice_from_json(text);
     if (!choice) co_return failure_response(400, choice.error());
-    if (runs_.size() >= runs_max) cancel(runs_.begin()->first);
+    keep_newest(builds_max - 1, false);
     const std::uint64_t number = ++last_run_;
     const RunOrder order{.load = [&] { return loader_(*choice); },
                          .memory_bytes_max = memory_bytes_max_};
-    runs_.emplace(number, std::make_shared<RunProcess>(order));
+    runs_.emplace(number, Kept{.process = std::make_shared<RunProcess>(order), .page = page});
     server::HttpResponse built = co_await ask_run(number, std::string_view{}, std::string_view{});
-    if (built.status == 200) co_return json_response(fmt::format(R"({{"run":{}}})", number));
-    cancel(number);
-    co_return built;
+    if (built.status != 200) {
+        cancel(number);
+        co_return built;
+    }
+    keep_newest(runs_max - 1, true);
+    if (const auto found = runs_.find(number); found != runs_.end()) found->second.is_built = true;
+    co_return json_response(fmt::format(R"({{"run":{}}})", number));
 }
 
 boost::asio::awaitable<server::HttpResponse> SimulationSite::ask_run(std::uint64_t number,
@@ -90,7 +100,7 @@ boost::asio::awaitable<server::HttpResponse> SimulationSite::ask_run(std::uint64
                                                                      std::string_view body) {
     const auto found = runs_.find(number);
     if (found == runs_.end()) co_return run_is_gone();
-    const std::shared_ptr<RunProcess> run = found->second;
+    const std::shared_ptr<RunProcess> run = found->second.process;
     Reply reply = co_await run->ask(target, body);
     co_return response_of(std::move(reply));
 }
@@ -98,8 +108,22 @@ boost::asio::awaitable<server::HttpResponse> SimulationSite::ask_run(std::uint64
 void SimulationSite::cancel(std::uint64_t number) {
     const auto found = runs_.find(number);
     if (found == runs_.end()) return;
-    found->second->cancel();
+    found->second.process->cancel();
     runs_.erase(found);
+}
+
+void SimulationSite::cancel_runs_of(std::uint64_t page) {
+    std::vector<std::uint64_t> numbers;
+    for (const auto& [number, run] : runs_)
+        if (run.page == page) numbers.push_back(number);
+    for (const std::uint64_t number : numbers) cancel(number);
+}
+
+void SimulationSite::keep_newest(std::size_t count, bool are_built) {
+    std::vector<std::uint64_t> numbers;
+    for (const auto& [number, run] : runs_)
+        if (run.is_built == are_built) numbers.push_back(number);
+    for (std::size_t i = 0; i + count < numbers.size(); ++i) cancel(numbers[i]);
 }
 
 }  // namespace bezant::view

@@ -40,19 +40,28 @@ public:
     void close() override;
 
 private:
-    [[nodiscard]] boost::asio::awaitable<server::HttpResponse> start_run(std::string_view text);
+    struct Kept {
+        std::shared_ptr<RunProcess> process;  ///< requests that wait for the run share it
+        std::uint64_t page = 0;               ///< the number that its page has chosen, or 0
+        bool is_built = false;
+    };
+
+    [[nodiscard]] boost::asio::awaitable<server::HttpResponse> start_run(std::string_view text,
+                                                                         std::uint64_t page);
     [[nodiscard]] boost::asio::awaitable<server::HttpResponse> ask_run(std::uint64_t number,
                                                                        std::string_view target,
                                                                        std::string_view body);
     /// Ends and forgets the run with this number, if there is one.
     void cancel(std::uint64_t number);
+    void cancel_runs_of(std::uint64_t page);
+    /// Cancels all but the newest of the runs that are built, or of those that are being built.
+    void keep_newest(std::size_t count, bool are_built);
 
     Choice first_;
     Loader loader_;
     std::size_t memory_bytes_max_;
     std::uint64_t last_run_ = 0;
-    /// By number. Requests that wait for a run share it.
-    std::map<std::uint64_t, std::shared_ptr<RunProcess>> runs_;
+    std::map<std::uint64_t, Kept> runs_;  ///< by number
 };
 
 }  // namespace bezant::view

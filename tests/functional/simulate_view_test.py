@@ -113,6 +113,20 @@ class SimulateViewTest(ProgramTest):
         self.assertEqual(self.runs(), [])
         self.assertEqual(self.ask(f"/api/run?run={run}")[0], 404)
 
+    def test_a_page_cancels_its_runs_without_knowing_their_numbers(self):
+        self.start()
+        choice = {"scenario": "classroom", "settings": NO_NONCE, "actions": []}
+        runs = [self.ask(f"/api/run?page={page}", choice)[1]["run"] for page in (5, 6, 5)]
+        self.assertEqual(self.ask("/api/cancel?page=5", {}), (200, {}))
+        self.assertEqual(len(self.runs()), 1)
+        self.assertEqual([self.ask(f"/api/run?run={run}")[0] for run in runs[::2]], [404, 404])
+
+    def test_a_refused_choice_ends_no_run(self):
+        self.start()
+        runs = [self.choose(f"seed={seed}")[1]["run"] for seed in range(8)]
+        self.refusal("participants=1000000")
+        self.assertEqual(self.ask(f"/api/run?run={runs[0]}")[0], 200)
+
     def test_ctrl_c_ends_the_program_and_its_runs(self):
         self.start()
         for _ in range(9):
