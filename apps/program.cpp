@@ -12,6 +12,7 @@
 #include <memory>
 #include <new>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "apps/bracketed_words.hpp"
@@ -84,8 +85,8 @@ void handle_lack_of_memory() {
     // mimalloc's operator new aborts without calling the handler.
     mi_register_error(
         [](int error, void* /*argument*/) {
-            if (error != ENOMEM) return;
-            if (const std::new_handler handler = std::set_new_handler(nullptr)) handler();
+            thread_local bool is_handling = false;  // the handler may allocate, too
+            if (error == ENOMEM && !std::exchange(is_handling, true)) std::get_new_handler()();
         },
         nullptr);
 #endif

@@ -25,6 +25,13 @@ bool begins_as_ledger_file(ByteView file) {
     return std::ranges::equal(file.first(count), ByteView{ledger_file_magic}.first(count));
 }
 
+/// Returns how long a head must be that is truncated in this way, as far as it says so.
+std::uint64_t least_head_bytes(ByteView head, const DecodeError& error) {
+    if (error.field != "genesis block" || error.offset < length_bytes) return 0;
+    Decoder in{head.subspan(error.offset - length_bytes)};
+    return std::uint64_t{error.offset} + in.u32("genesis length");
+}
+
 }  // namespace
 
 ByteSource memory_source(ByteView bytes) {
@@ -82,8 +89,10 @@ Result<LedgerReader, DecodeError> LedgerReader::open(ByteSource file) {
         }
         if (error->reason != DecodeReason::truncated || head.size() < count)
             return unexpected{*error};
+        const std::uint64_t least = least_head_bytes(head, *error);
+        if (reader.file_.size && least > *reader.file_.size) return unexpected{*error};
         error->reason = DecodeReason::too_many;
-        if (count == head_bytes_most) return unexpected{*error};
+        if (count == head_bytes_most || least > head_bytes_most) return unexpected{*error};
     }
 }
 
