@@ -17,7 +17,7 @@ using net::PaymentKind;
 using net::PaymentStatus;
 
 /// As bitcoind does, a payment that cannot be confirmed has confirmations below zero.
-std::int64_t confirmations_of(const net::HistoryItem& item) {
+std::int64_t signed_confirmations(const net::HistoryItem& item) {
     return item.status == PaymentStatus::lost ? -1 : std::int64_t{item.confirmations};
 }
 
@@ -63,7 +63,7 @@ std::optional<Transaction> transaction_of(const Call& call, const ListedPayment&
 json::object facts_of(const Call& call, const ListedPayment& payment) {
     const net::HistoryItem& item = payment.item;
     json::object object{{"txid", shown_hash(item.payment.id)},
-                        {"confirmations", confirmations_of(item)},
+                        {"confirmations", signed_confirmations(item)},
                         {"time", item.payment.time},
                         {"timereceived", item.payment.time},
                         {"bip125-replaceable", "no"}};
