@@ -45,8 +45,8 @@ void disable_counters() { rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable); }
 OpenError damaged(const std::string& folder, const std::string& what) {
     return open_error(
         OpenFault::damaged, folder,
-        "is damaged (" + what +
-            "): move the folder away and let the node download the ledger again; wallet keys "
+        "is damaged (" + what + "): " + (what.ends_with("is missing") ? "put it back, or " : "") +
+            "move the folder away and let the node download the ledger again; wallet keys "
             "are in other files and are not affected");
 }
 
@@ -130,7 +130,7 @@ struct Database::Handle {
 
     /// Deletes all records of a family. The next opening creates the family again, empty.
     [[nodiscard]] rocksdb::Status drop(Family family) {
-        const rocksdb::Status status = database->DropColumnFamily(of(family));
+        rocksdb::Status status = database->DropColumnFamily(of(family));
         if (!status.ok()) return status;
         return database->DestroyColumnFamilyHandle(
             std::exchange(families[static_cast<std::size_t>(family)], nullptr));

@@ -86,6 +86,12 @@ std::optional<std::string> loss_of_all_logs(const std::string& folder,
     return "its file NUMBER.log, which has the newest data, is missing";
 }
 
+bool was_emptied(const path& log) {
+    std::error_code failure;
+    return std::filesystem::file_size(log, failure) == 0 &&
+           std::filesystem::file_size(mark_of_log(log), failure) == 1;
+}
+
 /// Only the last write can be incomplete. Each recovery that was interrupted leaves a later log,
 /// but without changes.
 void check_logs(const std::vector<path>& files, FolderState& state) {
@@ -95,7 +101,10 @@ void check_logs(const std::vector<path>& files, FolderState& state) {
             state.log_faults[log_of_mark(file).filename()] = missing_file(log_of_mark(file));
         if (!is_log(file)) continue;
         const LogState log = state_of_log(file.string());
-        if (log == LogState::damaged || (log == LogState::torn && do_changes_follow))
+        if (was_emptied(file))
+            state.log_faults[file.filename()] =
+                "the file " + file.filename().string() + " was emptied";
+        else if (log == LogState::damaged || (log == LogState::torn && do_changes_follow))
             state.log_faults[file.filename()] = invalid_record(file);
         else if (log == LogState::torn)
             state.is_torn = true;

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cerrno>
 #include <filesystem>
 #include <utility>
@@ -25,9 +26,12 @@ using rocksdb::Slice;
 /// A file that reports a failed write at once.
 class WrittenFile final : public rocksdb::FSWritableFileOwnerWrapper {
 public:
-    WrittenFile(std::unique_ptr<rocksdb::FSWritableFile> file,
+    WrittenFile(std::unique_ptr<rocksdb::FSWritableFile> file, const std::string& name,
                 const StoreFiles::WriteFailed& failed)
-        : FSWritableFileOwnerWrapper(std::move(file)), failed_(failed) {}
+        : FSWritableFileOwnerWrapper(std::move(file)),
+          name_(name),
+          failed_(failed),
+          is_unmarked_log_(is_log(name)) {}
 
     IOStatus Append(const Slice& data, const IOOptions& options, IODebugContext* debug) override {
         return checked(FSWritableFileOwnerWrapper::Append(data, options, debug));
@@ -48,10 +52,10 @@ public:
         return checked(FSWritableFileOwnerWrapper::Flush(options, debug));
     }
     IOStatus Sync(const IOOptions& options, IODebugContext* debug) override {
-        return checked(FSWritableFileOwnerWrapper::Sync(options, debug));
+        return synced([&] { return FSWritableFileOwnerWrapper::Sync(options, debug); });
     }
     IOStatus Fsync(const IOOptions& options, IODebugContext* debug) override {
-        return checked(FSWritableFileOwnerWrapper::Fsync(options, debug));
+        return synced([&] { return FSWritableFileOwnerWrapper::Fsync(options, debug); });
     }
     IOStatus RangeSync(std::uint64_t offset, std::uint64_t bytes, const IOOptions& options,
                        IODebugContext* debug) override {
@@ -64,7 +68,22 @@ private:
         return status;
     }
 
+    /// Syncs the file. Once a log has data on the disk, its mark gets a byte.
+    IOStatus synced(const auto& sync) {
+        std::error_code failure;
+        const bool has_first_data =
+            is_unmarked_log_ && std::filesystem::file_size(name_, failure) != 0 && !failure;
+        IOStatus status = checked(sync());
+        if (status.ok() && has_first_data) {
+            is_unmarked_log_ = false;
+            std::filesystem::resize_file(mark_of_log(name_), 1, failure);
+        }
+        return status;
+    }
+
+    std::string name_;
     const StoreFiles::WriteFailed& failed_;
+    std::atomic<bool> is_unmarked_log_;
 };
 
 /// Locks the open file, not the process. So the lock excludes other users in this process, too, and
@@ -149,7 +168,7 @@ IOStatus StoreFiles::NewWritableFile(const std::string& name, const rocksdb::Fil
     auto status = note_error(target()->NewWritableFile(name, options, file, debug));
     // Files outside the folder belong to a copy, whose errors do not concern the store.
     if (!status.ok() || !name.starts_with(folder_ + "/")) return status;
-    *file = std::make_unique<WrittenFile>(std::move(*file), write_failed_);
+    *file = std::make_unique<WrittenFile>(std::move(*file), name, write_failed_);
     return is_log(name) ? mark_log(name) : status;
 }
 

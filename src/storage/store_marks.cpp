@@ -8,6 +8,8 @@
 #include <fstream>
 #include <string_view>
 
+#include "storage/log_state.hpp"
+
 namespace bezant::storage {
 
 namespace {
@@ -24,6 +26,14 @@ void remove_marks(const std::string& folder, std::string_view extension) {
     std::error_code ignored;
     for (const auto& entry : std::filesystem::directory_iterator{folder, ignored})
         if (entry.path().extension() == extension) std::filesystem::remove(entry.path(), ignored);
+}
+
+bool sync_folder(const std::string& folder) {
+    const int handle = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    if (handle < 0) return false;
+    const bool is_synced = fsync(handle) == 0;
+    close(handle);
+    return is_synced;
 }
 
 }  // namespace
@@ -58,13 +68,20 @@ bool is_marked_closed(const std::string& folder) {
     return std::filesystem::exists(closed_mark(folder), ignored);
 }
 
-// Nothing is synced: the logs are still there, so a loss of power may undo any of these steps.
+// An empty log that stayed would hide the loss of a later one. It goes only when no loss of power
+// can bring its mark back, or take the new one.
 void mark_closed(const std::string& folder) {
     const int mark =
         ::open(closed_mark(folder).c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, S_IRUSR | S_IWUSR);
     if (mark < 0) return;
     close(mark);
     remove_marks(folder, expected_extension);
+    if (!sync_folder(folder)) return;
+    std::error_code ignored;
+    for (const auto& entry : std::filesystem::directory_iterator{folder, ignored}) {
+        if (is_log(entry.path()) && !has_changes(entry.path()))
+            std::filesystem::remove(entry.path(), ignored);
+    }
 }
 
 void mark_open(const std::string& folder) { remove_marks(folder, closed_extension); }

@@ -7,8 +7,9 @@
 namespace bezant::storage {
 
 // RocksDB does not record which logs a store has, and opens a store without them. So two kinds of
-// empty files record it:
-// - NUMBER.expected is created after NUMBER.log and before the first write to it.
+// marks record it:
+// - NUMBER.expected is created after NUMBER.log and before the first write to it. It is empty
+//   until the log has data on the disk, and then has one byte.
 // - MANIFEST-NUMBER.closed says that the tables of this manifest contain all data.
 // Losing a mark loses no data. A mark is harmless if it stays behind, as it does after a run of a
 // program that does not know it: RocksDB skips old logs, and begins a new manifest at each start.
@@ -25,7 +26,8 @@ namespace bezant::storage {
 
 /// Returns whether the store was closed with all its data in tables, so that it needs no log.
 [[nodiscard]] bool is_marked_closed(const std::string& folder);
-/// Records that the store needs no log. It must not be open. If this fails, the logs stay expected.
+/// Records that the store needs no log, and removes the empty ones. It must not be open. If this
+/// fails, the logs stay expected.
 void mark_closed(const std::string& folder);
 /// Removes what `mark_closed` has recorded.
 void mark_open(const std::string& folder);

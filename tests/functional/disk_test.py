@@ -196,6 +196,18 @@ class MissingFileTest(DiskTest):
     def test_after_a_crash(self):
         self.assertEqual(self.files_needed(self.make_store("--index", blocks=5, crashes=True)), {"", ".sst", ".log"})
 
+    def test_an_emptied_log_is_named(self):
+        self.make_store(blocks=5, crashes=True)
+        for log in (self.data / "store").glob("*.log"):
+            log.write_bytes(b"")
+        checked = bezant("verify", self.data)
+        self.assertEqual(checked.returncode, INPUT)
+        self.assertRegex(checked.stderr, r"is damaged .*\.log was emptied")
+
+    def test_a_stop_leaves_no_log_that_could_hide_the_loss_of_a_later_one(self):
+        self.make_store(blocks=5)
+        self.assertEqual(list((self.data / "store").glob("*.log")), [])
+
     def test_the_mark_of_an_old_log_hides_no_loss(self):
         """A release that knows no marks leaves them behind, and makes none for its own logs."""
         self.make_store(blocks=5, crashes=True)
