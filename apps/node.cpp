@@ -194,6 +194,7 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     const auto node =
         net::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return failed(node.error());
+    // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || stratum->has_value();
     if (mines && !options->participant.payout) miner_key_warning.warn_of_missing_payout();

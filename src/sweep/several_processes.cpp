@@ -66,12 +66,13 @@ std::optional<Problem> fault_of(int rank, const Hello& hello, const Hash256& pla
     if (!hello.fault.empty())
         return Problem{fmt::format("process {}: {}", rank, hello.fault),
                        "the plan and all its files must exist on every machine"};
-    if (hello.plan_hash != plan_hash)
+    if (hello.plan_hash != plan_hash) {
         return Problem{
             fmt::format(
                 "process {} has read another plan or other files, or is another version of Bezant",
                 rank),
             "they must be the same on every machine"};
+    }
     return std::nullopt;
 }
 

@@ -102,6 +102,8 @@ void compare_runs(Mismatches& found, const StoredSweep& stored, const Plan& plan
         fmt::format("the text of the scenario {}, or the plan's set, measures or stop: the file "
                     "has only one hash of these",
                     plan.scenario));
+    if (!stored.is_finished)
+        found.emplace_back("or the plan's seeds, which an unfinished sweep does not show");
 }
 
 }  // namespace

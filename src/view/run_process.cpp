@@ -116,7 +116,7 @@ void RunProcess::cancel() {
     last_word_ = failure_reply(410, {"this run was cancelled", "reload the page"});
 }
 
-int RunProcess::end_process() {
+int RunProcess::end_process() const {
     kill(process_, SIGKILL);
     close(socket_);
     int status = 0;

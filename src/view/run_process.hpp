@@ -34,7 +34,7 @@ private:
     [[nodiscard]] boost::asio::awaitable<std::optional<Reply>> exchange(
         std::string_view target, std::string_view body) const;
     /// Kills the process and waits for it. Returns its status, as waitpid gives it.
-    int end_process();
+    int end_process() const;
     [[nodiscard]] Reply reply_after_loss(int status) const;
 
     pid_t process_ = 0;
