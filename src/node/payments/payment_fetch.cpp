@@ -23,6 +23,17 @@ bool is_news(const ParticipantState& self, TransactionIndex payment) {
            self.chain.coin(fact.creates.front()).state == CoinState::unknown;
 }
 
+/// Reads the newest blocks, which a start leaves in the storage. A peer that is a little behind
+/// announces their payments, and these must not look new.
+void load_newest_blocks(ParticipantState& self) {
+    if (!self.archive.has_storage()) return;
+    BlockIndex block = self.chain.tip();
+    for (std::uint32_t left = blocks_in_memory_min; left > 0 && block != genesis_index; --left) {
+        self.archive.load(block);
+        block = self.archive.blocks()[block].parent;
+    }
+}
+
 /// Whether one more payment can be assigned to the peer. A peer that sent many useful ones may be
 /// behind by as many: at thousands a second, that is a moment.
 bool has_room(const Peer& peer) {
@@ -59,6 +70,7 @@ void ask_all_waiting(Turn& turn) {
 
 void process_announcement(Turn& turn, Peer& peer, std::span<const TransactionIndex> payments) {
     ParticipantState& self = turn.self;
+    load_newest_blocks(self);
     const std::size_t waiting = peer.payments_waiting.size();
     for (const TransactionIndex payment : payments) {
         if (self.relay.mark_known(payment, peer.slot) || !is_news(self, payment)) continue;
