@@ -83,7 +83,9 @@ std::optional<std::string> loss_of_all_logs(const std::string& folder,
         return std::nullopt;
     for (const path& file : files | std::views::reverse)
         if (is_log_mark(file)) return missing_file(log_of_mark(file));
-    return "its file NUMBER.log, which has the newest data, is missing";
+    return missing_file(manifest_of(folder) += ".closed") +
+           ", which a normal stop leaves; or else its file NUMBER.log, which has the newest data, "
+           "is missing";
 }
 
 bool was_emptied(const path& log) {

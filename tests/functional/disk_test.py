@@ -186,12 +186,12 @@ class MissingFileTest(DiskTest):
             node = self.start(waits=False)
             self.assertEqual((checked.returncode, node.process.wait(60)), (INPUT, INPUT), file.name)
             for text in (checked.stderr, node.log()):
-                self.assertIn(f"is damaged (the file {file.name} is missing)", text)
+                self.assertIn(f"is damaged (the file {file.name} is missing", text)
             needed.add(file.suffix)
         return needed
 
     def test_after_a_stop(self):
-        self.assertEqual(self.files_needed(self.make_store("--index", blocks=5)), {"", ".sst"})
+        self.assertEqual(self.files_needed(self.make_store("--index", blocks=5)), {"", ".closed", ".sst"})
 
     def test_after_a_crash(self):
         self.assertEqual(self.files_needed(self.make_store("--index", blocks=5, crashes=True)), {"", ".sst", ".log"})

@@ -103,7 +103,7 @@ protected:
 TEST_F(Recovery, AMissingFileIsHarmlessOrNamedAfterAStop) {
     run_and_stop();
     run_and_stop();
-    EXPECT_THAT(files_needed_by(store), testing::ElementsAre("", ".blob", ".sst"));
+    EXPECT_THAT(files_needed_by(store), testing::ElementsAre("", ".blob", ".closed", ".sst"));
 }
 
 TEST_F(Recovery, AMissingFileIsHarmlessOrNamedAfterACrash) {
