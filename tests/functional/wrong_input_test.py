@@ -100,7 +100,7 @@ class WrongInputTest(ProgramTest):
     def test_toml_beyond_the_limits(self):
         key = "a." * 200_000 + "a"
         texts = [(f"{key} = 1", "more than 16 dotted parts"), (f"[{key}]", "more than 16 dotted parts"),
-                 ("a = " + "[{a=" * 100_000, "nested more than 16 deep"), ("\n" * 2_000_000, "x.toml is larger than")]
+                 ("a = " + "[{a=" * 100_000, "nested more than 16 deep"), ("\n" * 3_000_000, "x.toml is larger than")]
         readers = [["simulate", "x.toml"], ["sweep", "x.toml"],
                    ["simulate", "--topology", "geographic", "--set", "topology.regions=x.toml"],
                    ["node", "--config", "x.toml", "--data", "node", "--no-listen", "--no-rpc"]]
