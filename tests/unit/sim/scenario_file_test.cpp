@@ -135,7 +135,7 @@ TEST(ScenarioFile, SharesOfAnAttackAreFromZeroToOne) {
 }
 
 TEST(ScenarioFile, LongTextIsRefusedUnread) {
-    EXPECT_THAT(error_of(std::string(3'000'000, '#')), HasSubstr("too large"));
+    EXPECT_THAT(error_of(std::string(3'000'000, '#')), HasSubstr("is larger than"));
 }
 
 TEST(SetKey, AcceptsValuesWithoutQuotes) {
