@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that any text is either refused with an explanation, or is the phrase of its entropy,
-// apart from capitals and white space.
+// apart from capitals, abbreviations and what stands around the words.
+#include <algorithm>
 #include <string>
 
 #include "base/check.hpp"
 #include "crypto/mnemonic.hpp"
+#include "crypto/mnemonic_text.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;
@@ -17,6 +19,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     CHECK(is_mnemonic_entropy_size(entropy->size()), "entropy has one of five sizes");
     const SecretBuffer phrase = mnemonic_phrase(*entropy);
     CHECK(mnemonic_entropy(as_text(phrase)) == *entropy, "a phrase has one entropy");
-    CHECK(phrase.size() <= size, "a phrase is the shortest text of its entropy");
+    CHECK(std::ranges::equal(mnemonic_words_in(text), mnemonic_words_in(as_text(phrase)), {},
+                             mnemonic_word_place, mnemonic_word_place),
+          "a text names the words of its entropy, in order");
     return 0;
 }
