@@ -60,7 +60,7 @@ Outcome<void> write_wallet(const std::string& path, const wallet::WalletFile& fi
 Outcome<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
                                         const std::string& password_file) {
     if (!file.secret) {
-        return unexpected{Failure{ExitCode::input, "this is a watching wallet: it has no secret",
+        return unexpected{Failure{ExitCode::input, "this is a watch-only wallet: it has no secret",
                                   "name the wallet file that it was exported from"}};
     }
     const auto passwords = passwords_from(password_file);

@@ -28,7 +28,7 @@ Outcome<void> show(const std::string& path) {
     line("network", network_of(*file).name);
     line("account",
          fmt::format("{} (coin type {})", file->account.account, file->account.coin_type));
-    line("secret", file->secret ? "encrypted by a password" : "none: this is a watching wallet");
+    line("secret", file->secret ? "encrypted by a password" : "none: this is a watch-only wallet");
     for (const wallet::KeyBranch branch : wallet::key_branches) {
         const wallet::BranchKeys& keys = file->keys[static_cast<std::size_t>(branch)];
         line(branch == wallet::KeyBranch::receiving ? "receiving" : "change",
@@ -69,11 +69,11 @@ Outcome<void> issue_address(const std::string& path) {
     return {};
 }
 
-Outcome<void> export_watching(const std::string& path, const std::string& out) {
+Outcome<void> export_watch_only(const std::string& path, const std::string& out) {
     const auto file = read_wallet(path);
     if (!file) return unexpected{file.error()};
     auto written = write_wallet(out, wallet::watch_only(*file), net::Existing::keep);
-    if (written) fmt::print("{}: a watching wallet of {}; it cannot spend\n", out, path);
+    if (written) fmt::print("{}: a watch-only wallet of {}; it cannot spend\n", out, path);
     return written;
 }
 
@@ -106,12 +106,12 @@ Command add_wallet_address(CLI::App& wallet) {
 
 Command add_wallet_export(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("export", "Write a watching wallet: it sees coins and cannot spend");
+        wallet.add_subcommand("export", "Write a watch-only wallet: it sees coins and cannot spend");
     const auto path = add_file_argument(*app);
     const auto out = std::make_shared<std::string>();
     app->add_option("out", *out, "File to write; must not exist")->required();
-    app->footer("Example: bezant wallet export my.bzw watching.bzw");
-    return {app, [path, out] { return exit_code_of(export_watching(*path, *out)); }};
+    app->footer("Example: bezant wallet export my.bzw watch-only.bzw");
+    return {app, [path, out] { return exit_code_of(export_watch_only(*path, *out)); }};
 }
 
 }  // namespace bezant::apps

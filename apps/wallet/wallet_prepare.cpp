@@ -44,7 +44,7 @@ Command add_wallet_prepare(CLI::App& wallet) {
     add_payment_flags(*app, options->payment);
     app->add_option("out", options->out, "File to write (.bzu); must not exist")->required();
     app->footer(
-        "A watching wallet is enough. Sign the payment with 'bezant wallet sign', and\n"
+        "A watch-only wallet is enough. Sign the payment with 'bezant wallet sign', and\n"
         "send it with 'bezant rpc sendrawtransaction'.\n"
         "Example: bezant wallet prepare tbzt1example 1.5 payment.bzu --data one");
     return {app, [options] { return exit_code_of(prepare(*options)); }};

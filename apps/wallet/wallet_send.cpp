@@ -44,7 +44,7 @@ Outcome<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const st
     if (!info) return unexpected{info.error()};
     if (text_in(*info, "private_keys_enabled") != "true") {
         return unexpected{Failure{.code = ExitCode::input,
-                                  .what = "the node has a watching wallet, which cannot pay",
+                                  .what = "the node has a watch-only wallet, which cannot pay",
                                   .advice = "write the payment with 'bezant wallet prepare', and "
                                             "sign it on the machine that has the keys"}};
     }

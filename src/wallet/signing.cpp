@@ -20,7 +20,7 @@ bool owners_keys_match(const UnsignedPayment& payment) {
 std::string_view to_text(SigningError error) {
     switch (error) {
         case SigningError::locked:
-            return "the wallet is locked, or it is a watching wallet without a secret";
+            return "the wallet is locked, or it is a watch-only wallet without a secret";
         case SigningError::other_network:
             return "the payment is for another network than this wallet";
         case SigningError::not_owner:

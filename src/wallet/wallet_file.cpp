@@ -95,7 +95,7 @@ WalletFile watch_only(const WalletFile& file) {
 }
 
 Result<WalletSecret, SecretError> open_secret(const WalletFile& file, std::string_view password) {
-    CHECK(file.secret, "a watching wallet has no secret to open");
+    CHECK(file.secret, "a watch-only wallet has no secret to open");
     return open_secret(*file.secret, password,
                        head_of(file.genesis, file.account, &file.secret->lock));
 }

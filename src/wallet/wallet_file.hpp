@@ -25,7 +25,7 @@ inline constexpr std::uint32_t wallet_file_version = 1;
 struct WalletFile {
     BlockHash genesis;  ///< of the network
     KeyAccount account;
-    std::optional<SealedSecret> secret;  ///< nothing in the file of a watching wallet
+    std::optional<SealedSecret> secret;  ///< nothing in the file of a watch-only wallet
     std::uint32_t gap_limit = gap_limit_default;
     AccountKeys keys;
 

@@ -81,7 +81,7 @@ class PaymentTest(WalletNodesTest):
         self.assertLessEqual(set(payments), known)
 
     def test_a_wallet_that_lacks_keys_warns_with_every_balance(self):
-        """A watching wallet that was exported before more addresses were paid than it has keys for."""
+        """A watch-only wallet that was exported before more addresses were paid than it has keys for."""
         alice = self.start("alice")
         self.run_good("wallet", "export", "alice.bzw", "watcher.bzw")
         self.call(alice, "walletpassphrase", "correct horse", 100_000)

@@ -107,9 +107,9 @@ class WalletTest(ProgramTest):
         self.restore()
         address = self.good("address", "my.bzw").strip()
         self.good("export", "my.bzw", "watching.bzw")
-        self.assertIn("watching wallet", self.good("show", "watching.bzw"))
+        self.assertIn("watch-only wallet", self.good("show", "watching.bzw"))
         self.assertNotEqual(self.good("address", "watching.bzw").strip(), address)
-        self.refused(INPUT, "watching wallet", "sign-message", "watching.bzw", address, "text",
+        self.refused(INPUT, "watch-only wallet", "sign-message", "watching.bzw", address, "text",
                      "--password-file", "password")
 
     def test_a_signature_fits_one_owner_text_and_network(self):

@@ -66,7 +66,7 @@ std::vector<Method> wallet_secret_methods() {
          "Returns the state of the wallet",
          {},
          "An object: `keypoolsize` (number of keys that the wallet watches), "
-         "`private_keys_enabled` (false: a watching wallet, which has no secrets), "
+         "`private_keys_enabled` (false: a watch-only wallet, which has no secrets), "
          "`scanned_height` (height of the last block that was scanned), `scanning` (whether there "
          "are blocks left to scan), `warnings` (as in getbalances), `unlocked_until` (seconds "
          "since 1970; 0: locked).",

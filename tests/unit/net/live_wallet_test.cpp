@@ -392,7 +392,7 @@ TEST_F(WalletAmongOthers, ThePasswordUnlocksItForALimitedTime) {
     EXPECT_EQ(node.wallet().locks_at(), end);
 }
 
-TEST_F(WalletAmongOthers, AWatchingWalletPreparesPaymentsToSignElsewhere) {
+TEST_F(WalletAmongOthers, AWatchOnlyWalletPreparesPaymentsToSignElsewhere) {
     earn();
     node.use(wallet::watch_only(node.wallet().file()));
     network.crash(0);

@@ -46,7 +46,7 @@ TEST(Signing, EachInputIsSignedByItsOwnKey) {
     EXPECT_EQ(fee_of(payment), Amount{100});
 }
 
-// A machine with a watching wallet prepares the payment, and an offline machine signs it.
+// A machine with a watch-only wallet prepares the payment, and an offline machine signs it.
 TEST(Signing, WorksBetweenAWatchingAndAnOfflineMachine) {
     Keyring offline = keyring_of(1);
     const Keyring watching{test_account, gap_limit_default, offline.keys()};
