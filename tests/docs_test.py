@@ -100,6 +100,11 @@ class Documents(unittest.TestCase):
                     if anchor:
                         self.assertIn(anchor, anchors_of(led_to.read_text()), "no such heading")
 
+    def test_the_glossary_has_the_words_that_people_search_for(self):
+        glossary = (ROOT / "docs/glossary.md").read_text()
+        for word in ("mnemonic", "seed phrase", "watch-only wallet", "UTXO", "mempool"):
+            self.assertIn(f"**{word}**", glossary)
+
 
 class Tool(unittest.TestCase):
     """Checks that this tool detects wrong documents."""

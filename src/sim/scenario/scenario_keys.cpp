@@ -92,7 +92,8 @@ std::vector<KeyEntry> run_keys() {
         entry("encode_messages", yes_or_no(), PLACE(encode_messages),
               "Encode and decode every message, as a real network does; changes no result."),
         entry("checkers", yes_or_no(), PLACE(checkers),
-              "Check after every step that the ledger's promises hold."),
+              "Check the ledger and the state of honest participants from outside, while the run "
+              "goes on and at its end."),
         entry("virtual_time_max", duration(seconds(1), ten_years), PLACE(virtual_time_max),
               "A run that takes longer in virtual time fails with \"no_convergence\"."),
     };
