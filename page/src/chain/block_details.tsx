@@ -3,11 +3,11 @@ import { type ReactNode, useState } from "react";
 import { amountText } from "../moment";
 import type { Block } from "../protocol";
 import { Alter } from "./alter";
-import type { DetailsProps } from "./chain";
 import { listed, partsOf, payerAndPayee, shortened, totalOf } from "./owners";
 import { checksUntil, findingOf, ruleOf } from "./rules";
 import { SpreadList } from "./spread_list";
 import { counted, timeText } from "./texts";
+import type { DetailsProps } from "./tree";
 
 interface Props extends DetailsProps {
   number: number;

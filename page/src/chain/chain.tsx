@@ -9,7 +9,7 @@ import { OwnerDetails } from "./owner_details";
 import { PaymentDetails } from "./payment_details";
 import { SearchField } from "./search_field";
 import { TreePicture } from "./tree_picture";
-import { type Standing, standingsAt, followersOf, mainTip, treeOf } from "./tree";
+import { type DetailsProps, standingsAt, followersOf, mainTip, treeOf } from "./tree";
 
 const legend: { fate: Fate; text: string }[] = [
   { fate: "main", text: "on the chain in the end" },
@@ -45,13 +45,6 @@ export function Chain(props: ViewProps): ReactNode {
       </aside>
     </div>
   );
-}
-
-export interface DetailsProps extends ViewProps {
-  /** End of the main chain. */
-  tip: number;
-  standings: Map<number, Standing>;
-  followers: Map<number, number>;
 }
 
 function Details(props: DetailsProps): ReactNode {

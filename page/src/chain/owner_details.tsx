@@ -2,9 +2,9 @@
 import { type ReactNode, useMemo } from "react";
 import { amountText } from "../moment";
 import type { Owner } from "../protocol";
-import type { DetailsProps } from "./chain";
 import { HistoryTable } from "./history_table";
 import { type Entry, historyOf, ownerName, payerAndPayee, partsOf } from "./owners";
+import type { DetailsProps } from "./tree";
 
 interface Props extends DetailsProps {
   owner: Owner;

@@ -2,11 +2,11 @@
 import { type ReactNode, useMemo, useState } from "react";
 import { amountText, chainTo } from "../moment";
 import { Alter } from "./alter";
-import type { DetailsProps } from "./chain";
 import { listed, partsOf, payerAndPayee, shortened, totalOf } from "./owners";
 import { findingOf, ruleOf } from "./rules";
 import { SpreadList } from "./spread_list";
 import { counted } from "./texts";
+import type { DetailsProps } from "./tree";
 
 interface Props extends DetailsProps {
   number: number;

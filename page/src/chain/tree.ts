@@ -3,6 +3,7 @@
 import { type Fate, fatesOf } from "../fates";
 import { type Moment, type Run, chainTo } from "../moment";
 import type { Block } from "../protocol";
+import type { ViewProps } from "../view";
 
 /**
  * What a block is at a moment. main: on everybody's chain, as far as they have come. rival: some follow it, and some
@@ -19,6 +20,14 @@ export interface Tree {
   rows: number[];
   /** When each block first reached a participant other than its finder. */
   reached: (number | undefined)[];
+}
+
+/** What the details beside the tree are given. */
+export interface DetailsProps extends ViewProps {
+  /** End of the main chain. */
+  tip: number;
+  standings: Map<number, Standing>;
+  followers: Map<number, number>;
 }
 
 /** How many participants have each block in their best chain. */

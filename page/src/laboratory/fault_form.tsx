@@ -4,7 +4,7 @@ import { linkName } from "../moment";
 import type { Action } from "../protocol";
 import type { ViewProps } from "../view";
 import { neighboursOf, timeOf } from "./actions";
-import { withFault, withRepair } from "./faults";
+import { type Faults, withFault, withRepair } from "./faults";
 import { GroupForm } from "./group_form";
 
 const mostLinks = 12;
@@ -17,12 +17,6 @@ const durations = [
 ];
 /** Outlives the run, which begins again with each action. */
 let lastDuration = 15;
-
-export interface Faults {
-  /** Breaks something now, for as long as the visitor has chosen. */
-  fail: (fault: Action, repair: Action) => void;
-  repair: (repair: Action) => void;
-}
 
 /** Crashes, cuts of links and of the whole network, and their repairs. */
 export function FaultForm(props: ViewProps & { who: number }): ReactNode {

@@ -2,6 +2,12 @@
 // A simulation must be able to end in agreement, so every fault of the visitor is repaired some time later.
 import type { Action } from "../protocol";
 
+export interface Faults {
+  /** Breaks something now, for as long as the visitor has chosen. */
+  fail: (fault: Action, repair: Action) => void;
+  repair: (repair: Action) => void;
+}
+
 const repairs: Partial<Record<Action["kind"], Action["kind"]>> = {
   crash: "restart",
   disconnect: "reconnect",

@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import type { ViewProps } from "../view";
 import { isCutSomewhere, nearest, timeOf } from "./actions";
-import type { Faults } from "./fault_form";
+import type { Faults } from "./faults";
 
 /** Up to this many participants are listed one by one. */
 const smallWorld = 30;
