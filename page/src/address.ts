@@ -39,7 +39,7 @@ function actionOf(text: string): Action | null {
   const fields = fieldsOf[kind as Action["kind"]];
   const numbers = values.map((value) => value.split(",").map(Number));
   if (fields.length !== values.length || ![Number(at), ...numbers.flat()].every(Number.isFinite)) return null;
-  const entries = fields.map((field, place) => [field, field === "participants" ? numbers[place] : numbers[place][0]]);
+  const entries = fields.map((field, index) => [field, field === "participants" ? numbers[index] : numbers[index][0]]);
   return { kind, at: Number(at), ...Object.fromEntries(entries) } as Action;
 }
 

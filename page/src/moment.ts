@@ -42,7 +42,7 @@ export function firstRun(number: number, part: Part): Run {
   return { ...part, number, world: part.world };
 }
 
-/** The run with what has come since. Runs are never changed in place, so that views notice. */
+/** The run with what has come since. Runs are never changed, so that views notice. */
 export function longerRun(run: Run, part: Part): Run {
   return {
     ...run,
@@ -229,8 +229,8 @@ export function blockNames(blocks: Block[]): string[] {
   });
   const names: string[] = [];
   for (const [height, rivals] of byHeight) {
-    rivals.forEach((number, place) => {
-      const letter = place < 26 ? String.fromCharCode(97 + place) : `-${place}`;
+    rivals.forEach((number, index) => {
+      const letter = index < 26 ? String.fromCharCode(97 + index) : `-${index}`;
       names[number] = rivals.length === 1 ? `${height}` : `${height}${letter}`;
     });
   }

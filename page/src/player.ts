@@ -122,8 +122,8 @@ export class Player implements Clock {
 
   /** One step faster or slower. */
   changeSpeed(steps: number): void {
-    const place = Math.max(0, speeds.indexOf(this.playing.speed)) + steps;
-    this.setSpeed(speeds[Math.max(0, Math.min(place, speeds.length - 1))]);
+    const index = Math.max(0, speeds.indexOf(this.playing.speed)) + steps;
+    this.setSpeed(speeds[Math.max(0, Math.min(index, speeds.length - 1))]);
   }
 
   setSpeed(speed: number): void {

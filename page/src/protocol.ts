@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the program and the page send each other. src/view/ in C++ is the other side. Times are in seconds since the start
 // of the run, and amounts in the smallest unit (100,000,000 of them are 1 BZT). Participants, blocks and payments are
-// named by their number: their place in `World.participants`, `Part.blocks` and `Part.payments`.
+// named by their number: their index in `World.participants`, `Part.blocks` and `Part.payments`.
 
 /** Everything that decides a run: the same choice gives the same run, event for event. */
 export interface Choice {

@@ -98,7 +98,7 @@ export class Session {
 
   private async begin(start: Start, choice: Choice, at: number | null, plays: boolean): Promise<void> {
     this.choices += 1;
-    const place = this.choices;
+    const index = this.choices;
     const { run: number } = await askRun(choice);
     const before = this.current.shown;
     if (before?.run.number === number) {
@@ -109,12 +109,12 @@ export class Session {
     const { signal } = fetching;
     let part = await askPart(number, null, signal);
     let run = firstRun(number, part);
-    while (place === this.choices && at !== null && run.now < at && !run.isOver) {
+    while (index === this.choices && at !== null && run.now < at && !run.isOver) {
       part = await askPart(number, run, signal);
       run = longerRun(run, part);
       if (part.events.length === 0) await pause(50);
     }
-    if (place !== this.choices) {
+    if (index !== this.choices) {
       if (start.kind === "simulation") cancelRun(number);
       return;
     }

@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { activityOf, isReward, paymentOf, unitsOf, type Transaction } from "../src/explorer/node";
-import { linkToAddress, linkToBlock, linkToPayment, readPlace } from "../src/explorer/place";
+import { linkToAddress, linkToBlock, linkToPayment, readSelection } from "../src/explorer/selection";
 
 void test("a link shows again what it names", () => {
-  assert.deepEqual(readPlace(linkToBlock("0a")), { kind: "block", hash: "0a" });
-  assert.deepEqual(readPlace(linkToPayment("1b", null)), { kind: "payment", id: "1b", block: null });
-  assert.deepEqual(readPlace(linkToPayment("1b", "0a")), { kind: "payment", id: "1b", block: "0a" });
-  assert.deepEqual(readPlace(linkToAddress("a&block=1")), { kind: "address", address: "a&block=1" });
-  for (const text of ["", "#", "#block=", "#view=chain"]) assert.equal(readPlace(text), null);
+  assert.deepEqual(readSelection(linkToBlock("0a")), { kind: "block", hash: "0a" });
+  assert.deepEqual(readSelection(linkToPayment("1b", null)), { kind: "payment", id: "1b", block: null });
+  assert.deepEqual(readSelection(linkToPayment("1b", "0a")), { kind: "payment", id: "1b", block: "0a" });
+  assert.deepEqual(readSelection(linkToAddress("a&block=1")), { kind: "address", address: "a&block=1" });
+  for (const text of ["", "#", "#block=", "#view=chain"]) assert.equal(readSelection(text), null);
 });
 
 void test("amounts of the API become exact", () => {

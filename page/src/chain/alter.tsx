@@ -75,8 +75,8 @@ export function Alter(props: Props): ReactNode {
         <label>
           who gets the money
           <select value={output} onChange={(event) => change(() => setOutput(Number(event.target.value)))}>
-            {outputs.map((coin, place) => (
-              <option key={place} value={place}>
+            {outputs.map((coin, index) => (
+              <option key={index} value={index}>
                 {ownerName(run.world, coin.owner)}: {amountText(coin.amount)} BZT
                 {coin.owner === inputs[0]?.owner ? " (change)" : ""}
               </option>

@@ -37,12 +37,12 @@ export function AlteredChain({ altered, run, names }: Props): ReactNode {
         <section className="strip-part">
           <h3>From this block to the newest</h3>
           <ol className="strip">
-            {blocks.slice(0, longestStrip).map(({ block, hash, previous, isValid, why }, place) => {
+            {blocks.slice(0, longestStrip).map(({ block, hash, previous, isValid, why }, index) => {
               const before = run.blocks[block].hash;
-              const fits = place === 0 || previous === blocks[place - 1].hash;
+              const fits = index === 0 || previous === blocks[index - 1].hash;
               return (
                 <li key={block} className={isValid ? "" : "broken"}>
-                  {place > 0 && (
+                  {index > 0 && (
                     <span className={fits ? "link" : "link broken"}>
                       <span aria-hidden="true">{fits ? "" : "✕"}</span>
                       <span className="unseen">{fits ? "fits the block before" : "does not fit the block before"}</span>

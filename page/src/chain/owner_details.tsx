@@ -32,8 +32,8 @@ export function OwnerDetails(props: Props): ReactNode {
       <section className="card chain-details">
         <h3>History, newest first</h3>
         <HistoryTable>
-          {history.slice(0, longestList).map((entry, place) => (
-            <tr key={place}>
+          {history.slice(0, longestList).map((entry, index) => (
+            <tr key={index}>
               <td>
                 <button
                   type="button"

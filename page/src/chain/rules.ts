@@ -215,5 +215,5 @@ const paymentCheck = 6;
 export function checksUntil(rule: string): { what: string; passed: boolean }[] {
   const found = blockChecks.findIndex((check) => check.rules.includes(rule));
   const failed = found < 0 ? paymentCheck : found;
-  return blockChecks.slice(0, failed + 1).map(({ what }, place) => ({ what, passed: place < failed }));
+  return blockChecks.slice(0, failed + 1).map(({ what }, index) => ({ what, passed: index < failed }));
 }

@@ -11,9 +11,9 @@ interface Props extends ViewProps {
 export function SearchField({ run, names, select, isMain }: Props): ReactNode {
   const [text, setText] = useState("");
   const found = search(run, names, text, isMain);
-  const take = (place: number): void => {
-    if (place >= found.length) return;
-    select(found[place].what);
+  const take = (index: number): void => {
+    if (index >= found.length) return;
+    select(found[index].what);
     setText("");
   };
   return (
@@ -38,8 +38,8 @@ export function SearchField({ run, names, select, isMain }: Props): ReactNode {
         {text.trim() !== "" && found.length === 0 && (
           <p>Nothing found for “{text.trim()}”. Try a height such as 2, a name, or four digits of a hash.</p>
         )}
-        {found.map(({ title }, place) => (
-          <button key={place} type="button" onClick={() => take(place)}>
+        {found.map(({ title }, index) => (
+          <button key={index} type="button" onClick={() => take(index)}>
             {title}
           </button>
         ))}

@@ -19,8 +19,8 @@ const mostPayments = 3;
 /** The time of the first event that is not the same in both; null if there is none so far. */
 export function firstDifference(plain: Run, changed: Run): number | null {
   const length = Math.min(plain.events.length, changed.events.length);
-  for (let place = 0; place < length; place += 1) {
-    const [one, other] = [plain.events[place], changed.events[place]];
+  for (let index = 0; index < length; index += 1) {
+    const [one, other] = [plain.events[index], changed.events[index]];
     if (JSON.stringify(one) !== JSON.stringify(other)) return Math.min(one.at, other.at);
   }
   const next = (plain.events.length > length ? plain : changed).events.at(length);

@@ -5,7 +5,7 @@ import { counted } from "../chain/texts";
 import { amountText } from "../moment";
 import { useAnswer } from "./answer";
 import { unitsOf, type History } from "./node";
-import { linkToBlock, linkToPayment } from "./place";
+import { linkToBlock, linkToPayment } from "./selection";
 import { Refused } from "./refused";
 import type { NodeState } from "./watch";
 

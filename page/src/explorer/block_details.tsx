@@ -6,7 +6,7 @@ import { amountText } from "../moment";
 import { useAnswer } from "./answer";
 import { isReward, paymentOf, unitsOf, type WholeBlock } from "./node";
 import { PaymentLine } from "./payment_line";
-import { linkToAddress, linkToBlock, linkToPayment } from "./place";
+import { linkToAddress, linkToBlock, linkToPayment } from "./selection";
 import { Refused } from "./refused";
 import { bytesText, dateText } from "./texts";
 import type { NodeState } from "./watch";

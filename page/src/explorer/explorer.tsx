@@ -10,17 +10,17 @@ import { BlockDetails } from "./block_details";
 import "./explorer.css";
 import { NewestBlocks } from "./newest_blocks";
 import { PaymentDetails } from "./payment_details";
-import type { Place } from "./place";
+import type { Selection } from "./selection";
 import { SearchField } from "./search_field";
 import { Summary } from "./summary";
-import { usePlace } from "./use_place";
+import { useSelection } from "./use_selection";
 import { WaitingPayments } from "./waiting_payments";
 import { Watch, type NodeState, type Watched } from "./watch";
 
 export function Explorer({ start }: { start: NodeStart }): ReactNode {
   const [watch] = useState(() => new Watch());
   const watched = useSyncExternalStore(watch.subscribe, watch.current);
-  const place = usePlace();
+  const selection = useSelection();
   const { state } = watched;
   useEffect(() => {
     document.title = `${start.network} · Bezant`;
@@ -43,11 +43,11 @@ export function Explorer({ start }: { start: NodeStart }): ReactNode {
             <div className="explorer node">
               <div className="node-side chain-side">
                 <SearchField />
-                <Chosen start={start} state={state} place={place} />
+                <Chosen start={start} state={state} selection={selection} />
               </div>
               <div className="node-ledger">
-                <NewestBlocks state={state} place={place} showMore={watch.showMore} />
-                <WaitingPayments pool={state.pool} place={place} />
+                <NewestBlocks state={state} selection={selection} showMore={watch.showMore} />
+                <WaitingPayments pool={state.pool} selection={selection} />
               </div>
             </div>
           ) : (
@@ -75,24 +75,24 @@ function Standing({ state, isSilent }: Watched): ReactNode {
 }
 
 /** The details of what the address names. Follows a link with the keyboard's focus, and scrolls there if need be. */
-function Chosen({ start, state, place }: { start: NodeStart; state: NodeState; place: Place }): ReactNode {
+function Chosen({ start, state, selection }: { start: NodeStart; state: NodeState; selection: Selection }): ReactNode {
   const details = useRef<HTMLDivElement>(null);
-  const shown = useRef(place);
+  const shown = useRef(selection);
   useEffect(() => {
-    if (shown.current !== place) details.current?.focus();
-    shown.current = place;
-  }, [place]);
+    if (shown.current !== selection) details.current?.focus();
+    shown.current = selection;
+  }, [selection]);
   return (
     <div className="picked" ref={details} tabIndex={-1}>
-      {place !== null && (
+      {selection !== null && (
         <a className="button back" href="#">
           Back to the node
         </a>
       )}
-      {place === null && <Summary start={start} state={state} />}
-      {place?.kind === "block" && <BlockDetails key={place.hash} state={state} hash={place.hash} />}
-      {place?.kind === "payment" && <PaymentDetails key={place.id} state={state} {...place} />}
-      {place?.kind === "address" && <AddressDetails key={place.address} state={state} address={place.address} />}
+      {selection === null && <Summary start={start} state={state} />}
+      {selection?.kind === "block" && <BlockDetails key={selection.hash} state={state} hash={selection.hash} />}
+      {selection?.kind === "payment" && <PaymentDetails key={selection.id} state={state} {...selection} />}
+      {selection?.kind === "address" && <AddressDetails key={selection.address} state={state} {...selection} />}
     </div>
   );
 }

@@ -3,13 +3,13 @@ import type { ReactNode } from "react";
 import { counted } from "../chain/texts";
 import { amountText } from "../moment";
 import { unitsOf, type BlockWithIds } from "./node";
-import { linkToBlock, type Place } from "./place";
+import { linkToBlock, type Selection } from "./selection";
 import { agoText, bytesText } from "./texts";
 import type { NodeState } from "./watch";
 
 interface Props {
   state: NodeState;
-  place: Place;
+  selection: Selection;
   showMore: () => void;
 }
 
@@ -17,7 +17,7 @@ interface Props {
 const fullBoxMin = 1000;
 
 /** A box for each block, filled by its size, with a line for its fees. */
-export function NewestBlocks({ state, place, showMore }: Props): ReactNode {
+export function NewestBlocks({ state, selection, showMore }: Props): ReactNode {
   const { blocks, pool, chain, at } = state;
   const fullBox = Math.max(fullBoxMin, ...blocks.map(({ size }) => size));
   const highestFees = Math.max(...blocks.map(({ fees }) => fees ?? 0));
@@ -36,7 +36,7 @@ export function NewestBlocks({ state, place, showMore }: Props): ReactNode {
             <a
               className="box"
               href={linkToBlock(block.hash)}
-              aria-current={place?.kind === "block" && place.hash === block.hash ? "true" : undefined}
+              aria-current={selection?.kind === "block" && selection.hash === block.hash ? "true" : undefined}
               title={titleOf(block)}
             >
               <i className="size" style={{ height: `${(100 * block.size) / fullBox}%` }} />

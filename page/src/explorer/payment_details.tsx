@@ -6,7 +6,7 @@ import { amountText } from "../moment";
 import type { Coin } from "../protocol";
 import { useAnswer } from "./answer";
 import { isReward, paymentOf, type NodeError, type Transaction, type WholeBlock } from "./node";
-import { linkToAddress, linkToBlock } from "./place";
+import { linkToAddress, linkToBlock } from "./selection";
 import { Refused } from "./refused";
 import { bytesText, dateText } from "./texts";
 import type { NodeState } from "./watch";
@@ -111,8 +111,8 @@ function Coins({ title, coins }: { title: string; coins: Coin[] }): ReactNode {
     <section>
       <h3>{title}</h3>
       <ul className="payments">
-        {coins.map(({ owner, amount }, place) => (
-          <li key={place}>
+        {coins.map(({ owner, amount }, index) => (
+          <li key={index}>
             <a href={linkToAddress(String(owner))} title={String(owner)}>
               {shortened(String(owner))}
             </a>

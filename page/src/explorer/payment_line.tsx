@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { shortened, totalOf } from "../chain/owners";
 import { amountText } from "../moment";
 import type { Payment } from "../protocol";
-import { linkToPayment } from "./place";
+import { linkToPayment } from "./selection";
 
 /** The payment in the list of its block, with all that it creates: what of that is change, only the payer knows. */
 export function PaymentLine({ payment, block }: { payment: Payment; block: string }): ReactNode {

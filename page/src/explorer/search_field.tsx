@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from "react";
 import { sentence } from "../chain/texts";
 import { askNode, NodeError } from "./node";
-import { linkToAddress, linkToBlock, linkToPayment } from "./place";
+import { linkToAddress, linkToBlock, linkToPayment } from "./selection";
 
 const advice = "Type a height such as 2, the hash of a block, the id of a payment, or an address.";
 

@@ -3,14 +3,14 @@ import { useState, type ReactNode } from "react";
 import { shortened } from "../chain/owners";
 import { counted } from "../chain/texts";
 import { amountText } from "../moment";
-import { linkToPayment, type Place } from "./place";
+import { linkToPayment, type Selection } from "./selection";
 import { bytesText } from "./texts";
 import type { Pool } from "./watch";
 
 const step = 20;
 
 /** The pool, with those first that a miner takes first. */
-export function WaitingPayments({ pool, place }: { pool: Pool; place: Place }): ReactNode {
+export function WaitingPayments({ pool, selection }: { pool: Pool; selection: Selection }): ReactNode {
   const [longest, setLongest] = useState(step);
   const { count, bytes, payments } = pool;
   return (
@@ -40,7 +40,7 @@ export function WaitingPayments({ pool, place }: { pool: Pool; place: Place }): 
                   <a
                     href={linkToPayment(id, null)}
                     title={id}
-                    aria-current={place?.kind === "payment" && place.id === id ? "true" : undefined}
+                    aria-current={selection?.kind === "payment" && selection.id === id ? "true" : undefined}
                   >
                     <code>{shortened(id)}</code>
                   </a>

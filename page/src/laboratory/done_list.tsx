@@ -9,25 +9,25 @@ import { repairOf, withoutAction } from "./faults";
 export function DoneList({ start, run, choice, restart }: ViewProps): ReactNode {
   const { actions } = choice;
   if (actions.length === 0) return null;
-  const repairs = actions.map((_, place) => repairOf(actions, place));
-  const takeBack = (place: number): void => restart({ ...choice, actions: withoutAction(actions, place) }, true);
+  const repairs = actions.map((_, index) => repairOf(actions, index));
+  const takeBack = (index: number): void => restart({ ...choice, actions: withoutAction(actions, index) }, true);
   return (
     <section className="done">
       <h3>What you have done</h3>
       <ol>
-        {actions.map((action, place) => {
-          if (repairs.includes(place)) return null;
-          const until = repairs[place] < 0 ? "" : `, until ${timeText(actions[repairs[place]].at)}`;
+        {actions.map((action, index) => {
+          if (repairs.includes(index)) return null;
+          const until = repairs[index] < 0 ? "" : `, until ${timeText(actions[repairs[index]].at)}`;
           const text = actionText(run.world, action) + until;
           return (
-            <li key={place}>
+            <li key={index}>
               <span className="soft">{timeText(action.at)}</span>
               <span>{text}</span>
               {start.kind === "simulation" && (
                 <button
                   type="button"
                   className="plain"
-                  onClick={() => takeBack(place)}
+                  onClick={() => takeBack(index)}
                   aria-label={`Take back: ${text}`}
                 >
                   Take back

@@ -28,9 +28,9 @@ function targetOf(action: Action): string {
   }
 }
 
-/** The place of the action that repairs the one at `place`. -1 if there is none. */
-export function repairOf(actions: Action[], place: number): number {
-  const fault = actions[place];
+/** The index of the action that repairs the one at `index`. -1 if there is none. */
+export function repairOf(actions: Action[], index: number): number {
+  const fault = actions[index];
   const kind = repairs[fault.kind];
   let first = -1;
   actions.forEach((action, other) => {
@@ -48,11 +48,11 @@ export function withRepair(actions: Action[], repair: Action): Action[] {
   const planned = actions.findIndex(
     (action) => action.kind === repair.kind && action.at > repair.at && targetOf(action) === targetOf(repair),
   );
-  return planned < 0 ? [...actions, repair] : actions.map((action, place) => (place === planned ? repair : action));
+  return planned < 0 ? [...actions, repair] : actions.map((action, index) => (index === planned ? repair : action));
 }
 
-/** Without the action at `place`, and without its repair. */
-export function withoutAction(actions: Action[], place: number): Action[] {
-  const repair = repairOf(actions, place);
-  return actions.filter((_, other) => other !== place && other !== repair);
+/** Without the action at `index`, and without its repair. */
+export function withoutAction(actions: Action[], index: number): Action[] {
+  const repair = repairOf(actions, index);
+  return actions.filter((_, other) => other !== index && other !== repair);
 }

@@ -17,15 +17,15 @@ export function LessonCard(props: ViewProps): ReactNode {
 
 function Card(props: ViewProps & { progress: Progress }): ReactNode {
   const { run, progress, show } = props;
-  const { lesson: number, step: place, isAnswered } = progress;
+  const { lesson: number, step: index, isAnswered } = progress;
   const lesson = lessons[number];
-  const step = lesson.steps[place];
-  const isLast = place === lesson.steps.length - 1;
+  const step = lesson.steps[index];
+  const isLast = index === lesson.steps.length - 1;
   return (
     <section className="card lesson-card" aria-label={`Lesson: ${lesson.title}`}>
       <header>
         <h3>
-          {lesson.title}, step {place + 1} of {lesson.steps.length}
+          {lesson.title}, step {index + 1} of {lesson.steps.length}
         </h3>
         <button type="button" className="plain" aria-label="End the lesson" onClick={() => setProgress(null)}>
           ✕
@@ -60,7 +60,7 @@ function Card(props: ViewProps & { progress: Progress }): ReactNode {
         )}
       </div>
       <footer>
-        <button type="button" disabled={place === 0} onClick={() => setProgress(stepOf(number, place - 1))}>
+        <button type="button" disabled={index === 0} onClick={() => setProgress(stepOf(number, index - 1))}>
           Back
         </button>
         {isLast ? (
@@ -74,7 +74,7 @@ function Card(props: ViewProps & { progress: Progress }): ReactNode {
             Finish
           </button>
         ) : (
-          <button type="button" onClick={() => setProgress(stepOf(number, place + 1))}>
+          <button type="button" onClick={() => setProgress(stepOf(number, index + 1))}>
             Next
           </button>
         )}

@@ -34,7 +34,7 @@ export class Geometry {
 
   resize(size: Size): void {
     this.size = size;
-    this.spacing = this.place(1, 0, 0);
+    this.spacing = this.layOut(1, 0, 0);
     this.update();
   }
 
@@ -83,12 +83,12 @@ export class Geometry {
     const { width, height } = this.size;
     this.left = Math.min(0, Math.max(this.left, width * (1 - this.zoom)));
     this.top = Math.min(0, Math.max(this.top, height * (1 - this.zoom)));
-    this.place(this.zoom, this.left, this.top);
+    this.layOut(this.zoom, this.left, this.top);
     this.radius = Math.max(1.5, Math.min(this.largest(), this.spacing * this.zoom * this.share));
   }
 
   /** Computes all points. Gives the distance that participants have from their nearest neighbour. */
-  private place(zoom: number, left: number, top: number): number {
+  private layOut(zoom: number, left: number, top: number): number {
     const { participants } = this.world;
     const { width, height } = this.size;
     const bounds = { left: Infinity, right: -Infinity, top: Infinity, bottom: -Infinity };

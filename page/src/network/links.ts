@@ -8,25 +8,25 @@ const fewLinks = 1000;
 
 interface Changes {
   scanned: number;
-  /** The places of all events that change a connection. */
-  places: number[];
+  /** The indices of all events that change a connection. */
+  indices: number[];
 }
 
 const changesOf = new WeakMap<World, Changes>();
 
 /** How often connections have changed up to this moment. As long as it stays the same, so do the links. */
 export function linkChanges(run: Run, moment: Moment): number {
-  const changes = changesOf.get(run.world) ?? { scanned: 0, places: [] };
+  const changes = changesOf.get(run.world) ?? { scanned: 0, indices: [] };
   changesOf.set(run.world, changes);
   for (; changes.scanned < run.events.length; changes.scanned += 1) {
     const { kind } = run.events[changes.scanned];
-    if (kind === "connected" || kind === "disconnected") changes.places.push(changes.scanned);
+    if (kind === "connected" || kind === "disconnected") changes.indices.push(changes.scanned);
   }
   let low = 0;
-  let high = changes.places.length;
+  let high = changes.indices.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (changes.places[middle] < moment.events) low = middle + 1;
+    if (changes.indices[middle] < moment.events) low = middle + 1;
     else high = middle;
   }
   return low;

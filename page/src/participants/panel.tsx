@@ -68,8 +68,8 @@ export function Panel(props: ViewProps & { who: number }): ReactNode {
       <Laboratory {...props} />
       <h3>Last events</h3>
       <ol className="events">
-        {events.map(({ at, words }, place) => (
-          <li key={moment.events - place}>
+        {events.map(({ at, words }, index) => (
+          <li key={moment.events - index}>
             <button type="button" className="plain" onClick={() => seek(at)}>
               <span className="soft">{timeText(at)}</span>
               <span>{words}</span>

@@ -5,7 +5,7 @@ import * as stories from "./stories";
 import type { Scene, Story } from "./stories";
 import { isAncestor, partitionAt, topicsBefore, type Topic } from "./topics";
 
-/** For so long, in seconds, ordinary payments do not take the place of something more important. */
+/** For so long, in seconds, ordinary payments do not replace something more important. */
 const patience = 1.5;
 /** A block that its miner sends within so many seconds was not kept secret. */
 const leastSecret = 0.5;

@@ -18,7 +18,7 @@ function faintTexts(): string[] {
     return [red, green, blue, alpha / 255];
   };
   const over = (front: Colour, back: Colour): Colour => {
-    const mix = (place: number): number => front[place] * front[3] + back[place] * (1 - front[3]);
+    const mix = (channel: number): number => front[channel] * front[3] + back[channel] * (1 - front[3]);
     return [mix(0), mix(1), mix(2), 1];
   };
   const light = ([red, green, blue]: Colour): number => {

@@ -50,5 +50,5 @@ visit("an address with a wrong scenario shows its text", async (visitor) => {
   await visitor.page.getByRole("alert").getByText(names[0]).waitFor();
   assert.equal(await visitor.page.locator("img").count(), 0);
   // The browser reports the refusal by itself.
-  visitor.faults.splice(0, visitor.faults.length, ...visitor.faults.filter((fault) => !fault.includes("status of 400")));
+  visitor.forget("status of 400");
 });

@@ -6,7 +6,7 @@ import { eventually, visits } from "./visit";
 
 const visit = visits();
 
-/** Marks all that Tab should reach with its place in the document, and returns how many there are. */
+/** Marks all that Tab should reach with its position in the document, and returns how many there are. */
 function markStops(): number {
   const scope = document.querySelector("dialog[open]") ?? document.body;
   const all = Array.from(scope.querySelectorAll<HTMLElement>("a[href], button, input, select, summary, [tabindex]"));
@@ -14,11 +14,11 @@ function markStops(): number {
     const isRadioStop = !(element instanceof HTMLInputElement) || element.type !== "radio" || element.checked;
     return element.tabIndex >= 0 && !element.matches(":disabled") && element.checkVisibility() && isRadioStop;
   });
-  stops.forEach((element, place) => (element.dataset.stop = `${place}`));
+  stops.forEach((element, position) => (element.dataset.stop = `${position}`));
   return stops.length;
 }
 
-/** The place of the focused element, and whether one can see that it is focused. */
+/** The position of the focused element, and whether one can see that it is focused. */
 function focused(): { stop: string | undefined; isSeen: boolean } {
   const element = document.activeElement as HTMLElement;
   const { outlineStyle, outlineWidth } = getComputedStyle(element);
@@ -29,9 +29,9 @@ function focused(): { stop: string | undefined; isSeen: boolean } {
 async function checkTabOrder(page: Page): Promise<void> {
   const count = await page.evaluate(markStops);
   await page.locator("[data-stop='0']").focus();
-  for (let place = 1; place < count; place += 1) {
+  for (let position = 1; position < count; position += 1) {
     await page.keyboard.press("Tab");
-    assert.deepEqual(await page.evaluate(focused), { stop: `${place}`, isSeen: true });
+    assert.deepEqual(await page.evaluate(focused), { stop: `${position}`, isSeen: true });
   }
   await page.keyboard.press("Tab");
   assert.notEqual((await page.evaluate(focused)).stop, `${count - 1}`, "Tab leaves the last element");

@@ -11,8 +11,8 @@ for (const { title, steps } of lessons) {
     await visitor.open("#view=lessons");
     await visitor.press(`Begin “${title}”`);
     const card = page.getByRole("region", { name: `Lesson: ${title}` });
-    for (const [place, { scene, question }] of steps.entries()) {
-      await card.getByRole("heading", { name: `${title}, step ${place + 1} of ${steps.length}` }).waitFor();
+    for (const [index, { scene, question }] of steps.entries()) {
+      await card.getByRole("heading", { name: `${title}, step ${index + 1} of ${steps.length}` }).waitFor();
       if (scene) {
         const button = card.getByRole("button", { name: scene.label });
         await button.waitFor();
@@ -29,7 +29,7 @@ for (const { title, steps } of lessons) {
       await card.getByRole("button", { name: "Show the answer" }).click();
       assert.notEqual(await card.locator(".lesson-answer").innerText(), "");
       assert.doesNotMatch(await card.innerText(), /undefined|NaN|null/);
-      await card.getByRole("button", { name: place < steps.length - 1 ? "Next" : "Finish" }).click();
+      await card.getByRole("button", { name: index < steps.length - 1 ? "Next" : "Finish" }).click();
     }
     await page.getByRole("heading", { name: "Six lessons of five minutes" }).waitFor();
     await eventually(async () => assert.equal(await card.count(), 0));

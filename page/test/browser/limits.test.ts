@@ -14,7 +14,7 @@ for (const [setting, refusal] of refusals) {
     await visitor.page.goto(`${visitor.program.address}#scenario=classroom&set=${setting}`);
     await visitor.page.getByRole("alert").getByText(refusal).waitFor();
     // The browser reports the refusal by itself.
-    visitor.faults.splice(0, visitor.faults.length, ...visitor.faults.filter((fault) => !fault.includes("status of 400")));
+    visitor.forget("status of 400");
   });
 }
 

@@ -51,14 +51,14 @@ export function pngOf(pixels: Buffer, width: number, height: number): Buffer {
   const counts = new Map<number, number>();
   for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
   const palette = paletteOf(counts);
-  const places = new Map(Array.from(counts.keys(), (key) => [key, nearest(palette, colourOf(key))]));
+  const indices = new Map(Array.from(counts.keys(), (key) => [key, nearest(palette, colourOf(key))]));
   // Each row begins with its filter, which is none.
   const rows = Buffer.alloc((width + 1) * height);
-  keys.forEach((key, pixel) => (rows[pixel + Math.floor(pixel / width) + 1] = places.get(key) ?? 0));
+  keys.forEach((key, pixel) => (rows[pixel + Math.floor(pixel / width) + 1] = indices.get(key) ?? 0));
   const head = Buffer.alloc(13);
   head.writeUInt32BE(width);
   head.writeUInt32BE(height, 4);
-  // Eight bits a pixel, each a place in the palette.
+  // Eight bits a pixel, each an index into the palette.
   head.set([8, 3], 8);
   return Buffer.concat([
     Buffer.from("\x89PNG\r\n\x1a\n", "latin1"),

@@ -37,20 +37,25 @@ export class Visitor {
   readonly page: Page;
   readonly program: Program;
   /** What must not happen. */
-  readonly faults: string[] = [];
+  problems: string[] = [];
 
   constructor(page: Page, program: Program) {
     this.page = page;
     this.program = program;
     page.setDefaultTimeout(patience);
-    page.on("pageerror", (error) => this.faults.push(`error: ${error.message}`));
+    page.on("pageerror", (error) => this.problems.push(`error: ${error.message}`));
     page.on("console", (message) => {
-      if (["error", "warning"].includes(message.type())) this.faults.push(`console: ${message.text()}`);
+      if (["error", "warning"].includes(message.type())) this.problems.push(`console: ${message.text()}`);
     });
     page.on("request", (request) => {
       const url = request.url();
-      if (!/^(data|blob):/.test(url) && !url.startsWith(program.address)) this.faults.push(`request to ${url}`);
+      if (!/^(data|blob):/.test(url) && !url.startsWith(program.address)) this.problems.push(`request to ${url}`);
     });
+  }
+
+  /** Forgets the problems that contain this text, because the test has caused them. */
+  forget(text: string): void {
+    this.problems = this.problems.filter((problem) => !problem.includes(text));
   }
 
   /** Opens what a fragment such as "#view=chain" shows, and waits until a run is there. */
@@ -132,7 +137,7 @@ export function visits(
       try {
         const visitor = new Visitor(await context.newPage(), await program);
         await steps(visitor);
-        assert.deepEqual(visitor.faults, []);
+        assert.deepEqual(visitor.problems, []);
       } finally {
         await context.close();
       }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useMemo, useSyncExternalStore } from "react";
-import { readPlace, type Place } from "./place";
+import { readSelection, type Selection } from "./selection";
 
 function subscribe(listener: () => void): () => void {
   window.addEventListener("hashchange", listener);
@@ -8,7 +8,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 /** What the address names, also after a link or the back button. */
-export function usePlace(): Place {
+export function useSelection(): Selection {
   const text = useSyncExternalStore(subscribe, () => location.hash);
-  return useMemo(() => readPlace(text), [text]);
+  return useMemo(() => readSelection(text), [text]);
 }

@@ -2,14 +2,14 @@
 // The address's fragment names what is shown in detail, so that links, bookmarks and the back button work:
 // #block=HASH, #payment=ID&block=HASH, #address=ADDRESS
 
-export type Place =
+export type Selection =
   | { kind: "block"; hash: string }
   /** `block` has the payment. Null if it waits for one, or if the node has to look for it. */
   | { kind: "payment"; id: string; block: string | null }
   | { kind: "address"; address: string }
   | null;
 
-export function readPlace(fragment: string): Place {
+export function readSelection(fragment: string): Selection {
   const values = new URLSearchParams(fragment.replace(/^#/, ""));
   const [id, hash, address] = ["payment", "block", "address"].map((name) => values.get(name) ?? "");
   if (id) return { kind: "payment", id, block: hash || null };
