@@ -3,6 +3,8 @@ import js from "@eslint/js";
 import reactHooks from "eslint-plugin-react-hooks";
 import typescript from "typescript-eslint";
 
+const numberTypes = /^((Participant|Block|Payment)Number|By(Participant|Block|Payment)|Numbered|Link)$/;
+
 export default typescript.config(
   { ignores: ["build/", "node_modules/", "eslint.config.js"] },
   js.configs.recommended,
@@ -17,6 +19,18 @@ export default typescript.config(
       "@typescript-eslint/explicit-module-boundary-types": "error",
       "@typescript-eslint/no-unused-vars": ["error", { argsIgnorePattern: "^_" }],
       eqeqeq: "error",
+    },
+  },
+  {
+    ignores: ["src/numbers.ts"],
+    rules: {
+      "no-restricted-syntax": [
+        "error",
+        {
+          selector: `TSAsExpression > .typeAnnotation Identifier[name=${numberTypes}]`,
+          message: "Make the number of a participant, block or payment with a function of src/numbers.ts.",
+        },
+      ],
     },
   },
 );

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The address's fragment says what is shown, so that a link shows it again:
 // #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3
+import { blockNumber, participantNumber, paymentNumber } from "./numbers";
 import type { Action, Choice } from "./protocol";
 import type { Selection, ViewName } from "./view";
 
@@ -49,10 +50,10 @@ function numberOf(text: string | null): number | null {
 }
 
 function selectionOf(values: URLSearchParams): Selection {
-  for (const kind of ["participant", "block", "payment"] as const) {
-    const number = numberOf(values.get(kind));
-    if (number !== null && Number.isInteger(number)) return { kind, number };
-  }
+  const [who, block, payment] = ["participant", "block", "payment"].map((key) => numberOf(values.get(key)) ?? NaN);
+  if (Number.isInteger(who)) return { kind: "participant", number: participantNumber(who) };
+  if (Number.isInteger(block)) return { kind: "block", number: blockNumber(block) };
+  if (Number.isInteger(payment)) return { kind: "payment", number: paymentNumber(payment) };
   const owner = values.get("address");
   return owner ? { kind: "address", owner } : null;
 }

@@ -1,16 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state of all participants at any moment of a run, worked out from its events.
-import type { Block, Event, Owner, Part, World } from "./protocol";
+import { genesis, numbered, participantNumber } from "./numbers";
+import type {
+  Block,
+  BlockNumber,
+  ByBlock,
+  ByParticipant,
+  ByPayment,
+  Event,
+  Link,
+  Owner,
+  Part,
+  ParticipantNumber,
+  Payment,
+  PaymentNumber,
+  World,
+} from "./protocol";
 
 /** All that the page has of a run. It grows while the program still simulates. */
-export interface Run extends Part {
+export interface Run extends Omit<Part, "blocks" | "payments"> {
   number: number;
   world: World;
+  blocks: ByBlock<Block>;
+  payments: ByPayment<Payment>;
 }
 
 /** A block that somebody refused, with the rule that it breaks. */
-export interface Refusal {
-  by: Set<number>;
+interface Refusal {
+  by: Set<ParticipantNumber>;
   rule: string;
   detail: string;
 }
@@ -20,17 +37,17 @@ export interface Moment {
   at: number;
   events: number;
   /** Which participants run. */
-  running: boolean[];
+  running: ByParticipant<boolean>;
   /** Last block of each participant's best chain. */
-  tips: number[];
+  tips: ByParticipant<BlockNumber>;
   /** The payments that wait in each participant's pool. */
-  pools: Set<number>[];
+  pools: ByParticipant<Set<PaymentNumber>>;
   /** Connections, as "SMALLER-LARGER". */
   connected: Set<string>;
   /** Blocks found so far, and blocks that reached somebody. */
-  known: Set<number>;
-  refusedBlocks: Map<number, Refusal>;
-  refusedPayments: Map<number, Refusal>;
+  known: Set<BlockNumber>;
+  refusedBlocks: Map<BlockNumber, Refusal>;
+  refusedPayments: Map<PaymentNumber, Refusal>;
   /** 0 before the first round. */
   round: number;
   /** Whether the participants have ended this round in agreement. */
@@ -39,7 +56,7 @@ export interface Moment {
 
 export function firstRun(number: number, part: Part): Run {
   if (!part.world) throw new Error("the first part of a run describes its world");
-  return { ...part, number, world: part.world };
+  return { ...part, number, world: part.world, blocks: numbered(part.blocks), payments: numbered(part.payments) };
 }
 
 /** The run with what has come since. Runs are never changed, so that views notice. */
@@ -55,20 +72,25 @@ export function longerRun(run: Run, part: Part): Run {
   };
 }
 
-export function linkName(one: number, other: number): string {
+export function linkName(one: ParticipantNumber, other: ParticipantNumber): string {
   return one < other ? `${one}-${other}` : `${other}-${one}`;
 }
 
-export function beginning(world: World): Moment {
+export function linkNamed(name: string): Link {
+  const [one, other] = name.split("-").map(Number).map(participantNumber);
+  return [one, other];
+}
+
+function beginning(world: World): Moment {
   const all = world.participants;
   return {
     at: 0,
     events: 0,
     running: all.map(() => false),
-    tips: all.map(() => 0),
-    pools: all.map(() => new Set<number>()),
+    tips: all.map(() => genesis),
+    pools: all.map(() => new Set<PaymentNumber>()),
     connected: new Set(),
-    known: new Set([0]),
+    known: new Set([genesis]),
     refusedBlocks: new Map(),
     refusedPayments: new Map(),
     round: 0,
@@ -91,7 +113,7 @@ function copyOf(moment: Moment): Moment {
   };
 }
 
-function refuse(refusals: Map<number, Refusal>, what: number, event: { who: number; rule: string; detail: string }): void {
+function refuse<Key>(refusals: Map<Key, Refusal>, what: NoInfer<Key>, event: Extract<Event, { rule: string }>): void {
   const known = refusals.get(what);
   if (known) known.by.add(event.who);
   else refusals.set(what, { by: new Set([event.who]), rule: event.rule, detail: event.detail });
@@ -196,14 +218,14 @@ export class Replay {
 }
 
 /** The blocks of the chain that ends with `tip`, from the genesis block on. */
-export function chainTo(blocks: Block[], tip: number): number[] {
-  const chain: number[] = [];
-  for (let block: number | null = tip; block !== null; block = blocks[block].previous) chain.push(block);
+export function chainTo(blocks: ByBlock<Block>, tip: BlockNumber): BlockNumber[] {
+  const chain: BlockNumber[] = [];
+  for (let block: BlockNumber | null = tip; block !== null; block = blocks[block].previous) chain.push(block);
   return chain.reverse();
 }
 
 /** What each owner has after the block `tip`: the coins that its chain creates, without those that it spends. */
-export function balancesAt(run: Run, tip: number): Map<Owner, number> {
+export function balancesAt(run: Run, tip: BlockNumber): Map<Owner, number> {
   const balances = new Map<Owner, number>();
   const add = (owner: Owner, amount: number): void => {
     balances.set(owner, (balances.get(owner) ?? 0) + amount);
@@ -220,14 +242,14 @@ export function balancesAt(run: Run, tip: number): Map<Owner, number> {
 }
 
 /** Short names of blocks: "3", or "3a" and "3b" where several have the same height, in the order in which they were found. */
-export function blockNames(blocks: Block[]): string[] {
-  const byHeight = new Map<number, number[]>();
+export function blockNames(blocks: ByBlock<Block>): ByBlock<string> {
+  const byHeight = new Map<number, BlockNumber[]>();
   blocks.forEach((block, number) => {
     const rivals = byHeight.get(block.height);
     if (rivals) rivals.push(number);
     else byHeight.set(block.height, [number]);
   });
-  const names: string[] = [];
+  const names = blocks.map(() => "");
   for (const [height, rivals] of byHeight) {
     rivals.forEach((number, index) => {
       const letter = index < 26 ? String.fromCharCode(97 + index) : `-${index}`;

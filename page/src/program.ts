@@ -4,7 +4,7 @@ import type { Run } from "./moment";
 import type { Choice, Failure, NodeStart, Part, Start, Started } from "./protocol";
 
 /** The program refused a request, or did not answer. */
-export class ProgramError extends Error {
+class ProgramError extends Error {
   readonly failure: Failure;
 
   constructor(failure: Failure) {

@@ -3,6 +3,36 @@
 // of the run, and amounts in the smallest unit (100,000,000 of them are 1 BZT). Participants, blocks and payments are
 // named by their number: their index in `World.participants`, `Part.blocks` and `Part.payments`.
 
+/** Only the compiler sees this member. It keeps the three kinds of numbers apart; numbers.ts makes them. */
+declare const kind: unique symbol;
+export type ParticipantNumber = number & { readonly [kind]: "participant" };
+export type BlockNumber = number & { readonly [kind]: "block" };
+export type PaymentNumber = number & { readonly [kind]: "payment" };
+
+/** An array whose indices are one kind of number. It has the methods of arrays that the page uses. */
+export type Numbered<Key extends number, Value> = Record<Key, Value> & Methods<Key, Value>;
+export type ByParticipant<Value> = Numbered<ParticipantNumber, Value>;
+export type ByBlock<Value> = Numbered<BlockNumber, Value>;
+export type ByPayment<Value> = Numbered<PaymentNumber, Value>;
+
+interface Methods<Key extends number, Value> extends Iterable<Value> {
+  readonly length: number;
+  keys(): Iterable<Key>;
+  forEach(visit: (value: Value, key: Key) => void): void;
+  map<Other>(make: (value: Value, key: Key) => Other): Numbered<Key, Other>;
+  flatMap<Other>(make: (value: Value, key: Key) => Other[]): Other[];
+  filter(fits: (value: Value, key: Key) => boolean): Value[];
+  every(fits: (value: Value, key: Key) => boolean): boolean;
+  find(fits: (value: Value, key: Key) => boolean): Value | undefined;
+  findIndex(fits: (value: Value, key: Key) => boolean): Key | -1;
+  includes(value: Value): boolean;
+  join(): string;
+  slice(): Numbered<Key, Value>;
+  concat(more: Value[]): Numbered<Key, Value>;
+}
+
+export type Link = [ParticipantNumber, ParticipantNumber];
+
 /** Everything that decides a run: the same choice gives the same run, event for event. */
 export interface Choice {
   /** Name of a built-in scenario, or of the file that the program was started with. */
@@ -14,13 +44,13 @@ export interface Choice {
 }
 
 export type Action =
-  | { kind: "pay"; at: number; participant: number; payee: number; amount: number }
+  | { kind: "pay"; at: number; participant: ParticipantNumber; payee: ParticipantNumber; amount: number }
   /** The participant mines until it has found a block. */
-  | { kind: "mine"; at: number; participant: number }
-  | { kind: "crash" | "restart"; at: number; participant: number }
-  | { kind: "disconnect" | "reconnect"; at: number; participant: number; neighbour: number }
+  | { kind: "mine"; at: number; participant: ParticipantNumber }
+  | { kind: "crash" | "restart"; at: number; participant: ParticipantNumber }
+  | { kind: "disconnect" | "reconnect"; at: number; participant: ParticipantNumber; neighbour: ParticipantNumber }
   /** Cuts these participants off from the others. */
-  | { kind: "partition"; at: number; participants: number[] }
+  | { kind: "partition"; at: number; participants: ParticipantNumber[] }
   | { kind: "heal"; at: number };
 
 export interface Named {
@@ -69,7 +99,7 @@ export interface World {
   scenario: string;
   description: string;
   seed: number;
-  participants: {
+  participants: ByParticipant<{
     name: string;
     /** Place in the picture, from 0 to 1 in both directions. */
     x: number;
@@ -77,15 +107,15 @@ export interface World {
     /** Share of the hash rate, from 0 to 1. */
     hashShare: number;
     isAttacker: boolean;
-  }[];
+  }>;
   /** Pairs of participants that can be connected. */
-  links: [number, number][];
+  links: Link[];
   /** Name of the attack; empty if there is none. */
   attack: string;
 }
 
 /** An owner of coins: a participant's number, or an address that belongs to none. */
-export type Owner = number | string;
+export type Owner = ParticipantNumber | string;
 
 export interface Coin {
   owner: Owner;
@@ -95,16 +125,16 @@ export interface Coin {
 export interface Block {
   hash: string;
   /** Number of the block before it; null for block 0, which is the genesis block. */
-  previous: number | null;
+  previous: BlockNumber | null;
   height: number;
   /** Null for the genesis block, and for a miner that is no participant. */
-  miner: number | null;
+  miner: ParticipantNumber | null;
   /** When it was found; null for the genesis block. */
   found: number | null;
   /** What its coinbase creates: the reward, or in the genesis block everybody's first coins. */
   created: Coin[];
   fees: number;
-  payments: number[];
+  payments: PaymentNumber[];
   bytes: number;
   nonce: number;
   merkleRoot: string;
@@ -119,45 +149,43 @@ export interface Payment {
 }
 
 /** A block or payment on its way to a participant that did not have it. */
-export interface Transfer {
-  from: number;
-  to: number;
-  leaves: number;
-  arrives: number;
-  what: "block" | "payment";
-  number: number;
-}
+export type Transfer = { from: ParticipantNumber; to: ParticipantNumber; leaves: number; arrives: number } & (
+  | { what: "block"; number: BlockNumber }
+  | { what: "payment"; number: PaymentNumber }
+);
 
 /** What happened, in order of time. `who` is a participant. */
 export type Event = { at: number } & (
-  | { kind: "started" | "stopped"; who: number }
+  | { kind: "started" | "stopped"; who: ParticipantNumber }
   /** A connection begins or ends. */
-  | { kind: "connected" | "disconnected"; who: number; other: number }
+  | { kind: "connected" | "disconnected"; who: ParticipantNumber; other: ParticipantNumber }
   | { kind: "round"; round: number }
   | { kind: "agreed"; round: number }
   /** All rounds of the real nodes are over. They keep running, and mine while a payment waits. */
   | { kind: "roundsOver" }
-  | { kind: "mined"; who: number; block: number }
+  | { kind: "mined"; who: ParticipantNumber; block: BlockNumber }
   /** The participant's best chain now ends with this block. Its pool loses and gains payments. */
-  | { kind: "tip"; who: number; block: number; removed: number[]; added: number[] }
+  | { kind: "tip"; who: ParticipantNumber; block: BlockNumber; removed: PaymentNumber[]; added: PaymentNumber[] }
   /** The participant has a valid block that its best chain does not contain. */
-  | { kind: "stale"; who: number; block: number }
+  | { kind: "stale"; who: ParticipantNumber; block: BlockNumber }
   /** `rule` is a name such as "wrong_merkle_root"; `detail` a sentence with what was found and what is allowed. */
-  | { kind: "blockRefused"; who: number; block: number; rule: string; detail: string }
+  | { kind: "blockRefused"; who: ParticipantNumber; block: BlockNumber; rule: string; detail: string }
   /** The participant's own payment. */
-  | { kind: "paid"; who: number; payment: number }
+  | { kind: "paid"; who: ParticipantNumber; payment: PaymentNumber }
   /** Another's payment, now in the participant's pool. */
-  | { kind: "held"; who: number; payment: number }
-  | { kind: "paymentRefused"; who: number; payment: number; rule: string; detail: string }
+  | { kind: "held"; who: ParticipantNumber; payment: PaymentNumber }
+  | { kind: "paymentRefused"; who: ParticipantNumber; payment: PaymentNumber; rule: string; detail: string }
   /** The participant saw two payments of one coin. It keeps `payment`. */
-  | { kind: "doubleSpend"; who: number; payment: number; refused: number }
+  | { kind: "doubleSpend"; who: ParticipantNumber; payment: PaymentNumber; refused: PaymentNumber }
   /** The participant could not pay; `detail` says why. */
-  | { kind: "notPaid"; who: number; detail: string }
+  | { kind: "notPaid"; who: ParticipantNumber; detail: string }
   /** The participant disconnected a peer; `detail` names the misconduct. */
-  | { kind: "peerDropped"; who: number; detail: string }
+  | { kind: "peerDropped"; who: ParticipantNumber; detail: string }
   /** A fault or a repair, in words. */
   | { kind: "fault"; detail: string }
 );
+
+export type EventOf<Kind extends Event["kind"]> = Extract<Event, { kind: Kind }>;
 
 /** GET api/run?run=R&events=N&blocks=N&payments=N&transfers=N: what is new since the page had so many of each. */
 export interface Part {
@@ -182,8 +210,7 @@ export interface Result {
   command: string;
   blocks: { mined: number; mainChain: number; stale: number };
   payments: { created: number; confirmed: number; rejected: number; pending: number };
-  /** By participant. */
-  balances: number[];
+  balances: ByParticipant<number>;
   /** Whether all balances add up to the money that was issued. */
   isBalanced: boolean;
   /** Different best chains among the participants; 1 means that they agree. */
@@ -205,8 +232,8 @@ export interface Result {
 /** POST api/alter: somebody changes a payment in a block that everybody has. */
 export interface Alteration {
   run: number;
-  block: number;
-  payment: number;
+  block: BlockNumber;
+  payment: PaymentNumber;
   /** Which output of the payment, and its new amount. */
   output: number;
   amount: number;
@@ -222,7 +249,7 @@ export interface Altered {
   /** The checks of the altered block in their order, up to the first that fails. */
   checks: { what: string; passed: boolean; detail: string }[];
   /** The altered block and those after it up to the tip. `hash` is the new one; `isValid` says whether it still fits. */
-  blocks: { block: number; hash: string; previous: string; isValid: boolean; why: string }[];
+  blocks: { block: BlockNumber; hash: string; previous: string; isValid: boolean; why: string }[];
   /** One or two sentences: what the forger has reached, and what is still in the way. */
   conclusion: string;
 }

@@ -13,7 +13,7 @@ export interface Shown {
   player: Player;
 }
 
-export interface SessionState {
+interface SessionState {
   shown: Shown | null;
   /** Set if the program is a node, which has no runs. */
   node: NodeStart | null;

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What each view of the page is given.
 import type { Moment, Run } from "./moment";
-import type { Action, Choice, Start } from "./protocol";
+import type { Action, BlockNumber, ByBlock, Choice, ParticipantNumber, PaymentNumber, Start } from "./protocol";
 
 /** What the visitor looks at more closely. */
 export type Selection =
-  | { kind: "participant"; number: number }
-  | { kind: "block"; number: number }
-  | { kind: "payment"; number: number }
+  | { kind: "participant"; number: ParticipantNumber }
+  | { kind: "block"; number: BlockNumber }
+  | { kind: "payment"; number: PaymentNumber }
   | { kind: "address"; owner: string }
   | null;
 
@@ -19,7 +19,7 @@ export interface ViewProps {
   choice: Choice;
   moment: Moment;
   /** Short names of all blocks, such as "1a". */
-  names: string[];
+  names: ByBlock<string>;
   selection: Selection;
   select: (selection: Selection) => void;
   /** Shows another view. */

@@ -2,20 +2,21 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { readAddress, writeAddress, type Shown } from "../src/address";
+import { alice, bob, carol } from "./world";
 
 const shown: Shown = {
   choice: {
     scenario: "classroom",
     settings: ["seed=7", "network.allocation=10.00", "description=a & b = c"],
     actions: [
-      { kind: "pay", at: 8.5, participant: 2, payee: 3, amount: 150_000_000 },
-      { kind: "partition", at: 10, participants: [0, 6, 7] },
+      { kind: "pay", at: 8.5, participant: bob, payee: carol, amount: 150_000_000 },
+      { kind: "partition", at: 10, participants: [alice, carol] },
       { kind: "heal", at: 12 },
     ],
   },
   view: "chain",
   at: 12.25,
-  selection: { kind: "participant", number: 3 },
+  selection: { kind: "participant", number: carol },
 };
 
 void test("a link shows again what was shown", () => {

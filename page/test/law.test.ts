@@ -1,10 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { Transfer } from "../src/protocol";
-import { TimeLaw } from "../src/timeline/law";
+import { TimeLaw, type Span } from "../src/timeline/law";
 
-const transfer = (leaves: number, arrives: number): Transfer => ({ from: 0, to: 1, leaves, arrives, what: "block", number: 1 });
+const transfer = (leaves: number, arrives: number): Span => ({ leaves, arrives });
 const transfers = [transfer(4, 4.02), transfer(4.01, 4.07), transfer(4.5, 4.56), transfer(20, 20.05)];
 
 void test("shows each transfer long enough to be seen", () => {

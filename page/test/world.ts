@@ -1,18 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes small runs of Alice, Bob and Carol by hand.
 import { blockNames, firstRun, Replay } from "../src/moment";
-import type { Block, Event, Part, Payment, Result, Transfer } from "../src/protocol";
+import { numbered, participantNumber } from "../src/numbers";
+import type { Block, BlockNumber, Event, Part, ParticipantNumber, Payment, Result, Transfer } from "../src/protocol";
 import type { Scene } from "../src/story/stories";
 
 const coin = 100_000_000;
+const blank = { hash: "", fees: 0, payments: [], bytes: 0, nonce: 0, merkleRoot: "" };
 
-export function block(previous: number | null, height: number, miner: number | null, payments: number[] = []): Block {
-  const created = miner === null ? [0, 1, 2].map((owner) => ({ owner, amount: 10 * coin })) : [{ owner: miner, amount: 10 * coin }];
+export const [alice, bob, carol] = [0, 1, 2].map(participantNumber);
+
+export function block(previous: BlockNumber | null, height: number, miner: ParticipantNumber | null): Block {
+  const created = (miner === null ? [alice, bob, carol] : [miner]).map((owner) => ({ owner, amount: 10 * coin }));
   const found = miner === null ? null : height;
-  return { hash: "", previous, height, miner, found, created, fees: 0, payments, bytes: 0, nonce: 0, merkleRoot: "" };
+  return { ...blank, previous, height, miner, found, created };
 }
 
-export function payment(from: number, to: number): Payment {
+export function payment(from: ParticipantNumber, to: ParticipantNumber): Payment {
   const inputs = [{ owner: from, amount: 10 * coin }];
   const outputs = [
     { owner: to, amount: 1.5 * coin },
@@ -21,7 +25,7 @@ export function payment(from: number, to: number): Payment {
   return { id: "", inputs, outputs, fee: 0, bytes: 0 };
 }
 
-export const tip = (at: number, who: number, number: number): Event => ({
+export const tip = (at: number, who: ParticipantNumber, number: BlockNumber): Event => ({
   at,
   kind: "tip",
   who,
@@ -36,21 +40,21 @@ interface Story {
   payments?: Payment[];
   transfers?: Transfer[];
   /** The attacker, if there is one. */
-  attacker?: number;
+  attacker?: ParticipantNumber;
   attack?: string;
   result?: Result;
 }
 
 /** The moment after all these events. */
 export function sceneOf({ events, attacker, attack = "", result, ...content }: Story): Scene {
-  const participants = ["Alice", "Bob", "Carol"].map((name, who) => ({
+  const participants = numbered<ParticipantNumber, string>(["Alice", "Bob", "Carol"]).map((name, who) => ({
     name,
     x: who / 2,
     y: 0,
     hashShare: 1 / 3,
     isAttacker: who === attacker,
   }));
-  const started = [0, 1, 2].map((who): Event => ({ at: 0, kind: "started", who }));
+  const started = [alice, bob, carol].map((who): Event => ({ at: 0, kind: "started", who }));
   const part: Part = {
     world: {
       scenario: "test",
@@ -58,8 +62,8 @@ export function sceneOf({ events, attacker, attack = "", result, ...content }: S
       seed: 1,
       participants,
       links: [
-        [0, 1],
-        [1, 2],
+        [alice, bob],
+        [bob, carol],
       ],
       attack,
     },
@@ -80,7 +84,7 @@ export const result: Result = {
   command: "",
   blocks: { mined: 2, mainChain: 2, stale: 0 },
   payments: { created: 1, confirmed: 1, rejected: 0, pending: 0 },
-  balances: [],
+  balances: numbered([]),
   isBalanced: true,
   tips: 1,
   height: 2,

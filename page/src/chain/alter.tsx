@@ -3,7 +3,7 @@
 import { type FormEvent, type ReactNode, useState } from "react";
 import { amountText } from "../moment";
 import { ask, failureOf } from "../program";
-import type { Alteration, Altered, Failure } from "../protocol";
+import type { Alteration, Altered, BlockNumber, Failure, PaymentNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import "./alter.css";
 import { AlteredChain } from "./altered_chain";
@@ -12,8 +12,8 @@ import { ownerName, partsOf, payerAndPayee } from "./owners";
 import { readAmount } from "./texts";
 
 interface Props extends ViewProps {
-  block: number;
-  payment: number;
+  block: BlockNumber;
+  payment: PaymentNumber;
   close: () => void;
 }
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
 import { amountText } from "../moment";
-import type { Block } from "../protocol";
+import { genesis } from "../numbers";
+import type { Block, BlockNumber, PaymentNumber } from "../protocol";
 import { Alter } from "./alter";
 import { listed, partsOf, payerAndPayee, shortened, totalOf } from "./owners";
 import { checksUntil, findingOf, ruleOf } from "./rules";
@@ -10,7 +11,7 @@ import { counted, timeText } from "./texts";
 import type { DetailsProps } from "./tree";
 
 interface Props extends DetailsProps {
-  number: number;
+  number: BlockNumber;
 }
 
 export function BlockDetails(props: Props): ReactNode {
@@ -39,7 +40,7 @@ export function BlockDetails(props: Props): ReactNode {
 }
 
 function titleOf({ run, names, number, standings, moment }: Props): string {
-  if (number === 0) return "The genesis block";
+  if (number === genesis) return "The genesis block";
   const name = `Block ${names[number]}`;
   switch (standings.get(number)) {
     case "main":
@@ -61,7 +62,7 @@ function titleOf({ run, names, number, standings, moment }: Props): string {
 
 function storyOf({ run, number, standings, moment, followers, tip }: Props): string {
   const block = run.blocks[number];
-  if (number === 0) return "Everybody knows it from the start. It gives the participants their first coins.";
+  if (number === genesis) return "Everybody knows it from the start. It gives the participants their first coins.";
   const finder = block.miner === null ? "Somebody" : run.world.participants[block.miner].name;
   const found = `${finder} found it at ${timeText(block.found ?? 0)}.`;
   const all = run.world.participants.length;
@@ -160,8 +161,8 @@ const shortList = 8;
 function Payments(props: Props & { block: Block }): ReactNode {
   const { run, number, block, select, start, standings } = props;
   const [isWhole, setWhole] = useState(false);
-  const [altered, setAltered] = useState<number | null>(null);
-  if (number === 0) return null;
+  const [altered, setAltered] = useState<PaymentNumber | null>(null);
+  if (number === genesis) return null;
   const canAlter = start.kind === "simulation" && standings.get(number) === "main";
   const shown = isWhole ? block.payments : block.payments.slice(0, shortList);
   return (

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo } from "react";
 import { amountText } from "../moment";
+import { genesis } from "../numbers";
 import type { Owner } from "../protocol";
 import { HistoryTable } from "./history_table";
 import { type Entry, historyOf, ownerName, payerAndPayee, partsOf } from "./owners";
@@ -63,7 +64,7 @@ export function OwnerDetails(props: Props): ReactNode {
 
 function What({ run, owner, entry, select }: Props & { entry: Entry }): ReactNode {
   const { payment } = entry;
-  if (payment === undefined) return <>{entry.block === 0 ? "first coins" : "reward"}</>;
+  if (payment === undefined) return <>{entry.block === genesis ? "first coins" : "reward"}</>;
   const { from, to } = payerAndPayee(run.world, run.payments[payment]);
   const isPayer = partsOf(run.payments[payment]).payer === owner;
   return (

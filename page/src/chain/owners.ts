@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who pays whom: names of owners, the parts of a payment, and what an owner has gained and spent.
 import { type Run, chainTo } from "../moment";
-import type { Coin, Owner, Payment, World } from "../protocol";
+import type { BlockNumber, Coin, Owner, Payment, PaymentNumber, World } from "../protocol";
 
 export function ownerName(world: World, owner: Owner): string {
   return typeof owner === "number" ? world.participants[owner].name : shortened(owner);
@@ -17,7 +17,7 @@ export function listed(names: string[]): string {
   return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;
 }
 
-export interface Parts {
+interface Parts {
   payer: Owner | null;
   /** What goes to others; everything, if the payer pays only itself. */
   paid: Coin[];
@@ -49,18 +49,18 @@ export function payerAndPayee(world: World, payment: Payment): { from: string; t
 
 /** One line in the history of an owner. */
 export interface Entry {
-  block: number;
+  block: BlockNumber;
   /** Undefined for what the block itself creates: a reward, or the first coins. */
-  payment?: number;
+  payment?: PaymentNumber;
   amount: number;
   balance: number;
 }
 
 /** What an owner has gained and spent on the chain that ends with `tip`, the first entry first. */
-export function historyOf(run: Run, tip: number, owner: Owner): Entry[] {
+export function historyOf(run: Run, tip: BlockNumber, owner: Owner): Entry[] {
   const entries: Entry[] = [];
   let balance = 0;
-  const add = (block: number, amount: number, payment?: number): void => {
+  const add = (block: BlockNumber, amount: number, payment?: PaymentNumber): void => {
     balance += amount;
     entries.push({ block, payment, amount, balance });
   };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo, useState } from "react";
 import { amountText, chainTo } from "../moment";
+import type { BlockNumber, PaymentNumber } from "../protocol";
 import { Alter } from "./alter";
 import { listed, partsOf, payerAndPayee, shortened, totalOf } from "./owners";
 import { findingOf, ruleOf } from "./rules";
@@ -9,7 +10,7 @@ import { counted } from "./texts";
 import type { DetailsProps } from "./tree";
 
 interface Props extends DetailsProps {
-  number: number;
+  number: PaymentNumber;
 }
 
 export function PaymentDetails(props: Props): ReactNode {
@@ -87,7 +88,7 @@ function refusersOf({ run, moment, number }: Props): string {
   return by.length > 4 ? `${by.length} participants` : listed(by);
 }
 
-function stateOf({ run, names, tip }: Props, inBlock: number | undefined, waiting: number): string {
+function stateOf({ run, names, tip }: Props, inBlock: BlockNumber | undefined, waiting: number): string {
   if (inBlock !== undefined) {
     const confirmations = run.blocks[tip].height - run.blocks[inBlock].height + 1;
     return `It is in block ${names[inBlock]} and has ${counted(confirmations, "confirmation")}.`;

@@ -3,7 +3,7 @@
 
 import { shortened } from "./owners";
 
-export interface Rule {
+interface Rule {
   title: string;
   /** What the rule demands, and which fraud it stops. */
   meaning: string;

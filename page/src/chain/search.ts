@@ -1,19 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds blocks, payments, participants and addresses by what people know of them.
 import type { Run } from "../moment";
+import { genesis } from "../numbers";
+import type { BlockNumber, ByBlock } from "../protocol";
 import type { Selection } from "../view";
 import { ownerName, payerAndPayee, shortened } from "./owners";
 
-export interface Found {
+interface Found {
   title: string;
   what: Exclude<Selection, null>;
 }
+
+type IsMain = (block: BlockNumber) => boolean;
 
 const shortestHash = 4;
 const mostResults = 6;
 
 /** The best matches first. */
-export function search(run: Run, names: string[], query: string, isMain: (block: number) => boolean): Found[] {
+export function search(run: Run, names: ByBlock<string>, query: string, isMain: IsMain): Found[] {
   const text = query.trim().toLowerCase();
   if (text === "") return [];
   return [
@@ -23,16 +27,16 @@ export function search(run: Run, names: string[], query: string, isMain: (block:
   ].slice(0, mostResults);
 }
 
-function blocksByName(run: Run, names: string[], text: string, isMain: (block: number) => boolean): Found[] {
+function blocksByName(run: Run, names: ByBlock<string>, text: string, isMain: IsMain): Found[] {
   const name = text.replace(/^(block|height)\s*/, "");
-  const blocks = run.blocks.map((_, number) => number);
+  const blocks = Array.from(run.blocks.keys());
   const found = blocks.filter((block) => names[block] === name || `${run.blocks[block].height}` === name);
-  if (name === "genesis") found.push(0);
+  if (name === "genesis") found.push(genesis);
   found.sort((one, other) => Number(isMain(other)) - Number(isMain(one)) || one - other);
   return found.map((block) => foundBlock(run, names, block));
 }
 
-function foundBlock(run: Run, names: string[], number: number): Found {
+function foundBlock(run: Run, names: ByBlock<string>, number: BlockNumber): Found {
   const { miner } = run.blocks[number];
   const by = miner === null ? "" : `, found by ${run.world.participants[miner].name}`;
   return { title: `Block ${names[number]}${by}`, what: { kind: "block", number } };
@@ -46,7 +50,7 @@ function participants(run: Run, text: string): Found[] {
   return found;
 }
 
-function byHash(run: Run, names: string[], text: string): Found[] {
+function byHash(run: Run, names: ByBlock<string>, text: string): Found[] {
   const found: Found[] = [];
   run.blocks.forEach((block, number) => {
     if (block.hash.startsWith(text)) found.push(foundBlock(run, names, number));

@@ -1,10 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import type { BlockNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { search } from "./search";
 
 interface Props extends ViewProps {
-  isMain: (block: number) => boolean;
+  isMain: (block: BlockNumber) => boolean;
 }
 
 /** Finds as one types. Enter takes the first result. */

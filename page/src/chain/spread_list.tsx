@@ -1,18 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo, useState } from "react";
 import type { ViewProps } from "../view";
-import { arrivalsOf } from "./spread";
+import { arrivalsOf, type NumberOf, type Subject } from "./spread";
 import { delayText } from "./texts";
 
-interface Props extends ViewProps {
-  what: "block" | "payment";
-  number: number;
+interface Props<What extends Subject> extends ViewProps {
+  what: What;
+  number: NumberOf[What];
 }
 
 const shortList = 10;
 
 /** Who had a block or a payment when, with bars as long as it took. */
-export function SpreadList({ run, moment, what, number, select }: Props): ReactNode {
+export function SpreadList<What extends Subject>({ run, moment, what, number, select }: Props<What>): ReactNode {
   const [isWhole, setWhole] = useState(false);
   const arrivals = useMemo(() => arrivalsOf(run, what, number, moment.at), [run, what, number, moment.at]);
   if (arrivals.length === 0) return null;

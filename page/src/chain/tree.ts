@@ -2,7 +2,8 @@
 // Where each block stands in the picture of the chain, and what has become of it.
 import { type Fate, fatesOf } from "../fates";
 import { type Moment, type Run, chainTo } from "../moment";
-import type { Block } from "../protocol";
+import { genesis } from "../numbers";
+import type { Block, BlockNumber, ByBlock, ByParticipant } from "../protocol";
 import type { ViewProps } from "../view";
 
 /**
@@ -15,28 +16,28 @@ export type Standing = "main" | "rival" | "secret" | "refused" | "stale";
 /** What is known of the blocks from the whole run, so that no block moves in the picture when the time does. */
 export interface Tree {
   /** What becomes of each block in the end: its colour. */
-  fates: Fate[];
+  fates: ByBlock<Fate>;
   /** Row 0 is the main chain at the end. Refused blocks are above it, other branches below. */
-  rows: number[];
+  rows: ByBlock<number>;
   /** When each block first reached a participant other than its finder. */
-  reached: (number | undefined)[];
+  reached: ByBlock<number | undefined>;
 }
 
 /** What the details beside the tree are given. */
 export interface DetailsProps extends ViewProps {
   /** End of the main chain. */
-  tip: number;
-  standings: Map<number, Standing>;
-  followers: Map<number, number>;
+  tip: BlockNumber;
+  standings: Map<BlockNumber, Standing>;
+  followers: Map<BlockNumber, number>;
 }
 
 /** How many participants have each block in their best chain. */
-export function followersOf(blocks: Block[], tips: number[]): Map<number, number> {
-  const byTip = new Map<number, number>();
+export function followersOf(blocks: ByBlock<Block>, tips: ByParticipant<BlockNumber>): Map<BlockNumber, number> {
+  const byTip = new Map<BlockNumber, number>();
   for (const tip of tips) byTip.set(tip, (byTip.get(tip) ?? 0) + 1);
-  const followers = new Map<number, number>();
+  const followers = new Map<BlockNumber, number>();
   for (const [tip, count] of byTip) {
-    for (let block: number | null = tip; block !== null; block = blocks[block].previous) {
+    for (let block: BlockNumber | null = tip; block !== null; block = blocks[block].previous) {
       followers.set(block, (followers.get(block) ?? 0) + count);
     }
   }
@@ -44,8 +45,8 @@ export function followersOf(blocks: Block[], tips: number[]): Map<number, number
 }
 
 /** The end of the main chain: at each fork it goes where most participants are. */
-export function mainTip(blocks: Block[], followers: Map<number, number>): number {
-  const next = new Map<number, number>();
+export function mainTip(blocks: ByBlock<Block>, followers: Map<BlockNumber, number>): BlockNumber {
+  const next = new Map<BlockNumber, BlockNumber>();
   for (const [block, count] of followers) {
     const { previous } = blocks[block];
     if (previous === null) continue;
@@ -53,16 +54,16 @@ export function mainTip(blocks: Block[], followers: Map<number, number>): number
     const rivals = rival === undefined ? 0 : (followers.get(rival) ?? 0);
     if (rival === undefined || count > rivals || (count === rivals && block < rival)) next.set(previous, block);
   }
-  let tip = 0;
-  for (let block = next.get(0); block !== undefined; block = next.get(block)) tip = block;
+  let tip = genesis;
+  for (let block = next.get(genesis); block !== undefined; block = next.get(block)) tip = block;
   return tip;
 }
 
 export function treeOf(run: Run): Tree {
-  const reached = new Array<number | undefined>(run.blocks.length).fill(undefined);
+  const reached = run.blocks.map((): number | undefined => undefined);
   for (const event of run.events) {
     if (event.kind !== "tip" && event.kind !== "blockRefused" && event.kind !== "stale") continue;
-    for (let block: number | null = event.block; block !== null; block = run.blocks[block].previous) {
+    for (let block: BlockNumber | null = event.block; block !== null; block = run.blocks[block].previous) {
       if (reached[block] !== undefined || run.blocks[block].miner === event.who) break;
       reached[block] = event.at;
     }
@@ -72,10 +73,10 @@ export function treeOf(run: Run): Tree {
 }
 
 /** Each branch gets the free row that is nearest to the main chain. */
-function rowsOf(blocks: Block[], fates: Fate[]): number[] {
-  const rows = new Array<number>(blocks.length).fill(0);
-  const children = new Map<number, number[]>();
-  const branches: number[] = [];
+function rowsOf(blocks: ByBlock<Block>, fates: ByBlock<Fate>): ByBlock<number> {
+  const rows = blocks.map(() => 0);
+  const children = new Map<BlockNumber, BlockNumber[]>();
+  const branches: BlockNumber[] = [];
   blocks.forEach(({ previous }, number) => {
     if (fates[number] === "main" || previous === null) return;
     const siblings = children.get(previous) ?? [];
@@ -101,11 +102,11 @@ export function standingsAt(
   run: Run,
   moment: Moment,
   tree: Tree,
-  followers: Map<number, number>,
-): Map<number, Standing> {
-  const standings = new Map<number, Standing>();
+  followers: Map<BlockNumber, number>,
+): Map<BlockNumber, Standing> {
+  const standings = new Map<BlockNumber, Standing>();
   const main = new Set(chainTo(run.blocks, mainTip(run.blocks, followers)));
-  const isSecret = (block: number): boolean => block !== 0 && (tree.reached[block] ?? Infinity) > moment.at;
+  const isSecret = (block: BlockNumber): boolean => block !== genesis && (tree.reached[block] ?? Infinity) > moment.at;
   const followedAt = new Map<number, number>();
   for (const block of followers.keys()) {
     const { height } = run.blocks[block];

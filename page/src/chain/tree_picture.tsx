@@ -2,6 +2,8 @@
 // The tree of blocks. Only the part that is visible is drawn, so that thousands of blocks are as fast as ten.
 import { type KeyboardEvent, type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import { amountText } from "../moment";
+import { genesis } from "../numbers";
+import type { BlockNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { totalOf } from "./owners";
 import { counted } from "./texts";
@@ -15,8 +17,8 @@ const margin = 20;
 
 interface Props extends ViewProps {
   tree: Tree;
-  standings: Map<number, Standing>;
-  followers: Map<number, number>;
+  standings: Map<BlockNumber, Standing>;
+  followers: Map<BlockNumber, number>;
 }
 
 export function TreePicture(props: Props): ReactNode {
@@ -32,16 +34,16 @@ export function TreePicture(props: Props): ReactNode {
   useFollowNewest(scroller, newest);
   useShowChosen(scroller, chosen, chosen === null ? 0 : run.blocks[chosen].height);
 
-  const left = (block: number): number => margin + run.blocks[block].height * columnWidth;
-  const up = (block: number): number => margin + (tree.rows[block] - top) * rowHeight;
-  const isVisible = (block: number): boolean => run.blocks[block].height >= from && run.blocks[block].height <= to;
+  const left = (block: BlockNumber): number => margin + run.blocks[block].height * columnWidth;
+  const up = (block: BlockNumber): number => margin + (tree.rows[block] - top) * rowHeight;
+  const isVisible = (block: BlockNumber): boolean => run.blocks[block].height >= from && run.blocks[block].height <= to;
   const visible = known.filter(isVisible);
   const width = 2 * margin + newest * columnWidth + blockWidth;
   const height = 2 * margin + (bottom - top) * rowHeight + blockHeight;
   // One block of the picture is in the tab order; the arrow keys lead to the others.
   const entry = chosen !== null && isVisible(chosen) && standings.has(chosen) ? chosen : visible[visible.length - 1];
 
-  const move = (event: KeyboardEvent, block: number): void => {
+  const move = (event: KeyboardEvent, block: BlockNumber): void => {
     const next = neighbourOf(event.key, block, props);
     if (next === null) return;
     event.preventDefault();
@@ -84,7 +86,7 @@ export function TreePicture(props: Props): ReactNode {
             type="button"
             data-block={block}
             tabIndex={block === entry ? 0 : -1}
-            className={`tree-block ${block === 0 ? "genesis" : tree.fates[block]} is-${standings.get(block) ?? ""}`}
+            className={`tree-block ${block === genesis ? "genesis" : tree.fates[block]} is-${standings.get(block)}`}
             aria-pressed={block === chosen}
             onKeyDown={(event) => move(event, block)}
             onClick={() => select({ kind: "block", number: block })}
@@ -101,15 +103,15 @@ export function TreePicture(props: Props): ReactNode {
   );
 }
 
-function finderOf({ run }: Props, block: number): string {
+function finderOf({ run }: Props, block: BlockNumber): string {
   const { miner } = run.blocks[block];
-  if (block === 0) return "genesis";
+  if (block === genesis) return "genesis";
   return miner === null ? "" : run.world.participants[miner].name;
 }
 
-function remarkOn(props: Props, number: number): string {
+function remarkOn(props: Props, number: BlockNumber): string {
   const block = props.run.blocks[number];
-  if (number === 0) return `${amountText(totalOf(block.created)).replace(/\.00$/, "")} BZT`;
+  if (number === genesis) return `${amountText(totalOf(block.created)).replace(/\.00$/, "")} BZT`;
   switch (props.standings.get(number)) {
     case "rival":
       return `followed by ${props.followers.get(number) ?? 0}`;
@@ -125,13 +127,13 @@ function remarkOn(props: Props, number: number): string {
 }
 
 /** The block to which an arrow key leads from this one. */
-function neighbourOf(key: string, block: number, { run, standings, tree }: Props): number | null {
+function neighbourOf(key: string, block: BlockNumber, { run, standings, tree }: Props): BlockNumber | null {
   const { previous, height } = run.blocks[block];
   if (key === "ArrowLeft") return previous;
   const known = Array.from(standings.keys());
   const row = tree.rows[block];
-  const distance = (other: number): number => Math.abs(tree.rows[other] - row);
-  const nearest = (blocks: number[]): number | null =>
+  const distance = (other: BlockNumber): number => Math.abs(tree.rows[other] - row);
+  const nearest = (blocks: BlockNumber[]): BlockNumber | null =>
     blocks.length === 0 ? null : blocks.reduce((best, other) => (distance(other) < distance(best) ? other : best));
   if (key === "ArrowRight") return nearest(known.filter((other) => run.blocks[other].previous === block));
   const beside = known.filter((other) => run.blocks[other].height === height);
@@ -182,7 +184,7 @@ function useFollowNewest(scroller: Scroller, newest: number): void {
 }
 
 /** Brings a block into sight when it is chosen, by a search for example. */
-function useShowChosen(scroller: Scroller, chosen: number | null, height: number): void {
+function useShowChosen(scroller: Scroller, chosen: BlockNumber | null, height: number): void {
   useEffect(() => {
     const element = scroller.current;
     if (chosen === null || !element) return;

@@ -5,8 +5,9 @@ import { counted } from "../chain/texts";
 import { shortAmount } from "../amounts";
 import { fatesOf } from "../fates";
 import type { Run } from "../moment";
+import type { BlockNumber, ByParticipant, PaymentNumber, World } from "../protocol";
 
-export interface Row {
+interface Row {
   what: string;
   plain: string;
   changed: string;
@@ -28,26 +29,26 @@ export function firstDifference(plain: Run, changed: Run): number | null {
 }
 
 /** Payments that were on somebody's best chain, and are undone in the end. The attacker's come first. */
-export function undonePayments(run: Run): number[] {
+function undonePayments(run: Run): PaymentNumber[] {
   const fates = fatesOf(run);
-  const followed = new Set<number>();
+  const followed = new Set<BlockNumber>();
   for (const event of run.events) {
     if (event.kind !== "tip") continue;
-    for (let block: number | null = event.block; block !== null; block = run.blocks[block].previous) {
+    for (let block: BlockNumber | null = event.block; block !== null; block = run.blocks[block].previous) {
       if (followed.has(block)) break;
       followed.add(block);
     }
   }
-  const kept = new Set<number>();
+  const kept = new Set<PaymentNumber>();
   run.blocks.forEach(({ payments }, block) => {
     if (fates[block] === "main") for (const payment of payments) kept.add(payment);
   });
-  const undone = new Set<number>();
+  const undone = new Set<PaymentNumber>();
   for (const block of followed) {
     if (fates[block] !== "stale") continue;
     for (const payment of run.blocks[block].payments) if (!kept.has(payment)) undone.add(payment);
   }
-  const isAttackers = (payment: number): boolean => {
+  const isAttackers = (payment: PaymentNumber): boolean => {
     const payer = run.payments[payment].inputs[0]?.owner;
     return typeof payer === "number" && run.world.participants[payer].isAttacker;
   };
@@ -64,7 +65,7 @@ export function rowsOf(plain: Run, changed: Run): Row[] {
     changed: after.toLocaleString("en"),
   });
   return [
-    ...balanceRows(plain, changed),
+    ...balanceRows(changed.world, one.balances, other.balances),
     ...undonePayments(changed)
       .slice(0, mostPayments)
       .map((payment) => paymentRow(plain, changed, payment)),
@@ -78,10 +79,8 @@ export function rowsOf(plain: Run, changed: Run): Row[] {
 
 const refusedBlocks = (run: Run): number => fatesOf(run).filter((fate) => fate === "refused").length;
 
-function balanceRows(plain: Run, changed: Run): Row[] {
-  const before = plain.result?.balances ?? [];
-  const after = changed.result?.balances ?? [];
-  return changed.world.participants
+function balanceRows(world: World, before: ByParticipant<number>, after: ByParticipant<number>): Row[] {
+  return world.participants
     .map(({ name, isAttacker }, who) => ({ name, isAttacker, who, gain: after[who] - before[who] }))
     .filter(({ gain }) => gain !== 0)
     .sort(
@@ -96,20 +95,20 @@ function balanceRows(plain: Run, changed: Run): Row[] {
     }));
 }
 
-function paymentRow(plain: Run, changed: Run, number: number): Row {
+function paymentRow(plain: Run, changed: Run, number: PaymentNumber): Row {
   const payment = changed.payments[number];
   const { from, to } = payerAndPayee(changed.world, payment);
   const twin = plain.payments.findIndex(({ id }) => id === payment.id);
   return {
     what: `${from} pays ${to} ${shortAmount(totalOf(partsOf(payment).paid))} BZT`,
-    plain: twin < 0 ? "not made" : fateOfPayment(plain, twin),
+    plain: twin === -1 ? "not made" : fateOfPayment(plain, twin),
     changed: "confirmed, then undone",
   };
 }
 
-function fateOfPayment(run: Run, payment: number): string {
+function fateOfPayment(run: Run, payment: PaymentNumber): string {
   const fates = fatesOf(run);
   const block = run.blocks.findIndex(({ payments }, number) => fates[number] === "main" && payments.includes(payment));
-  if (block < 0) return "not confirmed";
+  if (block === -1) return "not confirmed";
   return counted((run.result?.height ?? 0) - run.blocks[block].height + 1, "confirmation");
 }

@@ -6,7 +6,7 @@ import { firstRun, longerRun, type Run } from "../moment";
 import { askPart, askRun, cancelRun, failureOf, pause } from "../program";
 import type { Choice, Failure } from "../protocol";
 
-export interface Difference {
+interface Difference {
   what: "attack" | "actions";
   /** What the plain run is made of. */
   choice: Choice;
@@ -22,7 +22,7 @@ export function differenceOf(run: Run, choice: Choice): Difference | null {
   return choice.actions.length > 0 ? { what: "actions", choice: { ...choice, actions: [] } } : null;
 }
 
-export interface OtherRun {
+interface OtherRun {
   run: Run | null;
   failure: Failure | null;
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from "react";
 import { askNode, NodeError } from "./node";
 
-export interface Answered<Answer> {
+interface Answered<Answer> {
   answer: Answer | null;
   problem: NodeError | null;
 }

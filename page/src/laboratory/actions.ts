@@ -2,11 +2,11 @@
 // What the visitor can do: in words, and what is possible at a moment.
 import { listed } from "../chain/owners";
 import { amountText, balancesAt, linkName, type Moment, type Run } from "../moment";
-import type { Action, World } from "../protocol";
+import type { Action, ParticipantNumber, World } from "../protocol";
 
 /** "Alice pays Bob 1.50 BZT". */
 export function actionText(world: World, action: Action): string {
-  const name = (number: number): string => world.participants[number]?.name ?? `participant ${number}`;
+  const name = (number: ParticipantNumber): string => world.participants[number]?.name ?? `participant ${number}`;
   switch (action.kind) {
     case "pay":
       return `${name(action.participant)} pays ${name(action.payee)} ${amountText(action.amount)} BZT`;
@@ -34,7 +34,7 @@ export function actionText(world: World, action: Action): string {
 export const timeOf = (moment: Moment): number => Math.round(moment.at * 1000) / 1000;
 
 /** What a participant can spend at most: its balance without what it has paid already and no block has yet. */
-export function spendable(run: Run, moment: Moment, who: number): number {
+export function spendable(run: Run, moment: Moment, who: ParticipantNumber): number {
   let balance = balancesAt(run, moment.tips[who]).get(who) ?? 0;
   for (const payment of moment.pools[who]) {
     const { inputs, outputs } = run.payments[payment];
@@ -45,7 +45,7 @@ export function spendable(run: Run, moment: Moment, who: number): number {
   return balance;
 }
 
-export function neighboursOf(world: World, who: number): number[] {
+export function neighboursOf(world: World, who: ParticipantNumber): ParticipantNumber[] {
   return world.links.filter((link) => link.includes(who)).map(([one, other]) => (one === who ? other : one));
 }
 
@@ -57,8 +57,8 @@ export function isCutSomewhere(world: World, moment: Moment): boolean {
 }
 
 /** The participant and those nearest to it, `size` in all. */
-export function nearest(world: World, who: number, size: number): number[] {
-  const neighbours = world.participants.map((): number[] => []);
+export function nearest(world: World, who: ParticipantNumber, size: number): ParticipantNumber[] {
+  const neighbours = world.participants.map((): ParticipantNumber[] => []);
   for (const [one, other] of world.links) {
     neighbours[one].push(other);
     neighbours[other].push(one);

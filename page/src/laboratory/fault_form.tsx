@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
 import { linkName } from "../moment";
-import type { Action } from "../protocol";
+import type { Action, ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { neighboursOf, timeOf } from "./actions";
 import { type Faults, withFault, withRepair } from "./faults";
@@ -19,7 +19,7 @@ const durations = [
 let lastDuration = 15;
 
 /** Crashes, cuts of links and of the whole network, and their repairs. */
-export function FaultForm(props: ViewProps & { who: number }): ReactNode {
+export function FaultForm(props: ViewProps & { who: ParticipantNumber }): ReactNode {
   const { run, moment, choice, restart, who } = props;
   const [duration, setDuration] = useState(lastDuration);
   const { participants } = run.world;

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { isCutSomewhere, nearest, timeOf } from "./actions";
 import type { Faults } from "./faults";
@@ -8,13 +9,14 @@ import type { Faults } from "./faults";
 const smallWorld = 30;
 
 /** Cuts a group off from all others, and heals the network. */
-export function GroupForm({ run, moment, fail, repair, who }: ViewProps & Faults & { who: number }): ReactNode {
+export function GroupForm(props: ViewProps & Faults & { who: ParticipantNumber }): ReactNode {
+  const { run, moment, fail, repair, who } = props;
   const { participants } = run.world;
   const all = participants.length;
   const [group, setGroup] = useState(() => new Set(nearest(run.world, who, Math.ceil(all / 3))));
   const isSplit = group.size > 0 && group.size < all;
   const at = timeOf(moment);
-  const toggle = (number: number): void => {
+  const toggle = (number: ParticipantNumber): void => {
     const changed = new Set(group);
     if (!changed.delete(number)) changed.add(number);
     setGroup(changed);

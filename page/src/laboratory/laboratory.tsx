@@ -2,6 +2,7 @@
 // What the visitor can do with a participant at the moment that is shown.
 import type { ReactNode } from "react";
 import { timeText } from "../chain/texts";
+import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { timeOf } from "./actions";
 import { DoneList } from "./done_list";
@@ -9,9 +10,8 @@ import { FaultForm } from "./fault_form";
 import "./laboratory.css";
 import { PayForm } from "./pay_form";
 
-export function Laboratory(props: ViewProps): ReactNode {
-  const { start, run, moment, selection, act } = props;
-  const who = selection?.kind === "participant" ? selection.number : 0;
+export function Laboratory(props: ViewProps & { who: ParticipantNumber }): ReactNode {
+  const { start, run, moment, act, who } = props;
   const { name } = run.world.participants[who];
   const at = timeOf(moment);
   const isRunning = moment.running[who];
@@ -21,7 +21,7 @@ export function Laboratory(props: ViewProps): ReactNode {
         {start.kind === "nodes" ? "Now" : `At ${timeText(at)}`}, let {name}
       </h3>
       {isRunning ? (
-        <PayForm key={who} {...props} who={who} />
+        <PayForm key={who} {...props} />
       ) : (
         <p className="soft">{name} does not run at this moment. Restart it first.</p>
       )}
@@ -34,7 +34,7 @@ export function Laboratory(props: ViewProps): ReactNode {
               </button>
             </div>
           )}
-          <FaultForm {...props} who={who} />
+          <FaultForm {...props} />
         </>
       )}
       <DoneList {...props} />

@@ -2,13 +2,15 @@
 import { type FormEvent, type ReactNode, useMemo, useState } from "react";
 import { readAmount } from "../chain/texts";
 import { amountText } from "../moment";
+import { participantNumber } from "../numbers";
+import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { neighboursOf, spendable, timeOf } from "./actions";
 
 /** A payment by the participant `who`, of no more than it has. */
-export function PayForm({ run, moment, act, who }: ViewProps & { who: number }): ReactNode {
+export function PayForm({ run, moment, act, who }: ViewProps & { who: ParticipantNumber }): ReactNode {
   const { participants } = run.world;
-  const [payee, setPayee] = useState(() => neighboursOf(run.world, who)[0] ?? (who === 0 ? 1 : 0));
+  const [payee, setPayee] = useState(() => neighboursOf(run.world, who)[0] ?? participantNumber(who === 0 ? 1 : 0));
   const [text, setText] = useState("1.00");
   const balance = useMemo(() => spendable(run, moment, who), [run, moment, who]);
   const amount = readAmount(text);
@@ -21,7 +23,7 @@ export function PayForm({ run, moment, act, who }: ViewProps & { who: number }):
     <form className="laboratory-pay" onSubmit={submit}>
       <label>
         pay
-        <select value={payee} onChange={(event) => setPayee(Number(event.target.value))}>
+        <select value={payee} onChange={(event) => setPayee(participantNumber(Number(event.target.value)))}>
           {participants.map(({ name }, number) =>
             number === who ? null : (
               <option key={number} value={number}>

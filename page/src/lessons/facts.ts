@@ -4,10 +4,9 @@ import { partsOf, payerAndPayee, totalOf } from "../chain/owners";
 import { arrivalsOf } from "../chain/spread";
 import { fatesOf } from "../fates";
 import { amountText, type Run } from "../moment";
-import type { Event } from "../protocol";
+import { participantNumber } from "../numbers";
+import type { BlockNumber, Event, EventOf, ParticipantNumber, PaymentNumber } from "../protocol";
 import type { Scene } from "./lesson";
-
-type EventOf<Kind extends Event["kind"]> = Extract<Event, { kind: Kind }>;
 
 export function firstOf<Kind extends Event["kind"]>(
   run: Run,
@@ -17,25 +16,26 @@ export function firstOf<Kind extends Event["kind"]>(
   return run.events.find((event): event is EventOf<Kind> => event.kind === kind && fits(event as EventOf<Kind>));
 }
 
-/** The beginning of the first round, with this participant chosen. */
-export function firstRound(participant: number): Scene["find"] {
-  return (run) => {
-    const round = firstOf(run, "round");
-    return round ? { at: round.at, selection: { kind: "participant", number: participant } } : null;
-  };
+/** The beginning of the first round, with Alice chosen. */
+export function firstRound(run: Run): ReturnType<Scene["find"]> {
+  const round = firstOf(run, "round");
+  return round ? { at: round.at, selection: { kind: "participant", number: participantNumber(0) } } : null;
 }
 
-export const nameOf = (run: Run, who: number | null): string =>
+export const nameOf = (run: Run, who: ParticipantNumber | null): string =>
   who === null ? "Somebody" : run.world.participants[who].name;
 
 /** "Alice pays Bob 1.50 BZT". */
-export function paymentText(run: Run, payment: number): string {
+export function paymentText(run: Run, payment: PaymentNumber): string {
   const { from, to } = payerAndPayee(run.world, run.payments[payment]);
   return `${from} pays ${to} ${amountText(totalOf(partsOf(run.payments[payment]).paid))} BZT`;
 }
 
 /** Who got a payment last, and how long after the first. Undefined until all have it. */
-export function lastToGet(run: Run, payment: number): { who: number; at: number; delay: number } | undefined {
+export function lastToGet(
+  run: Run,
+  payment: PaymentNumber,
+): { who: ParticipantNumber; at: number; delay: number } | undefined {
   const arrivals = arrivalsOf(run, "payment", payment, Infinity);
   if (arrivals.length < run.world.participants.length) return undefined;
   const last = arrivals[arrivals.length - 1];
@@ -43,17 +43,17 @@ export function lastToGet(run: Run, payment: number): { who: number; at: number;
 }
 
 /** The block of the main chain that has this payment, and when the last participant took it into its chain. */
-export function confirmationOf(run: Run, payment: number): { block: number; at: number } | undefined {
+export function confirmationOf(run: Run, payment: PaymentNumber): { block: BlockNumber; at: number } | undefined {
   const fates = fatesOf(run);
   const block = run.blocks.findIndex((one, number) => fates[number] === "main" && one.payments.includes(payment));
   const tips = run.events.filter((event) => event.kind === "tip" && event.block === block);
-  return block < 0 || tips.length === 0 ? undefined : { block, at: tips[tips.length - 1].at };
+  return block === -1 || tips.length === 0 ? undefined : { block, at: tips[tips.length - 1].at };
 }
 
 export interface Fork {
   /** The one that stays, and its rival. */
-  winner: number;
-  loser: number;
+  winner: BlockNumber;
+  loser: BlockNumber;
   /** When both are on their way. */
   at: number;
   /** When nobody follows the loser any more. */
@@ -68,7 +68,7 @@ export function firstFork(run: Run): Fork | undefined {
     const loser = event.block;
     const { height } = run.blocks[loser];
     const winner = run.blocks.findIndex((block, number) => block.height === height && fates[number] === "main");
-    if (winner < 0) return undefined;
+    if (winner === -1) return undefined;
     const lastFollower = run.events.findLast((one) => one.kind === "tip" && one.block === loser);
     const next = run.events.find(
       (one) => one.kind === "tip" && one.at > (lastFollower?.at ?? 0) && run.blocks[one.block].height > height,

@@ -4,7 +4,7 @@ import type { Choice } from "../protocol";
 import type { Selection, ViewName } from "../view";
 
 /** Text that may name what happens in the run. */
-export type Text = string | ((run: Run) => string);
+type Text = string | ((run: Run) => string);
 
 /** What the page shows at a step. */
 export interface Scene {
@@ -16,7 +16,7 @@ export interface Scene {
   find: (run: Run) => { at: number; selection: Selection } | null;
 }
 
-export interface Step {
+interface Step {
   text: Text;
   scene?: Scene;
   /** What to break or to try. */

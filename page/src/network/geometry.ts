@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where participants are on the screen, in CSS pixels, with what the visitor has zoomed and moved.
-import type { World } from "../protocol";
+import type { ParticipantNumber, World } from "../protocol";
 
-export interface Size {
+interface Size {
   width: number;
   height: number;
 }
@@ -12,12 +12,12 @@ const mostStretch = 1.7;
 const mostZoom = 60;
 
 export class Geometry {
-  readonly x: Float32Array;
-  readonly y: Float32Array;
+  readonly x: Record<ParticipantNumber, number>;
+  readonly y: Record<ParticipantNumber, number>;
   /** Radius of a participant. */
   radius = 10;
   zoom = 1;
-  private readonly world: World;
+  readonly world: World;
   private size: Size = { width: 1, height: 1 };
   private spacing = 1;
   /** Radius of a participant as a part of the distance to the next one. Dots leave more room for links. */
@@ -54,11 +54,11 @@ export class Geometry {
     this.update();
   }
 
-  /** The participant at this point, or -1. */
-  at(x: number, y: number): number {
-    let best = -1;
+  /** The participant at this point, or null. */
+  at(x: number, y: number): ParticipantNumber | null {
+    let best: ParticipantNumber | null = null;
     let least = Math.max(this.radius + 6, 12) ** 2;
-    for (let who = 0; who < this.x.length; who += 1) {
+    for (const who of this.world.participants.keys()) {
       const distance = (this.x[who] - x) ** 2 + (this.y[who] - y) ** 2;
       if (distance < least) {
         least = distance;
@@ -68,7 +68,7 @@ export class Geometry {
     return best;
   }
 
-  isVisible(who: number, margin: number): boolean {
+  isVisible(who: ParticipantNumber, margin: number): boolean {
     const { width, height } = this.size;
     const x = this.x[who];
     const y = this.y[who];
@@ -116,8 +116,9 @@ export class Geometry {
 
   private nearest(): number {
     let nearest = 200;
-    for (let one = 0; one < this.x.length; one += 1) {
-      for (let other = 0; other < one; other += 1) {
+    for (const one of this.world.participants.keys()) {
+      for (const other of this.world.participants.keys()) {
+        if (other === one) break;
         nearest = Math.min(nearest, Math.hypot(this.x[one] - this.x[other], this.y[one] - this.y[other]));
       }
     }

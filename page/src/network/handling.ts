@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lets the visitor zoom, move and click the picture, with pointer, wheel and keys.
+import type { ParticipantNumber } from "../protocol";
 import type { Painter } from "./painter";
 
 interface Answers {
-  /** The pointer is over this participant, or over none (-1). */
-  point: (who: number) => void;
-  select: (who: number) => void;
+  /** The pointer is over this participant, or over none. */
+  point: (who: ParticipantNumber | null) => void;
+  select: (who: ParticipantNumber | null) => void;
 }
 
 const keyStep = 60;
@@ -27,8 +28,8 @@ export class Handling {
     element.addEventListener("pointerdown", this.press, { signal });
     element.addEventListener("pointermove", this.move, { signal });
     element.addEventListener("pointerup", this.release, { signal });
-    element.addEventListener("pointerleave", () => answers.point(-1), { signal });
-    if (painter.geometry.x.length <= fewParticipants) return;
+    element.addEventListener("pointerleave", () => answers.point(null), { signal });
+    if (painter.geometry.world.participants.length <= fewParticipants) return;
     element.addEventListener("wheel", this.turn, { signal, passive: false });
     element.addEventListener("keydown", this.type, { signal });
   }
@@ -50,7 +51,7 @@ export class Handling {
     const { geometry } = this.painter;
     if (!this.pressed || event.buttons === 0) {
       const who = geometry.at(...this.place(event));
-      this.element.style.cursor = who >= 0 ? "pointer" : "";
+      this.element.style.cursor = who !== null ? "pointer" : "";
       this.answers.point(who);
       return;
     }

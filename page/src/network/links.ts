@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-import { linkName, type Moment, type Run } from "../moment";
-import type { World } from "../protocol";
+import { linkName, linkNamed, type Moment, type Run } from "../moment";
+import type { Link, World } from "../protocol";
 import type { Geometry } from "./geometry";
 import type { Palette } from "./palette";
 
@@ -32,7 +32,7 @@ export function linkChanges(run: Run, moment: Moment): number {
   return low;
 }
 
-function trace(context: CanvasRenderingContext2D, { x, y }: Geometry, links: [number, number][]): void {
+function trace(context: CanvasRenderingContext2D, { x, y }: Geometry, links: Link[]): void {
   context.beginPath();
   for (const [one, other] of links) {
     context.moveTo(x[one], y[one]);
@@ -52,14 +52,14 @@ export function drawLinks(
   const planned = new Set(run.world.links.map(([one, other]) => linkName(one, other)));
   const extra = Array.from(moment.connected)
     .filter((name) => !planned.has(name))
-    .map((name) => name.split("-").map(Number) as [number, number]);
-  const isWhole = ([one, other]: [number, number]): boolean => moment.connected.has(linkName(one, other));
+    .map(linkNamed);
+  const isWhole = ([one, other]: Link): boolean => moment.connected.has(linkName(one, other));
   const whole = run.world.links.filter(isWhole).concat(extra);
   const cut = run.world.links.filter((link) => !isWhole(link));
   context.strokeStyle = palette.line;
   // Many lines hide each other, so they are thin, and only those to participants that are to be seen are drawn.
   const isDense = whole.length > fewLinks;
-  const isVisible = ([one, other]: [number, number]): boolean =>
+  const isVisible = ([one, other]: Link): boolean =>
     geometry.isVisible(one, 0) || geometry.isVisible(other, 0);
   const shown = isDense && geometry.zoom > 1 ? whole.filter(isVisible) : whole;
   context.lineWidth = isDense ? Math.min(2, 0.5 + fewLinks / shown.length) : Math.min(3, geometry.radius / 6);

@@ -2,23 +2,23 @@
 // How participants are told apart: by colour, ring and flag together.
 import { fatesOf } from "../fates";
 import type { Moment, Run } from "../moment";
+import type { BlockNumber, ByParticipant } from "../protocol";
 
 /** "behind": on the main chain, but others have a newer block already. */
 export type Look = "newest" | "behind" | "rival" | "stopped";
 
 export interface Group {
   look: Look;
-  tip: number;
+  tip: BlockNumber;
   participants: number;
 }
 
 export interface Looks {
-  /** By participant. */
-  looks: Look[];
+  looks: ByParticipant<Look>;
   /** Participants with the same look and tip; the newest tip first. */
   groups: Group[];
   /** Rival tips in the order in which they were found. Each has its own ring. */
-  rivals: number[];
+  rivals: BlockNumber[];
 }
 
 const order: Look[] = ["newest", "rival", "behind", "stopped"];

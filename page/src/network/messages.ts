@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Fate } from "../fates";
-import type { Transfer } from "../protocol";
+import type { ByBlock, Transfer } from "../protocol";
 import type { Flights } from "./flights";
 import type { Geometry } from "./geometry";
 import type { Palette } from "./palette";
@@ -57,13 +57,14 @@ function drawBlocks(
   context: CanvasRenderingContext2D,
   flights: Flight[],
   palette: Palette,
-  names: string[],
+  names: ByBlock<string>,
   size: number,
 ): void {
   context.font = `700 ${size}px ${palette.font}`;
   context.textAlign = "center";
   context.textBaseline = "middle";
   for (const { x, y, transfer } of flights) {
+    if (transfer.what !== "block") continue;
     const name = names[transfer.number];
     const height = size + 7;
     const width = Math.max(height + 2, context.measureText(name).width + 9);
@@ -94,7 +95,7 @@ export function drawMessages(
   context: CanvasRenderingContext2D,
   geometry: Geometry,
   palette: Palette,
-  scene: { flights: Flights; fates: Fate[]; names: string[]; isStill: boolean },
+  scene: { flights: Flights; fates: ByBlock<Fate>; names: ByBlock<string>; isStill: boolean },
   time: number,
   leastFlight: number,
 ): void {

@@ -2,6 +2,7 @@
 import { useContext, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
 import { ClockContext } from "../clock";
 import type { Moment, Run } from "../moment";
+import type { ByBlock, ParticipantNumber } from "../protocol";
 import { onTheme } from "../theme";
 import type { Selection } from "../view";
 import { fewParticipants, Handling } from "./handling";
@@ -10,11 +11,11 @@ import { looksAt } from "./looks";
 import { Painter } from "./painter";
 import "./network.css";
 
-export interface PictureProps {
+interface PictureProps {
   run: Run;
   moment: Moment;
   /** Short names of all blocks. */
-  names: string[];
+  names: ByBlock<string>;
   selection: Selection;
   select: (selection: Selection) => void;
 }
@@ -23,10 +24,10 @@ export interface PictureProps {
 export function NetworkPicture({ run, moment, names, selection, select }: PictureProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const painter = useRef<Painter | null>(null);
-  const [pointed, point] = useState(-1);
+  const [pointed, point] = useState<ParticipantNumber | null>(null);
   const clock = useContext(ClockContext);
   const looks = useMemo(() => looksAt(run, moment), [run, moment]);
-  const selected = selection?.kind === "participant" ? selection.number : -1;
+  const selected = selection?.kind === "participant" ? selection.number : null;
   const scene = useMemo(() => ({ run, moment, names, looks, selected }), [run, moment, names, looks, selected]);
   const latest = useRef({ scene, select });
   latest.current = { scene, select };
@@ -40,7 +41,7 @@ export function NetworkPicture({ run, moment, names, selection, select }: Pictur
     resizing.observe(element);
     const handling = new Handling(element, made, {
       point,
-      select: (number) => latest.current.select(number < 0 ? null : { kind: "participant", number }),
+      select: (number) => latest.current.select(number === null ? null : { kind: "participant", number }),
     });
     const endTheme = onTheme(() => made.recolour());
     return () => {
@@ -60,7 +61,7 @@ export function NetworkPicture({ run, moment, names, selection, select }: Pictur
   }, [clock, moment.at, run.world]);
 
   const isLarge = run.world.participants.length > fewParticipants;
-  const name = pointed >= 0 ? run.world.participants[pointed]?.name : undefined;
+  const name = pointed !== null ? run.world.participants[pointed]?.name : undefined;
   return (
     <div className="picture">
       <div
@@ -73,7 +74,7 @@ export function NetworkPicture({ run, moment, names, selection, select }: Pictur
         <canvas />
         <canvas />
         <canvas />
-        {isLarge && name && (
+        {isLarge && pointed !== null && name && (
           <p className="pointed">
             {name}, block {names[moment.tips[pointed]]}
           </p>

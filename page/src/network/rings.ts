@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+import type { ByBlock, ParticipantNumber } from "../protocol";
 import type { Geometry } from "./geometry";
 import type { Look, Looks } from "./looks";
 import type { Palette } from "./palette";
@@ -7,10 +8,9 @@ import type { Run, Moment } from "../moment";
 export interface Scene {
   run: Run;
   moment: Moment;
-  names: string[];
+  names: ByBlock<string>;
   looks: Looks;
-  /** The selected participant, or -1. */
-  selected: number;
+  selected: ParticipantNumber | null;
 }
 
 const colourOf: Record<Look, "main" | "rival" | "behind"> = {
@@ -64,7 +64,7 @@ function drawParticipant(
   geometry: Geometry,
   palette: Palette,
   scene: Scene,
-  who: number,
+  who: ParticipantNumber,
 ): void {
   const { radius } = geometry;
   const x = geometry.x[who];

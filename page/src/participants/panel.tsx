@@ -3,14 +3,15 @@ import { useEffect, useMemo, useRef, type ReactNode } from "react";
 import { listed } from "../chain/owners";
 import { timeText } from "../chain/texts";
 import { Laboratory } from "../laboratory/laboratory";
-import { amountText, balancesAt } from "../moment";
+import { amountText, balancesAt, linkNamed } from "../moment";
+import type { ParticipantNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import { lastEvents } from "./words";
 
 const mostPeers = 8;
 
-function peersOf({ run, moment }: ViewProps, who: number): string {
-  const peers = Array.from(moment.connected, (name) => name.split("-").map(Number))
+function peersOf({ run, moment }: ViewProps, who: ParticipantNumber): string {
+  const peers = Array.from(moment.connected, linkNamed)
     .filter((pair) => pair.includes(who))
     .map(([one, other]) => run.world.participants[one === who ? other : one].name);
   if (peers.length === 0) return "nobody";
@@ -18,7 +19,7 @@ function peersOf({ run, moment }: ViewProps, who: number): string {
 }
 
 /** One participant: what it has and knows at this moment, what it did last, and what the visitor can let it do. */
-export function Panel(props: ViewProps & { who: number }): ReactNode {
+export function Panel(props: ViewProps & { who: ParticipantNumber }): ReactNode {
   const { run, moment, names, select, seek, who } = props;
   const { name, hashShare, isAttacker } = run.world.participants[who];
   const heading = useRef<HTMLHeadingElement>(null);

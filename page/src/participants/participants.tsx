@@ -3,6 +3,7 @@ import { useMemo, type ReactNode } from "react";
 import { shortAmount } from "../amounts";
 import { balancesAt } from "../moment";
 import { looksAt } from "../network/looks";
+import { blockNumber } from "../numbers";
 import type { ViewProps } from "../view";
 import { Summary } from "./summary";
 import "./participants.css";
@@ -18,10 +19,10 @@ function Table({ run, moment, names, select }: ViewProps): ReactNode {
   const { looks } = looksAt(run, moment);
   const tips = moment.tips.join();
   // Participants with the same tip have the same ledger.
-  const ledgers = useMemo(
-    () => new Map(Array.from(new Set(tips.split(",").map(Number)), (tip) => [tip, balancesAt(run, tip)])),
-    [run, tips],
-  );
+  const ledgers = useMemo(() => {
+    const different = new Set(tips.split(",").map(Number).map(blockNumber));
+    return new Map(Array.from(different, (tip) => [tip, balancesAt(run, tip)]));
+  }, [run, tips]);
   return (
     <section className="card participants">
       <table>

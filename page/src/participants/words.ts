@@ -4,19 +4,19 @@ import { ownerName, partsOf, payerAndPayee, totalOf } from "../chain/owners";
 import { ruleOf } from "../chain/rules";
 import { shortAmount } from "../amounts";
 import type { Run } from "../moment";
-import type { Event } from "../protocol";
+import type { ByBlock, Event, ParticipantNumber, PaymentNumber } from "../protocol";
 
-function sum(run: Run, payment: number): string {
+function sum(run: Run, payment: PaymentNumber): string {
   return `${shortAmount(totalOf(partsOf(run.payments[payment]).paid))} BZT`;
 }
 
-function payment(run: Run, number: number): string {
+function payment(run: Run, number: PaymentNumber): string {
   const { from, to } = payerAndPayee(run.world, run.payments[number]);
   return `${from}'s payment of ${sum(run, number)} to ${to}`;
 }
 
 /** For example "found block 3"; null if the event does not concern this participant. */
-export function wordsFor(run: Run, names: string[], event: Event, who: number): string | null {
+function wordsFor(run: Run, names: ByBlock<string>, event: Event, who: ParticipantNumber): string | null {
   if (event.kind === "connected" || event.kind === "disconnected") {
     if (event.who !== who && event.other !== who) return null;
     const other = ownerName(run.world, event.who === who ? event.other : event.who);
@@ -52,7 +52,12 @@ export function wordsFor(run: Run, names: string[], event: Event, who: number): 
 }
 
 /** The newest events of a participant among the first `events` events, the newest first. */
-export function lastEvents(run: Run, names: string[], events: number, who: number): { at: number; words: string }[] {
+export function lastEvents(
+  run: Run,
+  names: ByBlock<string>,
+  events: number,
+  who: ParticipantNumber,
+): { at: number; words: string }[] {
   const most = 10;
   const found: { at: number; words: string }[] = [];
   for (let next = events - 1; next >= 0 && found.length < most; next -= 1) {

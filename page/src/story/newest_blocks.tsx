@@ -4,6 +4,8 @@ import { ownerName, totalOf } from "../chain/owners";
 import { counted } from "../chain/texts";
 import { fatesOf } from "../fates";
 import { amountText } from "../moment";
+import { genesis } from "../numbers";
+import type { BlockNumber } from "../protocol";
 import type { ViewProps } from "../view";
 import "./story.css";
 
@@ -14,7 +16,7 @@ const middle = 48;
 const rows = [middle - 25, middle + 25];
 
 interface Place {
-  block: number;
+  block: BlockNumber;
   x: number;
   y: number;
 }
@@ -64,7 +66,7 @@ export function NewestBlocks(props: ViewProps): ReactNode {
   const tips = places.filter(({ block }) => run.blocks[block].height === newest && fates[block] !== "refused");
   const isRefused = places.some(({ block }) => run.blocks[block].height > newest);
   const next = { x: columns[newest === 0 ? 1 : 2], y: isRefused ? rows[0] : middle };
-  const describe = (block: number): string => {
+  const describe = (block: BlockNumber): string => {
     const { previous, payments, created } = run.blocks[block];
     if (previous === null) return `${amountText(totalOf(created)).replace(/\.00$/, "")} BZT`;
     if (fates[block] === "refused") return "refused";
@@ -85,7 +87,7 @@ export function NewestBlocks(props: ViewProps): ReactNode {
           <g key={block} className={`block ${fates[block]}`} onClick={() => select({ kind: "block", number: block })}>
             <rect x={x} y={y - height / 2} width={width} height={height} rx={8} />
             <text x={x + 11} y={y - 3}>
-              {names[block]} {block === 0 ? "genesis" : ownerName(run.world, run.blocks[block].miner ?? "")}
+              {names[block]} {block === genesis ? "genesis" : ownerName(run.world, run.blocks[block].miner ?? "")}
             </text>
             <text className="detail" x={x + 11} y={y + 13}>
               {describe(block)}

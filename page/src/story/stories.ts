@@ -5,7 +5,17 @@ import { ruleOf } from "../chain/rules";
 import { counted } from "../chain/texts";
 import { shortAmount } from "../amounts";
 import { type Moment, type Run } from "../moment";
-import type { Owner, Result, World } from "../protocol";
+import { genesis } from "../numbers";
+import type {
+  BlockNumber,
+  ByBlock,
+  EventOf,
+  Owner,
+  ParticipantNumber,
+  PaymentNumber,
+  Result,
+  World,
+} from "../protocol";
 
 export interface Story {
   title: string;
@@ -16,7 +26,7 @@ export interface Story {
 export interface Scene {
   run: Run;
   moment: Moment;
-  names: string[];
+  names: ByBlock<string>;
 }
 
 const words = ["no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
@@ -34,7 +44,7 @@ const nameOf = (world: World, who: Owner | null): string => (who === null ? "Som
 
 export function beforeTheFirstRound({ run }: Scene): Story {
   const { participants } = run.world;
-  const first = run.blocks[0].created.map((coin) => coin.amount);
+  const first = run.blocks[genesis].created.map((coin) => coin.amount);
   const isEqual = first.length === participants.length && first.every((amount) => amount === first[0]);
   return {
     title: `${capital(numberText(participants.length))} participants, one ledger`,
@@ -51,7 +61,7 @@ export function roundBegins(round: number): Story {
   };
 }
 
-export function paymentSpreads({ run }: Scene, number: number): Story {
+export function paymentSpreads({ run }: Scene, number: PaymentNumber): Story {
   const payment = run.payments[number];
   const { from, to } = payerAndPayee(run.world, payment);
   return {
@@ -62,7 +72,7 @@ export function paymentSpreads({ run }: Scene, number: number): Story {
   };
 }
 
-export function notPaid({ run }: Scene, who: number, detail: string): Story {
+export function notPaid({ run }: Scene, who: ParticipantNumber, detail: string): Story {
   return { title: `${nameOf(run.world, who)} cannot pay`, text: `${capital(detail)}.` };
 }
 
@@ -75,7 +85,7 @@ export function everyoneMines(): Story {
   };
 }
 
-export function blockSpreads({ run, names }: Scene, number: number): Story {
+export function blockSpreads({ run, names }: Scene, number: BlockNumber): Story {
   const { miner, payments, created } = run.blocks[number];
   const name = nameOf(run.world, miner);
   return {
@@ -86,7 +96,7 @@ export function blockSpreads({ run, names }: Scene, number: number): Story {
   };
 }
 
-export function keptSecret({ run, names }: Scene, number: number): Story {
+export function keptSecret({ run, names }: Scene, number: BlockNumber): Story {
   const name = nameOf(run.world, run.blocks[number].miner);
   return {
     title: `${name} keeps block ${names[number]} secret`,
@@ -94,7 +104,7 @@ export function keptSecret({ run, names }: Scene, number: number): Story {
   };
 }
 
-export function blocksCompete({ run, names }: Scene, heads: number[]): Story {
+export function blocksCompete({ run, names }: Scene, heads: BlockNumber[]): Story {
   const [one, other] = heads.slice(0, 2).sort((first, second) => first - second);
   const { height, previous, miner } = run.blocks[one];
   const rule = "The next block decides: the branch with more work wins, and the other";
@@ -114,17 +124,17 @@ export function blocksCompete({ run, names }: Scene, heads: number[]): Story {
   };
 }
 
-export function reorganisation({ run, names }: Scene, winner: number, loser: number): Story {
+export function reorganisation({ run, names }: Scene, winner: BlockNumber, loser: BlockNumber): Story {
   const { previous } = run.blocks[winner];
   return {
     title: `Block ${names[winner]} decides`,
     text:
-      `It builds on block ${names[previous ?? 0]}, so this branch has more work than the one with block ` +
+      `It builds on block ${names[previous ?? genesis]}, so this branch has more work than the one with block ` +
       `${names[loser]}. Whoever followed block ${names[loser]} changes to the longer branch. That is a reorganisation.`,
   };
 }
 
-export function allAgree({ run, names }: Scene, tip: number): Story {
+export function allAgree({ run, names }: Scene, tip: BlockNumber): Story {
   const { payments } = run.blocks[tip];
   const confirmed = payments.length === 1 ? "Its payment is" : `Its ${numberText(payments.length)} payments are`;
   return {
@@ -142,7 +152,7 @@ export function roundsOver(): Story {
   };
 }
 
-export function blockRefused({ run, names }: Scene, event: { who: number; block: number; rule: string }): Story {
+export function blockRefused({ run, names }: Scene, event: EventOf<"blockRefused">): Story {
   const rule = ruleOf(event.rule);
   const miner = nameOf(run.world, run.blocks[event.block].miner);
   return {
@@ -151,7 +161,7 @@ export function blockRefused({ run, names }: Scene, event: { who: number; block:
   };
 }
 
-export function paymentRefused({ run }: Scene, event: { who: number; payment: number; rule: string }): Story {
+export function paymentRefused({ run }: Scene, event: EventOf<"paymentRefused">): Story {
   const rule = ruleOf(event.rule);
   const { from } = payerAndPayee(run.world, run.payments[event.payment]);
   return {
@@ -160,7 +170,7 @@ export function paymentRefused({ run }: Scene, event: { who: number; payment: nu
   };
 }
 
-export function doubleSpend({ run }: Scene, who: number, payment: number): Story {
+export function doubleSpend({ run }: Scene, who: ParticipantNumber, payment: PaymentNumber): Story {
   const { from } = payerAndPayee(run.world, run.payments[payment]);
   return {
     title: `${from} spends a coin twice`,
@@ -170,7 +180,7 @@ export function doubleSpend({ run }: Scene, who: number, payment: number): Story
   };
 }
 
-export function crashed({ run }: Scene, who: number): Story {
+export function crashed({ run }: Scene, who: ParticipantNumber): Story {
   const name = nameOf(run.world, who);
   return {
     title: `${name} has stopped`,
@@ -178,7 +188,7 @@ export function crashed({ run }: Scene, who: number): Story {
   };
 }
 
-export function restarted({ run }: Scene, who: number): Story {
+export function restarted({ run }: Scene, who: ParticipantNumber): Story {
   const name = nameOf(run.world, who);
   return {
     title: `${name} is back`,

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Chooses what to say about a moment.
+import { genesis } from "../numbers";
+import type { BlockNumber } from "../protocol";
 import { headsAt } from "./heads";
 import * as stories from "./stories";
 import type { Scene, Story } from "./stories";
@@ -11,11 +13,12 @@ const patience = 1.5;
 const leastSecret = 0.5;
 const ordinary = new Set<Topic["kind"]>(["paid", "round", "notPaid"]);
 
-function atTheEnd({ run, moment }: Scene): Story | null {
+function atTheEnd(scene: Scene): Story | null {
+  const { run, moment } = scene;
   if (!run.isOver || moment.events < run.events.length) return null;
   if (run.failure) return { title: run.failure.what, text: run.failure.advice };
   if (run.result?.attack) return stories.attackEnded(run.result.attack);
-  return run.result ? stories.runEnded({ run, moment, names: [] }, run.result) : null;
+  return run.result ? stories.runEnded(scene, run.result) : null;
 }
 
 /** The attacker's last step, if nothing more important has happened since. */
@@ -26,14 +29,14 @@ function attackStep(scene: Scene, topic: Topic | undefined): Story | null {
 }
 
 /** Branches that compete, or the end of their competition. */
-function fork(scene: Scene, heads: number[]): Story | null {
+function fork(scene: Scene, heads: BlockNumber[]): Story | null {
   if (heads.length < 2) return null;
   const [best, next] = heads.map((head) => scene.run.blocks[head].height);
   if (best > next) return stories.reorganisation(scene, heads[0], heads[1]);
   return stories.blocksCompete(scene, heads.filter((head) => scene.run.blocks[head].height === best));
 }
 
-function found(scene: Scene, block: number, at: number, heads: number[]): Story {
+function found(scene: Scene, block: BlockNumber, at: number, heads: BlockNumber[]): Story {
   const { run, moment } = scene;
   const { miner } = run.blocks[block];
   const latest = Math.max(moment.at, at + leastSecret);
@@ -46,11 +49,11 @@ function found(scene: Scene, block: number, at: number, heads: number[]): Story 
 }
 
 /** Null if a running participant does not yet have the newest block. */
-function agreement(scene: Scene, heads: number[]): Story | null {
+function agreement(scene: Scene, heads: BlockNumber[]): Story | null {
   const { tips, running } = scene.moment;
   const { participants } = scene.run.world;
   const agree = tips.every((tip, who) => tip === heads[0] || !running[who] || participants[who].isAttacker);
-  return agree && heads[0] !== 0 ? stories.allAgree(scene, heads[0]) : null;
+  return agree && heads[0] !== genesis ? stories.allAgree(scene, heads[0]) : null;
 }
 
 /** Whether all payments have arrived, and the next thing that happens is a block. */
@@ -59,7 +62,7 @@ function isMining({ run, moment }: Scene): boolean {
   return next === undefined ? moment.at > run.events[moment.events - 1].at + 0.5 : next.kind === "mined";
 }
 
-function topical(scene: Scene, topic: Topic, heads: number[]): Story {
+function topical(scene: Scene, topic: Topic, heads: BlockNumber[]): Story {
   switch (topic.kind) {
     case "blockRefused":
       return stories.blockRefused(scene, topic);

@@ -1,27 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { Block, Event, World } from "../protocol";
+import { genesis } from "../numbers";
+import type { Block, BlockNumber, ByBlock, ByParticipant, Event, World } from "../protocol";
 import type { Run } from "../moment";
 
 /** Kinds of events that are worth a story. Tips only where a participant changes to another branch. */
-export type Topic = Extract<
-  Event,
-  {
-    kind:
-      | "round"
-      | "agreed"
-      | "roundsOver"
-      | "mined"
-      | "paid"
-      | "notPaid"
-      | "fault"
-      | "stopped"
-      | "started"
-      | "blockRefused"
-      | "paymentRefused"
-      | "doubleSpend"
-      | "tip";
-  }
->;
+export type Topic = Exclude<Event, { kind: "held" | "stale" | "connected" | "disconnected" | "peerDropped" }>;
 
 interface Found {
   topic: Topic;
@@ -31,7 +14,7 @@ interface Found {
 
 interface Search {
   scanned: number;
-  tips: number[];
+  tips: ByParticipant<BlockNumber>;
   found: Found[];
   /** Those that begin or end a partition. */
   partitions: Found[];
@@ -39,9 +22,9 @@ interface Search {
 
 const searches = new WeakMap<World, Search>();
 
-export function isAncestor(blocks: Block[], older: number, newer: number): boolean {
+export function isAncestor(blocks: ByBlock<Block>, older: BlockNumber, newer: BlockNumber): boolean {
   let block = newer;
-  while (blocks[block].height > blocks[older].height) block = blocks[block].previous ?? 0;
+  while (blocks[block].height > blocks[older].height) block = blocks[block].previous ?? genesis;
   return block === older;
 }
 
@@ -72,7 +55,7 @@ function topicOf(event: Event, search: Search, run: Run): Topic | null {
 function searched(run: Run): Search {
   const search = searches.get(run.world) ?? {
     scanned: 0,
-    tips: run.world.participants.map(() => 0),
+    tips: run.world.participants.map(() => genesis),
     found: [],
     partitions: [],
   };

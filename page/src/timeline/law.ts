@@ -3,6 +3,8 @@
 // seconds in which nothing moves. So time is stretched while messages travel, and shortened while none does.
 import type { Transfer } from "../protocol";
 
+export type Span = Pick<Transfer, "leaves" | "arrives">;
+
 /** Seconds on the screen that a transfer takes at least, at normal speed. */
 const leastFlight = 0.35;
 /** The run begins slowly, so that visitors can read who takes part. */
@@ -29,7 +31,7 @@ export class TimeLaw {
   private settled = { pieces: 1, transfers: 0 };
 
   /** Takes in the run's transfers, in order of leaving, up to the moment until which everything is known. */
-  extend(transfers: Transfer[], now: number): void {
+  extend(transfers: Span[], now: number): void {
     this.virtual.length = this.shown.length = this.settled.pieces;
     let next = this.settled.transfers;
     while (next < transfers.length && transfers[next].leaves < now) {

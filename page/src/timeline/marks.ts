@@ -3,6 +3,7 @@
 import { ownerName } from "../chain/owners";
 import { fatesOf, type Fate } from "../fates";
 import type { Run } from "../moment";
+import type { ByBlock } from "../protocol";
 
 export interface BlockMark {
   x: number;
@@ -34,7 +35,7 @@ function apart<Mark>(marks: Mark[], least: number, placeOf: (mark: Mark) => numb
   });
 }
 
-function blocksOf(run: Run, names: string[], placeOf: (at: number) => number): BlockMark[] {
+function blocksOf(run: Run, names: ByBlock<string>, placeOf: (at: number) => number): BlockMark[] {
   const fates = fatesOf(run);
   const lastLabel = { main: -Infinity, other: -Infinity };
   return run.blocks.flatMap(({ found, miner }, number) => {
@@ -49,7 +50,7 @@ function blocksOf(run: Run, names: string[], placeOf: (at: number) => number): B
   });
 }
 
-export function marksOf(run: Run, names: string[], width: number): Marks {
+export function marksOf(run: Run, names: ByBlock<string>, width: number): Marks {
   const placeOf = (at: number): number => (run.now > 0 ? (at / run.now) * width : 0);
   const marks: Marks = { payments: [], blocks: blocksOf(run, names, placeOf), faults: [], rounds: [] };
   for (const event of run.events) {

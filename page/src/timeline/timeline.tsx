@@ -3,6 +3,7 @@ import { memo, useEffect, useMemo, useRef, useState, type PointerEvent, type Rea
 import { timeText } from "../chain/texts";
 import type { Run } from "../moment";
 import type { Player } from "../player";
+import type { ByBlock } from "../protocol";
 import { marksOf, type BlockMark, type Marks } from "./marks";
 import "./timeline.css";
 
@@ -43,7 +44,7 @@ const AllMarks = memo(function AllMarks({ marks }: { marks: Marks }): ReactNode 
 });
 
 /** Everything that happened in the run. A click or a drag moves the play head. */
-export function Timeline({ run, names, player }: { run: Run; names: string[]; player: Player }): ReactNode {
+export function Timeline({ run, names, player }: { run: Run; names: ByBlock<string>; player: Player }): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const head = useRef<SVGGElement>(null);
   const done = useRef<SVGLineElement>(null);

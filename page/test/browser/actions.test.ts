@@ -2,15 +2,15 @@
 // What visitors do to a run.
 import assert from "node:assert/strict";
 import { blockNames, chainTo, type Run } from "../../src/moment";
-import type { Altered } from "../../src/protocol";
+import { blockNumber, genesis } from "../../src/numbers";
+import type { Altered, BlockNumber } from "../../src/protocol";
+import { alice, bob } from "../world";
 import { eventually, visits } from "./visit";
 
 const visit = visits();
-const alice = 0;
-const bob = 1;
 
 /** The blocks that all have in the end. */
-function mainChain(run: Run): number[] {
+function mainChain(run: Run): BlockNumber[] {
   const tip = run.events.findLast((event) => event.kind === "tip");
   assert.ok(tip?.kind === "tip");
   return chainTo(run.blocks, tip.block);
@@ -29,6 +29,7 @@ visit("a payment is made and confirmed", async (visitor) => {
     ({ inputs, outputs }) =>
       inputs[0].owner === alice && outputs.some(({ owner, amount }) => owner === bob && amount === 123_450_000),
   );
+  assert.ok(payment !== -1, "the payment is made");
   const chain = mainChain(run);
   const height = chain.findIndex((block) => run.blocks[block].payments.includes(payment));
   assert.ok(height > 0, "the payment is in a block");
@@ -43,12 +44,12 @@ visit("a payment is made and confirmed", async (visitor) => {
 
 /** When two participants follow blocks of which none builds on the other. */
 function firstFork(run: Run): number {
-  const tips = run.world.participants.map(() => 0);
-  const isOn = (block: number, tip: number): boolean => chainTo(run.blocks, tip).includes(block);
+  const tips = run.world.participants.map(() => genesis);
+  const isOn = (block: BlockNumber, tip: BlockNumber): boolean => chainTo(run.blocks, tip).includes(block);
   const fork = run.events.find((event) => {
     if (event.kind !== "tip") return false;
     tips[event.who] = event.block;
-    return tips.some((tip) => !isOn(tip, event.block) && !isOn(event.block, tip));
+    return Array.from(tips).some((tip) => !isOn(tip, event.block) && !isOn(event.block, tip));
   });
   assert.ok(fork, "two branches compete");
   return fork.at;
@@ -71,7 +72,7 @@ visit("a group that was cut off changes to the chain of the others when the netw
 
   const run = await visitor.run();
   const chain = new Set(mainChain(run));
-  const isStale = (block: number): boolean => !chain.has(block);
+  const isStale = (block: BlockNumber): boolean => !chain.has(block);
   const last = run.events.findLast((event) => event.kind === "tip" && isStale(event.block));
   assert.ok(last?.kind === "tip" && last.at >= fork);
   await visitor.seek(last.at);
@@ -98,7 +99,7 @@ visit("altering a payment makes all later blocks invalid", async (visitor) => {
   await page.getByRole("button", { name: /^Alter the payment/ }).first().click();
   await visitor.press("Alter it");
   const later = mainChain(run).length - 1;
-  const payment = run.blocks[1].payments[0];
+  const payment = run.blocks[blockNumber(1)].payments[0];
   for (const [title, effort] of [
     ["Change the payment", "payment"],
     ["Hide it in the header", "root"],

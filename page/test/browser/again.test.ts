@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Going back in a run, and showing it again.
 import assert from "node:assert/strict";
+import { participantNumber } from "../../src/numbers";
 import { eventually, visits, type Visitor } from "./visit";
 
 const visit = visits();
@@ -48,7 +49,8 @@ visit("a link restores scenario, seed, settings, actions, moment and view", asyn
   const { world, events } = await visitor.run();
   assert.deepEqual([world.scenario, world.seed, world.participants.length], ["classroom", 7, 12]);
   assert.ok(events.some((event) => event.kind === "mined" && event.who === 3));
-  await page.getByRole("heading", { name: new RegExp(`^${world.participants[11].name} has`) }).waitFor();
+  const last = world.participants[participantNumber(11)];
+  await page.getByRole("heading", { name: new RegExp(`^${last.name} has`) }).waitFor();
 
   // What the visitor does next is in the address, too.
   await visitor.press("Network");

@@ -1,12 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 // A run with very many participants, made without the program: what counts is only how fast the page shows it.
-import type { Block, Event, Part, Transfer } from "../../src/protocol";
+import { blockNumber, numbered, participantNumber } from "../../src/numbers";
+import type { Block, Event, Link, Part, ParticipantNumber, Transfer } from "../../src/protocol";
 
 const side = 100;
 const participants = side * side;
 const seconds = 30;
 export const secondsBetweenBlocks = 3;
 const hop = 0.04;
+const everybody = Array.from({ length: participants }, (_, index) => participantNumber(index));
+const miner = everybody[0];
 
 const placeOf = (who: number): { x: number; y: number } => ({
   x: ((who % side) + 0.4 * Math.sin(who)) / side,
@@ -14,22 +17,20 @@ const placeOf = (who: number): { x: number; y: number } => ({
 });
 
 /** Each participant has links to four others nearby. */
-function links(): [number, number][] {
+function links(): Link[] {
   const steps = [1, side, side + 1, side - 1];
-  return Array.from({ length: participants }, (_, who) =>
-    steps.map((step): [number, number] => [who, (who + step) % participants]),
-  ).flat();
+  return everybody.flatMap((who) => steps.map((step): Link => [who, everybody[(who + step) % participants]]));
 }
 
 function block(number: number): Block {
   const text = number.toString(16).padStart(64, "0");
   return {
     hash: text,
-    previous: number === 0 ? null : number - 1,
+    previous: number === 0 ? null : blockNumber(number - 1),
     height: number,
-    miner: number === 0 ? null : 0,
+    miner: number === 0 ? null : miner,
     found: number === 0 ? null : number * secondsBetweenBlocks,
-    created: [{ owner: 0, amount: 1_000_000_000 }],
+    created: [{ owner: miner, amount: 1_000_000_000 }],
     fees: 0,
     payments: [],
     bytes: 200,
@@ -40,16 +41,16 @@ function block(number: number): Block {
 
 /** Blocks go from row to row, so that about a thousand are on their way at any time. */
 export function largeRun(): Part {
-  const events: Event[] = Array.from({ length: participants }, (_, who) => ({ at: 0, kind: "started", who }));
+  const events: Event[] = everybody.map((who) => ({ at: 0, kind: "started", who }));
   events.push(...links().map(([who, other]): Event => ({ at: 0, kind: "connected", who, other })));
   const blocks = Array.from({ length: Math.floor(seconds / secondsBetweenBlocks) }, (_, number) => block(number));
   const transfers: Transfer[] = [];
-  for (let number = 1; number < blocks.length; number += 1) {
+  for (let number = blockNumber(1); number < blocks.length; number = blockNumber(number + 1)) {
     const found = number * secondsBetweenBlocks;
-    events.push({ at: found, kind: "mined", who: 0, block: number });
-    for (let who = 0; who < participants; who += 1) {
+    events.push({ at: found, kind: "mined", who: miner, block: number });
+    for (const who of everybody) {
       const arrives = found + Math.floor(who / side) * (hop / 2) + hop * 5;
-      const from = who < side ? 0 : who - side;
+      const from = who < side ? miner : everybody[who - side];
       if (who > 0) transfers.push({ from, to: who, leaves: arrives - hop * 5, arrives, what: "block", number });
       events.push({ at: arrives, kind: "tip", who, block: number, removed: [], added: [] });
     }
@@ -59,7 +60,7 @@ export function largeRun(): Part {
       scenario: "ten thousand",
       description: "",
       seed: 1,
-      participants: Array.from({ length: participants }, (_, who) => ({
+      participants: numbered<ParticipantNumber, ParticipantNumber>(everybody).map((who) => ({
         name: `${who}`,
         ...placeOf(who),
         hashShare: 1 / participants,

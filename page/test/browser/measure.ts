@@ -3,6 +3,7 @@
 // what else it does.
 import assert from "node:assert/strict";
 import type { Page } from "playwright-core";
+import { blockNumber } from "../../src/numbers";
 import { largeRun, secondsBetweenBlocks } from "./large_run";
 import { Program } from "./program";
 import { eventually, openBrowser, Visitor } from "./visit";
@@ -59,7 +60,7 @@ try {
   const { bytes, milliseconds } = await firstLoad(visitor);
   console.log(`first load: ${bytes} bytes (fewer than ${mostBytes})`);
   console.log(`usable after ${milliseconds.toFixed(0)} ms (1000)`);
-  const firstBlock = (await visitor.run()).blocks[1].found ?? 0;
+  const firstBlock = (await visitor.run()).blocks[blockNumber(1)].found ?? 0;
   console.log(`ten participants: ${(await frameRate(visitor, firstBlock)).toFixed(0)} frames a second (60)`);
   await showLargeRun(visitor.page);
   console.log(`10,000 participants: ${(await frameRate(visitor, secondsBetweenBlocks)).toFixed(0)} frames a second (30)`);

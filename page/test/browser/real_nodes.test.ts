@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page of real nodes, each a process of this machine.
 import assert from "node:assert/strict";
+import { paymentNumber } from "../../src/numbers";
 import type { Part } from "../../src/protocol";
 import { eventually, visits } from "./visit";
 
@@ -18,7 +19,7 @@ visit("a payment between real nodes is made and confirmed", async (visitor) => {
   const block = await eventually(async () => {
     const { payments, blocks } = await program.ask<Part>("api/run?run=1");
     const payment = payments.findIndex(({ outputs }) => outputs.some((coin) => coin.amount === amount));
-    const found = blocks.find((one) => one.payments.includes(payment));
+    const found = blocks.find((one) => one.payments.includes(paymentNumber(payment)));
     assert.ok(found, "the payment is in a block");
     return found;
   });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import assert from "node:assert/strict";
 import type { Run } from "../../src/moment";
+import type { PaymentNumber } from "../../src/protocol";
 import { eventually, visits, type Visitor } from "./visit";
 
 const visit = visits();
@@ -46,8 +47,8 @@ visit("the run plays to its end, where all that is shown equals what the program
   );
 
   await visitor.press("Chain");
-  for (const [number, block] of run.blocks.entries()) {
-    if (number === 0) continue;
+  for (const block of run.blocks) {
+    if (block.previous === null) continue;
     await page.getByRole("searchbox").fill(block.hash);
     await page.keyboard.press("Enter");
     await page.locator(`code[title="${block.hash}"]`).first().waitFor();
@@ -59,7 +60,7 @@ visit("the run plays to its end, where all that is shown equals what the program
   }
 });
 
-function paidToOthers(run: Run, payment: number): number {
+function paidToOthers(run: Run, payment: PaymentNumber): number {
   const { inputs, outputs } = run.payments[payment];
   return outputs.reduce((sum, { owner, amount }) => (owner === inputs[0].owner ? sum : sum + amount), 0);
 }

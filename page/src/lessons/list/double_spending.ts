@@ -1,16 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { Run } from "../../moment";
+import type { BlockNumber, EventOf, PaymentNumber } from "../../protocol";
 import { confirmationOf, firstOf, nameOf, paymentText } from "../facts";
 import { classroom, lesson } from "../lesson";
 
 const choice = classroom(1, "attack.kind=double-spend");
 
 /** The first two payments of one coin that somebody saw. */
-const rivals = (run: Run): { payment: number; refused: number; at: number; who: number } | undefined =>
-  firstOf(run, "doubleSpend");
+const rivals = (run: Run): EventOf<"doubleSpend"> | undefined => firstOf(run, "doubleSpend");
 
 /** The one of the two that gets into the chain. */
-function winnerOf(run: Run): { payment: number; block: number; at: number } | undefined {
+function winnerOf(run: Run): { payment: PaymentNumber; block: BlockNumber; at: number } | undefined {
   const both = rivals(run);
   if (!both) return undefined;
   for (const payment of [both.payment, both.refused]) {

@@ -1,12 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 import { blockNames, type Run } from "../../moment";
+import type { ByBlock } from "../../protocol";
 import { type Fork, firstFork, firstRound, nameOf } from "../facts";
 import { classroom, lesson } from "../lesson";
 
 /** With this seed two blocks compete. */
 const choice = classroom(1);
 
-function withFork(run: Run, other: string, text: (fork: Fork, names: string[]) => string): string {
+function withFork(run: Run, other: string, text: (fork: Fork, names: ByBlock<string>) => string): string {
   const found = firstFork(run);
   return found ? text(found, blockNames(run.blocks)) : other;
 }
@@ -57,7 +58,7 @@ export const fork = lesson("A fork", "Why two valid blocks can compete, and how 
       label: "Go to the start, with Alice chosen",
       choice,
       view: "network",
-      find: firstRound(0),
+      find: firstRound,
     },
     task:
       "Choose “a minute”, open “Cut off a group”, choose Alice, Bob, Carol, Grace and Heidi, and cut them off. Play " +

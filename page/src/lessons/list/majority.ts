@@ -1,15 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import { fatesOf } from "../../fates";
 import type { Run } from "../../moment";
+import { genesis } from "../../numbers";
+import type { BlockNumber } from "../../protocol";
 import { firstOf } from "../facts";
 import { classroom, lesson } from "../lesson";
 
 const choice = classroom(1, "attack.kind=majority");
 
 /** When the attacker's secret branch first makes somebody leave a block, and which one. */
-function takeover(run: Run): { at: number; loser: number } | undefined {
+function takeover(run: Run): { at: number; loser: BlockNumber } | undefined {
   const fates = fatesOf(run);
-  const tips = run.world.participants.map(() => 0);
+  const tips = run.world.participants.map(() => genesis);
   for (const event of run.events) {
     if (event.kind !== "tip") continue;
     const before = tips[event.who];

@@ -55,7 +55,7 @@ export const mining = lesson("Mining", "Why blocks take work, who gets new money
       label: "Go to the start",
       choice,
       view: "network",
-      find: firstRound(0),
+      find: firstRound,
     },
     task: "Choose a participant and press “Mine a block”. Note how long it takes. Take it back, and try another one.",
     lookFor: "The time from your click to the new block.",

@@ -2,16 +2,17 @@
 import { partsOf } from "../../chain/owners";
 import { delayText } from "../../chain/texts";
 import type { Run } from "../../moment";
+import { paymentNumber } from "../../numbers";
+import type { PaymentNumber } from "../../protocol";
 import { confirmationOf, firstOf, firstRound, lastToGet, nameOf, paymentText } from "../facts";
 import { classroom, lesson } from "../lesson";
 
 /** With this seed there is no fork. */
 const choice = classroom(5);
-const alice = 0;
 
-const firstPayment = (run: Run): number => firstOf(run, "paid")?.payment ?? 0;
+const firstPayment = (run: Run): PaymentNumber => firstOf(run, "paid")?.payment ?? paymentNumber(0);
 
-function payeeOf(run: Run, payment: number): string {
+function payeeOf(run: Run, payment: PaymentNumber): string {
   const payee = partsOf(run.payments[payment]).paid[0]?.owner;
   return typeof payee === "number" ? nameOf(run, payee) : "the payee";
 }
@@ -88,7 +89,7 @@ export const payment = lesson(
         label: "Go to the start, with Alice chosen",
         choice,
         view: "network",
-        find: firstRound(alice),
+        find: firstRound,
       },
       task: "Press “Crash Alice”, and play. Alice is back after 15 seconds.",
       lookFor: "Grace and Heidi. Do payments from the right side reach them?",
