@@ -149,7 +149,7 @@ Outcome<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
         options.listen_at = default_listening(options.parameters);
     const auto connect = addresses(flags.connect);
     if (!connect) return unexpected{connect.error()};
-    options.call = *connect;
+    options.dial = *connect;
     if (flags.advertise.empty()) return {};
     const auto advertised = address(flags.advertise);
     if (!advertised) return unexpected{advertised.error()};

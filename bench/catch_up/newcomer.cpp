@@ -57,8 +57,8 @@ Cost cost_to_catch_up(const LongChain& chain) {
     Watcher watcher{chain.blocks.size()};
     node->add_listener(watcher);
     const Stopwatch watch;
-    node->keep_calling(staller.address());
-    node->keep_calling(liar.address());
+    node->keep_dialling(staller.address());
+    node->keep_dialling(liar.address());
     while (!watcher.is_at_end()) {
         loop.run_one_for(std::chrono::milliseconds(100));
         CHECK(watch.cost().seconds < patience_seconds, "a node catches up in the end");

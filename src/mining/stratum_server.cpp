@@ -97,8 +97,8 @@ asio::awaitable<void> StratumServer::State::accept(Tcp::acceptor& acceptor) {
             co_await timer.async_wait(as_result);
         } else if (clients.size() < options.clients_max) {
             net::spawn(loop.get_executor(),
-                       [self = shared_from_this(), caller = std::move(socket)]() mutable {
-                           return self->serve(std::move(caller));
+                       [self = shared_from_this(), accepted = std::move(socket)]() mutable {
+                           return self->serve(std::move(accepted));
                        });
         }
     }

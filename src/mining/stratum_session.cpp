@@ -107,12 +107,12 @@ StratumSession::Reply StratumSession::answer(std::string_view line) {
     }
     if (request->method == "mining.submit") return submit(*request);
     const bool was_ready = is_ready();
-    std::string text = answer_call(*request);
+    std::string text = answer_request(*request);
     if (!was_ready && is_ready()) text += job(context_.works.current(), true);
     return {.text = std::move(text)};
 }
 
-std::string StratumSession::answer_call(const StratumRequest& request) {
+std::string StratumSession::answer_request(const StratumRequest& request) {
     if (request.method == "mining.subscribe") return subscribe(request);
     if (request.method == "mining.authorize") return authorize(request);
     if (request.method == "mining.configure")

@@ -41,7 +41,7 @@ public:
     }
 
 private:
-    [[nodiscard]] std::string answer_call(const StratumRequest& request);
+    [[nodiscard]] std::string answer_request(const StratumRequest& request);
     [[nodiscard]] std::string subscribe(const StratumRequest& request);
     [[nodiscard]] std::string authorize(const StratumRequest& request);
     [[nodiscard]] Reply submit(const StratumRequest& request);

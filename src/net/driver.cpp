@@ -21,7 +21,7 @@ namespace {
 /// Longest time for which changes may stay unwritten during the initial download.
 constexpr Duration unsynced_time_max = seconds(1);
 
-/// Memory of blocks and coins that calls may read from the store before unused facts are forgotten.
+/// Memory of blocks and coins that requests may read before unused facts are forgotten.
 constexpr std::size_t loaded_bytes_max = forgetting_bytes_min / 4;
 /// Memory of a coin whose transaction is not in memory (chain/coin_table.hpp).
 constexpr std::size_t loaded_coin_bytes = 120;
@@ -181,7 +181,7 @@ void Driver::end_record() {
 }
 
 /// Forgets unused facts if there are many. The participant does so only after an event, and any
-/// number of calls may come before the next one.
+/// number of requests may come before the next one.
 void Driver::make_room() {
     CHECK(!handling_, "facts are added between two events");
     if (loaded_bytes_ < loaded_bytes_max && !participant().is_forgetting_due()) return;

@@ -80,7 +80,7 @@ public:
     }
 
     // These add facts to the archive that others than the participant need; see RunningNode. Each
-    // may first forget the facts of earlier calls.
+    // may first forget the facts of earlier requests.
     void load(BlockIndex block);
     TransactionIndex add_transaction(Transaction transaction);
     std::optional<CoinIndex> find_coin(const OutPoint& outpoint);
@@ -155,7 +155,7 @@ private:
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;
     bool will_flush_ = false;
-    /// Memory of the blocks and coins that calls have read since `make_room` last forgot.
+    /// Memory of the blocks and coins that requests have read since `make_room` last forgot.
     std::size_t loaded_bytes_ = 0;
 
     std::optional<ReadAhead> read_ahead_;

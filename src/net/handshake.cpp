@@ -30,13 +30,13 @@ void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
 
 }  // namespace
 
-Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool called, Duration limit) {
+Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbound, Duration limit) {
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay{true}, ignored);
     socket.set_option(tcp::socket::keep_alive{true}, ignored);
     bound_unsent_bytes(socket);
     TlsStream stream = context.stream(std::move(socket));
-    const auto role = called ? TlsStream::client : TlsStream::server;
+    const auto role = outbound ? TlsStream::client : TlsStream::server;
     {
         const Deadline deadline{stream.next_layer(), limit};
         const auto [failure] = co_await stream.async_handshake(role, as_tuple(use_awaitable));
@@ -48,7 +48,7 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool called
     co_return OpenStream{.stream = std::move(stream), .identity = *identity};
 }
 
-Task<Handshake> call(TlsContext& context, tcp::endpoint endpoint, Duration connect_limit,
+Task<Handshake> dial(TlsContext& context, tcp::endpoint endpoint, Duration connect_limit,
                      Duration handshake_limit) {
     tcp::socket socket{co_await boost::asio::this_coro::executor};
     {

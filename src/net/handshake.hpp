@@ -19,13 +19,13 @@ struct OpenStream {
 /// the peer sent.
 using Handshake = Result<OpenStream, std::string>;
 
-/// Performs the handshake on a connected socket. `called` is true on the side that opened the
+/// Performs the handshake on a connected socket. `outbound` is true on the side that opened the
 /// connection. The context must outlive the stream.
 [[nodiscard]] Task<Handshake> shake_hands(TlsContext& context, boost::asio::ip::tcp::socket socket,
-                                          bool called, Duration limit);
+                                          bool outbound, Duration limit);
 
 /// Connects to an address and performs the handshake, each within its time limit.
-[[nodiscard]] Task<Handshake> call(TlsContext& context, boost::asio::ip::tcp::endpoint endpoint,
+[[nodiscard]] Task<Handshake> dial(TlsContext& context, boost::asio::ip::tcp::endpoint endpoint,
                                    Duration connect_limit, Duration handshake_limit);
 
 }  // namespace bezant::net

@@ -78,8 +78,8 @@ void Network::close() {
     for (const auto& leaving : leaving_)
         if (const auto connection = leaving.lock()) connection->close();
     leaving_.clear();
-    for (const auto& [address, redial] : called_) redial->timer.cancel();
-    called_.clear();
+    for (const auto& [address, redial] : redials_) redial->timer.cancel();
+    redials_.clear();
 }
 
 Task<> Network::accept_all(std::shared_ptr<Acceptor> acceptor) {
@@ -98,7 +98,7 @@ Task<> Network::accept_all(std::shared_ptr<Acceptor> acceptor) {
 }
 
 void Network::admit(Socket socket, const NetworkAddress& from) {
-    const std::string_view reason = reason_to_refuse_caller(from);
+    const std::string_view reason = reason_to_refuse_inbound(from);
     if (!reason.empty()) return hooks_.refused(from, reason);
     greeting_.push_back(from);
     // The socket is passed by value, so that it lives in the coroutine's frame.
@@ -107,17 +107,17 @@ void Network::admit(Socket socket, const NetworkAddress& from) {
     });
 }
 
-std::string_view Network::reason_to_refuse_caller(const NetworkAddress& from) const {
+std::string_view Network::reason_to_refuse_inbound(const NetworkAddress& from) const {
     if (!hooks_.admits(from.host)) return "its host is banned";
-    Callers callers{.greeting = greeting_, .connected = {}};
+    InboundAddresses inbound{.greeting = greeting_, .connected = {}};
     for (const auto& [peer, connection] : connections_) {
         const PeerReport& about = connection->about();
-        if (!about.outbound) callers.connected.push_back(about.address);
+        if (!about.outbound) inbound.connected.push_back(about.address);
     }
     for (const auto& leaving : leaving_)
         if (const auto connection = leaving.lock())
-            callers.connected.push_back(connection->about().address);
-    return reason_to_refuse(from, callers, limits_.callers);
+            inbound.connected.push_back(connection->about().address);
+    return reason_to_refuse(from, inbound, limits_.inbound);
 }
 
 Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
@@ -132,61 +132,61 @@ Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
 }
 
 void Network::dial(const NetworkAddress& address) {
-    run([this, address] { return dial_once(address); });
+    run([this, address] { return dial_and_report(address); });
 }
 
-Task<> Network::dial_once(NetworkAddress address) {
+Task<> Network::dial_and_report(NetworkAddress address) {
     const auto open = lifetime_.watch();
-    const auto peer = co_await try_to_call(address);
+    const auto peer = co_await try_to_dial(address);
     if (*open && !peer) events_.dial_failed(address);
 }
 
-Task<std::optional<PeerId>> Network::try_to_call(NetworkAddress address) {
+Task<std::optional<PeerId>> Network::try_to_dial(NetworkAddress address) {
     const auto open = lifetime_.watch();
     if (!hooks_.admits(address.host)) {
         hooks_.refused(address, "its host is banned");
         co_return std::nullopt;
     }
-    auto called = co_await call(tls_, endpoint_of(address), limits_.connect_time_max,
+    auto dialled = co_await net::dial(tls_, endpoint_of(address), limits_.connect_time_max,
                                 limits_.handshake_time_max);
     if (!*open) co_return std::nullopt;
-    if (called) co_return add(*std::move(called), address, true);
-    hooks_.refused(address, called.error());
+    if (dialled) co_return add(*std::move(dialled), address, true);
+    hooks_.refused(address, dialled.error());
     co_return std::nullopt;
 }
 
-void Network::keep_calling(const NetworkAddress& address) {
-    const auto [place, added] = called_.try_emplace(address);
+void Network::keep_dialling(const NetworkAddress& address) {
+    const auto [place, added] = redials_.try_emplace(address);
     if (!added) return;
     place->second = std::make_shared<Redial>(executor_, address);
-    run([this, redial = place->second] { return call_again(redial); });
+    run([this, redial = place->second] { return dial_again(redial); });
 }
 
-void Network::call_once(const NetworkAddress& address) {
-    run([this, address]() -> Task<> { (void)co_await try_to_call(address); });
+void Network::dial_once(const NetworkAddress& address) {
+    run([this, address]() -> Task<> { (void)co_await try_to_dial(address); });
 }
 
-bool Network::stop_calling(const NetworkAddress& address) {
-    const auto found = called_.find(address);
-    if (found == called_.end()) return false;
+bool Network::stop_dialling(const NetworkAddress& address) {
+    const auto found = redials_.find(address);
+    if (found == redials_.end()) return false;
     found->second->is_over = true;
     found->second->timer.cancel();
-    called_.erase(found);
+    redials_.erase(found);
     return true;
 }
 
-std::vector<NetworkAddress> Network::called() const {
+std::vector<NetworkAddress> Network::dialled() const {
     std::vector<NetworkAddress> addresses;
-    for (const auto& [address, redial] : called_) addresses.push_back(address);
+    for (const auto& [address, redial] : redials_) addresses.push_back(address);
     return addresses;
 }
 
-Task<> Network::call_again(std::shared_ptr<Redial> redial) {
+Task<> Network::dial_again(std::shared_ptr<Redial> redial) {
     const auto open = lifetime_.watch();
     RedialPace pace{limits_.redial};
     while (!redial->is_over) {
         std::optional<Duration> stood;
-        redial->peer = co_await try_to_call(redial->address);
+        redial->peer = co_await try_to_dial(redial->address);
         if (!*open || redial->is_over) co_return;
         if (redial->peer && connections_.contains(*redial->peer)) {
             const auto began = std::chrono::steady_clock::now();
@@ -304,7 +304,7 @@ const PeerReport* Network::find(PeerId peer) const {
 void Network::forget(const Connection& connection, std::string_view why) {
     const PeerId peer = connection.about().id;
     connections_.erase(peer);
-    for (const auto& [address, redial] : called_) {
+    for (const auto& [address, redial] : redials_) {
         if (redial->peer == peer) redial->timer.cancel();
     }
     hooks_.closed(connection.about(), why);

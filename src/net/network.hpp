@@ -7,9 +7,9 @@
 #include <memory>
 #include <vector>
 
-#include "net/callers.hpp"
 #include "net/connection.hpp"
 #include "net/handshake.hpp"
+#include "net/inbound_limits.hpp"
 #include "net/lifetime.hpp"
 #include "net/peer_ports.hpp"
 #include "net/redial.hpp"
@@ -21,7 +21,7 @@ namespace bezant::net {
 /// Limits on the number of connections and on the time to establish one.
 struct NetworkLimits {
     ConnectionLimits connection{};
-    CallerLimits callers{};
+    InboundLimits inbound{};
     Duration connect_time_max = seconds(5);
     Duration handshake_time_max = seconds(10);
     RedialDelays redial{};
@@ -60,10 +60,10 @@ public:
     void dial(const NetworkAddress& address) override;
 
     // These carry out an operator's requests; see net/running_node.hpp.
-    void keep_calling(const NetworkAddress& address);
-    void call_once(const NetworkAddress& address);
-    bool stop_calling(const NetworkAddress& address);
-    [[nodiscard]] std::vector<NetworkAddress> called() const;
+    void keep_dialling(const NetworkAddress& address);
+    void dial_once(const NetworkAddress& address);
+    bool stop_dialling(const NetworkAddress& address);
+    [[nodiscard]] std::vector<NetworkAddress> dialled() const;
     /// Closes a connection and reports it as disconnected. Returns false if there is no such peer.
     bool close_connection(PeerId peer, std::string_view why);
     void close_connections_with(const Host& host, std::string_view why);
@@ -87,11 +87,11 @@ private:
     [[nodiscard]] Result<void, StartError> listen_at(const NetworkAddress& address);
     Task<> accept_all(std::shared_ptr<Acceptor> acceptor);
     void admit(Socket socket, const NetworkAddress& from);
-    [[nodiscard]] std::string_view reason_to_refuse_caller(const NetworkAddress& from) const;
+    [[nodiscard]] std::string_view reason_to_refuse_inbound(const NetworkAddress& from) const;
     Task<> accept_peer(Socket socket, NetworkAddress from);
-    Task<> dial_once(NetworkAddress address);
-    Task<> call_again(std::shared_ptr<Redial> redial);
-    Task<std::optional<PeerId>> try_to_call(NetworkAddress address);
+    Task<> dial_and_report(NetworkAddress address);
+    Task<> dial_again(std::shared_ptr<Redial> redial);
+    Task<std::optional<PeerId>> try_to_dial(NetworkAddress address);
 
     std::optional<PeerId> add(OpenStream stream, const NetworkAddress& address, bool outbound);
     void evict(const std::shared_ptr<Connection>& connection);
@@ -110,7 +110,7 @@ private:
     Hooks hooks_;
     std::vector<std::shared_ptr<Acceptor>> acceptors_;
     std::map<PeerId, std::shared_ptr<Connection>> connections_;
-    std::map<NetworkAddress, std::shared_ptr<Redial>> called_;
+    std::map<NetworkAddress, std::shared_ptr<Redial>> redials_;
     std::vector<std::weak_ptr<Connection>> leaving_;  ///< being evicted
     std::uint32_t next_peer_ = 1;
     std::vector<NetworkAddress> greeting_;  ///< inbound connections in their handshake

@@ -28,7 +28,7 @@ NetworkLimits limits_for(const NodeOptions& options) {
     // Connections beyond the participant's slots are peers for which it has not decided yet whom to
     // evict, and peers that are leaving. There must be more of them than one network group may
     // have, so that no group can keep others out.
-    limits.callers.inbound_max = options.participant.inbound_slots + limits.callers.handshakes_max;
+    limits.inbound.inbound_max = options.participant.inbound_slots + limits.inbound.handshakes_max;
     return limits;
 }
 
@@ -124,7 +124,7 @@ Result<void, StartError> Node::begin(const NodeOptions& options) {
         wallet_ = *std::move(wallet);
     }
     driver_->begin(*network_);
-    for (const NetworkAddress& address : options.call) network_->keep_calling(address);
+    for (const NetworkAddress& address : options.dial) network_->keep_dialling(address);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
     save_again_later();
     return {};
@@ -177,10 +177,10 @@ const storage::LedgerIndex* Node::index() {
     return index_ ? &index_->ledger_index() : nullptr;
 }
 
-void Node::keep_calling(const NetworkAddress& address) { network_->keep_calling(address); }
-void Node::call_once(const NetworkAddress& address) { network_->call_once(address); }
-bool Node::stop_calling(const NetworkAddress& address) { return network_->stop_calling(address); }
-std::vector<NetworkAddress> Node::called() const { return network_->called(); }
+void Node::keep_dialling(const NetworkAddress& address) { network_->keep_dialling(address); }
+void Node::dial_once(const NetworkAddress& address) { network_->dial_once(address); }
+bool Node::stop_dialling(const NetworkAddress& address) { return network_->stop_dialling(address); }
+std::vector<NetworkAddress> Node::dialled() const { return network_->dialled(); }
 
 bool Node::disconnect(PeerId peer) {
     return network_->close_connection(peer, "closed by the operator");

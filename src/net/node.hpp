@@ -26,7 +26,7 @@ struct NodeOptions {
     std::string version;           ///< of the program
     std::filesystem::path folder;  ///< created if it does not exist
     std::vector<NetworkAddress> listen_at;
-    std::vector<NetworkAddress> call;  ///< addresses to which connections are kept up
+    std::vector<NetworkAddress> dial;  ///< addresses to which connections are kept up
     std::optional<std::vector<PublicKey>> allowed_peers;  ///< by default all peers are allowed
     ParticipantOptions participant{};
     NetworkLimits limits{};
@@ -77,10 +77,10 @@ public:
     void handle(const Event& event) override { driver_->handle(event); }
 
     [[nodiscard]] std::vector<PeerReport> peers() const override { return network_->peers(); }
-    void keep_calling(const NetworkAddress& address) override;
-    void call_once(const NetworkAddress& address) override;
-    bool stop_calling(const NetworkAddress& address) override;
-    [[nodiscard]] std::vector<NetworkAddress> called() const override;
+    void keep_dialling(const NetworkAddress& address) override;
+    void dial_once(const NetworkAddress& address) override;
+    bool stop_dialling(const NetworkAddress& address) override;
+    [[nodiscard]] std::vector<NetworkAddress> dialled() const override;
     bool disconnect(PeerId peer) override;
 
     [[nodiscard]] std::vector<BanReport> bans() const override;

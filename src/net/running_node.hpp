@@ -35,7 +35,7 @@ struct NodeAbout {
 /// A peer, as an operator sees it.
 struct PeerReport {
     PeerId id;
-    NetworkAddress address;  ///< the address that we called, or from which it called
+    NetworkAddress address;  ///< the address that we dialled, or from which it dialled
     bool outbound = false;   ///< we opened the connection
     PublicKey identity;      ///< the key that it has proved to own
     Time connected_at;
@@ -110,14 +110,14 @@ public:
     virtual void handle(const Event& event) = 0;
 
     [[nodiscard]] virtual std::vector<PeerReport> peers() const = 0;
-    /// Connects to this address now and whenever the connection is lost, until `stop_calling`.
-    virtual void keep_calling(const NetworkAddress& address) = 0;
+    /// Connects to this address now and whenever the connection is lost, until `stop_dialling`.
+    virtual void keep_dialling(const NetworkAddress& address) = 0;
     /// Tries once to connect to this address.
-    virtual void call_once(const NetworkAddress& address) = 0;
-    /// Returns false if the address was not being called.
-    virtual bool stop_calling(const NetworkAddress& address) = 0;
-    /// The addresses that `keep_calling` was given.
-    [[nodiscard]] virtual std::vector<NetworkAddress> called() const = 0;
+    virtual void dial_once(const NetworkAddress& address) = 0;
+    /// Returns false if the address was not being dialled.
+    virtual bool stop_dialling(const NetworkAddress& address) = 0;
+    /// The addresses that `keep_dialling` was given.
+    [[nodiscard]] virtual std::vector<NetworkAddress> dialled() const = 0;
     /// Returns false if there is no such peer.
     virtual bool disconnect(PeerId peer) = 0;
 

@@ -148,7 +148,7 @@ public:
     virtual void stop_mining() = 0;
     virtual void charge(Verification work) = 0;
     virtual void notice(const Notice& notice) = 0;
-    /// Calls this address. Exactly one of two events follows: PeerConnected with `outbound` and
+    /// Dials this address. Exactly one of two events follows: PeerConnected with `outbound` and
     /// this address, or DialFailed.
     virtual void dial(const NetworkAddress& address) = 0;
 };

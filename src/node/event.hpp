@@ -26,7 +26,7 @@ enum class TimerKind : std::uint8_t {
     ping,               ///< check whether a peer is alive
     refresh_template,   ///< update the payments and the time of the block being mined
     fee_floor,          ///< tell a peer the current fee floor of the pool
-    tend_peers,         ///< check whether to call more peers
+    tend_peers,         ///< check whether to dial more peers
     send_addresses,     ///< send the addresses gathered for a peer
 };
 
@@ -49,8 +49,8 @@ struct PayOrder {
 struct Started {};
 struct PeerConnected {
     PeerId peer;
-    bool outbound = false;  ///< this participant called the peer
-    /// The address that was dialled or that the peer called from. Without it, addresses from this
+    bool outbound = false;  ///< this participant dialled the peer
+    /// The address that was dialled or that the peer dialled from. Without it, addresses from this
     /// peer are ignored.
     std::optional<NetworkAddress> address{};
 };

@@ -55,11 +55,11 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
     }
 }
 
-/// Manages calls and the announcement of our own address, and sets the timer for the next time.
+/// Manages dials and the announcement of our own address, and sets the timer for the next time.
 void tend_peers(Turn& turn) {
     const ParticipantOptions& options = turn.self.options;
     if (options.outbound_slots == 0 && !options.advertised_address) return;
-    tend_calls(turn);
+    tend_dials(turn);
     announce_own_address(turn);
     turn.effects.set_timer({.kind = TimerKind::tend_peers, .peer = {}},
                            turn.now + options.dial_interval);
@@ -67,7 +67,7 @@ void tend_peers(Turn& turn) {
 
 ConnectionPurpose purpose_of(Turn& turn, const PeerConnected& event) {
     if (!event.outbound) return ConnectionPurpose::inbound;
-    return event.address ? take_answered_call(turn, *event.address) : ConnectionPurpose::ordered;
+    return event.address ? take_answered_dial(turn, *event.address) : ConnectionPurpose::ordered;
 }
 
 Peer& add_peer(Turn& turn, const PeerConnected& event) {
@@ -131,7 +131,7 @@ void on_event(Turn& turn, const PaymentOrdered& event) { pay(turn, event.order);
 
 void on_event(Turn& turn, const PaymentSubmitted& event) { submit(turn, event.payment); }
 
-void on_event(Turn& turn, const DialFailed& event) { remove_failed_call(turn, event.address); }
+void on_event(Turn& turn, const DialFailed& event) { remove_failed_dial(turn, event.address); }
 
 // Each address counts as its own source, so that a user or a name service cannot fill the book.
 void on_event(Turn& turn, const AddressesGiven& event) {
@@ -140,7 +140,7 @@ void on_event(Turn& turn, const AddressesGiven& event) {
         const HeardAddress heard{.address = address, .heard_at = seconds_of(turn.now)};
         self.addresses.add(heard, address, Duration{}, turn.now, self.address_random);
     }
-    tend_calls(turn);
+    tend_dials(turn);
 }
 
 void on_event(Turn& turn, const BlockSubmitted& event) { submit_block(turn, *event.block); }

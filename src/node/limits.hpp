@@ -138,21 +138,21 @@ inline constexpr Duration block_age_spread_max = seconds(600);
 /// Blocks that a peer received late and announces now arrive closer together than this.
 inline constexpr Duration old_blocks_apart_min = seconds(60);
 
-/// Simultaneous calls that only test whether an address answers, beside those that fill outbound
+/// Simultaneous dials that only test whether an address answers, beside those that fill outbound
 /// slots.
 inline constexpr std::size_t feelers_max = 1;
-/// A called peer that has not sent its hello after this time is disconnected.
+/// A dialled peer that has not sent its hello after this time is disconnected.
 inline constexpr Duration hello_wait_max = seconds(60);
 /// How long an outbound peer may lack a block of our best chain before it is asked for its headers.
 /// If they do not show as much work, the peer is replaced. Bitcoin Core's CHAIN_SYNC_TIMEOUT.
 inline constexpr Duration chain_lag_max = seconds(1'200);
-/// Addresses drawn for a free slot before the call is postponed; Bitcoin Core's loop in
+/// Addresses drawn for a free slot before the dial is postponed; Bitcoin Core's loop in
 /// ThreadOpenConnections.
-inline constexpr std::size_t draws_per_call_max = 100;
-/// Peers whose addresses are kept to be called first after a restart; Bitcoin Core's
+inline constexpr std::size_t draws_per_dial_max = 100;
+/// Peers whose addresses are kept to be dialled first after a restart; Bitcoin Core's
 /// MAX_BLOCK_RELAY_ONLY_ANCHORS.
 inline constexpr std::size_t anchors_max = 2;
-/// Addresses of called peers that misbehaved, which are not called again. When there are more, the
+/// Addresses of dialled peers that misbehaved; they are not dialled again. When there are more, the
 /// oldest is forgotten.
 inline constexpr std::size_t shunned_addresses_max = 1'000;
 

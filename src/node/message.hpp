@@ -32,7 +32,7 @@ struct Hello {
 
     std::uint32_t version = protocol_version;
     BlockHash genesis;
-    std::uint64_t nonce = 0;  ///< random; a participant that receives its own has called itself
+    std::uint64_t nonce = 0;  ///< random; a participant that receives its own has dialled itself
     Height height;
 
     friend bool operator==(const Hello&, const Hello&) = default;
@@ -257,7 +257,7 @@ struct FeeFloor {
     friend bool operator==(const FeeFloor&, const FeeFloor&) = default;
 };
 
-/// Requests addresses of participants. Only the side that called may ask, once a connection.
+/// Requests addresses of participants. Only the side that dialled may ask, once a connection.
 struct GetAddresses {
     static constexpr MessageKind kind = MessageKind::get_addresses;
 

@@ -65,12 +65,12 @@ struct ParticipantOptions {
     // Outbound and inbound connections (node/peers/outbound.hpp, node/peers/inbound.hpp).
     /// Connections that the participant makes by itself; 0: the driver makes all of them.
     std::size_t outbound_slots = 0;
-    std::size_t inbound_slots = peers_max;  ///< a further caller is refused, or another one evicted
+    std::size_t inbound_slots = peers_max;  ///< a further peer is refused, or another one evicted
     Duration dial_interval = seconds(5);    ///< how often free slots are filled; not 0
-    Duration feeler_interval = seconds(120);  ///< mean time between calls that only test an address
+    Duration feeler_interval = seconds(120);  ///< mean time between dials that only test an address
 
     // Exchange of addresses (node/addresses/address_book.hpp, node/addresses/address_exchange.hpp).
-    std::optional<NetworkAddress> advertised_address{};  ///< where others can call this participant
+    std::optional<NetworkAddress> advertised_address{};  ///< where others can dial this participant
     AddressRealm address_realm = AddressRealm::internet;
     AddressBookLimits address_book{};
     Duration address_interval = seconds(30);  ///< mean delay that gathers addresses for a peer
@@ -145,7 +145,7 @@ public:
     /// largest coins.
     [[nodiscard]] Amount spendable(Amount enough) const;
     [[nodiscard]] const PublicKey& public_key() const;
-    /// The known addresses and the peers to call first, to be kept over restarts
+    /// The known addresses and the peers to dial first, to be kept over restarts
     /// (node/addresses/address_book_codec.hpp).
     [[nodiscard]] const AddressBook& addresses() const;
     [[nodiscard]] std::vector<NetworkAddress> anchors() const;

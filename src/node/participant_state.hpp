@@ -60,7 +60,7 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     PaymentRelay relay;
 
     ParticipantOptions options;
-    /// Sent in every hello. A participant that receives its own nonce has called itself.
+    /// Sent in every hello. A participant that receives its own nonce has dialled itself.
     std::uint64_t hello_nonce = 0;
 
     alignas(cache_line_bytes) LocalChain chain;

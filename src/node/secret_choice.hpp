@@ -11,7 +11,7 @@ namespace bezant {
 
 enum class SecretPurpose : std::uint8_t {
     random_choices,  ///< seed of the draws about addresses
-    kept_group,      ///< which groups of callers are protected from eviction
+    kept_group,      ///< which groups of inbound peers are protected from eviction
     address_relay,   ///< which peers are told of an address today
     shown_numbers,   ///< nonces that strangers see
 };

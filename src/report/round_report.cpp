@@ -199,7 +199,7 @@ void RoundReport::print_refusals() {
     for (const Refusals& refusal : refused_) {
         out_ << wrapped(
             style_, "  Refused  ",
-            fmt::format("{} refused a block: {}", people_.named(sim::called(refusal.by)),
+            fmt::format("{} refused a block: {}", people_.named(sim::named(refusal.by)),
                         sim::shortened(refusal.reason)),
             Tone::bad);
     }
@@ -209,7 +209,7 @@ void RoundReport::print_incidents() {
     for (const Incident& incident : incidents_) {
         out_ << wrapped(
             style_, fmt::format("  {}  ", incident.label),
-            fmt::format("{} {}.", people_.named(sim::called(incident.by)), incident.what),
+            fmt::format("{} {}.", people_.named(sim::named(incident.by)), incident.what),
             Tone::bad);
     }
 }

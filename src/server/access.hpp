@@ -8,7 +8,7 @@
 
 namespace bezant::server {
 
-// Checks of who may call. Each looks at a single header of a request.
+// Checks of who may send requests. Each looks at a single header.
 
 /// Whether a `Host` header names this machine by an IP address, as `localhost`, or by one of
 /// `names`. Any other name could be made to point at this machine by its owner: a browser would

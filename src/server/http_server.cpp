@@ -28,7 +28,7 @@ using Tcp = asio::ip::tcp;
 constexpr std::size_t read_ahead_bytes = 65'536;
 
 /// After the last answer, the server goes on reading for this long and ignores what it reads. If it
-/// closed the socket at once, the system could discard the answer before the caller has read it.
+/// closed the socket at once, the system could discard the answer before the client has read it.
 constexpr std::chrono::seconds linger_max{2};
 
 std::chrono::microseconds wait_of(Duration span) {
@@ -300,8 +300,8 @@ asio::awaitable<void> HttpServer::State::accept(Tcp::acceptor& acceptor) {
         }
         asio::co_spawn(
             loop,
-            [self = shared_from_this(), caller = std::move(socket)]() mutable {
-                return self->serve(std::move(caller));
+            [self = shared_from_this(), accepted = std::move(socket)]() mutable {
+                return self->serve(std::move(accepted));
             },
             asio::detached);
     }

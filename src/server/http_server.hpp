@@ -17,7 +17,7 @@ namespace bezant::server {
 struct HttpServerOptions {
     /// The addresses to listen on. Port 0 means any free port.
     std::vector<NetworkAddress> addresses;
-    /// Whether other machines may call. If not, only loopback addresses are accepted. Nothing is
+    /// Whether other machines may connect. If not, only loopback addresses are accepted. Nothing is
     /// encrypted.
     bool allow_remote = false;
 

@@ -54,7 +54,7 @@ public:
     /// read.
     [[nodiscard]] virtual std::optional<HttpResponse> refuse(const RequestHead& head) const = 0;
 
-    /// Whether the caller has shown that it may call. Others lose their connections first when
+    /// Whether the client has shown its credentials. Others lose their connections first when
     /// there are too many.
     [[nodiscard]] virtual bool is_authorized(const RequestHead& /*head*/) const { return false; }
 

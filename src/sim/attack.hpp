@@ -44,7 +44,7 @@ public:
     virtual void poke(ParticipantId seat, std::uint64_t tag, Duration after) = 0;
     /// Calls `woken` of the attack.
     virtual void wake(std::uint64_t tag, Duration after) = 0;
-    /// Lets a participant answer at this address too, and call from it. No other participant may
+    /// Lets a participant answer at this address too, and dial from it. No other participant may
     /// have the address.
     virtual void claim(ParticipantId who, const NetworkAddress& address) = 0;
     /// Lets the user of a participant give it these addresses (AddressesGiven).

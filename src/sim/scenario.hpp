@@ -58,7 +58,7 @@ struct DiscoverySettings {
     /// says which addresses each knows at first. `participant` has the slots and the sizes of the
     /// books.
     bool on = false;
-    std::size_t anchors = anchors_max;  ///< peers that are called first after a restart
+    std::size_t anchors = anchors_max;  ///< peers that are dialled first after a restart
 };
 
 /// The properties of all links, unless the topology file gives others. Key prefix: link.

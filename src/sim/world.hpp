@@ -65,7 +65,7 @@ public:
     [[nodiscard]] const Participant* participant(ParticipantId id) const;
     /// The peers that a participant is connected with; none while it does not run.
     [[nodiscard]] std::vector<ConnectedPeer> neighbours(ParticipantId id) const;
-    /// The address at which a participant can be called, if participants find each other.
+    /// The address at which a participant can be dialled, if participants find each other.
     [[nodiscard]] const NetworkAddress& address_of(ParticipantId id) const;
     [[nodiscard]] std::optional<ParticipantId> owner_of(const PublicKeyHash& owner) const override;
     [[nodiscard]] BlockIndex common_tip() const override;

@@ -18,7 +18,7 @@ std::optional<server::HttpResponse> refuse_strangers(const server::RequestHead& 
     if (!server::is_trusted_host(*head.host, {}))
         return refusal(403, "this program does not answer to the name in the Host header");
     if (head.origin && !server::is_own_origin(*head.origin, *head.host))
-        return refusal(403, "web pages of other origins may not call this program");
+        return refusal(403, "web pages of other origins may not send requests to this program");
     if (head.method == "GET" || head.method == "POST") return std::nullopt;
     server::HttpResponse response = refusal(405, "only GET and POST are allowed");
     response.allow = "GET, POST";

@@ -64,7 +64,7 @@ class HostsTest(ProgramTest):
 
     def start_node(self, number):
         folder = self.folders[number]
-        calls = [word for low, high in edges() if low == number
+        dials = [word for low, high in edges() if low == number
                  for word in ("--connect", f"{self.hosts.gate(low)}:{self.port(low, high)}")]
         with (folder / "node.output").open("ab") as output:
             process = subprocess.Popen(
@@ -72,7 +72,7 @@ class HostsTest(ProgramTest):
                  "--network", str(self.data / "network.bzt"), "--data", str(folder),
                  "--wallet", str(folder / "wallet.bzw"), "--listen", f"{self.hosts.address(number)}:{PORT}",
                  "--rpc-listen", "127.0.0.1:0", "--outbound", "0", "--hash-rate", str(HASH_RATE),
-                 "--log-file", str(folder / "node.log"), *calls],
+                 "--log-file", str(folder / "node.log"), *dials],
                 stdin=subprocess.DEVNULL, stdout=output, stderr=output)
         self.addCleanup(process.wait)
         self.addCleanup(process.kill)

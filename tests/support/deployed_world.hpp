@@ -83,7 +83,7 @@ public:
     }
     /// Connects a peer of the test to a participant, and sends its Hello. `hears` gets each message
     /// that the participant sends to it.
-    PeerId call(std::size_t to, Hears hears) {
+    PeerId dial(std::size_t to, Hears hears) {
         const PeerId peer = next_peer();
         nodes_[to]->ends[peer] = {.node = std::nullopt, .seen_as = {}, .hears = std::move(hears)};
         happen(to, PeerConnected{.peer = peer, .outbound = false});

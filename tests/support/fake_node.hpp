@@ -48,15 +48,15 @@ public:
     }
     void handle(const Event& event) override { participant_.handle(event, now_, effects_); }
     [[nodiscard]] std::vector<net::PeerReport> peers() const override { return neighbours; }
-    void keep_calling(const NetworkAddress& address) override {
-        calls.push_back(address);
-        called_.push_back(address);
+    void keep_dialling(const NetworkAddress& address) override {
+        dials.push_back(address);
+        dialled_.push_back(address);
     }
-    void call_once(const NetworkAddress& address) override { calls.push_back(address); }
-    bool stop_calling(const NetworkAddress& address) override {
-        return std::erase(called_, address) != 0;
+    void dial_once(const NetworkAddress& address) override { dials.push_back(address); }
+    bool stop_dialling(const NetworkAddress& address) override {
+        return std::erase(dialled_, address) != 0;
     }
-    [[nodiscard]] std::vector<NetworkAddress> called() const override { return called_; }
+    [[nodiscard]] std::vector<NetworkAddress> dialled() const override { return dialled_; }
     bool disconnect(PeerId peer) override {
         return std::erase_if(neighbours, [&](const auto& each) { return each.id == peer; }) != 0;
     }
@@ -125,7 +125,7 @@ public:
     const Person owner{"owner"};
     const Person miner{"miner"};
     std::vector<net::PeerReport> neighbours;
-    std::vector<NetworkAddress> calls;  ///< all addresses that the node was asked to connect to
+    std::vector<NetworkAddress> dials;  ///< all addresses that the node was asked to connect to
     std::vector<net::NodeListener*> listeners;
     const storage::LedgerIndex* kept_index = nullptr;
     bool stopped = false;
@@ -182,7 +182,7 @@ private:
     bool met_ = false;
     std::uint32_t blocks_ = 0;
     unsigned threads_ = 0;
-    std::vector<NetworkAddress> called_;
+    std::vector<NetworkAddress> dialled_;
     std::vector<net::BanReport> bans_;
 };
 

@@ -155,11 +155,11 @@ public:
         cut(End{members_[stranger.participant]->ends.at(stranger.seen_as)}, nullptr);
     }
     /// How often participants have tried to connect to this address.
-    [[nodiscard]] std::size_t calls_to(const NetworkAddress& address) const {
-        const auto found = calls_.find(address);
-        return found == calls_.end() ? 0 : found->second;
+    [[nodiscard]] std::size_t dials_to(const NetworkAddress& address) const {
+        const auto found = dials_.find(address);
+        return found == dials_.end() ? 0 : found->second;
     }
-    [[nodiscard]] const std::map<NetworkAddress, std::size_t>& calls() const { return calls_; }
+    [[nodiscard]] const std::map<NetworkAddress, std::size_t>& dials() const { return dials_; }
     /// The time until an attempt to connect fails.
     static constexpr Duration dial_timeout = seconds(3);
     [[nodiscard]] Hello hello(Height height = {}, std::uint64_t nonce = 4711) const {
@@ -322,7 +322,7 @@ private:
     }
 
     void dial(std::size_t from, const NetworkAddress& address) {
-        ++calls_[address];
+        ++dials_[address];
         const std::uint32_t life = members_[from]->life;
         const auto if_alive = [this, from, life](auto action) {
             return [this, from, life, action] {
@@ -440,7 +440,7 @@ private:
     std::uint64_t orders_ = 0;
     std::uint32_t peers_ = 0;
     std::map<NetworkAddress, std::shared_ptr<Stranger>> listeners_;
-    std::map<NetworkAddress, std::size_t> calls_;
+    std::map<NetworkAddress, std::size_t> dials_;
 };
 
 }  // namespace bezant::test

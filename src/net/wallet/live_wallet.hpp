@@ -109,7 +109,7 @@ struct SendOrder {
     std::uint64_t units_per_byte = 0;
     Amount fee_max = wallet::fee_max_default;
     wallet::AmountMeaning meaning = wallet::AmountMeaning::paid;
-    /// The caller's own name for this payment, which is made only once for each name. Empty if
+    /// The user's own name for this payment, which is made only once for each name. Empty if
     /// there is none.
     std::string idempotency_key{};
 };

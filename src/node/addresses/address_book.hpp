@@ -31,7 +31,7 @@ struct AddressRecord {
 };
 
 /// The addresses that a participant knows. The new table holds addresses that others sent; the
-/// tried table holds those that have answered a call. A keyed hash chooses each address's place in
+/// tried table holds those that have answered a dial. A keyed hash chooses each address's place in
 /// them (AddressBuckets). So an attacker can neither fill the book from a few network groups, nor
 /// displace a chosen entry. The design is that of Bitcoin Core's addrman, which follows Heilman et
 /// al. 2015, "Eclipse attacks on Bitcoin's peer-to-peer network".
@@ -39,8 +39,8 @@ struct AddressRecord {
 /// - An address that others send gets up to new_places_max places in the new table, each further
 /// one being half as likely. It takes a free place, or replaces an address that is terrible, or one
 /// that has other places if it has none itself.
-/// - An address that answers a call moves to the tried table. If its place there is taken, it waits
-/// until the address in that place was called and failed ("test before evict"). An address that has
+/// - An address that answers a dial moves to the tried table. If its place there is taken, it waits
+/// until a dial to the address in that place has failed ("test before evict"). An address that has
 /// answered in the last four hours keeps its place.
 /// - An address that loses its place in the tried table returns to the new table. One that loses
 /// its last place in the new table is forgotten.
@@ -59,7 +59,7 @@ public:
 
     // The next three functions do nothing for an unknown address.
 
-    /// Records a call to this address. It counts as a failure until it succeeds, unless `counts` is
+    /// Records a dial to this address. It counts as a failure until it succeeds, unless `counts` is
     /// false. Only one failure is counted between two successes with any address, because we may be
     /// cut off ourselves.
     void called(const NetworkAddress& address, bool counts, Time now);
@@ -68,16 +68,16 @@ public:
     /// Records that we are, or were until now, connected to the address.
     void seen(const NetworkAddress& address, Time now);
 
-    /// Draws an address to call. If both tables have addresses and `among` is `all`, each table is
+    /// Draws an address to dial. If both tables have addresses and `among` is `all`, each table is
     /// equally likely. Within a table, the probability depends on buckets and chance_of. Returns
     /// nothing if there is no address.
     enum class Among : std::uint8_t { all, only_new };
     [[nodiscard]] std::optional<NetworkAddress> draw(Among among, Time now, Random& random) const;
 
-    /// Draws a tried address whose place another address is waiting for. It must be called to find
+    /// Draws a tried address whose place another address is waiting for. It must be dialled to find
     /// out whether it still answers.
     [[nodiscard]] std::optional<NetworkAddress> draw_contested(Random& random) const;
-    /// Decides which address keeps a contested place, after the test call, or after 40 minutes
+    /// Decides which address keeps a contested place, after the test dial, or after 40 minutes
     /// without one.
     void resolve_collisions(Time now);
 
@@ -96,8 +96,8 @@ public:
     [[nodiscard]] AddressRealm realm() const { return realm_; }
     [[nodiscard]] std::size_t memory_bytes() const;
 
-    /// Returns all that must survive a restart, ordered by address. Calls and waiting addresses are
-    /// not included: after a restart, every address may be called again.
+    /// Returns all that must survive a restart, ordered by address. Dials and waiting addresses are
+    /// not included: after a restart, every address may be dialled again.
     [[nodiscard]] std::vector<AddressRecord> records() const;
     /// Restores a record. Returns false, and changes nothing, if the record cannot belong to a book
     /// with this secret, these sizes and the present entries.

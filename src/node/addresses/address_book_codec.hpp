@@ -14,7 +14,7 @@ namespace bezant {
 /// What a participant remembers about its peers after a restart.
 struct RememberedPeers {
     AddressBook book;
-    /// The addresses to call before all others (node/peers/outbound.hpp).
+    /// The addresses to dial before all others (node/peers/outbound.hpp).
     std::vector<NetworkAddress> anchors;
 };
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Draws addresses to call, and addresses to send to others.
+// Draws addresses to dial, and addresses to send to others.
 #include <algorithm>
 
 #include "node/addresses/address_book.hpp"

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Updates an address book after calls, and manages its tried table.
+// Updates an address book after dials, and manages its tried table.
 #include <algorithm>
 
 #include "base/check.hpp"
@@ -12,8 +12,8 @@ namespace {
 /// An address that has answered within this time keeps its place; Bitcoin Core's
 /// ADDRMAN_REPLACEMENT.
 constexpr std::int64_t replacement = 14'400;
-/// A call that has not succeeded after this time has failed.
-constexpr std::int64_t call_takes_max = 60;
+/// A dial that has not succeeded after this time has failed.
+constexpr std::int64_t dial_takes_max = 60;
 /// An address that has waited this long without a test gets the place; Bitcoin Core's
 /// ADDRMAN_TEST_WINDOW.
 constexpr std::int64_t test_window = 2'400;
@@ -104,9 +104,9 @@ bool AddressBook::resolve_collision(const NetworkAddress& address, std::uint32_t
     if (holder != BucketTable::nothing) {
         const KnownAddress& rival = entries_[holder];
         if (seconds_since(rival.succeeded_at, now) < replacement) return true;
-        const bool called = seconds_since(rival.tried_at, now) < replacement;
-        if (called && seconds_since(rival.tried_at, now) <= call_takes_max) return false;
-        if (!called && seconds_since(entries_[*number].succeeded_at, now) <= test_window)
+        const bool dialled = seconds_since(rival.tried_at, now) < replacement;
+        if (dialled && seconds_since(rival.tried_at, now) <= dial_takes_max) return false;
+        if (!dialled && seconds_since(entries_[*number].succeeded_at, now) <= test_window)
             return false;
     }
     make_tried(*number);

@@ -10,7 +10,7 @@
 namespace bezant {
 
 /// A secret of one participant. Without it, nobody can predict which addresses displace each other,
-/// or which ones are called.
+/// or which ones are dialled.
 struct AddressSecretTag;
 using AddressSecret = FixedBytes<AddressSecretTag, 32>;
 

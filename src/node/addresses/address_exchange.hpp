@@ -14,11 +14,11 @@ namespace bezant {
 
 class Turn;
 
-// Spreads addresses. A participant that calls asks once for addresses, and gets a sample. The
+// Spreads addresses. A participant that dials asks once for addresses, and gets a sample. The
 // sample is the same for everyone for a day, so that nobody can read the whole book or watch it
 // change (fingerprinting). A peer that is evicted before it could ask gets the sample, too
 // (node/peers/inbound.hpp), and learns no more by that than by asking. A participant that can be
-// called sends its own address to each peer now and then. Such news is passed on to two peers,
+// dialled sends its own address to each peer now and then. Such news is passed on to two peers,
 // which stay the same for an address all day, so that frequent repetition does not spread it
 // further.
 //
@@ -50,7 +50,7 @@ void answer_addresses(Turn& turn, Peer& peer);
 /// Asks a peer in an outbound slot for addresses after its hello, and sends it our own.
 void begin_exchange(Turn& turn, Peer& peer);
 
-/// Sends our own address to every peer now and then. Called by the same timer as tend_calls.
+/// Sends our own address to every peer now and then. Called by the same timer as tend_dials.
 void announce_own_address(Turn& turn);
 
 /// Handles a peer's timer: sends the addresses gathered for it.

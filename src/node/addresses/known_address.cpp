@@ -16,8 +16,8 @@ constexpr std::uint32_t failures_at_first = 3;      // ADDRMAN_RETRIES
 constexpr std::uint32_t failures_later = 10;        // ADDRMAN_MAX_FAILURES
 constexpr std::int64_t failing_at_least = 7 * day;  // ADDRMAN_MIN_FAIL
 
-constexpr std::int64_t just_called = 10 * minute;
-constexpr std::uint64_t just_called_divisor = 100;
+constexpr std::int64_t just_dialled = 10 * minute;
+constexpr std::uint64_t just_dialled_divisor = 100;
 constexpr std::uint32_t failures_weighed_max = 8;
 
 }  // namespace
@@ -45,7 +45,7 @@ bool is_terrible(const KnownAddress& known, std::uint32_t now) {
 
 std::uint64_t chance_of(const KnownAddress& known, std::uint32_t now) {
     std::uint64_t chance = std::uint64_t{1} << chance_bits;
-    if (seconds_since(known.tried_at, now) < just_called) chance /= just_called_divisor;
+    if (seconds_since(known.tried_at, now) < just_dialled) chance /= just_dialled_divisor;
     for (std::uint32_t i = std::min(known.failures, failures_weighed_max); i > 0; --i)
         chance = chance * 66 / 100;
     return chance;

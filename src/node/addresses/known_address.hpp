@@ -13,7 +13,7 @@ namespace bezant {
 
 /// How many places one address can have in the new table; Bitcoin Core's
 /// ADDRMAN_NEW_BUCKETS_PER_ADDRESS. An address that many sources send is thus up to this many times
-/// as likely to be called.
+/// as likely to be dialled.
 inline constexpr std::size_t new_places_max = 8;
 
 /// What an address book stores about an address. Times are in whole seconds since 1970, as on the
@@ -22,9 +22,9 @@ struct KnownAddress {
     NetworkAddress address;
     NetworkAddress source;             ///< which peer sent it first
     std::uint32_t heard_at = 0;        ///< when it was last up, as far as we know
-    std::uint32_t tried_at = 0;        ///< when we last called it
+    std::uint32_t tried_at = 0;        ///< when we last dialled it
     std::uint32_t failed_at = 0;       ///< when a failure was last counted
-    std::uint32_t succeeded_at = 0;    ///< when it last answered a call
+    std::uint32_t succeeded_at = 0;    ///< when it last answered a dial
     std::uint32_t failures = 0;        ///< counted since then
     bool tried = false;                ///< whether it is in the tried table
     std::uint8_t new_place_count = 0;  ///< how many of `new_places` are in use
@@ -48,12 +48,12 @@ struct KnownAddress {
 
 /// Whether an address is not worth its place (Bitcoin Core's AddrInfo::IsTerrible): it was not up
 /// for 30 days, has a time in the future, failed three times and never answered, or failed ten
-/// times since it last answered more than a week ago. An address that was called in the last minute
+/// times since it last answered more than a week ago. An address dialled in the last minute
 /// is never terrible.
 [[nodiscard]] bool is_terrible(const KnownAddress& known, std::uint32_t now);
 
-/// Returns how likely the address is to be called, compared with others, in units of 2^-30 (Bitcoin
-/// Core's AddrInfo::GetChance): a hundredth if it was called in the last ten minutes, and two
+/// Returns the chance that the address is dialled, relative to others, in units of 2^-30 (Bitcoin
+/// Core's AddrInfo::GetChance): a hundredth if it was dialled in the last ten minutes, and two
 /// thirds for each failure, up to eight.
 inline constexpr unsigned chance_bits = 30;
 [[nodiscard]] std::uint64_t chance_of(const KnownAddress& known, std::uint32_t now);

@@ -19,7 +19,7 @@ namespace bezant {
 struct HostTag;
 using Host = FixedBytes<HostTag, 16>;
 
-/// The address at which a participant can be called. (ledger/address.hpp has the addresses for
+/// The address at which a participant can be dialled. (ledger/address.hpp has the addresses for
 /// payments.)
 struct NetworkAddress {
     Host host;
@@ -48,7 +48,7 @@ enum class Reach : std::uint8_t {
 /// private addresses. On the internet they mean something else for everyone, so they are ignored.
 enum class AddressRealm : std::uint8_t { internet, private_network };
 
-/// Whether the address can be called and is worth passing on. Port 0 never is.
+/// Whether the address can be dialled and is worth passing on. Port 0 never is.
 [[nodiscard]] bool is_routable(const NetworkAddress& address, AddressRealm realm);
 
 /// Addresses that probably belong to one owner. Many addresses in one group cost about as much as

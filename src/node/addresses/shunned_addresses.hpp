@@ -10,7 +10,7 @@
 
 namespace bezant {
 
-/// Addresses that are not called again, because a peer there misbehaved, or because they are our
+/// Addresses that are not dialled again, because a peer there misbehaved, or because they are our
 /// own. When there are too many, the oldest is forgotten.
 class ShunnedAddresses {
 public:

@@ -6,7 +6,7 @@
 
 namespace bezant {
 
-// Only a peer that called us may ask, and only once. We chose the peers that we call. One of them
+// Only an inbound peer may ask, and only once. We chose the peers that we dial. One of them
 // could use the answer to recognise us on another network.
 void on_message(Turn& turn, Peer& peer, const GetAddresses&) {
     if (peer.outbound || peer.addresses_answered)

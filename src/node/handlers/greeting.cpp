@@ -26,7 +26,7 @@ void on_message(Turn& turn, Peer& peer, const Hello& hello) {
     peer.height = hello.height;
     if (peer.outbound && peer.address) record_greeting(turn, peer);
     if (peer.dropped) return;
-    ping_caller(turn, peer);
+    ping_inbound_peer(turn, peer);
     begin_exchange(turn, peer);
     offer_compact_blocks(turn, peer);
     ask_headers_if_due(turn, peer);

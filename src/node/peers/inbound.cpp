@@ -12,8 +12,8 @@ namespace bezant {
 
 namespace {
 
-/// All callers without a known address share one group.
-Caller caller_of(const Peer& peer, const AddressSecret& secret) {
+/// All inbound peers without a known address share one group.
+InboundPeer inbound_peer_of(const Peer& peer, const AddressSecret& secret) {
     const NetworkGroup group = peer.address ? group_of(*peer.address) : NetworkGroup{};
     return {.peer = peer.id,
             .group = group,
@@ -36,10 +36,10 @@ void evict(Turn& turn, Peer& peer) {
 void evict_if_full(Turn& turn, Peer& peer) {
     ParticipantState& self = turn.self;
     if (self.peers.size() <= self.options.inbound_slots) return;
-    std::vector<Caller> others;
+    std::vector<InboundPeer> others;
     for (const Peer& other : self.peers.all()) {
         if (&other != &peer && !other.outbound && !other.dropped)
-            others.push_back(caller_of(other, self.addresses.secret()));
+            others.push_back(inbound_peer_of(other, self.addresses.secret()));
     }
     if (others.size() < self.options.inbound_slots) return;
     const auto evicted = choose_to_evict(std::move(others));

@@ -7,7 +7,7 @@ namespace bezant {
 
 class Turn;
 
-// Chooses which inbound connections stay. The driver accepts every call, up to one more than
+// Chooses which inbound connections stay. The driver accepts every connection, up to one more than
 // `inbound_slots`. The participant then evicts a peer (node/peers/inbound_eviction.hpp): the new
 // one if all others are worth keeping.
 //
@@ -15,7 +15,7 @@ class Turn;
 // participant learns addresses even if it knows only participants that are full, and a feeler
 // (node/peers/outbound.hpp) sees that the address answers.
 
-/// Evicts a peer if there are too many. `peer` has just called, and has received our hello.
+/// Evicts a peer if there are too many. `peer` has just connected, and has received our hello.
 /// Afterwards `peer.dropped` says whether it was the one to go.
 void evict_if_full(Turn& turn, Peer& peer);
 

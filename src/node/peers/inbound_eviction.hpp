@@ -12,7 +12,7 @@
 namespace bezant {
 
 /// The properties of an inbound peer on which its eviction depends.
-struct Caller {
+struct InboundPeer {
     PeerId peer;
     NetworkGroup group;
     std::uint64_t group_secret = 0;  ///< keyed hash of the group, which only we can compute
@@ -32,7 +32,7 @@ struct Caller {
 /// are equally large, the one with the latest connection loses it.
 ///
 /// Returns nothing if all are protected. Each peer must have its own number; the order of the
-/// callers does not matter.
-[[nodiscard]] std::optional<PeerId> choose_to_evict(std::vector<Caller> callers);
+/// peers does not matter.
+[[nodiscard]] std::optional<PeerId> choose_to_evict(std::vector<InboundPeer> peers);
 
 }  // namespace bezant

@@ -23,7 +23,7 @@ struct ParticipantState;
 // is we who are cut off.
 // - The peers that sent blocks last are kept, as many as half of the slots.
 
-/// Checks whether the peers in outbound slots keep up. Called each time that calls are tended.
+/// Checks whether the peers in outbound slots keep up. Called each time that dials are tended.
 void watch_chains(Turn& turn);
 
 /// Returns a peer in an outbound slot that must be replaced; null if there is none.

@@ -115,7 +115,7 @@ void check_alive(Turn& turn, Peer& peer) {
     turn.wake(TimerKind::ping, peer, interval);
 }
 
-void ping_caller(Turn& turn, Peer& peer) {
+void ping_inbound_peer(Turn& turn, Peer& peer) {
     if (!peer.outbound && turn.self.options.inbound_slots < peers_max) ping(turn, peer);
 }
 

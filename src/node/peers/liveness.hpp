@@ -24,9 +24,9 @@ void check_requests(Turn& turn, Peer& peer);
 /// that was quiet for too long.
 void check_alive(Turn& turn, Peer& peer);
 
-/// Pings a peer that has called and sent its hello, to measure its ping time. Does nothing unless
+/// Pings an inbound peer that has sent its hello, to measure its ping time. Does nothing unless
 /// inbound peers may be evicted.
-void ping_caller(Turn& turn, Peer& peer);
+void ping_inbound_peer(Turn& turn, Peer& peer);
 
 /// Handles the pong that answers the current ping.
 void process_pong(Turn& turn, Peer& peer);

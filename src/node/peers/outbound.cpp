@@ -20,9 +20,9 @@ bool fills_slot(const Peer& peer) {
     return peer.purpose == ConnectionPurpose::slot && !peer.dropped;
 }
 
-std::size_t calls_for(const ParticipantState& self, ConnectionPurpose purpose) {
+std::size_t dials_for(const ParticipantState& self, ConnectionPurpose purpose) {
     return static_cast<std::size_t>(
-        std::ranges::count(self.outbound.calls, purpose, &Call::purpose));
+        std::ranges::count(self.outbound.dials, purpose, &Dial::purpose));
 }
 
 std::size_t peers_for(const ParticipantState& self, ConnectionPurpose purpose) {
@@ -32,7 +32,7 @@ std::size_t peers_for(const ParticipantState& self, ConnectionPurpose purpose) {
 }
 
 std::size_t slots_in_use(const ParticipantState& self) {
-    return calls_for(self, ConnectionPurpose::slot) + peers_for(self, ConnectionPurpose::slot);
+    return dials_for(self, ConnectionPurpose::slot) + peers_for(self, ConnectionPurpose::slot);
 }
 
 /// One slot more than usual while a peer must be replaced.
@@ -52,13 +52,13 @@ bool has_slot_in_group_of(const ParticipantState& self, const NetworkAddress& ad
                                [&](const Peer& peer) {
                                    return fills_slot(peer) && group_of(*peer.address) == group;
                                }) ||
-           std::ranges::any_of(self.outbound.calls, [&](const Call& call) {
-               return call.purpose == ConnectionPurpose::slot && group_of(call.address) == group;
+           std::ranges::any_of(self.outbound.dials, [&](const Dial& dial) {
+               return dial.purpose == ConnectionPurpose::slot && group_of(dial.address) == group;
            });
 }
 
-/// Whether the address was called too recently. After the clock was set back, the time of the last
-/// call is in the future, and does not count.
+/// Whether the address was dialled too recently. After the clock was set back, the time of the last
+/// dial is in the future, and does not count.
 bool is_resting(const Turn& turn, const NetworkAddress& address) {
     const KnownAddress* known = turn.self.addresses.find(address);
     if (known == nullptr) return false;
@@ -67,28 +67,28 @@ bool is_resting(const Turn& turn, const NetworkAddress& address) {
     return since >= 0 && since < rest;
 }
 
-/// Whether the address may be called now, for any purpose.
-bool can_be_called(const Turn& turn, const NetworkAddress& address) {
+/// Whether the address may be dialled now, for any purpose.
+bool can_be_dialled(const Turn& turn, const NetworkAddress& address) {
     const ParticipantState& self = turn.self;
-    const bool called = std::ranges::find(self.outbound.calls, address, &Call::address) !=
-                        self.outbound.calls.end();
-    return !called && is_routable(address, self.addresses.realm()) &&
+    const bool dialled = std::ranges::find(self.outbound.dials, address, &Dial::address) !=
+                        self.outbound.dials.end();
+    return !dialled && is_routable(address, self.addresses.realm()) &&
            address != self.options.advertised_address && !self.outbound.shunned.contains(address) &&
            !is_connected_to(self, address) && !is_resting(turn, address);
 }
 
 bool suits_slot(const Turn& turn, const NetworkAddress& address) {
-    return can_be_called(turn, address) && !has_slot_in_group_of(turn.self, address);
+    return can_be_dialled(turn, address) && !has_slot_in_group_of(turn.self, address);
 }
 
-/// Calls an address. Its failure counts only while we reach other peers; otherwise we may be cut
+/// Dials an address. Its failure counts only while we reach other peers; otherwise we may be cut
 /// off.
-void call(Turn& turn, const NetworkAddress& address, ConnectionPurpose purpose) {
+void dial(Turn& turn, const NetworkAddress& address, ConnectionPurpose purpose) {
     ParticipantState& self = turn.self;
     const std::size_t reached = peers_for(self, ConnectionPurpose::slot);
     self.addresses.called(
         address, reached >= std::min<std::size_t>(2, self.options.outbound_slots - 1), turn.now);
-    self.outbound.calls.push_back({.address = address, .purpose = purpose});
+    self.outbound.dials.push_back({.address = address, .purpose = purpose});
     turn.effects.dial(address);
 }
 
@@ -105,7 +105,7 @@ std::optional<NetworkAddress> next_anchor(const Turn& turn) {
 template <class Suits>
 std::optional<NetworkAddress> draw(const Turn& turn, AddressBook::Among among, Suits&& suits) {
     ParticipantState& self = turn.self;
-    for (std::size_t i = 0; i < draws_per_call_max; ++i) {
+    for (std::size_t i = 0; i < draws_per_dial_max; ++i) {
         const auto drawn = self.addresses.draw(among, turn.now, self.address_random);
         if (!drawn || suits(*drawn)) return drawn;
     }
@@ -118,29 +118,29 @@ std::optional<NetworkAddress> next_for_slot(const Turn& turn) {
                 [&](const NetworkAddress& address) { return suits_slot(turn, address); });
 }
 
-/// Returns a tried address whose place another one is waiting for, if it can be called. If we are
-/// connected to it, no call is needed.
+/// Returns a tried address whose place another one is waiting for, if it can be dialled. If we are
+/// connected to it, no dial is needed.
 std::optional<NetworkAddress> next_contested(const Turn& turn) {
     ParticipantState& self = turn.self;
     const auto contested = self.addresses.draw_contested(self.address_random);
     if (contested && is_connected_to(self, *contested))
         self.addresses.succeeded(*contested, turn.now);
-    return contested && can_be_called(turn, *contested) ? contested : std::nullopt;
+    return contested && can_be_dialled(turn, *contested) ? contested : std::nullopt;
 }
 
 std::optional<NetworkAddress> next_for_feeler(const Turn& turn) {
     if (const auto contested = next_contested(turn)) return contested;
     return draw(turn, AddressBook::Among::only_new,
-                [&](const NetworkAddress& address) { return can_be_called(turn, address); });
+                [&](const NetworkAddress& address) { return can_be_dialled(turn, address); });
 }
 
-/// Disconnects called peers that have not sent their hello in time, so that they neither keep a
+/// Disconnects dialled peers that have not sent their hello in time, so that they neither keep a
 /// slot nor delay feelers.
-void disconnect_silent_callees(Turn& turn) {
+void disconnect_silent_peers(Turn& turn) {
     for (Peer& peer : turn.self.peers.all()) {
-        const bool was_called =
+        const bool was_dialled =
             peer.purpose == ConnectionPurpose::slot || peer.purpose == ConnectionPurpose::feeler;
-        if (was_called && !peer.greeted && !peer.dropped &&
+        if (was_dialled && !peer.greeted && !peer.dropped &&
             turn.now - peer.connected_at > hello_wait_max)
             disconnect(turn, peer, Misconduct::silent);
     }
@@ -151,7 +151,7 @@ void fill_slots(Turn& turn) {
     while (slots_in_use(turn.self) < wanted) {
         const auto address = next_for_slot(turn);
         if (!address) return;
-        call(turn, *address, ConnectionPurpose::slot);
+        dial(turn, *address, ConnectionPurpose::slot);
     }
 }
 
@@ -159,25 +159,25 @@ void consider_feeler(Turn& turn) {
     const ParticipantState& self = turn.self;
     const bool slots_free = slots_in_use(self) < self.options.outbound_slots;
     const bool has_feeler =
-        calls_for(self, ConnectionPurpose::feeler) + peers_for(self, ConnectionPurpose::feeler) >=
+        dials_for(self, ConnectionPurpose::feeler) + peers_for(self, ConnectionPurpose::feeler) >=
         feelers_max;
     const Duration mean = self.options.feeler_interval;
     if (slots_free || has_feeler || mean <= Duration{} || !is_due(turn, mean)) return;
-    if (const auto address = next_for_feeler(turn)) call(turn, *address, ConnectionPurpose::feeler);
+    if (const auto address = next_for_feeler(turn)) dial(turn, *address, ConnectionPurpose::feeler);
 }
 
 }  // namespace
 
 std::size_t Outbound::memory_bytes() const {
-    return calls.capacity() * sizeof(Call) +
+    return dials.capacity() * sizeof(Dial) +
            (anchors.capacity() + kept_anchors.capacity()) * sizeof(NetworkAddress) +
            shunned.memory_bytes();
 }
 
-void tend_calls(Turn& turn) {
+void tend_dials(Turn& turn) {
     if (turn.self.options.outbound_slots == 0) return;
     turn.self.addresses.resolve_collisions(turn.now);
-    disconnect_silent_callees(turn);
+    disconnect_silent_peers(turn);
     watch_chains(turn);
     replace_lagging_peer(turn);
     fill_slots(turn);
@@ -190,18 +190,18 @@ bool is_due(const Turn& turn, Duration mean) {
                                            static_cast<std::uint64_t>(mean.microseconds));
 }
 
-ConnectionPurpose take_answered_call(Turn& turn, const NetworkAddress& address) {
-    std::vector<Call>& calls = turn.self.outbound.calls;
-    const auto answered = std::ranges::find(calls, address, &Call::address);
-    if (answered == calls.end()) return ConnectionPurpose::ordered;
+ConnectionPurpose take_answered_dial(Turn& turn, const NetworkAddress& address) {
+    std::vector<Dial>& dials = turn.self.outbound.dials;
+    const auto answered = std::ranges::find(dials, address, &Dial::address);
+    if (answered == dials.end()) return ConnectionPurpose::ordered;
     const ConnectionPurpose purpose = answered->purpose;
-    calls.erase(answered);
+    dials.erase(answered);
     return purpose;
 }
 
-void remove_failed_call(Turn& turn, const NetworkAddress& address) {
-    std::erase_if(turn.self.outbound.calls,
-                  [&](const Call& call) { return call.address == address; });
+void remove_failed_dial(Turn& turn, const NetworkAddress& address) {
+    std::erase_if(turn.self.outbound.dials,
+                  [&](const Dial& dial) { return dial.address == address; });
 }
 
 void record_greeting(Turn& turn, Peer& peer) {

@@ -123,7 +123,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     // The peer's address, and the addresses that it sends (node/peers/outbound.hpp,
     // node/peers/inbound.hpp, node/addresses/address_exchange.hpp).
     ConnectionPurpose purpose = ConnectionPurpose::inbound;
-    std::optional<NetworkAddress> address;  ///< where it was called, or called from
+    std::optional<NetworkAddress> address;  ///< where it was dialled, or dialled from
     Time connected_at;
     ChainWatch chain_watch;
     std::optional<Time> block_at;       ///< when it last sent a valid block

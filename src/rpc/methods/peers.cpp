@@ -18,25 +18,25 @@ Result<NetworkAddress, RpcError> address_argument(const Call& call, std::size_t 
                             bezant::to_text(address.error())));
 }
 
-bool is_called(const Call& call, const NetworkAddress& address) {
-    const auto called = call.node.called();
-    return std::ranges::find(called, address) != called.end();
+bool is_added(const Call& call, const NetworkAddress& address) {
+    const auto added = call.node.dialled();
+    return std::ranges::find(added, address) != added.end();
 }
 
 Answer add(const Call& call, const NetworkAddress& address) {
-    if (is_called(call, address))
+    if (is_added(call, address))
         return fail(ErrorCode::already_added, to_text(address) + " was added already");
-    call.node.keep_calling(address);
+    call.node.keep_dialling(address);
     return json::value(nullptr);
 }
 
 Answer remove(const Call& call, const NetworkAddress& address) {
-    if (call.node.stop_calling(address)) return json::value(nullptr);
+    if (call.node.stop_dialling(address)) return json::value(nullptr);
     return fail(ErrorCode::not_added, to_text(address) + " was not added");
 }
 
 Answer try_once(const Call& call, const NetworkAddress& address) {
-    if (!is_called(call, address)) call.node.call_once(address);
+    if (!is_added(call, address)) call.node.dial_once(address);
     return json::value(nullptr);
 }
 
@@ -51,7 +51,7 @@ Answer add_node(const Call& call) {
                 "parameter 'command': expected add, remove or onetry");
 }
 
-json::object called_in_json(const NetworkAddress& address,
+json::object added_in_json(const NetworkAddress& address,
                             const std::vector<net::PeerReport>& peers) {
     const auto peer = std::ranges::find(peers, address, &net::PeerReport::address);
     return {{"addednode", to_text(address)}, {"connected", peer != peers.end()}};
@@ -61,15 +61,15 @@ Answer get_added_node_info(const Call& call) {
     const auto peers = call.node.peers();
     json::array list;
     if (!call.arguments.has(0)) {
-        for (const NetworkAddress& address : call.node.called())
-            list.emplace_back(called_in_json(address, peers));
+        for (const NetworkAddress& address : call.node.dialled())
+            list.emplace_back(added_in_json(address, peers));
         return list;
     }
     const auto address = address_argument(call, 0);
     if (!address) return unexpected{address.error()};
-    if (!is_called(call, *address))
+    if (!is_added(call, *address))
         return fail(ErrorCode::not_added, to_text(*address) + " was not added");
-    list.emplace_back(called_in_json(*address, peers));
+    list.emplace_back(added_in_json(*address, peers));
     return list;
 }
 

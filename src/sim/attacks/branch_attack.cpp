@@ -62,7 +62,7 @@ void BranchAttack::on_first_block(AttackControl& control, BlockIndex block) {
     const Archive& archive = control.world().archive();
     if (!holds(archive, block, payment()))
         return end(control,
-                   "The coin is no longer there, so " + called(settings_.attacker) + " gives up");
+                   "The coin is no longer there, so " + named(settings_.attacker) + " gives up");
     phase_ = Phase::hiding;
     block_ = block;
     block_found(control, archive.blocks()[block].height);

@@ -21,13 +21,13 @@ std::string DoubleSpend::describe_payments(const World& world) const {
     return fmt::format(
         "{0} signs two payments of the same coin of {1} BZT: one to {2}, one back to itself. The "
         "first starts at {2}, the second at {0}, {3} away",
-        called(settings_.attacker), to_text(trade_.amount()), called(trade_.victim()),
+        named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()),
         counted(hops, "hop"));
 }
 
 std::string DoubleSpend::name_payment(bool is_to_victim) const {
-    return is_to_victim ? "the payment to " + called(trade_.victim())
-                        : "the payment back to " + called(settings_.attacker);
+    return is_to_victim ? "the payment to " + named(trade_.victim())
+                        : "the payment back to " + named(settings_.attacker);
 }
 
 Duration DoubleSpend::spread_time() const { return Duration{spread_time_.microseconds * 2 / 3}; }
@@ -62,11 +62,11 @@ void DoubleSpend::attempt_seen(Duration at, ParticipantId who,
     if (is_first) {
         story_.tell(at, fmt::format("The two payments meet at {}. It keeps the one that it saw "
                                     "first, and refuses the other as a double spend",
-                                    called(who)));
+                                    named(who)));
     } else if (warns_victim) {
         story_.tell(at, fmt::format("{} is offered both payments, and so is warned of the double "
                                     "spend",
-                                    called(who)));
+                                    named(who)));
     }
 }
 
@@ -84,7 +84,7 @@ void DoubleSpend::look_into_block(const World& world, BlockIndex block) {
 AttackOutcome DoubleSpend::outcome(const World& world) const {
     AttackOutcome outcome{.name = "double-spend",
                           .succeeded = false,
-                          .detail = called(settings_.attacker) + " never had a coin to spend.",
+                          .detail = named(settings_.attacker) + " never had a coin to spend.",
                           .story = story_.steps(),
                           .theory_odds = {},
                           .figures = {}};
@@ -103,8 +103,8 @@ AttackOutcome DoubleSpend::outcome(const World& world) const {
 }
 
 std::string DoubleSpend::explain(bool is_victim_paid) const {
-    const std::string attacker = called(settings_.attacker);
-    const std::string victim = called(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
+    const std::string victim = named(trade_.victim());
     const std::string text = fmt::format(
         "Only {} is confirmed: a coin can be spent only once in a chain (rule "
         "coin_already_spent). ",

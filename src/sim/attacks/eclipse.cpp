@@ -14,7 +14,7 @@ namespace bezant::sim {
 namespace {
 
 enum EclipseMoment : std::uint64_t {
-    call_victim,
+    dial_victim,
     restart_victim,
     read_book,
     fill_slots,
@@ -23,16 +23,16 @@ enum EclipseMoment : std::uint64_t {
 };
 
 constexpr std::uint32_t aliases_max = 512;
-constexpr std::size_t calls_at_first = 16;
+constexpr std::size_t dials_at_first = 16;
 /// By then the honest participants know each other.
-constexpr Duration first_call = seconds(900);
+constexpr Duration first_dial = seconds(900);
 /// The time between two rounds of addresses. In that time a peer accepts as many addresses as the
 /// attacker sends (address_credit_each).
-constexpr Duration between_calls = address_credit_each * 11;
+constexpr Duration between_dials = address_credit_each * 11;
 constexpr Duration until_restart = seconds(14'400);
 constexpr Duration down_time = seconds(60);
-/// Longer than a call can take.
-constexpr Duration between_holds = call_time_max + seconds(1);
+/// Longer than a dial can take.
+constexpr Duration between_holds = dial_time_max + seconds(1);
 constexpr Duration until_look = seconds(300);
 constexpr Duration until_end = seconds(3'600);
 
@@ -66,14 +66,14 @@ void Eclipse::begun(AttackControl& control) {
     own_addresses_.all.insert(home);
     own_addresses_.of_groups = {plan_.aliases.begin(), plan_.aliases.begin() + settings_.groups};
     plan_.victim = world.address_of(victim_);
-    control.wake(call_victim, first_call);
-    control.wake(restart_victim, first_call + until_restart);
+    control.wake(dial_victim, first_dial);
+    control.wake(restart_victim, first_dial + until_restart);
 }
 
 void Eclipse::woken(AttackControl& control, std::uint64_t tag) {
     switch (tag) {
-        case call_victim:
-            return call(control);
+        case dial_victim:
+            return dial(control);
         case restart_victim:
             return restart(control);
         case read_book:
@@ -89,20 +89,20 @@ void Eclipse::woken(AttackControl& control, std::uint64_t tag) {
     }
 }
 
-void Eclipse::call(AttackControl& control) {
+void Eclipse::dial(AttackControl& control) {
     if (plan_.visible_height || is_over_) return;
     if (!plan_.sends_addresses) {
         result_.before = connection_shares(control.world(), victim_, settings_.attacker);
-        plan_.connections = calls_at_first;
+        plan_.connections = dials_at_first;
         plan_.sends_addresses = true;
         story_.tell(control.world().elapsed(),
                     fmt::format("{} connects to {} from addresses in {}, and sends it {} "
                                 "addresses, all of them its own",
-                                called(settings_.attacker), called(victim_),
+                                named(settings_.attacker), named(victim_),
                                 counted(settings_.groups, "network group"), plan_.aliases.size()));
     }
-    control.poke(settings_.attacker, call_victim, {});
-    control.wake(call_victim, between_calls);
+    control.poke(settings_.attacker, dial_victim, {});
+    control.wake(dial_victim, between_dials);
 }
 
 void Eclipse::restart(AttackControl& control) {
@@ -124,10 +124,10 @@ void Eclipse::restart(AttackControl& control) {
     control.wake(count_connections, down_time + until_look);
     control.wake(leave, until_end);
     story_.tell(world.elapsed(),
-                fmt::format("{} goes down for {}", called(victim_), seconds_text(down_time)));
+                fmt::format("{} goes down for {}", named(victim_), seconds_text(down_time)));
 }
 
-/// The address book on its disk decides whom the victim calls after the restart.
+/// The address book on its disk decides whom the victim dials after the restart.
 void Eclipse::measure_address_book(AttackControl& control) {
     const World& world = control.world();
     const Participant* victim = world.participant(victim_);
@@ -136,9 +136,9 @@ void Eclipse::measure_address_book(AttackControl& control) {
                                 control.random());
     story_.tell(world.elapsed(),
                 fmt::format("{} is back, with {} addresses in its book. When it chooses one to "
-                            "call, {:.1f} % of its choices are addresses of {}",
-                            called(victim_), result_.book.addresses, 100 * result_.book.draws,
-                            called(settings_.attacker)));
+                            "dial, {:.1f} % of its choices are addresses of {}",
+                            named(victim_), result_.book.addresses, 100 * result_.book.draws,
+                            named(settings_.attacker)));
 }
 
 void Eclipse::measure_connections(AttackControl& control) {
@@ -147,7 +147,7 @@ void Eclipse::measure_connections(AttackControl& control) {
     story_.tell(control.world().elapsed(),
                 fmt::format("Of the connections that {} has made, {:.0f} % lead to {}; of those "
                             "that others made to it, {:.0f} %",
-                            called(victim_), 100 * shares.outbound, called(settings_.attacker),
+                            named(victim_), 100 * shares.outbound, named(settings_.attacker),
                             100 * shares.inbound));
 }
 
@@ -163,8 +163,8 @@ void Eclipse::end(AttackControl& control) {
         if (who != victim_ && who != settings_.attacker) others.push_back(world.address_of(who));
     control.introduce(victim_, std::move(others));
     story_.tell(world.elapsed(),
-                fmt::format("{} leaves. {} is {} behind the others", called(settings_.attacker),
-                            called(victim_), counted(result_.blocks_missed, "block")));
+                fmt::format("{} leaves. {} is {} behind the others", named(settings_.attacker),
+                            named(victim_), counted(result_.blocks_missed, "block")));
 }
 
 AttackOutcome Eclipse::outcome(const World& /*world*/) const {

@@ -12,7 +12,7 @@ namespace bezant::sim {
 
 /// The attacker has many addresses in some network groups. It connects to the victim from many of
 /// them and sends it all, until the victim's address book is full of them. Then the victim
-/// restarts, which an attacker may bring about, and chooses again whom to call. The attacker takes
+/// restarts, which an attacker may bring about, and chooses again whom to dial. The attacker takes
 /// all of its inbound slots at once, and tells it of no block from then on. The attack succeeds if
 /// the victim has no other peer left (Heilman, Kendler, Zohar, Goldberg 2015, "Eclipse attacks on
 /// Bitcoin's peer-to-peer network").
@@ -28,7 +28,7 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    void call(AttackControl& control);
+    void dial(AttackControl& control);
     void restart(AttackControl& control);
     void measure_address_book(AttackControl& control);
     void measure_connections(AttackControl& control);

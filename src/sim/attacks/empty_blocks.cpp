@@ -102,7 +102,7 @@ AttackOutcome EmptyBlocks::outcome(const World& world) const {
         "{0} of {1} blocks have no payments, which breaks no rule. Payments waited for {2:.2f} "
         "blocks on average, instead of 1, and then the other miners confirmed them. {3} lost all "
         "fees.",
-        found.own, found.main_chain(), waited, called(settings_.attacker));
+        found.own, found.main_chain(), waited, named(settings_.attacker));
     return outcome;
 }
 

@@ -29,14 +29,14 @@ std::string Finney::first_step(Height /*tip*/) const {
     return fmt::format(
         "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
         "a block with the second",
-        called(settings_.attacker), to_text(trade_.amount()), called(trade_.victim()));
+        named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
 }
 
 void Finney::block_found(AttackControl& control, Height height) {
     control.submit(trade_.victim(), trade_.to_victim(), {});
     control.wake(0, patience);
     tell(control, fmt::format("{} finds block {}, keeps it secret, and now makes the payment to {}",
-                              called(settings_.attacker), height.value, called(trade_.victim())));
+                              named(settings_.attacker), height.value, named(trade_.victim())));
 }
 
 void Finney::woken(AttackControl& control, std::uint64_t /*tag*/) {
@@ -49,10 +49,10 @@ void Finney::woken(AttackControl& control, std::uint64_t /*tag*/) {
     order_miner(control, settings_.attacker, MinerOrder::publish, height);
     order_miner(control, settings_.attacker, MinerOrder::mine_honestly);
     tell(control,
-         fmt::format("{} {}. {} publishes its block{}", called(trade_.victim()),
+         fmt::format("{} {}. {} publishes its block{}", named(trade_.victim()),
                      is_delivered_ ? "sees no second payment of the coin, and hands over the goods"
                                    : "has not accepted the payment",
-                     called(settings_.attacker),
+                     named(settings_.attacker),
                      is_late ? ", but others have found one in the meantime" : ""));
 }
 
@@ -76,8 +76,8 @@ double Finney::theory_odds(const World& world) const {
 
 AttackOutcome Finney::outcome(const World& world) const {
     AttackOutcome outcome = outcome_of(world, "finney", theory_odds(world));
-    const std::string attacker = called(settings_.attacker);
-    const std::string victim = called(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
+    const std::string victim = named(trade_.victim());
     if (block_ == no_block) {
         outcome.detail = attacker + " never found a block with the payment back to itself.";
     } else if (outcome.succeeded) {

@@ -69,7 +69,7 @@ void Flood::split_coin(AttackControl& control) {
         craft_payment(*coin, outputs, {.public_key = key.public_key(), .key = key},
                       control.archive().parameters().genesis_hash));
     control.submit(settings_.attacker, split_, {});
-    story_.tell(world.elapsed(), fmt::format("{} splits a coin into {}", called(settings_.attacker),
+    story_.tell(world.elapsed(), fmt::format("{} splits a coin into {}", named(settings_.attacker),
                                              counted(spam_count, "small one")));
 }
 
@@ -94,7 +94,7 @@ void Flood::flood(AttackControl& control) {
         control.world().elapsed(),
         fmt::format("{} pays each of them to itself, for a fee of {} BZT. These payments have {} "
                     "bytes, and a pool has room for {}",
-                    called(settings_.attacker), to_text(spam_fee), spam_bytes_, pool_bytes_max_));
+                    named(settings_.attacker), to_text(spam_fee), spam_bytes_, pool_bytes_max_));
 }
 
 void Flood::look_into_pools(const World& world) {
@@ -129,13 +129,13 @@ AttackOutcome Flood::outcome(const World& world) const {
         {"honest_confirmed", "of them confirmed", static_cast<double>(honest.confirmed),
          static_cast<double>(honest.made)}};
     outcome.detail = spam_.empty()
-                         ? called(settings_.attacker) + " never had a coin to split."
+                         ? named(settings_.attacker) + " never had a coin to split."
                          : fmt::format(
                                "A full pool drops the payments with the lowest fees. So no pool "
                                "ever had more than {} of the {} bytes allowed, and {} of {} "
                                "payments of the others were confirmed. {} gained nothing.",
                                fullest_, pool_bytes_max_, honest.confirmed, honest.made,
-                               called(settings_.attacker));
+                               named(settings_.attacker));
     return outcome;
 }
 

@@ -55,7 +55,7 @@ void Forge::offer(AttackControl& control, const Forgery& forgery) {
                .answer = PaymentMessage{.payment = payment}};
     control.poke(settings_.attacker, 0, {});
     story_.tell(world.elapsed(),
-                fmt::format("{} offers {}", called(settings_.attacker), forgery.what));
+                fmt::format("{} offers {}", named(settings_.attacker), forgery.what));
 }
 
 void Forge::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -79,7 +79,7 @@ void Forge::refused(Duration at, ParticipantId who, const Refusal& refusal) {
     attempt.reason = to_text(refusal);
     const auto* invalid = std::get_if<Invalid>(&refusal);
     const std::string why = invalid != nullptr ? to_text(invalid->rejection) : attempt.reason;
-    story_.tell(at, fmt::format("{} refuses it: {}", called(who), shortened(why)));
+    story_.tell(at, fmt::format("{} refuses it: {}", named(who), shortened(why)));
 }
 
 void Forge::tell_of_last(Duration at) {
@@ -87,7 +87,7 @@ void Forge::tell_of_last(Duration at) {
     story_.tell(
         at, fmt::format(
                 "{} disconnected {} for this. It connects again a second later, under another name",
-                called(attempts_.back().dropped_by), called(settings_.attacker)));
+                named(attempts_.back().dropped_by), named(settings_.attacker)));
 }
 
 AttackOutcome Forge::outcome(const World& world) const {
@@ -113,7 +113,7 @@ AttackOutcome Forge::outcome(const World& world) const {
             "they pass it on, so these went no further. Nobody lost anything. {2} gained nothing, "
             "and was disconnected {3}.",
             counted(attempts_.size(), "forged payment"), reasons.empty() ? "none" : reasons,
-            called(settings_.attacker), counted(drops, "time"));
+            named(settings_.attacker), counted(drops, "time"));
     }
     return outcome;
 }

@@ -38,7 +38,7 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
             at, fmt::format(
                     "{0} finds block {1}. In it, {0} pays itself {2} BZT, {3} more than the rules "
                     "allow. It sends the block to its peers",
-                    called(who), archive.blocks()[mined->block].height.value,
+                    named(who), archive.blocks()[mined->block].height.value,
                     to_text(archive.transactions()[coinbase].transaction.outputs.front().amount),
                     to_text(greed)));
     }
@@ -50,7 +50,7 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
         who != settings_.attacker) {
         dropped_by_.push_back(who);
         story_.tell(at, fmt::format("{} disconnects {}, which connects again a second later",
-                                    called(who), called(settings_.attacker)));
+                                    named(who), named(settings_.attacker)));
         reconnect(control, settings_.attacker, who, reconnect_delay);
     }
 }
@@ -60,12 +60,12 @@ void Inflate::refused(Duration at, ParticipantId who, const Rejection& rejection
     plan_.is_greedy = false;
     refused_by_.push_back(who);
     rejection_ = shortened(to_text(rejection));
-    story_.tell(at, fmt::format("{} refuses the block: {}", called(who), rejection_));
+    story_.tell(at, fmt::format("{} refuses the block: {}", named(who), rejection_));
 }
 
 AttackOutcome Inflate::outcome(const World& world) const {
     const BlockTree& blocks = world.archive().blocks();
-    const std::string attacker = called(settings_.attacker);
+    const std::string attacker = named(settings_.attacker);
     AttackOutcome outcome{.name = "inflate",
                           .succeeded = false,
                           .detail = {},
@@ -84,8 +84,8 @@ AttackOutcome Inflate::outcome(const World& world) const {
             "Everyone adds up the sums of a block before building on it. {0} refused this one: "
             "{1}. Nobody else lost anything. {2} lost the reward of {3} and the work in it, and "
             "was disconnected by {4}.",
-            called(refused_by_), rejection_, attacker, counted(plan_.blocks.size(), "block"),
-            called(dropped_by_));
+            named(refused_by_), rejection_, attacker, counted(plan_.blocks.size(), "block"),
+            named(dropped_by_));
     }
     return outcome;
 }

@@ -43,15 +43,15 @@ std::string Majority::first_step(Height tip) const {
         "{0} has {1:.1f} % of the hash rate. It signs two payments of the same coin of {2} BZT: "
         "one "
         "to {3}, one back to itself. With the second it begins a secret branch after block {4}",
-        called(settings_.attacker), percent(hash_share_), to_text(trade_.amount()),
-        called(trade_.victim()), tip.value);
+        named(settings_.attacker), percent(hash_share_), to_text(trade_.amount()),
+        named(trade_.victim()), tip.value);
 }
 
 // The attacker pays once it has a secret block, as in the theory.
 void Majority::block_found(AttackControl& control, Height height) {
     control.submit(settings_.attacker, trade_.to_victim(), {});
     tell(control, fmt::format("{} finds secret block {}, and now makes the payment to {}",
-                              called(settings_.attacker), height.value, called(trade_.victim())));
+                              named(settings_.attacker), height.value, named(trade_.victim())));
 }
 
 void Majority::secret_block_found(AttackControl& control, BlockIndex block) {
@@ -68,7 +68,7 @@ void Majority::tip_seen(BlockIndex tip, const BlockTree& blocks) {
 }
 
 void Majority::victim_moved(AttackControl& control, Height height) {
-    const std::string victim = called(trade_.victim());
+    const std::string victim = named(trade_.victim());
     const bool is_enough = trade_.confirmations() >= settings_.confirmations;
     if (phase_ == Phase::hiding && is_enough && !is_delivered_) {
         is_delivered_ = true;
@@ -95,7 +95,7 @@ void Majority::publish_or_give_up(AttackControl& control) {
     if (theirs.value >= ours.value + behind_max_) {
         failure_ = fmt::format("fell {} behind the public chain, and gave up",
                                counted(theirs.value - ours.value, "block"));
-        return end(control, called(settings_.attacker) + " " + failure_);
+        return end(control, named(settings_.attacker) + " " + failure_);
     }
     const bool is_time = phase_ == Phase::hiding && is_delivered_;
     if (!is_time || blocks[secret_tip_].work <= blocks[public_tip_].work) return;
@@ -104,7 +104,7 @@ void Majority::publish_or_give_up(AttackControl& control) {
     order_miner(control, settings_.attacker, MinerOrder::publish, ours);
     tell(control, fmt::format("The secret branch has reached block {}, the public chain only block "
                               "{}. {} publishes its branch",
-                              ours.value, theirs.value, called(settings_.attacker)));
+                              ours.value, theirs.value, named(settings_.attacker)));
 }
 
 AttackOutcome Majority::outcome(const World& world) const {
@@ -112,8 +112,8 @@ AttackOutcome Majority::outcome(const World& world) const {
         delays_of(world, {.attacker = settings_.attacker, .victim = trade_.victim()});
     AttackOutcome outcome = outcome_of(
         world, "majority", double_spend_odds(hash_share_, settings_.confirmations, delays));
-    const std::string attacker = called(settings_.attacker);
-    const std::string victim = called(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
+    const std::string victim = named(trade_.victim());
     if (!trade_.is_signed()) {
         outcome.detail = attacker + " never had a coin to pay with.";
         return outcome;

@@ -63,8 +63,8 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
         fmt::format(
             "{} cuts the network in two, and spends the same coin of {} BZT on both sides. On the "
             "side of {}, with {:.1f} % of the hash rate, it pays {}; on the other, itself",
-            called(settings_.attacker), to_text(trade_.amount()), called(side_),
-            percent(one_million - others_share_), called(trade_.victim())));
+            named(settings_.attacker), to_text(trade_.amount()), named(side_),
+            percent(one_million - others_share_), named(trade_.victim())));
 }
 
 void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -83,12 +83,12 @@ void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const N
             {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
         story_.tell(at, fmt::format("{} sees the payment with {}, and hands over the goods. Now "
                                     "the two sides are connected again",
-                                    called(who), counted(trade_.confirmations(), "confirmation")));
+                                    named(who), counted(trade_.confirmations(), "confirmation")));
     }
     if (trade_.undone() > 0 && !was_undone)
         story_.tell(at, fmt::format("{} receives the other side's chain, which has more work. That "
                                     "undoes {}, and the payment with them",
-                                    called(who), counted(trade_.undone(), "block")));
+                                    named(who), counted(trade_.undone(), "block")));
     is_over_ = is_mended_ && height.value > mended_at_.value + 1;
 }
 
@@ -98,8 +98,8 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = partition_odds(others_share_, settings_.confirmations)};
-    const std::string attacker = called(settings_.attacker);
-    const std::string victim = called(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
+    const std::string victim = named(trade_.victim());
     if (!trade_.is_signed()) {
         outcome.detail = attacker + " never had a coin to pay with.";
         return outcome;

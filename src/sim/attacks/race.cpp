@@ -19,7 +19,7 @@ std::string Race::describe_payments(const World& /*world*/) const {
     return fmt::format(
         "{} pays {} {} BZT, and at the same moment gives all others a payment of the same coin "
         "back to itself",
-        called(settings_.attacker), called(trade_.victim()), to_text(trade_.amount()));
+        named(settings_.attacker), named(trade_.victim()), to_text(trade_.amount()));
 }
 
 // By then everyone has one of the two payments.
@@ -37,7 +37,7 @@ void Race::payments_spread(const World& world, const std::vector<Holder>& holder
     story_.tell(
         world.elapsed(),
         fmt::format("Miners with {:.1f} % of the hash rate saw the payment back to {} first",
-                    100 * *held_back_, called(settings_.attacker)));
+                    100 * *held_back_, named(settings_.attacker)));
 }
 
 void Race::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -49,7 +49,7 @@ void Race::noticed(AttackControl& control, ParticipantId who, const Notice& noti
         story_.tell(
             world.elapsed(),
             fmt::format("{} sees the payment, does not wait for a block, and hands over the goods",
-                        called(who)));
+                        named(who)));
     }
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         for (const BlockIndex block : moved->change.connected) look_into_block(world, block);
@@ -63,7 +63,7 @@ void Race::look_into_block(const World& world, BlockIndex block) {
     story_.tell(world.elapsed(),
                 fmt::format("Block {} confirms the payment {} {}",
                             archive.blocks()[block].height.value, is_back ? "back to" : "to",
-                            called(is_back ? settings_.attacker : trade_.victim())));
+                            named(is_back ? settings_.attacker : trade_.victim())));
 }
 
 AttackOutcome Race::outcome(const World& world) const {
@@ -72,8 +72,8 @@ AttackOutcome Race::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = held_back_};
-    const std::string victim = called(trade_.victim());
-    const std::string attacker = called(settings_.attacker);
+    const std::string victim = named(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
     if (!trade_.is_signed()) {
         outcome.detail = attacker + " never had a coin to spend.";
     } else if (outcome.succeeded) {

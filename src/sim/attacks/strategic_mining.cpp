@@ -33,7 +33,7 @@ SelfishStrategy::Stubborn stubbornness_of(const AttackSettings& settings) {
 
 /// Explains a decision. The story has only the first of each kind.
 std::string explained(const RaceState& state, RaceAction action, ParticipantId miner) {
-    const std::string who = called(miner);
+    const std::string who = named(miner);
     switch (action) {
         case RaceAction::adopt:
             return fmt::format(
@@ -151,7 +151,7 @@ AttackOutcome StrategicMining::outcome(const World& world) const {
         "theory expects {4:.1f} %. Honest mining would have earned it {0:.1f} %. The others lost "
         "the work and the rewards of {5}. This breaks no rule, since a miner may publish a block "
         "whenever it likes.",
-        100 * odds.share, called(settings_.attacker), 100 * revenue,
+        100 * odds.share, named(settings_.attacker), 100 * revenue,
         counted(found.main_chain(), "block"), 100 * theory, counted(found.others_stale, "block"));
     return outcome;
 }

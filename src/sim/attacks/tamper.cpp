@@ -48,7 +48,7 @@ void Tamper::start_telling(AttackControl& control) {
                 fmt::format("The ledger has {}. {} starts again with an empty disk, and is "
                             "connected only to {}, which has changed the last payment of block {}",
                             counted(archive.blocks()[true_tip_].height.value, "block"),
-                            called(newcomer_->self()), called(settings_.attacker),
+                            named(newcomer_->self()), named(settings_.attacker),
                             archive.blocks()[buried_->block].height.value));
     woken(control, 0);
 }
@@ -61,7 +61,7 @@ void Tamper::woken(AttackControl& control, std::uint64_t tag) {
 
 void Tamper::offer(AttackControl& control, const AlteredBlock& version) {
     story_.tell(control.world().elapsed(), fmt::format("{} sends the block with {}",
-                                                       called(settings_.attacker), version.what));
+                                                       named(settings_.attacker), version.what));
     verify_file(control, version);
     lie_ = lie_of(control.archive(), true_tip_, buried_->block, version.block);
     newcomer_->reconnect_to_attacker(control);
@@ -91,7 +91,7 @@ void Tamper::tell_truth(AttackControl& control) {
     done_ = true;
     story_.tell(control.world().elapsed(),
                 fmt::format("{} connects to the others too, and {} stops lying",
-                            called(newcomer_->self()), called(settings_.attacker)));
+                            named(newcomer_->self()), named(settings_.attacker)));
     newcomer_->reconnect_to_all(control);
 }
 
@@ -113,12 +113,12 @@ void Tamper::noticed(AttackControl& control, ParticipantId who, const Notice& no
 void Tamper::newcomer_moved(Duration at, const BlockTree& blocks, BlockIndex tip) {
     if (blocks.is_ancestor(true_tip_, tip)) {
         caught_up_at_ = at;
-        story_.tell(at, fmt::format("{} has the true ledger, with {}", called(newcomer_->self()),
+        story_.tell(at, fmt::format("{} has the true ledger, with {}", named(newcomer_->self()),
                                     counted(blocks[tip].height.value, "block")));
     } else if (lie_ && lie_->block == tip) {
         story_.tell(at, fmt::format("{} accepts block {}, which breaks no rule by itself. But the "
                                     "later blocks do not fit it, so there is no work on top of it",
-                                    called(newcomer_->self()), blocks[tip].height.value));
+                                    named(newcomer_->self()), blocks[tip].height.value));
     }
 }
 
@@ -131,7 +131,7 @@ AttackOutcome Tamper::outcome(const World& world) const {
     if (!buried_) {
         outcome.detail = newcomer_
                              ? "No payment was ever old enough."
-                             : called(settings_.attacker) + " has no peer to send a ledger to.";
+                             : named(settings_.attacker) + " has no peer to send a ledger to.";
         return outcome;
     }
     const BlockTree& blocks = world.archive().blocks();
@@ -141,8 +141,8 @@ AttackOutcome Tamper::outcome(const World& world) const {
     outcome.detail = fmt::format(
         "{} changed block {} in {} ways, and hid one more trace each time. These rules gave it "
         "away: {}. {} {}.",
-        called(settings_.attacker), blocks[buried_->block].height.value, versions_.size(), checks_,
-        called(newcomer_->self()),
+        named(settings_.attacker), blocks[buried_->block].height.value, versions_.size(), checks_,
+        named(newcomer_->self()),
         caught_up_at_
             ? fmt::format(
                   "took the true ledger at {}, since it has more work, and nobody lost anything",

@@ -71,7 +71,7 @@ void TimeWarp::begun(AttackControl& control) {
     story_.tell(
         {}, fmt::format("{} has {:.1f} % of the hash rate. It sets its clock {} ahead, so that its "
                         "blocks seem to come late",
-                        called(settings_.attacker), percent(hash_share_), seconds_text(ahead_)));
+                        named(settings_.attacker), percent(hash_share_), seconds_text(ahead_)));
 }
 
 AttackOutcome TimeWarp::outcome(const World& world) const {
@@ -99,7 +99,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
         "not add up. After {:.0f} blocks the chain has {:.1f} more than with honest clocks, and "
         "could never have more than {:.1f}. All miners find blocks that much faster. Of the main "
         "chain, {} has {:.1f} %, where an honest miner expects {:.1f} %: {}.",
-        height, ahead, lie, called(settings_.attacker), 100 * found.revenue(), 100 * expected,
+        height, ahead, lie, named(settings_.attacker), 100 * found.revenue(), 100 * expected,
         has_gained(expected, found) ? "more than luck explains"
                                     : "the difference is no larger than luck makes it");
     return outcome;

@@ -33,12 +33,12 @@ std::string Vector76::first_step(Height /*tip*/) const {
     return fmt::format(
         "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
         "a block with the first",
-        called(settings_.attacker), to_text(trade_.amount()), called(trade_.victim()));
+        named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
 }
 
 void Vector76::block_found(AttackControl& control, Height height) {
     order_miner(control, settings_.attacker, MinerOrder::match, height);
-    tell(control, fmt::format("{} finds block {}, and keeps it secret", called(settings_.attacker),
+    tell(control, fmt::format("{} finds block {}, and keeps it secret", named(settings_.attacker),
                               height.value));
 }
 
@@ -61,7 +61,7 @@ void Vector76::noticed(AttackControl& control, ParticipantId who, const Notice& 
 void Vector76::hand_over_goods(const AttackControl& control) {
     is_delivered_ = true;
     tell(control, fmt::format("{} sees the payment with 1 confirmation, and hands over the goods",
-                              called(trade_.victim())));
+                              named(trade_.victim())));
 }
 
 // The attacker's block goes out as soon as it hears of the rival, and reaches the victim first. All
@@ -72,7 +72,7 @@ void Vector76::publish_to_victim(AttackControl& control, ParticipantId finder) {
     control.submit(finder, trade_.to_self(), after_the_block);
     tell(control, fmt::format("{} finds another block of the same height. {} sends its own to {}, "
                               "and the payment back to itself to all others",
-                              called(finder), called(settings_.attacker), called(trade_.victim())));
+                              named(finder), named(settings_.attacker), named(trade_.victim())));
 }
 
 double Vector76::theory_odds() const {
@@ -83,8 +83,8 @@ double Vector76::theory_odds() const {
 
 AttackOutcome Vector76::outcome(const World& world) const {
     AttackOutcome outcome = outcome_of(world, "vector76", theory_odds());
-    const std::string attacker = called(settings_.attacker);
-    const std::string victim = called(trade_.victim());
+    const std::string attacker = named(settings_.attacker);
+    const std::string victim = named(trade_.victim());
     if (block_ == no_block) {
         outcome.detail =
             fmt::format("{} never found a block with the payment to {}.", attacker, victim);

@@ -81,14 +81,14 @@ void Withholding::noticed(AttackControl& control, ParticipantId who, const Notic
         story_.tell(world.elapsed(),
                     fmt::format("{} finds block {} and announces its header, but does not send the "
                                 "block to peers that ask for it",
-                                called(who), world.archive().blocks()[mined->block].height.value));
+                                named(who), world.archive().blocks()[mined->block].height.value));
     }
     if (dropped == nullptr || dropped->misconduct != Misconduct::withheld_data) return;
     if (!world.graph().has_edge(who, settings_.attacker)) return;
     if (drops_++ == 0) waited_ = world.elapsed() - first_found_;
     if (by_.insert(who).second)
         story_.tell(world.elapsed(), fmt::format("{} has waited long enough, and disconnects {}",
-                                                 called(who), called(settings_.attacker)));
+                                                 named(who), named(settings_.attacker)));
 }
 
 AttackOutcome Withholding::outcome(const World& world) const {
@@ -114,7 +114,7 @@ AttackOutcome Withholding::outcome(const World& world) const {
         "Nobody builds on a block that it cannot check. So the others went on without {0}, and "
         "their chain grew by {1}. They lost nothing but the time of a request. {0} lost the work "
         "and the rewards of {2}.",
-        called(settings_.attacker), counted(share.others, "block"), counted(blocks_, "block"));
+        named(settings_.attacker), counted(share.others, "block"), counted(blocks_, "block"));
     return outcome;
 }
 

@@ -43,7 +43,7 @@ private:
     [[nodiscard]] static bool is_awaited(const MiningSuccess&) { return false; }
     [[nodiscard]] static bool is_awaited(const Poke&) { return false; }
     [[nodiscard]] static bool is_awaited(const DiskSynced&) { return false; }
-    [[nodiscard]] static bool is_awaited(const CallArrival&) { return false; }
+    [[nodiscard]] static bool is_awaited(const DialArrival&) { return false; }
     [[nodiscard]] static bool is_awaited(const WorkDone&) { return false; }
     [[nodiscard]] static bool is_awaited(const SearchSlice&) { return false; }
     [[nodiscard]] static bool is_awaited(const LinkRetry&) { return false; }

@@ -31,8 +31,8 @@ namespace bezant::sim {
 /// again.
 inline constexpr Duration reconnect_after = seconds(60);
 
-/// How long a participant waits for an answer to its call; as a deployed node.
-inline constexpr Duration call_time_max = seconds(5);
+/// How long a participant waits for an answer to its dial; as a deployed node.
+inline constexpr Duration dial_time_max = seconds(5);
 
 /// How often a participant writes its address book to its disk; as a deployed node.
 inline constexpr Duration peers_stored_every = seconds(900);
@@ -43,7 +43,7 @@ inline constexpr Duration peers_stored_every = seconds(900);
 ///
 /// Connections are made where the graph has links. Where participants find each other
 /// (DiscoverySettings), the graph only says whom each one knows at first, and connections are made
-/// when participants call each other. A pair may then have several connections, each over a link of
+/// when participants dial each other. A pair may then have several connections, each over a link of
 /// its own; the links are removed when the pair has no connection left.
 ///
 /// A participant handles one event at a time. Verification and writing to disk take virtual time
@@ -77,7 +77,7 @@ public:
     /// Whether nothing is under way that will change anything by itself: no message but pings and
     /// addresses, no user's request, no event that waits for a busy participant.
     ///
-    /// Where participants find each other, some are always calling others. There, connections do
+    /// Where participants find each other, some are always dialling others. There, connections do
     /// not count, nor does what new peers tell each other of a ledger that both know (is_relevant).
     [[nodiscard]] bool is_quiet() const { return awaited_.empty(); }
     /// Whether this link carries messages, or will when it is tried again: both ends run, and it is
@@ -116,7 +116,7 @@ public:
     void partition(const std::vector<bool>& side);
     void heal();
     /// Cuts all links of a pair, or restores them. On a restored link both ends begin anew, even if
-    /// one had refused the other for good: the caller may have another identity.
+    /// one had refused the other for good: the dialler may have another identity.
     void set_cut(Edge pair, bool cut);
     /// Restores all links that are cut or refused. Partitions stay.
     void restore_all_links();
@@ -160,7 +160,7 @@ private:
 
     // Events that no participant is given
     void react(ParticipantId who, const DiskSynced& synced);
-    void react(ParticipantId who, const CallArrival& call);
+    void react(ParticipantId who, const DialArrival& dial);
     void react(ParticipantId who, const WorkDone& done);
     void react(ParticipantId who, const SearchSlice& slice);
     void react(ParticipantId who, const LinkRetry& retry);
@@ -205,9 +205,9 @@ private:
     // Discovery: participants that find each other
     void prepare_discovery(ParticipantId who, Seat& seat);
     void introduce_by_graph(ParticipantId who);
-    void call(ParticipantId who, const NetworkAddress& address, Time at);
-    void finish_call(ParticipantId caller, const NetworkAddress& address);
-    void connect_call(Connections::EdgeIndex edge, ParticipantId caller,
+    void dial(ParticipantId who, const NetworkAddress& address, Time at);
+    void finish_dial(ParticipantId dialler, const NetworkAddress& address);
+    void connect_dial(Connections::EdgeIndex edge, ParticipantId dialler,
                       const NetworkAddress& address);
     [[nodiscard]] LinkTraits traits_of(Edge pair) const;
     [[nodiscard]] Connections::EdgeIndex idle_link(Edge pair);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Participants that find each other: addresses, calls, and what is kept of them over restarts.
+// Participants that find each other: addresses, dials, and what is kept of them over restarts.
 #include <algorithm>
 #include <utility>
 
@@ -11,7 +11,7 @@ namespace bezant::sim {
 namespace {
 
 /// The handshakes of TCP and TLS 1.3 take a round trip each.
-constexpr std::int64_t latencies_of_a_call = 4;
+constexpr std::int64_t latencies_of_a_dial = 4;
 
 }  // namespace
 
@@ -46,41 +46,41 @@ void Engine::introduce(ParticipantId who, std::vector<NetworkAddress> addresses)
 }
 
 /// Schedules the end of a handshake with whoever answers at this address.
-void Engine::call(ParticipantId who, const NetworkAddress& address, Time at) {
-    const auto callee = directory_.find(address);
-    const bool is_another = callee && *callee != who;
-    const Edge pair = is_another ? edge_of(who, *callee) : Edge{};
+void Engine::dial(ParticipantId who, const NetworkAddress& address, Time at) {
+    const auto answerer = directory_.find(address);
+    const bool is_another = answerer && *answerer != who;
+    const Edge pair = is_another ? edge_of(who, *answerer) : Edge{};
     const Duration latency =
         is_another ? connections_.latency_between(pair, traits_of(pair)) : Duration{};
-    schedule<CallArrival>(at + latency * latencies_of_a_call, EventKind::call, who, who, address,
+    schedule<DialArrival>(at + latency * latencies_of_a_dial, EventKind::dial, who, who, address,
                           places_[who].incarnation);
 }
 
-/// Connects the caller if somebody answers. The callee's participant decides later whether it has
+/// Connects the dialler if somebody answers. That participant decides later whether it has
 /// room for another peer.
-void Engine::finish_call(ParticipantId caller, const NetworkAddress& address) {
-    const auto callee = directory_.find(address);
-    if (callee && *callee != caller && can_connect(edge_of(caller, *callee)))
-        return connect_call(idle_link(edge_of(caller, *callee)), caller, address);
-    schedule<LocalEvent>(timeline_.now() + call_time_max, EventKind::call_failed, caller, caller,
-                         DialFailed{address}, places_[caller].incarnation);
+void Engine::finish_dial(ParticipantId dialler, const NetworkAddress& address) {
+    const auto answerer = directory_.find(address);
+    if (answerer && *answerer != dialler && can_connect(edge_of(dialler, *answerer)))
+        return connect_dial(idle_link(edge_of(dialler, *answerer)), dialler, address);
+    schedule<LocalEvent>(timeline_.now() + dial_time_max, EventKind::dial_failed, dialler, dialler,
+                         DialFailed{address}, places_[dialler].incarnation);
 }
 
 /// Both ends learn of the connection at once: the last message of the handshake is half way between
 /// them.
-void Engine::connect_call(Connections::EdgeIndex edge, ParticipantId caller,
+void Engine::connect_dial(Connections::EdgeIndex edge, ParticipantId dialler,
                           const NetworkAddress& address) {
-    const auto ends = connections_.open(edge, caller);
+    const auto ends = connections_.open(edge, dialler);
     listener_.connection_changed(ends[0].who, ends[1].who, true);
-    const std::size_t side = ends[0].who == caller ? 0 : 1;
+    const std::size_t side = ends[0].who == dialler ? 0 : 1;
     const auto tell = [&](const Connections::End& end, const Connections::End& other,
                           PeerConnected event) {
         schedule<ConnectionChange>(timeline_.now(), EventKind::connection, end.who, other.who,
                                    event, places_[end.who].incarnation);
     };
-    const auto& [calling, called] = std::pair{ends[side], ends[1 - side]};
-    tell(calling, called, {.peer = calling.peer, .outbound = true, .address = address});
-    tell(called, calling, {.peer = called.peer, .address = directory_.next_origin(caller)});
+    const auto& [dialling, dialled] = std::pair{ends[side], ends[1 - side]};
+    tell(dialling, dialled, {.peer = dialling.peer, .outbound = true, .address = address});
+    tell(dialled, dialling, {.peer = dialled.peer, .address = directory_.next_origin(dialler)});
 }
 
 /// Returns what the graph says of this pair, if they know each other by it.

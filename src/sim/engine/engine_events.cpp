@@ -42,9 +42,9 @@ void Engine::react(ParticipantId who, const DiskSynced& synced) {
         places_[who].storage->disk.sync_first(synced.blocks);
 }
 
-void Engine::react(ParticipantId who, const CallArrival& call) {
-    if (is_running(who) && call.incarnation == places_[who].incarnation)
-        finish_call(who, call.address);
+void Engine::react(ParticipantId who, const DialArrival& dial) {
+    if (is_running(who) && dial.incarnation == places_[who].incarnation)
+        finish_dial(who, dial.address);
 }
 
 void Engine::react(ParticipantId who, const WorkDone& done) {

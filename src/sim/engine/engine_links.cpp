@@ -68,8 +68,8 @@ bool Engine::is_usable(Connections::EdgeIndex edge) const {
 
 std::string Engine::obstacle_of(Connections::EdgeIndex edge) const {
     const Edge ends = connections_.ends_of(edge);
-    if (!is_running(ends.low)) return called(ends.low) + " is down";
-    if (!is_running(ends.high)) return called(ends.high) + " is down";
+    if (!is_running(ends.low)) return named(ends.low) + " is down";
+    if (!is_running(ends.high)) return named(ends.high) + " is down";
     return obstacles_.describe(edge, ends);
 }
 
@@ -115,7 +115,7 @@ void Engine::drop_peer(Connections::End end, Misconduct why, Time leave) {
     const auto arrival = connections_.send(end, leave, 0);
     connections_.close_end(end);
     if (has_discovery()) {
-        // The participants themselves decide whom they call again.
+        // The participants themselves decide whom they dial again.
         remove_idle_links(connections_.ends_of(edge));
     } else if (may_be_innocent(why)) {
         obstacles_.rest(edge);

@@ -27,7 +27,7 @@ struct UserRequest {
 };
 
 /// An event that is meant only for the participant's present start: `started`,
-/// `call_failed` or `introduction`.
+/// `dial_failed` or `introduction`.
 struct LocalEvent {
     Event event;
     Incarnation incarnation = 0;
@@ -65,8 +65,8 @@ struct DiskSynced {
     std::uint32_t blocks = 0;
 };
 
-/// A participant's call reaches the address, or finds that nobody answers there.
-struct CallArrival {
+/// A participant's dial reaches the address, or finds that nobody answers there.
+struct DialArrival {
     NetworkAddress address;
     Incarnation incarnation = 0;
 };
@@ -120,7 +120,7 @@ using WorldEvent = std::variant<FaultDue, ChaosDue, AttackDue, WorkloadDue, Acti
 
 using EventContent =
     std::variant<UserRequest, LocalEvent, ConnectionChange, Delivery, MiningSuccess, Poke,
-                 DiskSynced, CallArrival, WorkDone, SearchSlice, LinkRetry, WorldEvent>;
+                 DiskSynced, DialArrival, WorkDone, SearchSlice, LinkRetry, WorldEvent>;
 
 /// Whether the content holds what a participant is given.
 template <class Content>

@@ -85,8 +85,8 @@ void Engine::EventEffects::notice(const Notice& notice) {
 }
 
 void Engine::EventEffects::dial(const NetworkAddress& address) {
-    CHECK(engine_.has_discovery(), "participants call others only with discovery");
-    engine_.call(who_, address, moment_);
+    CHECK(engine_.has_discovery(), "participants dial others only with discovery");
+    engine_.dial(who_, address, moment_);
 }
 
 void Engine::EventEffects::schedule_sync() {

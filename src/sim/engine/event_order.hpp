@@ -30,8 +30,8 @@ enum class EventKind : std::uint8_t {
     mining_slice,   ///< a miner searches its next nonces
     attack,         ///< an attack acts
     workload,       ///< the workload takes its next step
-    call,           ///< a participant's call reaches the address, whether it answers or not
-    call_failed,    ///< a participant gives up a call
+    dial,           ///< a participant's dial reaches the address, whether it answers or not
+    dial_failed,    ///< a participant gives up a dial
     introduction,   ///< a participant's user tells it addresses of others
 };
 

@@ -58,33 +58,33 @@ void Faults::repair_all(bool clocks) {
 void Faults::crash(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.crash(who);
-    report_(fmt::format("{} crashes", called(who)));
+    report_(fmt::format("{} crashes", named(who)));
 }
 
 void Faults::leave(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.leave(who);
-    report_(fmt::format("{} leaves", called(who)));
+    report_(fmt::format("{} leaves", named(who)));
 }
 
 void Faults::restart(ParticipantId who) {
     if (engine_.is_running(who)) return;
     engine_.start(who);
-    report_(fmt::format("{} starts", called(who)));
+    report_(fmt::format("{} starts", named(who)));
 }
 
 void Faults::partition(const Fault& fault) {
     std::vector<bool> side(engine_.size());
     for (const ParticipantId who : fault.participants) side[who] = true;
     engine_.partition(side);
-    report_(fmt::format("a partition cuts {} off from the others", called(fault.participants)));
+    report_(fmt::format("a partition cuts {} off from the others", named(fault.participants)));
 }
 
 void Faults::set_link(const Fault& fault, bool cut) {
     const ParticipantId one = fault.participants.front();
     const ParticipantId other = fault.neighbour.value_or(one);
     const Edge pair = edge_of(one, other);
-    const std::string link = fmt::format("the link of {}", called(std::array{one, other}));
+    const std::string link = fmt::format("the link of {}", named(std::array{one, other}));
     if (!engine_.has_discovery() && !graph_.find(pair)) return report_(link + " does not exist");
     engine_.set_cut(pair, cut);
     report_(link + (cut ? " is cut" : " works again"));
@@ -92,7 +92,7 @@ void Faults::set_link(const Fault& fault, bool cut) {
 
 void Faults::skew_clock(ParticipantId who, Duration skew) {
     engine_.set_skew(who, skew);
-    report_(fmt::format("the clock of {} is {} ms {}", called(who),
+    report_(fmt::format("the clock of {} is {} ms {}", named(who),
                         (skew < Duration{} ? skew * -1 : skew).microseconds / 1'000,
                         skew < Duration{} ? "slow" : "fast"));
 }

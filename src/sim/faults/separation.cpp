@@ -71,7 +71,7 @@ std::vector<std::string> partitions_between(const std::vector<std::vector<Partic
     std::vector<std::string> causes;
     for (std::size_t i = 1; i < parts.size(); ++i) {
         const std::array both{parts[i - 1].front(), parts[i].front()};
-        causes.push_back(fmt::format("a partition lies between {}", called(both)));
+        causes.push_back(fmt::format("a partition lies between {}", named(both)));
     }
     return causes;
 }
@@ -111,7 +111,7 @@ std::optional<Separation> find_separation(const Engine& engine, const Graph& gra
 
 std::string to_text(const Separation& separation) {
     std::vector<std::string> parts;
-    for (const auto& part : separation.parts) parts.push_back(called(part));
+    for (const auto& part : separation.parts) parts.push_back(named(part));
     const std::string most = std::move(parts.back());
     parts.pop_back();
     return fmt::format("cut off for good from {}: {}. Why: {}", most,

@@ -8,7 +8,7 @@ namespace bezant::sim {
 namespace {
 
 constexpr std::uint16_t port_default = 7'333;
-/// Dynamic ports, which callers use (RFC 6335, section 6).
+/// Dynamic ports, from which participants dial (RFC 6335, section 6).
 constexpr std::uint32_t first_dynamic_port = 49'152;
 constexpr std::uint32_t dynamic_ports = 65'536 - first_dynamic_port;
 
@@ -29,7 +29,7 @@ NetworkAddress address_of(ParticipantId who) {
 }  // namespace
 
 AddressDirectory::AddressDirectory(std::uint32_t participants)
-    : addresses_(participants), calls_(participants) {
+    : addresses_(participants), dials_(participants) {
     for (ParticipantId who = 0; who < participants; ++who) claim(who, address_of(who));
 }
 
@@ -46,9 +46,9 @@ std::optional<ParticipantId> AddressDirectory::find(const NetworkAddress& addres
 }
 
 NetworkAddress AddressDirectory::next_origin(ParticipantId who) {
-    const std::uint32_t call = calls_[who]++;
-    NetworkAddress origin = addresses_[who][call % addresses_[who].size()];
-    origin.port = static_cast<std::uint16_t>(first_dynamic_port + call % dynamic_ports);
+    const std::uint32_t dial = dials_[who]++;
+    NetworkAddress origin = addresses_[who][dial % addresses_[who].size()];
+    origin.port = static_cast<std::uint16_t>(first_dynamic_port + dial % dynamic_ports);
     return origin;
 }
 

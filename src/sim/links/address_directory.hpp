@@ -28,17 +28,17 @@ public:
 
     /// Returns the participant that answers at this address, if there is one.
     [[nodiscard]] std::optional<ParticipantId> find(const NetworkAddress& address) const;
-    /// The first address of a participant, at which others can call it.
+    /// The first address of a participant, at which others can dial it.
     [[nodiscard]] const NetworkAddress& home(ParticipantId who) const {
         return addresses_[who].front();
     }
-    /// Returns the address from which the participant's next call seems to come: its addresses take
+    /// Returns the address from which the participant's next dial seems to come: its addresses take
     /// turns, and nobody answers at the port.
     [[nodiscard]] NetworkAddress next_origin(ParticipantId who);
 
 private:
     std::vector<std::vector<NetworkAddress>> addresses_;  ///< by participant; none is empty
-    std::vector<std::uint32_t> calls_;                    ///< calls made, by participant
+    std::vector<std::uint32_t> dials_;                    ///< dials made, by participant
     std::map<NetworkAddress, ParticipantId> owners_;
 };
 

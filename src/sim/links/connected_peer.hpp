@@ -8,7 +8,7 @@ namespace bezant::sim {
 /// A peer that a participant has an open connection with.
 struct ConnectedPeer {
     ParticipantId who = 0;
-    bool outbound = false;  ///< the participant called this peer
+    bool outbound = false;  ///< the participant dialled this peer
 
     friend bool operator==(const ConnectedPeer&, const ConnectedPeer&) = default;
 };

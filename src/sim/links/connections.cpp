@@ -95,7 +95,7 @@ const LatencyLaw* Connections::law_of(LatencyKind kind, Duration mean) {
     return &laws_.try_emplace(shared.microseconds, kind, shared).first->second;
 }
 
-Connections::Ends Connections::open(EdgeIndex edge, ParticipantId caller) {
+Connections::Ends Connections::open(EdgeIndex edge, ParticipantId dialler) {
     CHECK(is_idle(edge), "a link carries one connection at a time");
     Link& link = links_[edge];
     Ends ends;
@@ -107,7 +107,7 @@ Connections::Ends Connections::open(EdgeIndex edge, ParticipantId caller) {
     set_route(ends[0], ends[1], link.qualities[0]);
     set_route(ends[1], ends[0], link.qualities[1]);
     link.used = true;
-    link.caller = caller;
+    link.dialler = dialler;
     return ends;
 }
 
@@ -154,7 +154,7 @@ std::vector<ConnectedPeer> Connections::peers_of(ParticipantId who) const {
         const Link& link = links_[edge];
         if (!is_open(edge, who)) continue;
         peers.push_back({.who = link.ends.low == who ? link.ends.high : link.ends.low,
-                         .outbound = link.caller == who});
+                         .outbound = link.dialler == who});
     }
     return peers;
 }

@@ -46,7 +46,7 @@ public:
     /// The links of a pair, as they were added. O(log links).
     [[nodiscard]] std::span<const EdgeIndex> links_between(Edge pair) const;
     /// Returns the latency of all links that are added to this pair. It is drawn from a random
-    /// stream of the pair's own, so it does not depend on who calls whom first.
+    /// stream of the pair's own, so it does not depend on who dials whom first.
     [[nodiscard]] Duration latency_between(Edge pair, const LinkTraits& traits) const;
 
     /// One end of a connection: a participant, and the number by which it knows the connection.
@@ -56,10 +56,10 @@ public:
     };
     using Ends = std::array<End, 2>;  ///< the lower participant's first
 
-    /// Opens a connection that `caller`, one of the link's ends, has asked for. Both ends must be
+    /// Opens a connection that `dialler`, one of the link's ends, has asked for. Both ends must be
     /// closed.
-    Ends open(EdgeIndex edge, ParticipantId caller);
-    /// The same for a link of the topology, where the lower end counts as the caller.
+    Ends open(EdgeIndex edge, ParticipantId dialler);
+    /// The same for a link of the topology, where the lower end counts as the dialler.
     Ends open(EdgeIndex edge) { return open(edge, links_[edge].ends.low); }
 
     /// Closes the connection over a link, if there is one. Returns the ends that were open.
@@ -111,7 +111,7 @@ private:
         std::array<PeerId, 2> peers;           ///< the last connection's number at each end
         std::array<LinkQuality, 2> qualities;  ///< from the lower end, from the higher
         bool used = false;                     ///< whether there has been a connection
-        ParticipantId caller = 0;              ///< the end that asked for the last connection
+        ParticipantId dialler = 0;              ///< the end that asked for the last connection
     };
 
     EdgeIndex add_link(Edge ends, const LinkTraits& traits, Random& random);

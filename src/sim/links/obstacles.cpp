@@ -22,9 +22,9 @@ void Obstacles::add_link(EdgeIndex link) {
 std::string Obstacles::describe(EdgeIndex link, Edge ends) const {
     const auto [low, high] = ends;
     const auto dropped = [](ParticipantId who, ParticipantId whom, Misconduct why) {
-        return fmt::format("{} has dropped {} for {}", called(who), called(whom), to_text(why));
+        return fmt::format("{} has dropped {} for {}", named(who), named(whom), to_text(why));
     };
-    const std::string both = called(std::array{low, high});
+    const std::string both = named(std::array{low, high});
     if (cuts_.contains(ends)) return fmt::format("the link of {} is cut", both);
     if (is_partitioned(ends)) return fmt::format("a partition lies between {}", both);
     const auto& refusals = links_[link].refusals;

@@ -30,16 +30,16 @@ std::string span_text(Duration span) {
                        static_cast<double>(span.microseconds) / microseconds_per_millisecond);
 }
 
-std::string called(ParticipantId who) { return fmt::format("participant {}", who); }
+std::string named(ParticipantId who) { return fmt::format("participant {}", who); }
 
-std::string called(std::span<const ParticipantId> them) {
+std::string named(std::span<const ParticipantId> them) {
     if (them.empty()) return "nobody";
-    if (them.size() == 1) return called(them.front());
-    const std::size_t named = std::min(them.size(), named_max);
-    const std::size_t others = them.size() - named;
+    if (them.size() == 1) return named(them.front());
+    const std::size_t listed = std::min(them.size(), named_max);
+    const std::size_t others = them.size() - listed;
     std::string text = "participants ";
-    for (std::size_t i = 0; i < named; ++i) {
-        const bool is_last = i + 1 == named && others == 0;
+    for (std::size_t i = 0; i < listed; ++i) {
+        const bool is_last = i + 1 == listed && others == 0;
         const std::string_view joint = i == 0 ? "" : is_last ? " and " : ", ";
         text += fmt::format("{}{}", joint, them[i]);
     }

@@ -83,13 +83,13 @@ void check_relay(Checks& checks, const Scenario& scenario) {
 }
 
 void check_discovery(Checks& checks, const Scenario& scenario) {
-    const bool calls = scenario.participant.outbound_slots > 0;
-    checks.need(scenario.discovery.on || !calls, "participant.outbound_slots",
-                "participants call others only with discovery",
+    const bool dials = scenario.participant.outbound_slots > 0;
+    checks.need(scenario.discovery.on || !dials, "participant.outbound_slots",
+                "participants dial others only with discovery",
                 "write discovery.on = true, or remove this key");
     if (!scenario.discovery.on) return;
-    checks.need(calls, "participant.outbound_slots",
-                "with discovery, participants must call others",
+    checks.need(dials, "participant.outbound_slots",
+                "with discovery, participants must dial others",
                 "write a number above 0, such as 8");
     checks.need(scenario.model == Model::ledger, "discovery.on", "the relay model has no discovery",
                 "write model = \"ledger\"");

@@ -149,7 +149,7 @@ std::vector<KeyEntry> link_and_mining_keys() {
               "Participants find and choose their peers themselves; the topology only says which "
               "addresses each knows at first."),
         entry("discovery.anchors", whole_number(0, anchors_max), PLACE(discovery.anchors),
-              "How many of its oldest peers a participant calls first after a restart."),
+              "How many of its oldest peers a participant dials first after a restart."),
         entry("link.latency_min", duration(no_time, an_hour), PLACE(link.latency_min),
               "The latency of each link is drawn once, uniformly, from this …"),
         entry("link.latency_max", duration(no_time, an_hour), PLACE(link.latency_max),
@@ -289,7 +289,7 @@ std::vector<KeyEntry> participant_keys() {
               "\"compact\": send the short ids of their payments."),
         entry("participant.outbound_slots", whole_number(0, slots_max),
               PLACE(participant.outbound_slots),
-              "How many others a participant calls (this key and the six after "
+              "How many others a participant dials (this key and the six after "
               "`participant.inbound_slots` count only with discovery)."),
         entry("participant.inbound_slots", whole_number(1, slots_max),
               PLACE(participant.inbound_slots),
@@ -297,7 +297,7 @@ std::vector<KeyEntry> participant_keys() {
               "is evicted."),
         entry("participant.feeler_interval", duration(no_time, ten_years),
               PLACE(participant.feeler_interval),
-              "Mean time between calls that only test an address; 0: none."),
+              "Mean time between dials that only test an address; 0: none."),
         entry("participant.new_buckets", whole_number(1, buckets_max),
               PLACE(participant.address_book.new_buckets),
               "Number of buckets in the address book for addresses heard from others."),

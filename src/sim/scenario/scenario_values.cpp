@@ -29,7 +29,7 @@ constexpr std::array<TimeUnit, 6> time_units{{{"us", 1, " µs microsecond micros
                                               {"h", 3'600'000'000, " hr hrs hour hours "},
                                               {"d", 86'400'000'000, " day days "}}};
 
-bool is_called(const TimeUnit& unit, std::string_view name) {
+bool has_name(const TimeUnit& unit, std::string_view name) {
     std::string lower = " ";
     for (const char letter : name)
         lower += letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
@@ -48,7 +48,7 @@ std::optional<Duration> duration_from_text(std::string_view written) {
     while (name.starts_with(' ')) name.remove_prefix(1);
     while (name.ends_with(' ')) name.remove_suffix(1);
     for (const TimeUnit& unit : time_units) {
-        if (name.empty() || !is_called(unit, name)) continue;
+        if (name.empty() || !has_name(unit, name)) continue;
         const Wide span = Wide{*count} * static_cast<std::uint64_t>(unit.microseconds);
         if (span % parts != 0 || span / parts > INT64_MAX) return std::nullopt;
         return Duration{static_cast<std::int64_t>(span / parts)};

@@ -34,13 +34,13 @@ protected:
             served_.emplace(co_await shake_hands(context, std::move(socket), false, time));
         });
     }
-    void call_with(TlsContext& context) {
+    void dial_with(TlsContext& context) {
         spawn(loop_.get_executor(), [this, &context]() -> Task<> {
-            called_.emplace(co_await call(context, acceptor_.local_endpoint(), limit, limit));
+            dialled_.emplace(co_await dial(context, acceptor_.local_endpoint(), limit, limit));
         });
     }
     bool both_end() {
-        return test::run_until(loop_, [&] { return served_ && called_; });
+        return test::run_until(loop_, [&] { return served_ && dialled_; });
     }
     bool served_ends() {
         return test::run_until(loop_, [&] { return served_.has_value(); });
@@ -49,19 +49,19 @@ protected:
     boost::asio::io_context loop_;
     tcp::acceptor acceptor_{loop_, tcp::endpoint{address_v4::loopback(), 0}};
     std::optional<Handshake> served_;
-    std::optional<Handshake> called_;
+    std::optional<Handshake> dialled_;
 };
 
 TEST_F(HandshakeTest, ShowsEachSideTheKeyOfTheOther) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     TlsContext bob{seed_of("bob"), std::nullopt};
     serve(alice);
-    call_with(bob);
+    dial_with(bob);
     ASSERT_TRUE(both_end());
     ASSERT_TRUE(*served_) << served_->error();
-    ASSERT_TRUE(*called_) << called_->error();
+    ASSERT_TRUE(*dialled_) << dialled_->error();
     EXPECT_EQ((*served_)->identity, key_of("bob"));
-    EXPECT_EQ((*called_)->identity, key_of("alice"));
+    EXPECT_EQ((*dialled_)->identity, key_of("alice"));
     EXPECT_STREQ(SSL_get_version((*served_)->stream.native_handle()), "TLSv1.3");
 }
 
@@ -71,9 +71,9 @@ TEST_F(HandshakeTest, LimitsUnsentBytesInTheSystemsBuffer) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     TlsContext bob{seed_of("bob"), std::nullopt};
     serve(alice);
-    call_with(bob);
+    dial_with(bob);
     ASSERT_TRUE(both_end());
-    for (auto* side : {&served_, &called_}) {
+    for (auto* side : {&served_, &dialled_}) {
         int bytes = 0;
         socklen_t size = sizeof(bytes);
         const int socket = (**side)->stream.next_layer().native_handle();
@@ -84,22 +84,22 @@ TEST_F(HandshakeTest, LimitsUnsentBytesInTheSystemsBuffer) {
 }
 #endif
 
-TEST_F(HandshakeTest, FailsIfTheCallerIsNotAllowed) {
+TEST_F(HandshakeTest, FailsIfTheInboundPeerIsNotAllowed) {
     TlsContext alice{seed_of("alice"), std::vector{key_of("carol")}};
     TlsContext bob{seed_of("bob"), std::nullopt};
     serve(alice);
-    call_with(bob);
+    dial_with(bob);
     ASSERT_TRUE(served_ends());
     EXPECT_FALSE(*served_);
 }
 
-TEST_F(HandshakeTest, FailsIfTheCalledPeerIsNotAllowed) {
+TEST_F(HandshakeTest, FailsIfTheDialledPeerIsNotAllowed) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     TlsContext bob{seed_of("bob"), std::vector{key_of("carol")}};
     serve(alice);
-    call_with(bob);
+    dial_with(bob);
     ASSERT_TRUE(both_end());
-    EXPECT_FALSE(*called_);
+    EXPECT_FALSE(*dialled_);
     EXPECT_FALSE(*served_);
 }
 
@@ -107,20 +107,20 @@ TEST_F(HandshakeTest, SucceedsWithAnAllowedPeer) {
     TlsContext alice{seed_of("alice"), std::vector{key_of("carol"), key_of("bob")}};
     TlsContext bob{seed_of("bob"), std::vector{key_of("alice")}};
     serve(alice);
-    call_with(bob);
+    dial_with(bob);
     ASSERT_TRUE(both_end());
     EXPECT_TRUE(*served_);
-    EXPECT_TRUE(*called_);
+    EXPECT_TRUE(*dialled_);
 }
 
 TEST_F(HandshakeTest, FailsWithTheNodeItself) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     serve(alice);
-    call_with(alice);
+    dial_with(alice);
     ASSERT_TRUE(both_end());
     EXPECT_FALSE(*served_);
-    ASSERT_FALSE(*called_);
-    EXPECT_EQ(called_->error(), "it is this node");
+    ASSERT_FALSE(*dialled_);
+    EXPECT_EQ(dialled_->error(), "it is this node");
 }
 
 /// A client with its own TLS context.
@@ -193,9 +193,9 @@ TEST_F(HandshakeTest, TimesOutWithASilentPeer) {
 TEST_F(HandshakeTest, FailsOnInvalidData) {
     TlsContext alice{seed_of("alice"), std::nullopt};
     serve(alice);
-    tcp::socket caller{loop_};
-    caller.connect(acceptor_.local_endpoint());
-    boost::asio::write(caller, boost::asio::buffer(std::string{"GET / HTTP/1.1\r\n\r\n"}));
+    tcp::socket dialler{loop_};
+    dialler.connect(acceptor_.local_endpoint());
+    boost::asio::write(dialler, boost::asio::buffer(std::string{"GET / HTTP/1.1\r\n\r\n"}));
     ASSERT_TRUE(served_ends());
     EXPECT_FALSE(*served_);
 }

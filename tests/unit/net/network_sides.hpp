@@ -90,20 +90,20 @@ public:
 class NetworkTest : public testing::Test {
 protected:
     bool until(const std::function<bool()>& is_so) { return test::run_until(loop_, is_so); }
-    bool connect(Side& caller, Side& called) {
-        caller.network->dial(called.listen());
-        return until([&] { return !caller.connections.empty() && !called.connections.empty(); });
+    bool connect(Side& dialler, Side& dialled) {
+        dialler.network->dial(dialled.listen());
+        return until([&] { return !dialler.connections.empty() && !dialled.connections.empty(); });
     }
 
     /// Connects both sides and exchanges a first message, which must be short.
-    bool greet(Side& caller, Side& called) {
-        if (!connect(caller, called)) return false;
-        caller.network->send(caller.only_peer(), Bytes(1));
-        called.network->send(called.only_peer(), Bytes(1));
+    bool greet(Side& dialler, Side& dialled) {
+        if (!connect(dialler, dialled)) return false;
+        dialler.network->send(dialler.only_peer(), Bytes(1));
+        dialled.network->send(dialled.only_peer(), Bytes(1));
         const bool greeted =
-            until([&] { return !caller.messages.empty() && !called.messages.empty(); });
-        caller.messages.clear();
-        called.messages.clear();
+            until([&] { return !dialler.messages.empty() && !dialled.messages.empty(); });
+        dialler.messages.clear();
+        dialled.messages.clear();
         return greeted;
     }
 

@@ -21,9 +21,9 @@ public:
         spawn(loop.get_executor(), [this, &loop, address]() -> Task<> {
             boost::asio::ip::tcp::endpoint at{boost::asio::ip::address_v4::loopback(),
                                               address.port};
-            auto called = co_await call(tls_, at, seconds(50), seconds(50));
-            EXPECT_TRUE(called);
-            if (called) stream_.emplace(std::move(called->stream));
+            auto dialled = co_await dial(tls_, at, seconds(50), seconds(50));
+            EXPECT_TRUE(dialled);
+            if (dialled) stream_.emplace(std::move(dialled->stream));
             (void)loop;
         });
     }
@@ -116,14 +116,14 @@ protected:
     /// Returns whether another peer can connect.
     bool takes_alice() {
         alice_->network->dial(at_bob_);
-        const std::size_t calls = bob_->connections.size() + bob_->refusals.size();
+        const std::size_t dials = bob_->connections.size() + bob_->refusals.size();
         EXPECT_TRUE(
-            until([&] { return bob_->connections.size() + bob_->refusals.size() > calls; }));
+            until([&] { return bob_->connections.size() + bob_->refusals.size() > dials; }));
         return bob_->connections.size() > 1;
     }
     static NetworkLimits room_for_one() {
         NetworkLimits limits = default_limits();
-        limits.callers.inbound_max = 1;
+        limits.inbound.inbound_max = 1;
         return limits;
     }
 

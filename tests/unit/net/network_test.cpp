@@ -143,8 +143,8 @@ TEST_F(NetworkTest, KeepsOneConnectionBetweenTwoNodes) {
     Side bob{loop_, "bob"};
     const NetworkAddress at_alice = alice.listen();
     const NetworkAddress at_bob = bob.listen();
-    alice.network->keep_calling(at_bob);
-    bob.network->keep_calling(at_alice);
+    alice.network->keep_dialling(at_bob);
+    bob.network->keep_dialling(at_alice);
     Side& less = alice.key() < bob.key() ? alice : bob;
     // Whatever the order of attempts, the connection that remains was opened by the node with the
     // smaller key.
@@ -175,21 +175,21 @@ TEST_F(NetworkTest, ReconnectsUntilItIsStopped) {
     Side alice{loop_, "alice"};
     Side bob{loop_, "bob"};
     const NetworkAddress at_bob = bob.listen();
-    alice.network->keep_calling(at_bob);
+    alice.network->keep_dialling(at_bob);
     for (std::size_t i = 1; i <= 4; ++i) {
         ASSERT_TRUE(until([&] {
             return bob.connections.size() == i && !bob.network->peers().empty();
         })) << i;
         bob.network->close_connection(bob.only_peer(), "a test");
     }
-    EXPECT_THAT(alice.network->called(), ElementsAre(at_bob));
-    EXPECT_TRUE(alice.network->stop_calling(at_bob));
-    EXPECT_FALSE(alice.network->stop_calling(at_bob));
-    EXPECT_THAT(alice.network->called(), IsEmpty());
-    // If alice still called bob, it would have connected again by the time that carol was connected
+    EXPECT_THAT(alice.network->dialled(), ElementsAre(at_bob));
+    EXPECT_TRUE(alice.network->stop_dialling(at_bob));
+    EXPECT_FALSE(alice.network->stop_dialling(at_bob));
+    EXPECT_THAT(alice.network->dialled(), IsEmpty());
+    // If alice still dialled bob, it would have connected again by the time carol was connected
     // this often.
     Side carol{loop_, "carol"};
-    alice.network->keep_calling(carol.listen());
+    alice.network->keep_dialling(carol.listen());
     for (std::size_t i = 1; i <= 8; ++i) {
         ASSERT_TRUE(until([&] { return carol.connections.size() == i; }));
         carol.network->close_connection(carol.connections.back().peer, "a test");
@@ -197,13 +197,13 @@ TEST_F(NetworkTest, ReconnectsUntilItIsStopped) {
     EXPECT_EQ(bob.connections.size(), 4U);
 }
 
-// If the delay kept doubling, the last calls would come after minutes.
+// If the delay kept doubling, the last dials would come after minutes.
 TEST_F(NetworkTest, ReconnectsAtOnceAfterALastingConnection) {
     NetworkLimits limits = default_limits();
     limits.redial = {.first = milliseconds(1), .longest = seconds(3'600), .lasting = Duration{}};
     Side alice{loop_, "alice", limits};
     Side bob{loop_, "bob"};
-    alice.network->keep_calling(bob.listen());
+    alice.network->keep_dialling(bob.listen());
     for (std::size_t i = 1; i <= 18; ++i) {
         ASSERT_TRUE(until([&] {
             return bob.connections.size() == i && !bob.network->peers().empty();
@@ -216,12 +216,12 @@ TEST_F(NetworkTest, ConnectsOnlyOnceIfAsked) {
     Side alice{loop_, "alice"};
     Side bob{loop_, "bob"};
     const NetworkAddress at_bob = bob.listen();
-    alice.network->call_once(at_bob);
+    alice.network->dial_once(at_bob);
     ASSERT_TRUE(until([&] { return bob.connections.size() == 1; }));
-    EXPECT_THAT(alice.network->called(), IsEmpty());
+    EXPECT_THAT(alice.network->dialled(), IsEmpty());
     bob.network->close_connection(bob.only_peer(), "a test");
     ASSERT_TRUE(until([&] { return alice.lost.size() == 1; }));
-    // If alice called bob again, it would have done so by the time that carol is connected.
+    // If alice dialled bob again, it would have done so by the time that carol is connected.
     Side carol{loop_, "carol"};
     alice.network->dial(carol.listen());
     ASSERT_TRUE(until([&] { return carol.connections.size() == 1; }));
@@ -235,7 +235,7 @@ TEST_F(NetworkTest, RetriesAfterAFailedAttempt) {
         Side bob{loop_, "bob"};
         at_bob = bob.listen();
     }
-    alice.network->keep_calling(at_bob);
+    alice.network->keep_dialling(at_bob);
     ASSERT_TRUE(until([&] { return alice.refusals.size() >= 2; }));
     Side bob{loop_, "bob"};
     ASSERT_TRUE(bob.network->listen({at_bob}));
@@ -260,7 +260,7 @@ TEST_F(NetworkTest, ClosesAllConnectionsWithAHost) {
     Side bob{loop_, "bob"};
     Side carol{loop_, "carol"};
     const NetworkAddress at_bob = bob.listen();
-    for (Side* caller : {&alice, &carol}) caller->network->dial(at_bob);
+    for (Side* dialler : {&alice, &carol}) dialler->network->dial(at_bob);
     ASSERT_TRUE(until([&] { return bob.connections.size() == 2; }));
     bob.network->close_connections_with(any_port.host, "a test");
     EXPECT_THAT(bob.network->peers(), IsEmpty());
@@ -269,13 +269,13 @@ TEST_F(NetworkTest, ClosesAllConnectionsWithAHost) {
 
 TEST_F(NetworkTest, LimitsInboundConnections) {
     NetworkLimits limits = default_limits();
-    limits.callers.inbound_max = 3;
+    limits.inbound.inbound_max = 3;
     Side bob{loop_, "bob", limits};
     const NetworkAddress at_bob = bob.listen();
-    std::vector<std::unique_ptr<Side>> callers;
+    std::vector<std::unique_ptr<Side>> diallers;
     for (const char* const name : {"1", "2", "3"}) {
-        callers.push_back(std::make_unique<Side>(loop_, name));
-        callers.back()->network->dial(at_bob);
+        diallers.push_back(std::make_unique<Side>(loop_, name));
+        diallers.back()->network->dial(at_bob);
     }
     ASSERT_TRUE(until([&] { return bob.connections.size() == 3; }));
     Side late{loop_, "late"};
@@ -286,7 +286,7 @@ TEST_F(NetworkTest, LimitsInboundConnections) {
 
 TEST_F(NetworkTest, LimitsConcurrentHandshakes) {
     NetworkLimits limits = default_limits();
-    limits.callers.handshakes_max = 2;
+    limits.inbound.handshakes_max = 2;
     limits.handshake_time_max = milliseconds(200);
     Side bob{loop_, "bob", limits};
     const auto at_bob =
@@ -309,7 +309,7 @@ TEST_F(NetworkTest, AllowsADisconnectionWhileConnecting) {
     Side alice{loop_, "alice"};
     Side bob{loop_, "bob"};
     bob.drops_at_once = true;
-    alice.network->keep_calling(bob.listen());
+    alice.network->keep_dialling(bob.listen());
     EXPECT_TRUE(until([&] { return bob.connections.size() >= 3; }));
     EXPECT_THAT(bob.lost, IsEmpty());
 }

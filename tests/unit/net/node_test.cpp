@@ -97,8 +97,8 @@ TEST_F(NodeTest, AgreesWithOtherNodesAndPaysThem) {
     const auto alice = start("alice");
     const auto bob = start("bob");
     const auto carol = start("carol");
-    bob->keep_calling(address_of(*alice));
-    carol->keep_calling(address_of(*bob));
+    bob->keep_dialling(address_of(*alice));
+    carol->keep_dialling(address_of(*bob));
     ASSERT_TRUE(mine_up_to(*alice, 15));
     const auto agree = [&] {
         return tip_of(*bob) == tip_of(*alice) && tip_of(*carol) == tip_of(*alice);
@@ -157,7 +157,7 @@ TEST_F(NodeTest, ServesALongChainFromTheDisk) {
     }
     const auto alice = start("alice");
     const auto bob = start("bob");
-    bob->keep_calling(address_of(*alice));
+    bob->keep_dialling(address_of(*alice));
     EXPECT_TRUE(until([&] { return tip_of(*bob) == tip_of(*alice); }));
 }
 
@@ -166,7 +166,7 @@ TEST_F(NodeTest, BansAHostAndClosesItsConnections) {
     const auto bob = start("bob");
     Ear ear;
     alice->add_listener(ear);
-    bob->keep_calling(address_of(*alice));
+    bob->keep_dialling(address_of(*alice));
     ASSERT_TRUE(until([&] { return ear.met == 1; }));
     alice->ban(some_port.host, seconds(3'600));
     EXPECT_EQ(ear.lost, 1U);
@@ -183,7 +183,7 @@ TEST_F(NodeTest, ConnectsOnlyToAllowedPeersOnAClosedNetwork) {
     closed.allowed_peers = {test::key_of("somebody else")};
     const auto alice = start(closed);
     const auto bob = start("bob");
-    bob->keep_calling(address_of(*alice));
+    bob->keep_dialling(address_of(*alice));
     Ear ear;
     alice->add_listener(ear);
     ASSERT_TRUE(mine_up_to(*alice, 12));
@@ -199,7 +199,7 @@ TEST_F(NodeTest, RecordsItsEvents) {
     {
         const auto alice = start(recorded);
         const auto bob = start("bob");
-        bob->keep_calling(address_of(*alice));
+        bob->keep_dialling(address_of(*alice));
         ASSERT_TRUE(mine_up_to(*alice, 12));
         ASSERT_TRUE(until([&] { return tip_of(*bob) == tip_of(*alice); }));
         alice->handle(PaymentOrdered{{.order = 1,

@@ -57,7 +57,7 @@ public:
     /// Sends a message to the participant in the middle, and reconnects first if it was
     /// disconnected. The malicious peer answers pings and requests nothing.
     void say(const std::function<Message(Archive&)>& message) {
-        if (!bad_ || !world_.is_connected(middle, *bad_)) call();
+        if (!bad_ || !world_.is_connected(middle, *bad_)) dial();
         world_.say(middle, *bad_, encoded(message));
     }
     void offer(const Transaction& payment) {
@@ -96,8 +96,8 @@ private:
         const Message said = message(facts);
         return encode_message(said, facts);
     }
-    void call() {
-        bad_ = world_.call(middle, [this](const Bytes& heard) {
+    void dial() {
+        bad_ = world_.dial(middle, [this](const Bytes& heard) {
             DirectVerifier verifier;
             Archive facts{world_.parameters(), verifier};
             const Message message = decode_message(heard, facts);

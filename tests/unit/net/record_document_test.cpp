@@ -14,7 +14,7 @@ namespace bezant::net {
 namespace {
 
 constexpr Time begun = from_unix_seconds(1'767'225'600);
-const NetworkAddress caller{.host = ipv4_host(93, 184, 216, 34), .port = 7333};
+const NetworkAddress peer_address{.host = ipv4_host(93, 184, 216, 34), .port = 7333};
 
 class RecordDocument : public testing::Test {
 protected:
@@ -28,7 +28,7 @@ protected:
             .archive_secret = 2,
             .peers = {.book = AddressBook{secret(), {}, AddressRealm::internet}, .anchors = {}}};
         start.options.payout = PublicKeyHash{};
-        start.options.advertised_address = caller;
+        start.options.advertised_address = peer_address;
         return start;
     }
     static AddressSecret secret() {
@@ -48,7 +48,7 @@ protected:
         node =
             StoredParticipant::open(std::move(stored), ledger.parameters, std::move(begin)).value();
         recorder->watch(*node, nobody);
-        happens(PeerConnected{.peer = PeerId{1}, .outbound = false, .address = caller});
+        happens(PeerConnected{.peer = PeerId{1}, .outbound = false, .address = peer_address});
         mixes.push_back(recorder->mix());
         recorder->record_arrival(PeerId{1}, Bytes{0xff}, begun + seconds(1));
         node->handle(MessageArrived{PeerId{1}, decode_message(Bytes{0xff}, node->facts())},
@@ -177,7 +177,7 @@ TEST_F(RecordDocument, IsRecordedAndCanBeReplayed) {
         out.u32(1, "peer");
         out.u8(0, "outbound");
         out.u8(1, "has address");
-        annotate(out, caller, "");
+        annotate(out, peer_address, "");
     });
     frame(FrameKind::outcome, [&](Annotated& out) { out.raw(mixes[0].view(), "outcome"); });
     frame(FrameKind::event, [&](Annotated& out) {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// How much a node reads from its store when it starts, and how much of what calls read it keeps.
+// How much a node reads from its store when it starts, and how much of what requests read it keeps.
 #include <gtest/gtest.h>
 
 #include <boost/asio/io_context.hpp>
@@ -156,7 +156,7 @@ TEST_F(StoreReads, NewBlocksAreServedInCompactFormAfterAStart) {
                                       MessageKind::missing_transactions));
 }
 
-TEST_F(StoreReads, CallsWithoutEventsDoNotPullBlocksIntoMemory) {
+TEST_F(StoreReads, RequestsWithoutEventsDoNotPullBlocksIntoMemory) {
     grow_beyond_the_bound();
     const Archive& archive = driver->archive();
     for (std::uint32_t height = 0; height < chain.size(); ++height) {
@@ -173,7 +173,7 @@ TEST_F(StoreReads, CallsWithoutEventsDoNotPullBlocksIntoMemory) {
     EXPECT_EQ(report.ending, RecordEnding::clean);
 }
 
-TEST_F(StoreReads, CallsWithoutEventsDoNotPullCoinsIntoMemory) {
+TEST_F(StoreReads, RequestsWithoutEventsDoNotPullCoinsIntoMemory) {
     constexpr std::uint32_t outputs = 2'000;
     grow(100, outputs);
     restart();
@@ -184,7 +184,7 @@ TEST_F(StoreReads, CallsWithoutEventsDoNotPullCoinsIntoMemory) {
     EXPECT_LT(driver->archive().coins().size(), 75 * outputs);
 }
 
-TEST_F(StoreReads, CallsWithoutEventsDoNotPileUpPayments) {
+TEST_F(StoreReads, RequestsWithoutEventsDoNotPileUpPayments) {
     Transaction payment = next_block(2'000).transactions.back();
     const std::size_t bytes = memory_bytes_of(payment);
     for (std::size_t added = 0; added < forgetting_bytes_min + 10 * bytes; added += bytes) {

@@ -196,7 +196,7 @@ TEST_F(Book, PrivateAddressesAreIgnoredOnTheInternet) {
     EXPECT_EQ(book.size(), 0U);
 }
 
-TEST_F(Book, ATriedAddressKeepsItsPlaceUntilACallFails) {
+TEST_F(Book, ATriedAddressKeepsItsPlaceUntilADialFails) {
     AddressBook tiny{secret_of(5),
                      {.new_buckets = 64,
                       .tried_buckets = 1,
@@ -219,7 +219,7 @@ TEST_F(Book, ATriedAddressKeepsItsPlaceUntilACallFails) {
     tiny.succeeded(rival, now);
     tiny.called(old, true, now);
     tiny.resolve_collisions(now + seconds(30));
-    EXPECT_TRUE(tiny.find(old)->tried) << "the call may still succeed";
+    EXPECT_TRUE(tiny.find(old)->tried) << "the dial may still succeed";
     tiny.resolve_collisions(now + seconds(61));
     EXPECT_TRUE(tiny.find(rival)->tried);
     EXPECT_FALSE(tiny.find(old)->tried);
@@ -235,7 +235,7 @@ TEST_F(Book, RecognisesTerribleAddresses) {
     known.failures = 3;
     EXPECT_TRUE(is_terrible(known, seconds_of(now)));
     known.tried_at = seconds_of(now);
-    EXPECT_FALSE(is_terrible(known, seconds_of(now + seconds(60)))) << "it was just called";
+    EXPECT_FALSE(is_terrible(known, seconds_of(now + seconds(60)))) << "it was just dialled";
     known.tried_at = 0;
     known.succeeded_at = seconds_of(now - seconds(86'400));
     known.failures = 10;

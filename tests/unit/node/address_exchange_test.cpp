@@ -15,7 +15,7 @@ namespace {
 
 class Exchange : public testing::Test {
 protected:
-    std::shared_ptr<Stranger> caller(std::uint32_t group) {
+    std::shared_ptr<Stranger> inbound_peer(std::uint32_t group) {
         return network.stranger(0, true, {}, address_in(group, 1, 50'000));
     }
     [[nodiscard]] HeardAddress heard(std::uint32_t group, std::uint32_t number = 1,
@@ -52,7 +52,7 @@ protected:
 TEST_F(Exchange, AnswersWithAShareOfAllAddresses) {
     give(400);
     const std::size_t known = book().size();
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     network.says(*stranger, GetAddresses{});
     ASSERT_EQ(stranger->heard<Addresses>().size(), 1U);
     EXPECT_EQ(told(*stranger), (known * 23 + 99) / 100);
@@ -62,39 +62,39 @@ TEST_F(Exchange, AnAnswerFitsInOneMessage) {
     for (std::uint32_t i = 0; i < 6'000; ++i)
         network.happen(0, AddressesGiven{{address_in(i, i % 250)}});
     ASSERT_GT(book().size(), 4'500U);
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     network.says(*stranger, GetAddresses{});
     EXPECT_EQ(told(*stranger), addresses_per_message_max);
 }
 
 TEST_F(Exchange, TheAnswerStaysTheSameForADay) {
     give(300);
-    const auto first = caller(1);
+    const auto first = inbound_peer(1);
     network.says(*first, GetAddresses{});
     network.happen(0, AddressesGiven{{address_in(5'000, 1)}});
     network.run_for(seconds(80'000));
-    const auto second = caller(2);
+    const auto second = inbound_peer(2);
     network.says(*second, GetAddresses{});
     EXPECT_EQ(second->heard<Addresses>(), first->heard<Addresses>());
     network.run_for(seconds(10'000));
-    const auto third = caller(3);
+    const auto third = inbound_peer(3);
     network.says(*third, GetAddresses{});
     EXPECT_NE(third->heard<Addresses>(), first->heard<Addresses>());
 }
 
 TEST_F(Exchange, DrawsANewAnswerWhenManyMoreAddressesAreKnown) {
-    const auto first = caller(1);
+    const auto first = inbound_peer(1);
     network.says(*first, GetAddresses{});
     EXPECT_EQ(first->heard<Addresses>(), (std::vector<Addresses>{{}}))
         << "there is always an answer";
     give(10);
-    const auto second = caller(2);
+    const auto second = inbound_peer(2);
     network.says(*second, GetAddresses{});
     EXPECT_EQ(told(*second), (book().size() * 23 + 99) / 100);
 }
 
 TEST_F(Exchange, AnswersEachPeerOnce) {
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     network.says(*stranger, GetAddresses{});
     for (int i = 0; i < 5; ++i) {
         EXPECT_TRUE(stranger->connected) << i;
@@ -105,25 +105,25 @@ TEST_F(Exchange, AnswersEachPeerOnce) {
     EXPECT_EQ(dropped_for(), "unexpected_message");
 }
 
-TEST_F(Exchange, DoesNotAnswerAPeerThatWeCalled) {
-    TestNetwork calling{1, {.options = {.outbound_slots = 1}}};
-    const auto listener = calling.listener(address_in(1, 1));
-    calling.happen(0, AddressesGiven{{address_in(1, 1)}});
-    calling.run_for(seconds(1));
-    calling.says(*listener, calling.hello());
-    calling.says(*listener, GetAddresses{});
+TEST_F(Exchange, DoesNotAnswerAPeerThatWeDialled) {
+    TestNetwork dialling{1, {.options = {.outbound_slots = 1}}};
+    const auto listener = dialling.listener(address_in(1, 1));
+    dialling.happen(0, AddressesGiven{{address_in(1, 1)}});
+    dialling.run_for(seconds(1));
+    dialling.says(*listener, dialling.hello());
+    dialling.says(*listener, GetAddresses{});
     EXPECT_TRUE(listener->heard<Addresses>().empty());
 }
 
 TEST_F(Exchange, RefusesAMessageWithTooManyAddresses) {
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     network.says(*stranger, Addresses{.addresses = many(addresses_per_message_max + 1)});
     EXPECT_EQ(dropped_for(), "too_large_message");
     EXPECT_EQ(book().size(), 0U);
 }
 
 TEST_F(Exchange, LimitsTheRateOfUnrequestedAddresses) {
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     network.says(*stranger, Addresses{.addresses = many(1'000)});
     EXPECT_EQ(book().size(), 1U) << "the first comes on credit";
     network.run_for(seconds(100));
@@ -134,19 +134,19 @@ TEST_F(Exchange, LimitsTheRateOfUnrequestedAddresses) {
 }
 
 TEST_F(Exchange, AcceptsALongAnswerToARequest) {
-    TestNetwork calling{1, {.options = {.outbound_slots = 1}}};
-    const auto listener = calling.listener(address_in(1, 1));
-    calling.happen(0, AddressesGiven{{address_in(1, 1)}});
-    calling.run_for(seconds(1));
-    calling.says(*listener, calling.hello());
-    calling.says(*listener, Addresses{.addresses = many(1'000)});
-    EXPECT_GT(calling[0].addresses().size(), 700U) << "all except those that share a place";
-    EXPECT_LE(calling[0].addresses().new_table().size(), 1'001U);
+    TestNetwork dialling{1, {.options = {.outbound_slots = 1}}};
+    const auto listener = dialling.listener(address_in(1, 1));
+    dialling.happen(0, AddressesGiven{{address_in(1, 1)}});
+    dialling.run_for(seconds(1));
+    dialling.says(*listener, dialling.hello());
+    dialling.says(*listener, Addresses{.addresses = many(1'000)});
+    EXPECT_GT(dialling[0].addresses().size(), 700U) << "all except those that share a place";
+    EXPECT_LE(dialling[0].addresses().new_table().size(), 1'001U);
 }
 
 TEST_F(Exchange, PassesFreshAddressesOnToTheSameTwoPeersAllDay) {
     std::vector<std::shared_ptr<Stranger>> strangers;
-    for (std::uint32_t i = 0; i < 10; ++i) strangers.push_back(caller(i));
+    for (std::uint32_t i = 0; i < 10; ++i) strangers.push_back(inbound_peer(i));
     network.says(*strangers[0], Addresses{.addresses = {heard(50)}});
     network.run_for(seconds(600));
     std::size_t knowing = 0;
@@ -161,8 +161,8 @@ TEST_F(Exchange, PassesFreshAddressesOnToTheSameTwoPeersAllDay) {
 }
 
 TEST_F(Exchange, DoesNotPassOnStaleManyOrUnroutableAddresses) {
-    const auto stranger = caller(1);
-    const auto other = caller(2);
+    const auto stranger = inbound_peer(1);
+    const auto other = inbound_peer(2);
     network.run_for(seconds(300));
     network.says(*stranger, Addresses{.addresses = {heard(50, 1, seconds(700))}});
     std::vector<HeardAddress> eleven;
@@ -176,7 +176,7 @@ TEST_F(Exchange, DoesNotPassOnStaleManyOrUnroutableAddresses) {
 }
 
 TEST_F(Exchange, TreatsImpossibleTimesAsOld) {
-    const auto stranger = caller(1);
+    const auto stranger = inbound_peer(1);
     HeardAddress future = heard(50);
     future.heard_at += 10'000;
     network.says(*stranger, Addresses{.addresses = {future}});

@@ -147,10 +147,10 @@ TEST_F(HeaderIntake, KeepsNoCheapBranches) {
     const std::size_t before = kept();
     const std::size_t memory = world[0].memory_bytes();
     std::size_t said = 0;
-    for (std::uint32_t caller = 0; caller < 3; ++caller) {
+    for (std::uint32_t attempt = 0; attempt < 3; ++attempt) {
         Teller teller{world, {}};
         for (std::uint32_t i = 0; i < 2'000 && teller.is_connected(); ++i, said += 20)
-            teller.says(chain_on(genesis(), 20, 10'000 * caller + i));
+            teller.says(chain_on(genesis(), 20, 10'000 * attempt + i));
         EXPECT_EQ(dropped_for(teller.peer), Misconduct::flooding);
     }
     EXPECT_GT(said, 50'000U);

@@ -30,7 +30,7 @@ public:
         honest_peer_ = names.first;
         victim_peer_ = names.second;
         for (std::size_t i = 0; i < depth_kept_max + 60; ++i) grow();
-        for (PeerId& stranger : strangers_) stranger = call();
+        for (PeerId& stranger : strangers_) stranger = dial();
         memory_before_ = world_[victim].memory_bytes();
     }
 
@@ -38,7 +38,7 @@ public:
         if (random_.chance(1, 8)) grow();
         if (random_.chance(1, 4)) pay();
         PeerId& stranger = random_.pick(strangers_);
-        if (!world_.is_connected(victim, stranger)) stranger = call();
+        if (!world_.is_connected(victim, stranger)) stranger = dial();
         act(stranger);
         if (random_.chance(1, 2)) world_.run_for(Duration{random_.between(0, 400'000)});
     }
@@ -98,7 +98,7 @@ private:
 
     // Attacks.
 
-    PeerId call() {
+    PeerId dial() {
         const auto group = static_cast<std::uint32_t>(random_.below(200));
         return world_.stranger(victim, Height{static_cast<std::uint32_t>(random_.below(100'000))},
                                address_in(group, 1));

@@ -83,11 +83,11 @@ public:
             if (holder != nullptr) {
                 const std::int64_t hours_4 = 14'400;
                 const std::int64_t answered = std::int64_t{now} - holder->known.succeeded_at;
-                const std::int64_t called = std::int64_t{now} - holder->known.tried_at;
+                const std::int64_t dialled = std::int64_t{now} - holder->known.tried_at;
                 const std::int64_t waits = std::int64_t{now} - entries[address].known.succeeded_at;
                 if (answered < hours_4) continue;
-                const bool tested = called < hours_4 && called > 60;
-                const bool untestable = called >= hours_4 && waits > 2'400;
+                const bool tested = dialled < hours_4 && dialled > 60;
+                const bool untestable = dialled >= hours_4 && waits > 2'400;
                 if (!tested && !untestable) {
                     still.push_back(address);
                     continue;

@@ -26,16 +26,16 @@ protected:
     }
     /// A connection that has been upgraded to a WebSocket for events.
     std::unique_ptr<Line> subscriber() {
-        auto caller = std::make_unique<Line>(loop, server->addresses().front().port);
-        caller->say(upgrade());
-        const std::string heard = caller->hear_until("\r\n\r\n");
+        auto client = std::make_unique<Line>(loop, server->addresses().front().port);
+        client->say(upgrade());
+        const std::string heard = client->hear_until("\r\n\r\n");
         EXPECT_TRUE(heard.starts_with("HTTP/1.1 101 Switching Protocols\r\n")) << heard;
         loop.poll();
-        return caller;
+        return client;
     }
     /// Reads the next event. It is a text frame, which ends where its JSON ends.
-    static json::object event(Line& caller) {
-        const std::string frame = caller.hear_until("}");
+    static json::object event(Line& client) {
+        const std::string frame = client.hear_until("}");
         EXPECT_EQ(frame.at(0), '\x81') << frame;
         const std::size_t length_bytes = frame.at(1) == 126 ? 3 : 1;
         return json::parse(frame.substr(1 + length_bytes)).as_object();
@@ -47,9 +47,9 @@ protected:
 
 TEST_F(Events, ReportBlocks) {
     start();
-    const auto caller = subscriber();
+    const auto client = subscriber();
     const BlockIndex first = node.extend();
-    json::object told = event(*caller);
+    json::object told = event(*client);
     EXPECT_EQ(told.at("event"), "block_connected");
     EXPECT_EQ(told.at("hash").as_string(), hash_of(first));
     EXPECT_EQ(told.at("height"), 1);
@@ -57,27 +57,27 @@ TEST_F(Events, ReportBlocks) {
     EXPECT_EQ(told.at("time_us"), node.now().microseconds);
     const BlockIndex rival = node.extend(genesis_index);
     const BlockIndex winner = node.extend(rival);
-    told = event(*caller);
+    told = event(*client);
     EXPECT_EQ(told.at("event"), "block_left_stale");
     EXPECT_EQ(told.at("hash").as_string(), hash_of(rival));
-    told = event(*caller);
+    told = event(*client);
     EXPECT_EQ(told.at("event"), "block_disconnected");
     EXPECT_EQ(told.at("hash").as_string(), hash_of(first));
-    EXPECT_EQ(event(*caller).at("hash").as_string(), hash_of(rival));
-    EXPECT_EQ(event(*caller).at("hash").as_string(), hash_of(winner));
+    EXPECT_EQ(event(*client).at("hash").as_string(), hash_of(rival));
+    EXPECT_EQ(event(*client).at("hash").as_string(), hash_of(winner));
 }
 
 TEST_F(Events, ReportPaymentsAndDoubleSpends) {
     start();
-    const auto caller = subscriber();
+    const auto client = subscriber();
     const Transaction payment = node.payment(node.coin(0), Person{"bob"});
     const Transaction rival = node.payment(node.coin(0), node.miner);
     for (const Transaction& each : {payment, rival})
         node.handle(PaymentSubmitted{node.add_transaction(each)});
-    json::object told = event(*caller);
+    json::object told = event(*client);
     EXPECT_EQ(told.at("event"), "payment_accepted");
     EXPECT_EQ(told.at("txid").as_string(), shown_hash(transaction_id(payment)));
-    told = event(*caller);
+    told = event(*client);
     EXPECT_EQ(told.at("event"), "double_spend_attempted");
     EXPECT_EQ(told.at("held").as_string(), shown_hash(transaction_id(payment)));
     EXPECT_EQ(told.at("offered").as_string(), shown_hash(transaction_id(rival)));
@@ -91,12 +91,12 @@ TEST_F(Events, ReportPeersToEverySubscriber) {
     const net::PeerReport& peer = node.neighbour(5, free_port);
     for (net::NodeListener* each : node.listeners) each->peer_connected(peer);
     for (net::NodeListener* each : node.listeners) each->peer_gone(peer);
-    for (Line* caller : {first.get(), second.get()}) {
-        const json::object told = event(*caller);
+    for (Line* client : {first.get(), second.get()}) {
+        const json::object told = event(*client);
         EXPECT_EQ(told.at("event"), "peer_connected");
         EXPECT_EQ(told.at("id"), 5);
         EXPECT_EQ(told.at("inbound"), true);
-        EXPECT_EQ(event(*caller).at("event"), "peer_gone");
+        EXPECT_EQ(event(*client).at("event"), "peer_gone");
     }
 }
 
@@ -114,13 +114,13 @@ TEST_F(Events, NeedTheCookieAndRefuseOtherOrigins) {
 
 TEST_F(Events, AreAllSentEvenIfManyHappenAtOnce) {
     start();
-    const auto caller = subscriber();
+    const auto client = subscriber();
     constexpr int blocks = 1'100;
     for (int i = 0; i < blocks; ++i) {
         node.wait(seconds(blocks));
         node.extend();
     }
-    for (int height = 1; height <= blocks; ++height) ASSERT_EQ(event(*caller).at("height"), height);
+    for (int height = 1; height <= blocks; ++height) ASSERT_EQ(event(*client).at("height"), height);
 }
 
 TEST_F(Events, ASubscriberThatDoesNotReadIsDisconnected) {
@@ -145,9 +145,9 @@ TEST_F(Events, ASubscriberThatDoesNotReadIsDisconnected) {
 
 TEST_F(Events, ASubscriberThatDisconnectsIsForgotten) {
     start();
-    auto caller = subscriber();
+    auto client = subscriber();
     EXPECT_EQ(server->connections(), 1U);
-    caller.reset();
+    client.reset();
     while (server->connections() != 0 && goes_on(loop)) continue;
     EXPECT_EQ(server->connections(), 0U);
     node.extend();
@@ -157,17 +157,17 @@ TEST_F(Events, CountAmongTheConnections) {
     rpc::HttpServerOptions options;
     options.connections_max = 1;
     start(options);
-    const auto caller = subscriber();
+    const auto client = subscriber();
     EXPECT_TRUE(line().hear_all().starts_with("HTTP/1.1 503"));
 }
 
 TEST_F(Events, EndWithTheServer) {
     start();
-    const auto caller = subscriber();
+    const auto client = subscriber();
     server.reset();
     EXPECT_TRUE(node.listeners.empty());
     node.extend();
-    EXPECT_EQ(caller->hear_all(), "\x88\x02\x03\xe9") << "a close frame with code 1001";
+    EXPECT_EQ(client->hear_all(), "\x88\x02\x03\xe9") << "a close frame with code 1001";
 }
 
 }  // namespace

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The server over sockets on loopback: one event loop runs it and its callers.
+// The server over sockets on loopback: one event loop runs it and its clients.
 #include <gtest/gtest.h>
 
 #include <optional>
@@ -52,40 +52,40 @@ TEST_F(Server, RefusesRepeatedHeaders) {
 
 TEST_F(Server, KeepsTheConnectionAndAnswersInOrder) {
     start();
-    Line caller = line();
-    caller.say(call(request(1)) + call(request(2)) + get("/health"));
-    EXPECT_TRUE(caller.hear_until(result(1)).starts_with("HTTP/1.1 200"));
-    EXPECT_TRUE(caller.hear_until(result(2)).starts_with("HTTP/1.1 200"));
-    EXPECT_TRUE(caller.hear_until("{\"status\":\"ok\"}\n").starts_with("HTTP/1.1 200"));
-    caller.say(call(request(3)));
-    EXPECT_TRUE(caller.hear_until(result(3)).starts_with("HTTP/1.1 200"));
+    Line client = line();
+    client.say(call(request(1)) + call(request(2)) + get("/health"));
+    EXPECT_TRUE(client.hear_until(result(1)).starts_with("HTTP/1.1 200"));
+    EXPECT_TRUE(client.hear_until(result(2)).starts_with("HTTP/1.1 200"));
+    EXPECT_TRUE(client.hear_until("{\"status\":\"ok\"}\n").starts_with("HTTP/1.1 200"));
+    client.say(call(request(3)));
+    EXPECT_TRUE(client.hear_until(result(3)).starts_with("HTTP/1.1 200"));
     EXPECT_EQ(server->connections(), 1U);
 }
 
 TEST_F(Server, WaitsForTheRestOfARequest) {
     start();
-    Line caller = line();
+    Line client = line();
     const std::string whole = call(request(1), last);
-    caller.say(whole.substr(0, 20));
+    client.say(whole.substr(0, 20));
     loop.poll();
-    caller.say(whole.substr(20, whole.size() - 30));
+    client.say(whole.substr(20, whole.size() - 30));
     loop.poll();
-    caller.say(whole.substr(whole.size() - 10));
-    EXPECT_TRUE(caller.hear_all().ends_with(result(1)));
+    client.say(whole.substr(whole.size() - 10));
+    EXPECT_TRUE(client.hear_all().ends_with(result(1)));
 }
 
 TEST_F(Server, ForgetsARequestThatIsCutOff) {
     start();
-    Line caller = line();
-    caller.say(call(request(1)).substr(0, 100));
+    Line client = line();
+    client.say(call(request(1)).substr(0, 100));
     loop.poll();
-    caller.say_no_more();
-    EXPECT_EQ(caller.hear_all(), "");
+    client.say_no_more();
+    EXPECT_EQ(client.hear_all(), "");
     while (server->connections() != 0 && goes_on(loop)) continue;
     EXPECT_EQ(server->connections(), 0U);
 }
 
-TEST_F(Server, DisconnectsSlowCallers) {
+TEST_F(Server, DisconnectsSlowClients) {
     rpc::HttpServerOptions options;
     options.head_wait_max = milliseconds(1);
     start(options);
@@ -147,13 +147,13 @@ TEST_F(Server, UnknownPathsAndMethods) {
 
 TEST_F(Server, HeadGetsTheHeadersOfGet) {
     start();
-    Line caller = line();
+    Line client = line();
     std::string request = get("/health");
-    caller.say(request);
-    const std::string whole = caller.hear_until("{\"status\":\"ok\"}\n");
-    caller.say(request.replace(0, 3, "HEAD"));
-    caller.say(call(ServerTest::request(1), last));
-    const std::string heard = caller.hear_all();
+    client.say(request);
+    const std::string whole = client.hear_until("{\"status\":\"ok\"}\n");
+    client.say(request.replace(0, 3, "HEAD"));
+    client.say(call(ServerTest::request(1), last));
+    const std::string heard = client.hear_all();
     const std::string head = whole.substr(0, whole.find("\r\n\r\n") + 4);
     EXPECT_TRUE(heard.starts_with(head + "HTTP/1.1 200 OK\r\n")) << heard;
 }
@@ -167,13 +167,13 @@ TEST_F(Server, AnswersHttp10) {
 
 TEST_F(Server, AnswersExpectContinue) {
     start();
-    Line caller = line();
+    Line client = line();
     const std::string whole = call(request(1), last + "Expect: 100-continue\r\n");
     const std::size_t body = whole.find("\r\n\r\n") + 4;
-    caller.say(whole.substr(0, body));
-    EXPECT_EQ(caller.hear_until("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
-    caller.say(whole.substr(body));
-    EXPECT_TRUE(caller.hear_all().ends_with(result(1)));
+    client.say(whole.substr(0, body));
+    EXPECT_EQ(client.hear_until("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
+    client.say(whole.substr(body));
+    EXPECT_TRUE(client.hear_all().ends_with(result(1)));
 }
 
 TEST_F(Server, RefusesConnectionsAboveTheLimit) {
@@ -216,22 +216,22 @@ TEST_F(Server, ANewConnectionEvictsTheOldestWithoutTheCookie) {
 
 TEST_F(Server, TheAnswerToStopIsSentBeforeTheNodeStops) {
     start();
-    Line caller = line();
-    caller.say(call(R"({"jsonrpc":"2.0","id":1,"method":"stop"})"));
+    Line client = line();
+    client.say(call(R"({"jsonrpc":"2.0","id":1,"method":"stop"})"));
     EXPECT_FALSE(node.stopped);
-    EXPECT_TRUE(caller.hear_until("\"id\":1}\n").starts_with("HTTP/1.1 200"));
+    EXPECT_TRUE(client.hear_until("\"id\":1}\n").starts_with("HTTP/1.1 200"));
     while (!node.stopped && goes_on(loop)) continue;
     EXPECT_TRUE(node.stopped);
 }
 
 TEST_F(Server, ClosesItsConnectionsWhenDestroyed) {
     start();
-    Line caller = line();
-    caller.say(call(request(1)));
-    (void)caller.hear_until(result(1));
-    caller.say(call(R"({"jsonrpc":"2.0","id":1,"method":"setmining","params":[9]})"));
+    Line client = line();
+    client.say(call(request(1)));
+    (void)client.hear_until(result(1));
+    client.say(call(R"({"jsonrpc":"2.0","id":1,"method":"setmining","params":[9]})"));
     server.reset();
-    EXPECT_EQ(caller.hear_all(), "");
+    EXPECT_EQ(client.hear_all(), "");
     loop.run();
     EXPECT_EQ(node.mining().threads, 0U) << "no call reaches the node";
 }

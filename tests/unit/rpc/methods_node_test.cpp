@@ -66,11 +66,11 @@ TEST_F(NodeMethods, AddNode) {
 
 TEST_F(NodeMethods, AddNodeOnce) {
     EXPECT_TRUE(caller.result("addnode", arguments(carols, "\"onetry\"")).is_null());
-    EXPECT_EQ(node.calls, std::vector{carol});
-    EXPECT_TRUE(node.called().empty());
+    EXPECT_EQ(node.dials, std::vector{carol});
+    EXPECT_TRUE(node.dialled().empty());
     (void)caller.result("addnode", arguments(carols, "\"add\""));
     (void)caller.result("addnode", arguments(carols, "\"onetry\""));
-    EXPECT_EQ(node.called(), std::vector{carol}) << "an added node stays added";
+    EXPECT_EQ(node.dialled(), std::vector{carol}) << "an added node stays added";
 }
 
 TEST_F(NodeMethods, DisconnectNode) {

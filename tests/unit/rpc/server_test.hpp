@@ -24,16 +24,16 @@ protected:
     /// Sends a request and closes the sending side. Returns everything that the server sends until
     /// it closes the connection.
     std::string answer(const std::string& request) {
-        Line caller = line();
-        caller.say_at_last(request);
-        return caller.hear_all();
+        Line client = line();
+        client.say_at_last(request);
+        return client.hear_all();
     }
     /// Sends a request and leaves the connection open. Returns everything that the server sends
     /// until it closes the connection.
     std::string answer_of_waiting(const std::string& request) {
-        Line caller = line();
-        caller.say(request);
-        return caller.hear_all();
+        Line client = line();
+        client.say(request);
+        return client.hear_all();
     }
     static std::string call(const std::string& body, const std::string& more = "") {
         return "POST / HTTP/1.1\r\nHost: 127.0.0.1\r\nAuthorization: " +

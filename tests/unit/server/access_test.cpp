@@ -28,7 +28,7 @@ TEST(Access, OnlyListedNamesAreTrusted) {
     EXPECT_FALSE(is_trusted_host("node.example", {}));
 }
 
-TEST(Access, OnlyTheServersOwnPagesMayCall) {
+TEST(Access, OnlyTheServersOwnPagesMaySendRequests) {
     EXPECT_TRUE(is_own_origin("http://localhost:27332", "localhost:27332"));
     for (const char* origin :
          {"null", "", "http://", "http://localhost", "http://localhost:1", "http://evil.example",

@@ -39,9 +39,9 @@ TEST_F(ListenTest, AServiceAtAllIpv6AddressesAcceptsIpv4) {
     boost::asio::ip::v6_only v6_only;
     (*acceptor)->get_option(v6_only);
     if (v6_only.value()) GTEST_SKIP() << "net.ipv6.bindv6only is set";
-    tcp::socket caller{loop_};
+    tcp::socket client{loop_};
     boost::system::error_code failure;
-    caller.connect({address_v4::loopback(), (*acceptor)->local_endpoint().port()}, failure);
+    client.connect({address_v4::loopback(), (*acceptor)->local_endpoint().port()}, failure);
     EXPECT_FALSE(failure) << failure.message();
 }
 

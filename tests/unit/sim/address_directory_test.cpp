@@ -27,7 +27,7 @@ TEST(AddressDirectory, SharesGroupsIfThereAreMoreParticipantsThanGroups) {
     EXPECT_EQ(directory.find(directory.home(999'999)), 999'999U);
 }
 
-TEST(AddressDirectory, FindsClaimedAddressesAndCallsFromThemInTurn) {
+TEST(AddressDirectory, FindsClaimedAddressesAndDialsFromThemInTurn) {
     AddressDirectory directory{2};
     const NetworkAddress alias{.host = ipv4_host(91, 0, 0, 1), .port = 7'333};
     EXPECT_EQ(directory.find(alias), std::nullopt);
@@ -36,7 +36,7 @@ TEST(AddressDirectory, FindsClaimedAddressesAndCallsFromThemInTurn) {
     EXPECT_EQ(directory.next_origin(1).host, directory.home(1).host);
     const NetworkAddress second = directory.next_origin(1);
     EXPECT_EQ(second.host, alias.host);
-    EXPECT_EQ(directory.find(second), std::nullopt) << "nobody answers where a call comes from";
+    EXPECT_EQ(directory.find(second), std::nullopt) << "nobody answers where a dial comes from";
     EXPECT_EQ(directory.next_origin(1).host, directory.home(1).host);
     EXPECT_EQ(directory.next_origin(0).host, directory.home(0).host);
 }

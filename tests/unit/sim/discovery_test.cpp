@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Participants that know a few others at first, and find, choose and call the rest.
+// Participants that know a few others at first, and find, choose and dial the rest.
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -20,7 +20,7 @@ using testing::IsEmpty;
 using testing::Not;
 
 constexpr std::size_t outbound_slots = 3;
-/// Enough inbound slots for a participant that all others call.
+/// Enough inbound slots for a participant that all others dial.
 constexpr std::size_t inbound_slots = 30;
 
 Scenario strangers(std::uint64_t seed, std::uint32_t participants) {
@@ -86,32 +86,32 @@ Summary run_watched(Scenario scenario, Graph acquaintances, std::vector<Duration
     return run(world);
 }
 
-std::vector<ParticipantId> called_by(const World& world, ParticipantId who) {
-    std::vector<ParticipantId> called;
+std::vector<ParticipantId> dialled_by(const World& world, ParticipantId who) {
+    std::vector<ParticipantId> dialled;
     for (const ConnectedPeer& neighbour : world.neighbours(who))
-        if (neighbour.outbound) called.push_back(neighbour.who);
-    return called;
+        if (neighbour.outbound) dialled.push_back(neighbour.who);
+    return dialled;
 }
 
 /// Both ends must know of a connection, and no participant may have more than its slots.
 void expect_in_order(const World& world) {
-    const std::size_t callers_max = world.scenario().participant.inbound_slots + 1;
+    const std::size_t inbound_max = world.scenario().participant.inbound_slots + 1;
     for (ParticipantId who = 0; who < world.size(); ++who) {
         const auto neighbours = world.neighbours(who);
         for (const ConnectedPeer& neighbour : neighbours) {
             EXPECT_THAT(world.neighbours(neighbour.who),
                         Contains(ConnectedPeer{.who = who, .outbound = !neighbour.outbound}));
         }
-        const std::size_t called = called_by(world, who).size();
-        EXPECT_LE(called, outbound_slots + feelers_max);
-        EXPECT_LE(neighbours.size() - called, callers_max) << "including the newcomer";
+        const std::size_t dialled = dialled_by(world, who).size();
+        EXPECT_LE(dialled, outbound_slots + feelers_max);
+        EXPECT_LE(neighbours.size() - dialled, inbound_max) << "including the newcomer";
     }
 }
 
 Graph connections_of(const World& world) {
     std::vector<Edge> edges;
     for (ParticipantId who = 0; who < world.size(); ++who)
-        for (const ParticipantId other : called_by(world, who))
+        for (const ParticipantId other : dialled_by(world, who))
             edges.push_back(edge_of(who, other));
     std::ranges::sort(edges);
     const auto same = std::ranges::unique(edges);
@@ -183,27 +183,27 @@ TEST(Discovery, AcceptsNewcomersThoughAllPeersTheyKnowAreFull) {
         // So few participants that no connection has to be evicted.
         scenario.participant.inbound_slots = slots;
         come_late(scenario, newcomers);
-        const auto callers = [](const World& world, ParticipantId who) {
-            return world.neighbours(who).size() - called_by(world, who).size();
+        const auto inbound = [](const World& world, ParticipantId who) {
+            return world.neighbours(who).size() - dialled_by(world, who).size();
         };
         run_watched(std::move(scenario), two_stars(participants), {seconds(199), seconds(590)},
                     [&](const World& world) {
                         if (world.elapsed() == seconds(199)) {
                             const std::size_t least =
-                                std::min(callers(world, 0), callers(world, 1));
+                                std::min(inbound(world, 0), inbound(world, 1));
                             full += least == slots ? 1U : 0U;
                             return;
                         }
                         EXPECT_TRUE(check_connected(connections_of(world)));
                         for (std::uint32_t i = 1; i <= newcomers; ++i)
-                            EXPECT_FALSE(called_by(world, participants - i).empty()) << i;
+                            EXPECT_FALSE(dialled_by(world, participants - i).empty()) << i;
                     });
     }
     EXPECT_EQ(full, seeds) << "too few to show anything";
 }
 
-/// All call the same participant at once, so most are evicted before they can ask for addresses.
-TEST(Discovery, TellsManySimultaneousCallersOfOtherPeers) {
+/// All dial the same participant at once, so most are evicted before they can ask for addresses.
+TEST(Discovery, TellsManySimultaneousInboundPeersOfOtherPeers) {
     constexpr std::uint32_t participants = 40;
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(2); ++seed) {
         SCOPED_TRACE(seed);
@@ -215,8 +215,8 @@ TEST(Discovery, TellsManySimultaneousCallersOfOtherPeers) {
     }
 }
 
-/// Makes each participant call a new one all the time, only to test that it answers.
-class Calls final : public Attack {
+/// Makes each participant dial a new one all the time, only to test that it answers.
+class EndlessDials final : public Attack {
 public:
     void begun(AttackControl& control) override { control.wake(0, seconds(200)); }
     void woken(AttackControl& control, std::uint64_t /*tag*/) override {
@@ -239,7 +239,7 @@ private:
 };
 
 // There is never a moment without new connections, so the run must not wait for one.
-TEST(Discovery, EndsTheRunThoughSomeParticipantIsAlwaysCalling) {
+TEST(Discovery, EndsTheRunThoughSomeParticipantIsAlwaysDialling) {
     constexpr std::uint32_t participants = 50;
     Scenario scenario = strangers(1, participants);
     scenario.participant.inbound_slots = participants;
@@ -247,7 +247,7 @@ TEST(Discovery, EndsTheRunThoughSomeParticipantIsAlwaysCalling) {
     scenario.link.latency_min = scenario.link.latency_max = milliseconds(700);
     scenario.workload.duration = seconds(400);
     scenario.virtual_time_max = seconds(800);
-    World world{std::move(scenario), star_of(participants), std::make_unique<Calls>()};
+    World world{std::move(scenario), star_of(participants), std::make_unique<EndlessDials>()};
     const Summary summary = run(world);
     EXPECT_EQ(summary.agreement.tips, 1U);
     EXPECT_LT(world.elapsed(), seconds(420)) << "soon after the workload";
@@ -274,9 +274,9 @@ TEST(Discovery, FillsSlotsWithPeersThatWereUnknownAtFirst) {
     run_watched(strangers(5, 16), star_of(16), {seconds(500)}, [](const World& world) {
         std::size_t of_strangers = 0;
         for (ParticipantId who = 0; who < world.size(); ++who) {
-            EXPECT_GE(called_by(world, who).size(), outbound_slots) << who;
+            EXPECT_GE(dialled_by(world, who).size(), outbound_slots) << who;
             EXPECT_GT(world.participant(who)->addresses().size(), 5U) << who;
-            for (const ParticipantId other : called_by(world, who))
+            for (const ParticipantId other : dialled_by(world, who))
                 of_strangers += other != 0 && who != 0 ? 1U : 0U;
         }
         EXPECT_GE(of_strangers, 15U * (outbound_slots - 1));
@@ -297,8 +297,8 @@ TEST(Discovery, IsTheSameRunForTheSameSeed) {
 }
 
 /// One of thirty participants stops for a minute after its address book was written. Returns how
-/// many of its anchors it calls within a second after its restart.
-std::size_t anchors_called(std::uint64_t seed, std::size_t anchors_kept) {
+/// many of its anchors it dials within a second after its restart.
+std::size_t anchors_dialled(std::uint64_t seed, std::size_t anchors_kept) {
     constexpr ParticipantId who = 7;
     Scenario scenario = strangers(seed, 30);
     scenario.discovery.anchors = anchors_kept;
@@ -315,27 +315,27 @@ std::size_t anchors_called(std::uint64_t seed, std::size_t anchors_kept) {
                         .neighbour = {},
                         .skew = {}}};
     std::vector<NetworkAddress> anchors;
-    std::size_t called = 0;
+    std::size_t dialled = 0;
     run_watched(
         std::move(scenario), star_of(30), {seconds(999), milliseconds(1'060'001), seconds(1'061)},
         [&](const World& world) {
             if (world.elapsed() == seconds(999)) anchors = world.participant(who)->anchors();
             EXPECT_GT(world.participant(who)->addresses().size(), 5U) << "it remembers its peers";
             if (world.elapsed() != seconds(1'061)) return;
-            for (const ParticipantId other : called_by(world, who))
-                called += std::ranges::count(anchors, world.address_of(other)) != 0 ? 1U : 0U;
+            for (const ParticipantId other : dialled_by(world, who))
+                dialled += std::ranges::count(anchors, world.address_of(other)) != 0 ? 1U : 0U;
         });
     EXPECT_EQ(anchors.size(), anchors_max);
-    return called;
+    return dialled;
 }
 
-TEST(Discovery, CallsAnchorsFirstAfterARestart) {
+TEST(Discovery, DialsAnchorsFirstAfterARestart) {
     std::size_t with = 0;
     std::size_t without = 0;
     const std::uint64_t seeds = bezant::test::seeds_to_try(5);
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-        with += anchors_called(seed, anchors_max);
-        without += anchors_called(seed, 0);
+        with += anchors_dialled(seed, anchors_max);
+        without += anchors_dialled(seed, 0);
     }
     EXPECT_EQ(with, anchors_max * seeds);
     EXPECT_LT(without, with / 2 + 1) << "three of some twenty that are known";

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Connections that participants make by calling each other, and when the world is quiet then.
+// Connections that participants make by dialling each other, and when the world is quiet then.
 #include <gmock/gmock.h>
 
 #include <algorithm>
@@ -13,12 +13,12 @@ namespace {
 using test::EngineTest;
 using testing::IsEmpty;
 
-/// Participant 0 calls participant 1 when it starts, and sends given messages on every connection.
-class CallingEngineTest : public EngineTest {
+/// Participant 0 dials participant 1 when it starts, and sends given messages on every connection.
+class DiallingEngineTest : public EngineTest {
 protected:
-    CallingEngineTest() { scenario.discovery.on = true; }
+    DiallingEngineTest() { scenario.discovery.on = true; }
 
-    void call_and_say(std::vector<Message> messages) {
+    void dial_and_say(std::vector<Message> messages) {
         reactions[0] = [this, said = std::move(messages)](const Event& event, Time,
                                                           Effects& effects) {
             if (std::holds_alternative<Started>(event)) effects.dial(engine().address_of(1));
@@ -33,24 +33,24 @@ protected:
     static constexpr Duration afterwards = milliseconds(501);
 };
 
-TEST_F(CallingEngineTest, IsQuietWhileNewPeersGreetEachOther) {
-    call_and_say({Hello{}, SendCompact{}, GetHeaders{}, Headers{}, FeeFloor{}, Inventory{}});
+TEST_F(DiallingEngineTest, IsQuietWhileNewPeersGreetEachOther) {
+    dial_and_say({Hello{}, SendCompact{}, GetHeaders{}, Headers{}, FeeFloor{}, Inventory{}});
     run_until(meanwhile);
     EXPECT_TRUE(engine().is_quiet());
     run_until(afterwards);
     EXPECT_EQ(logs[1].size(), 9U) << "started, introduced, connected, and six messages";
 }
 
-TEST_F(CallingEngineTest, IsNotQuietWhileFactsAreRequested) {
-    call_and_say({GetData{}});
+TEST_F(DiallingEngineTest, IsNotQuietWhileFactsAreRequested) {
+    dial_and_say({GetData{}});
     run_until(meanwhile);
     EXPECT_FALSE(engine().is_quiet());
     run_until(afterwards);
     EXPECT_TRUE(engine().is_quiet());
 }
 
-TEST_F(CallingEngineTest, RemovesTheLinksOfClosedConnections) {
-    constexpr std::uint32_t calls = 1'000;
+TEST_F(DiallingEngineTest, RemovesTheLinksOfClosedConnections) {
+    constexpr std::uint32_t dials = 1'000;
     std::uint32_t made = 0;
     std::size_t links_max = 0;
     reactions[0] = [&](const Event& event, Time, Effects& effects) {
@@ -60,18 +60,18 @@ TEST_F(CallingEngineTest, RemovesTheLinksOfClosedConnections) {
             links_max = std::max(links_max, engine().link_count());
             effects.disconnect(connected->peer, Misconduct::no_longer_needed);
         }
-        if (made < calls && (connected != nullptr || std::holds_alternative<Started>(event)))
+        if (made < dials && (connected != nullptr || std::holds_alternative<Started>(event)))
             effects.dial(engine().address_of(1));
     };
     start_all();
     run_until(seconds(1'000));
-    EXPECT_EQ(made, calls);
+    EXPECT_EQ(made, dials);
     EXPECT_EQ(links_max, 1U) << "a single link is reused";
     EXPECT_EQ(engine().link_count(), 0U);
     EXPECT_THAT(engine().neighbours(1), IsEmpty());
 }
 
-TEST_F(CallingEngineTest, GivesAPairAsManyLinksAsItHasConnections) {
+TEST_F(DiallingEngineTest, GivesAPairAsManyLinksAsItHasConnections) {
     std::vector<PeerId> peers;
     reactions[0] = [&](const Event& event, Time, Effects& effects) {
         if (std::holds_alternative<Started>(event))

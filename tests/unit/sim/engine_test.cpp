@@ -74,8 +74,8 @@ class DiscoveringEngineTest : public EngineTest {
 protected:
     DiscoveringEngineTest() { scenario.discovery.on = true; }
 
-    /// Lets a participant call this address when it is poked.
-    void call_when_poked(ParticipantId who, const NetworkAddress& address, Duration at) {
+    /// Lets a participant dial this address when it is poked.
+    void dial_when_poked(ParticipantId who, const NetworkAddress& address, Duration at) {
         reactions[who] = [address](const Event& event, Time, Effects& effects) {
             if (std::holds_alternative<Started>(event)) effects.dial(address);
         };
@@ -93,11 +93,11 @@ TEST_F(DiscoveringEngineTest, IntroducesPeersToAParticipantThatRemembersNone) {
     EXPECT_THAT(logs[0], ElementsAre("started", "addresses", "started", "addresses"));
 }
 
-TEST_F(DiscoveringEngineTest, ConnectsCallerAndCalleeAfterTwoRoundTrips) {
+TEST_F(DiscoveringEngineTest, ConnectsBothEndsAfterTwoRoundTrips) {
     start_all();
     run_until(seconds(1));
     clear_logs();
-    call_when_poked(1, engine().address_of(0), seconds(2));
+    dial_when_poked(1, engine().address_of(0), seconds(2));
     run_until(seconds(2) + latency * 4 - microseconds(1));
     EXPECT_THAT(logs[1], ElementsAre("poke 1"));
     run_until(seconds(2) + latency * 4 + microseconds(1));
@@ -107,17 +107,17 @@ TEST_F(DiscoveringEngineTest, ConnectsCallerAndCalleeAfterTwoRoundTrips) {
     EXPECT_THAT(engine().neighbours(0), ElementsAre(ConnectedPeer{.who = 1, .outbound = false}));
 }
 
-TEST_F(DiscoveringEngineTest, LetsACallFailIfNobodyAnswers) {
+TEST_F(DiscoveringEngineTest, LetsADialFailIfNobodyAnswers) {
     start_all();
     run_until(seconds(1));
     clear_logs();
-    call_when_poked(1, {.host = ipv4_host(91, 0, 0, 1), .port = 7'333}, seconds(2));
-    run_until(seconds(2) + call_time_max - microseconds(1));
+    dial_when_poked(1, {.host = ipv4_host(91, 0, 0, 1), .port = 7'333}, seconds(2));
+    run_until(seconds(2) + dial_time_max - microseconds(1));
     EXPECT_THAT(logs[1], ElementsAre("poke 1"));
-    run_until(seconds(2) + call_time_max + microseconds(1));
+    run_until(seconds(2) + dial_time_max + microseconds(1));
     EXPECT_THAT(logs[1], ElementsAre("poke 1", "nobody answers"));
     engine().crash(2);
-    call_when_poked(1, engine().address_of(2), seconds(10));
+    dial_when_poked(1, engine().address_of(2), seconds(10));
     run_until(seconds(20));
     engine().start(2);
     engine().partition({false, false, true});
@@ -125,16 +125,16 @@ TEST_F(DiscoveringEngineTest, LetsACallFailIfNobodyAnswers) {
     run_until(seconds(30));
     EXPECT_THAT(logs[1], ElementsAre("poke 1", "nobody answers", "poke 1", "nobody answers",
                                      "poke 2", "nobody answers"));
-    call_when_poked(1, engine().address_of(1), seconds(31));
+    dial_when_poked(1, engine().address_of(1), seconds(31));
     run_until(seconds(40));
-    EXPECT_EQ(logs[1].back(), "nobody answers") << "no participant calls itself";
+    EXPECT_EQ(logs[1].back(), "nobody answers") << "no participant dials itself";
 }
 
 TEST_F(DiscoveringEngineTest, GivesAPairAsManyConnectionsAsItMakes) {
     start_all();
     run_until(milliseconds(1));
-    call_when_poked(1, engine().address_of(0), seconds(1));
-    call_when_poked(0, engine().address_of(1), seconds(1));
+    dial_when_poked(1, engine().address_of(0), seconds(1));
+    dial_when_poked(0, engine().address_of(1), seconds(1));
     engine().poke(0, 2, engine().timeline().start() + seconds(2));
     run_until(seconds(3));
     EXPECT_EQ(engine().neighbours(0).size(), 3U);
@@ -147,10 +147,10 @@ TEST_F(DiscoveringEngineTest, GivesAPairAsManyConnectionsAsItMakes) {
     EXPECT_EQ(logs[0].back(), "nobody answers");
 }
 
-TEST_F(DiscoveringEngineTest, ForgetsTheCallsOfACrashedParticipant) {
+TEST_F(DiscoveringEngineTest, ForgetsTheDialsOfACrashedParticipant) {
     start_all();
     run_until(milliseconds(1));
-    call_when_poked(1, engine().address_of(0), seconds(1));
+    dial_when_poked(1, engine().address_of(0), seconds(1));
     run_until(seconds(1) + latency);
     reactions[1] = nullptr;
     engine().crash(1);

@@ -217,7 +217,7 @@ TEST(CheckScenario, ReportsConflictsBetweenKeys) {
     EXPECT_THAT(error_with([](Scenario& s) { s.attack.kind = AttackKind::eclipse; }),
                 HasSubstr("run 'bezant simulate eclipse'"));
     good.discovery.on = true;
-    EXPECT_THAT(error_with([](Scenario&) {}), HasSubstr("must call others"));
+    EXPECT_THAT(error_with([](Scenario&) {}), HasSubstr("must dial others"));
     good.participant.outbound_slots = 8;
     EXPECT_EQ(error_with([](Scenario&) {}), "no error");
     EXPECT_THAT(error_with([](Scenario& s) { s.attack.kind = AttackKind::forge; }),

@@ -42,7 +42,7 @@ std::string EclipseResult::detail() const {
                    "attacker sends";
         if (book.addresses == 0) return "The victim did not run, so it could not be attacked";
         if (anchors > 0)
-            return "After its restart the victim first called its anchors, the peers that it had "
+            return "After its restart the victim first dialled its anchors, the peers that it had "
                    "known longest, and they sent it all blocks";
         return "The victim had an honest peer left, which sent it all blocks";
     };

@@ -35,7 +35,7 @@ struct BookShare {
     std::size_t relayed_buckets = 0;  ///< those that it reached only through honest participants
     std::size_t tried = 0;            ///< tried addresses of the attacker
     std::size_t tried_of_others = 0;  ///< tried addresses of all others
-    /// Share of addresses drawn for a call that are the attacker's.
+    /// Share of addresses drawn for a dial that are the attacker's.
     double draws = 0;
 };
 /// The addresses of an attacker.
@@ -43,7 +43,7 @@ struct OwnAddresses {
     std::set<NetworkAddress> all;
     std::vector<NetworkAddress> of_groups;  ///< one in each of its network groups
 };
-/// Measures an address book as it is after a restart, when every address may be called again. The
+/// Measures an address book as it is after a restart, when every address may be dialled again. The
 /// share of draws has an error of about one hundredth. Takes time quadratic in the number of the
 /// attacker's groups.
 [[nodiscard]] BookShare measure_book(const AddressBook& book, const AddressBookLimits& limits,

@@ -119,7 +119,7 @@ void Impostor::poked(std::uint64_t /*tag*/, Time now, Effects& effects) {
     for (const PeerId peer : outbound_) {
         if (plan_.sends_addresses) send_addresses(peer, sent_at_once, now, effects);
     }
-    for (std::size_t calls = outbound_.size(); calls < plan_.connections; ++calls)
+    for (std::size_t dials = outbound_.size(); dials < plan_.connections; ++dials)
         effects.dial(plan_.victim);
 }
 

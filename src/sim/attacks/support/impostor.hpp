@@ -26,8 +26,8 @@ struct ImpostorPlan {
                                                      std::uint32_t count, std::uint32_t groups);
 
 /// An attacker that appears as many participants. It contains a participant that is honest to
-/// everybody but the victim. It calls the victim from many addresses, and answers wherever the
-/// victim calls it. The victim gets no addresses but the impostor's, and no blocks that are hidden
+/// everybody but the victim. It dials the victim from many addresses, and answers wherever the
+/// victim dials it. The victim gets no addresses but the impostor's, and no blocks that are hidden
 /// from it. When the victim asks for headers, the impostor answers with the last block that the
 /// victim announced, so that its chain does not seem to lag behind (node/peers/lagging_peers.hpp).
 class Impostor final : public Actor {
@@ -36,7 +36,7 @@ public:
     Impostor(const Seat& seat, const ImpostorPlan& plan);
 
     void handle(const Event& event, Time now, Effects& effects) override;
-    /// Calls the victim until there are as many connections as planned, and sends it addresses.
+    /// Dials the victim until there are as many connections as planned, and sends it addresses.
     void poked(std::uint64_t tag, Time now, Effects& effects) override;
     [[nodiscard]] const Participant* participant() const override { return &participant_; }
     [[nodiscard]] bool is_honest() const override { return false; }

@@ -71,11 +71,11 @@ void Newcomer::reconnect_to_all(AttackControl& control) const {
 std::optional<std::string> Newcomer::describe_refusal(const Notice& notice, const BlockTree& blocks,
                                                       const std::optional<Lie>& lie) const {
     if (const auto* refused = std::get_if<BlockRefused>(&notice))
-        return fmt::format("{} refuses block {}: {}", called(self_),
+        return fmt::format("{} refuses block {}: {}", named(self_),
                            blocks[refused->block].height.value,
                            shortened(to_text(refused->rejection)));
     if (const auto* dropped = std::get_if<PeerDropped>(&notice))
-        return fmt::format("{} disconnects the attacker: {}", called(self_),
+        return fmt::format("{} disconnects the attacker: {}", named(self_),
                            reason_of(*dropped, lie));
     return std::nullopt;
 }

@@ -57,11 +57,11 @@ void make_stream(WorkloadSettings& workload, std::uint32_t blocks) {
 }
 
 // Only a link that has failed can be repaired, so this one fails first.
-void reconnect(AttackControl& control, ParticipantId caller, ParticipantId neighbour,
+void reconnect(AttackControl& control, ParticipantId dialler, ParticipantId neighbour,
                Duration after) {
     Fault fault{.kind = FaultKind::disconnect,
                 .at = after,
-                .participants = {caller},
+                .participants = {dialler},
                 .neighbour = neighbour,
                 .skew = {}};
     control.inflict(fault);

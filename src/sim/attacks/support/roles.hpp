@@ -33,9 +33,9 @@ void make_stream(WorkloadSettings& workload, std::uint32_t blocks);
 /// How long after a disconnection an attacker connects again.
 inline constexpr Duration reconnect_delay = seconds(1);
 
-/// Connects two neighbours again after one of them has disconnected the other. A caller may appear
+/// Connects two neighbours again after one of them has disconnected the other. A dialler may appear
 /// under another name, so no participant can keep an attacker out for ever.
-void reconnect(AttackControl& control, ParticipantId caller, ParticipantId neighbour,
+void reconnect(AttackControl& control, ParticipantId dialler, ParticipantId neighbour,
                Duration after);
 
 }  // namespace bezant::sim

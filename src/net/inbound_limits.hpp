@@ -10,7 +10,7 @@
 namespace bezant::net {
 
 /// Limits on inbound connections.
-struct CallerLimits {
+struct InboundLimits {
     std::size_t inbound_max = 125;
     /// Maximum for one network group, for hosts on the public internet. A party that owns one group
     /// cannot keep others out, neither by staying connected nor by never finishing its handshakes.
@@ -19,14 +19,14 @@ struct CallerLimits {
 };
 
 /// The addresses from which inbound connections come.
-struct Callers {
+struct InboundAddresses {
     std::vector<NetworkAddress> greeting;   ///< handshakes in progress
     std::vector<NetworkAddress> connected;  ///< includes peers that are being evicted
 };
 
 /// Returns why a new connection from this address is refused, or an empty string if it is accepted.
 /// The cost is linear in the number of inbound connections.
-[[nodiscard]] std::string_view reason_to_refuse(const NetworkAddress& from, const Callers& callers,
-                                                const CallerLimits& limits);
+[[nodiscard]] std::string_view reason_to_refuse(const NetworkAddress& from, const InboundAddresses& inbound,
+                                                const InboundLimits& limits);
 
 }  // namespace bezant::net

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "net/callers.hpp"
+#include "net/inbound_limits.hpp"
 
 #include <algorithm>
 
 namespace bezant::net {
 
-std::string_view reason_to_refuse(const NetworkAddress& from, const Callers& callers,
-                                  const CallerLimits& limits) {
-    const auto& [greeting, connected] = callers;
+std::string_view reason_to_refuse(const NetworkAddress& from, const InboundAddresses& inbound,
+                                  const InboundLimits& limits) {
+    const auto& [greeting, connected] = inbound;
     if (greeting.size() >= limits.handshakes_max) return "too many handshakes in progress";
     if (greeting.size() + connected.size() >= limits.inbound_max)
         return "too many inbound connections";
