@@ -3,26 +3,15 @@
 
 #include <fmt/format.h>
 
-#include <charconv>
-
-#include "rpc/json_text.hpp"
-
 namespace bezant::apps {
 
-std::string text_in(std::string_view object, std::string_view name) {
-    const auto text = rpc::member_text(object, name).value_or("");
-    return std::string{text.starts_with('"') ? text.substr(1, text.size() - 2) : text};
+std::optional<Amount> amount_in(const json::value& object, std::string_view name) {
+    return amount_from_json(member_of(object, name));
 }
 
-std::optional<Amount> amount_in(std::string_view object, std::string_view name) {
-    return amount_from_text(text_in(object, name));
-}
-
-std::uint64_t count_in(std::string_view object, std::string_view name) {
-    const std::string text = text_in(object, name);
-    std::uint64_t count = 0;
-    std::from_chars(text.data(), text.data() + text.size(), count);
-    return count;
+std::int64_t count_in(const json::value& object, std::string_view name) {
+    const auto* count = member_of(object, name).if_int64();
+    return count != nullptr ? *count : 0;
 }
 
 unexpected<Failure> not_understood(std::string_view method) {

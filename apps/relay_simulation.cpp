@@ -17,6 +17,7 @@
 #include "report/people.hpp"
 #include "report/relay_report.hpp"
 #include "sim/relay/relay_world.hpp"
+#include "text/csv.hpp"
 #include "version/version.hpp"
 
 namespace bezant::apps {
@@ -50,10 +51,11 @@ std::string blocks_csv(const sim::RelayWorld& world) {
     const auto blocks = world.engine().blocks();
     std::vector<bool> on_main_chain(blocks.size());
     for (const sim::RelayBlockIndex block : world.main_chain()) on_main_chain[block] = true;
-    std::string text = "block,parent,height,miner,found_us,half_us,nine_tenths_us,main_chain\n";
+    std::string text = csv_line_of("block", "parent", "height", "miner", "found_us", "half_us",
+                                   "nine_tenths_us", "main_chain");
     for (std::size_t i = 1; i < blocks.size(); ++i) {
         const sim::RelayBlock& block = blocks[i];
-        text += fmt::format("{},{},{},{},{},{},{},{}\n", i, block.parent, block.height, block.miner,
+        text += csv_line_of(i, block.parent, block.height, block.miner,
                             block.found_us, block.half_us, block.nine_tenths_us,
                             on_main_chain[i] ? 1 : 0);
     }

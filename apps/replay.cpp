@@ -13,6 +13,7 @@
 #include "base/hex.hpp"
 #include "net/record/replay.hpp"
 #include "report/text_style.hpp"
+#include "text/json.hpp"
 #include "version/version.hpp"
 
 namespace bezant::apps {
@@ -116,7 +117,7 @@ void print_json(const ReplayReport& report) {
                                {"torn", report.is_torn},
                                {"parted_at", nullptr}};
     if (report.divergence) object["parted_at"] = report.divergence->event;
-    fmt::print("{}\n", boost::json::serialize(object));
+    fmt::print("{}\n", json_text(object));
 }
 
 ExitCode verdict_of(const ReplayReport& report) {

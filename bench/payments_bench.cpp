@@ -26,6 +26,7 @@
 #include "bench/support/verification.hpp"
 #include "fleet/fleet.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "text/json.hpp"
 
 namespace bezant::bench {
 namespace {
@@ -116,13 +117,14 @@ private:
 
     void submit_batch(rpc::HttpClient& client, const std::vector<std::string>& payments,
                       std::size_t from, std::size_t to) {
-        std::string body = "[";
+        json::array body;
         for (std::size_t i = from; i < to; ++i) {
-            body += fmt::format(
-                R"({}{{"jsonrpc":"2.0","id":{},"method":"sendrawtransaction","params":["{}"]}})",
-                i == from ? "" : ",", i, payments[i]);
+            body.push_back(json::object{{"jsonrpc", "2.0"},
+                                        {"id", i},
+                                        {"method", "sendrawtransaction"},
+                                        {"params", json::array{payments[i]}}});
         }
-        const auto reply = good(client.post(body + "]"));
+        const auto reply = good(client.post(json_text(std::move(body))));
         const auto fault = reply.body.find("\"error\"");
         if (reply.status == 200 && fault == std::string::npos) return;
         fmt::print(stderr, "a payment was refused: {}\n",
@@ -150,7 +152,7 @@ private:
     [[nodiscard]] std::int64_t number_in(ParticipantId who, std::string_view method,
                                          std::string_view pointer,
                                          std::span<const std::string> words = {}) {
-        const auto value = boost::json::parse(good(fleet_.call(who, method, words)));
+        const auto value = json_or_null(good(fleet_.call(who, method, words)));
         return value.at_pointer(pointer).as_int64();
     }
 

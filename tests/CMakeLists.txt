@@ -59,8 +59,8 @@ file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/crypto/kern
 bezant_compile_alone(${kernels})
 set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
 
-set(tested_layers base statistics crypto ledger wallet rules chain storage workers mempool node server net mining rpc sim
-                  report fidelity view sweep fleet live)
+set(tested_layers base text statistics crypto ledger wallet rules chain storage workers mempool node server net mining rpc
+                  sim report fidelity view sweep fleet live)
 foreach(layer ${tested_layers})
   bezant_unit_tests(${layer})
 endforeach()

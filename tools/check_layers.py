@@ -16,8 +16,9 @@ from pathlib import Path
 IN_ORDER = ["base", "crypto", "ledger", "rules", "chain", "mempool", "node", "sim", "report"]
 MAY_INCLUDE = {layer: set(IN_ORDER[:place]) for place, layer in enumerate(IN_ORDER)}
 MAY_INCLUDE["statistics"] = {"base"}
+MAY_INCLUDE["text"] = {"base"}
 MAY_INCLUDE["version"] = set()
-MAY_INCLUDE["report"].add("statistics")
+MAY_INCLUDE["report"] |= {"statistics", "text"}
 MAY_INCLUDE["wallet"] = {*MAY_INCLUDE["ledger"], "ledger"}
 MAY_INCLUDE["storage"] = {*MAY_INCLUDE["chain"], "chain"}
 MAY_INCLUDE["workers"] = MAY_INCLUDE["storage"]
@@ -25,7 +26,7 @@ MAY_INCLUDE["server"] = {*MAY_INCLUDE["node"], "node"}
 MAY_INCLUDE["page"] = {*MAY_INCLUDE["server"], "server"}
 MAY_INCLUDE["view"] = {*MAY_INCLUDE["report"], "report", "server", "page", "version"}
 MAY_INCLUDE["net"] = {*MAY_INCLUDE["server"], "server", "storage", "wallet", "workers"}
-MAY_INCLUDE["mining"] = {*MAY_INCLUDE["net"], "net"}
+MAY_INCLUDE["mining"] = {*MAY_INCLUDE["net"], "net", "text"}
 MAY_INCLUDE["rpc"] = {*MAY_INCLUDE["mining"], "mining", "page"}
 MAY_INCLUDE["fidelity"] = {*MAY_INCLUDE["sim"], "sim", "statistics"}
 MAY_INCLUDE["sweep"] = {*MAY_INCLUDE["report"], "report", "statistics"}
@@ -63,6 +64,7 @@ EXCEPTIONS = {
 
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 SODIUM = re.compile(r"<sodium(\.h|/)|\b(sodium|crypto_(sign|hash|generichash|scalarmult|core|auth|pwhash|aead))_\w+")
+OWN_JSON = re.compile(r"\bjson::(parse|serialize|serializer|\w*parser)\b|\bjson_literal\b")
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]+(["<])([^">]+)[">]', re.MULTILINE)
 # Comments and literals, which may mention anything. A digit separator starts no literal.
 NOT_CODE = re.compile(r'//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<![0-9a-fA-F])\'(?:\\.|[^\'\\\n])+\'',
@@ -159,6 +161,9 @@ class Checker:
     def check_names(self, path, code):
         if SODIUM.search(code) and not path.startswith("tests/"):
             self.sodium_files.append(path)
+        if layer_of(path) not in ("text", "tests", "fuzz"):
+            for match in OWN_JSON.finditer(code):
+                self.report(path, line_of(code, match.start()), f"names {match.group()}: use text/json.hpp")
         for name, pattern in forbidden_in(layer_of(path)).items():
             for match in re.finditer(pattern, code):
                 if (path, name) in self.exceptions:
@@ -194,7 +199,7 @@ def layer_of(path):
 
 def forbidden_in(layer):
     forbidden = dict(EVERYWHERE)
-    if layer in (*IN_ORDER, "statistics", "fidelity", "wallet"):
+    if layer in (*IN_ORDER, "text", "statistics", "fidelity", "wallet"):
         forbidden |= OUTSIDE_WORLD
         if layer not in ("report", "statistics", "fidelity"):
             forbidden |= TRANSCENDENTAL

@@ -69,6 +69,11 @@ class CheckLayers(unittest.TestCase):
         self.assert_names("a random device", "#include <random>\n", "src/wallet/keyring.cpp")
         self.assert_names("a file", "#include <fstream>\n", "src/wallet/wallet_file.cpp")
 
+    def test_one_layer_writes_and_reads_json(self):
+        code = LICENCE + "auto text = boost::json::serialize(value);\n"
+        self.assert_finds("use text/json.hpp", "src/rpc/rest.cpp", code)
+        self.assertEqual(findings({"src/text/json.cpp": code}), [])
+
     def test_statistics_know_only_numbers(self):
         self.assert_finds("statistics may not include crypto", "src/statistics/mean.cpp",
                           LICENCE + '#include "crypto/hash.hpp"\n')

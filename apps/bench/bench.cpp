@@ -8,6 +8,7 @@
 #include <span>
 
 #include "apps/bench/bench_commands.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
@@ -16,7 +17,7 @@ namespace {
 ExitCode run_speed_bench(const SpeedBench& bench, bool is_json) {
     const Figures figures = bench.measure(!is_json);
     if (!figures) return print_failure(figures.error());
-    if (is_json) fmt::print("{}\n", boost::json::serialize(*figures));
+    if (is_json) fmt::print("{}\n", json_text(*figures));
     return ExitCode::good;
 }
 
@@ -30,7 +31,7 @@ ExitCode run_speed_benches(std::span<const SpeedBench> benches, bool is_json) {
         if (!figures) return print_failure(figures.error());
         all[name] = *std::move(figures);
     }
-    if (is_json) fmt::print("{}\n", boost::json::serialize(all));
+    if (is_json) fmt::print("{}\n", json_text(all));
     return ExitCode::good;
 }
 

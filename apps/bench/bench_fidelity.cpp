@@ -17,12 +17,11 @@
 #include "report/text_style.hpp"
 #include "report/wrapped_text.hpp"
 #include "sweep/parallel.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-namespace json = boost::json;
 
 using fidelity::Check;
 using fidelity::Finding;
@@ -140,7 +139,7 @@ ExitCode bench_fidelity(const FidelityOptions& options, bool is_json) {
         std::fflush(stdout);
     }
     if (is_json) {
-        fmt::print("{}\n", json::serialize(list));
+        fmt::print("{}\n", json_text(list));
     } else {
         fmt::print("\n{} of {} agree{}\n", agreeing, count,
                    known == 0 ? std::string{} : fmt::format(", {} differ as documented", known));

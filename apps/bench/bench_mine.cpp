@@ -11,12 +11,11 @@
 #include "apps/bench/processor_rate.hpp"
 #include "base/check.hpp"
 #include "crypto/mining_kernel.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-namespace json = boost::json;
 
 /// What a kernel's rate is compared with: hashes per second on one core of an AMD EPYC of the
 /// generation Zen 5 at 3.6 GHz.

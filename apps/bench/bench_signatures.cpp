@@ -12,12 +12,11 @@
 #include "base/check.hpp"
 #include "crypto/frequent_keys.hpp"
 #include "crypto/reference_verification.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-namespace json = boost::json;
 
 /// Returns good signatures, all by different keys.
 std::vector<SignedHash> some_signatures() {

@@ -19,12 +19,11 @@
 #include "sim/attacks/make_attack.hpp"
 #include "sim/relay/relay_world.hpp"
 #include "sim/world.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-namespace json = boost::json;
 
 double seconds_of(const timeval& time) {
     return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
@@ -118,9 +117,9 @@ Outcome<Measured> run_in_this_process(const ScenarioChoice& choice) {
 std::string encode_outcome(const std::string& name, Outcome<Measured> outcome) {
     if (outcome) {
         outcome->name = name;
-        return json::serialize(to_json(*outcome));
+        return json_text(to_json(*outcome));
     }
-    return json::serialize(json::object{{"code", static_cast<int>(outcome.error().code)},
+    return json_text(json::object{{"code", static_cast<int>(outcome.error().code)},
                                         {"what", outcome.error().what},
                                         {"advice", outcome.error().advice}});
 }
@@ -151,7 +150,7 @@ std::string read_all(int descriptor) {
 }
 
 double number(const json::object& object, std::string_view key) {
-    return object.at(key).to_number<double>();
+    return double_from_json(object.at(key)).value_or(0);
 }
 
 std::uint64_t count(const json::object& object, std::string_view key) {
@@ -163,9 +162,8 @@ std::string text(const json::object& object, std::string_view key) {
 }
 
 Outcome<Measured> decode_outcome(const std::string& message) {
-    boost::system::error_code error;
-    const json::value value = json::parse(message, error);
-    if (error || !value.is_object()) {
+    const json::value value = json_or_null(message);
+    if (!value.is_object()) {
         return unexpected{Failure{.code = ExitCode::environment,
                                   .what = "the measured process ended early",
                                   .advice = "check that there is enough free memory"}};

@@ -51,8 +51,9 @@ Outcome<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
 }
 
 Outcome<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
-    const auto amount = amount_in(answer, "amount");
-    const auto fee = amount_in(answer, "fee");
+    const json::value object = json_or_null(answer);
+    const auto amount = amount_in(object, "amount");
+    const auto fee = amount_in(object, "fee");
     if (!amount || !fee) return not_understood(method);
     return PaymentCost{.amount = *amount, .fee = *fee};
 }

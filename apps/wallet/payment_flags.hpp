@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "apps/node_call.hpp"
+#include "base/amount.hpp"
 
 namespace bezant::apps {
 

@@ -9,7 +9,7 @@
 #include "apps/node_call.hpp"
 #include "apps/wallet/wallet_commands.hpp"
 #include "report/amount_column.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
@@ -32,19 +32,19 @@ Outcome<void> show_balance(const NodePlace& place) {
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "getbalances");
     if (!answer) return unexpected{answer.error()};
-    const auto mine = rpc::member_text(*answer, "mine").value_or("{}");
+    const json::value object = json_or_null(*answer);
     report::AmountColumn column;
     std::vector<Amount> amounts;
     for (const Balance& balance : balances) {
-        const auto amount = amount_in(mine, balance.member);
+        const auto amount = amount_in(member_of(object, "mine"), balance.member);
         if (!amount) return not_understood("getbalances");
         column.make_room(*amount);
         amounts.push_back(*amount);
     }
     for (std::size_t i = 0; i < balances.size(); ++i)
         fmt::print("  {:<30}{} BZT\n", balances[i].label, column.text(amounts[i]));
-    for (const auto warning : rpc::item_texts(rpc::member_text(*answer, "warnings").value_or("[]")))
-        fmt::print("{}\n", warning.substr(1, warning.size() - 2));
+    for (const json::value& warning : items_of(member_of(object, "warnings")))
+        if (const auto* text = warning.if_string()) fmt::print("{}\n", std::string_view{*text});
     return {};
 }
 

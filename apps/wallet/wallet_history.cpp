@@ -9,18 +9,18 @@
 #include "apps/node_answer.hpp"
 #include "apps/node_call.hpp"
 #include "apps/wallet/wallet_commands.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::apps {
 
 namespace {
 
-std::string time_text(std::string_view item) {
+std::string time_text(const json::value& item) {
     const auto time = static_cast<std::time_t>(count_in(item, "time"));
     return fmt::format("{:%Y-%m-%d %H:%M:%S}", fmt::gmtime(time));
 }
 
-std::string state_text(std::string_view item) {
+std::string state_text(const json::value& item) {
     const std::string status = text_in(item, "status");
     if (status == "waiting") return "not confirmed yet";
     if (status == "lost") return "LOST: another payment spent the same coins";
@@ -29,7 +29,7 @@ std::string state_text(std::string_view item) {
 }
 
 /// The change of the wallet's balance: "+1.50", "-0.25". Nothing if the answer is not understood.
-std::optional<std::string> sum_text(std::string_view item) {
+std::optional<std::string> sum_text(const json::value& item) {
     const auto received = amount_in(item, "received");
     const auto sent = amount_in(item, "sent");
     if (!received || !sent) return std::nullopt;
@@ -38,13 +38,13 @@ std::optional<std::string> sum_text(std::string_view item) {
     return fmt::format("{}{}", gained ? '+' : '-', to_text(sum));
 }
 
-Outcome<void> show_item(std::string_view item) {
+Outcome<void> show_item(const json::value& item) {
     const auto sum = sum_text(item);
     if (!sum) return not_understood("listtransactions");
     const std::string category = text_in(item, "category");
     fmt::print("{}  {:>16} BZT  {}\n", time_text(item), *sum,
                category == "generate" ? "mined, " + state_text(item) : state_text(item));
-    for (const auto other : rpc::item_texts(rpc::member_text(item, "counterparts").value_or("[]")))
+    for (const json::value& other : items_of(member_of(item, "counterparts")))
         fmt::print("    {} {}\n", category == "send" ? "to  " : "from", text_in(other, "address"));
     fmt::print("    payment {}\n", text_in(item, "txid"));
     return {};
@@ -55,9 +55,10 @@ Outcome<void> show_history(const NodePlace& place, std::uint32_t count) {
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "listtransactions", std::array{std::to_string(count)});
     if (!answer) return unexpected{answer.error()};
-    const auto items = rpc::item_texts(*answer);
+    const json::value list = json_or_null(*answer);
+    const auto items = items_of(list);
     if (items.empty()) fmt::print("no payments yet\n");
-    for (const std::string_view item : items)
+    for (const json::value& item : items)
         if (auto shown = show_item(item); !shown) return shown;
     return {};
 }

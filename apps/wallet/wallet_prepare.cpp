@@ -5,6 +5,7 @@
 
 #include "apps/node_answer.hpp"
 #include "apps/wallet/payment_flags.hpp"
+#include "apps/wallet/wallet_access.hpp"
 #include "apps/wallet/wallet_commands.hpp"
 #include "wallet/unsigned_payment.hpp"
 
@@ -26,7 +27,7 @@ Outcome<void> prepare(const PrepareOptions& options) {
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, "preparepayment");
     if (!cost) return unexpected{cost.error()};
-    const auto payment = wallet::unsigned_payment_from_text(text_in(*answer, "payment"));
+    const auto payment = wallet::unsigned_payment_from_text(text_in(json_or_null(*answer), "payment"));
     if (!payment) return not_understood("preparepayment");
     if (auto written = write_durably(options.out, encoded(*payment), net::Existing::keep); !written)
         return written;

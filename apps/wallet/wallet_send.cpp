@@ -42,13 +42,14 @@ Outcome<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
 Outcome<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
     const auto info = call(node, "getwalletinfo");
     if (!info) return unexpected{info.error()};
-    if (text_in(*info, "private_keys_enabled") != "true") {
+    const json::value state = json_or_null(*info);
+    if (member_of(state, "private_keys_enabled") != json::value(true)) {
         return unexpected{Failure{.code = ExitCode::input,
                                   .what = "the node has a watch-only wallet, which cannot pay",
                                   .advice = "write the payment with 'bezant wallet prepare', and "
                                             "sign it on the machine that has the keys"}};
     }
-    if (text_in(*info, "unlocked_until") != "0") return {};
+    if (member_of(state, "unlocked_until") != json::value(0)) return {};
     return passwords_from(file);
 }
 
@@ -97,7 +98,7 @@ Outcome<void> send(const SendOptions& options) {
     const auto cost = cost_in(*answer, "sendtoaddress");
     if (!cost) return unexpected{cost.error()};
     fmt::print("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost->fee), to_text(cost->amount),
-               address, text_in(*answer, "txid"));
+               address, text_in(json_or_null(*answer), "txid"));
     return {};
 }
 

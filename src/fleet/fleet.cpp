@@ -14,6 +14,7 @@
 #include "ledger/codec.hpp"
 #include "net/wall_clock.hpp"
 #include "sim/mining/hash_rate.hpp"
+#include "text/json.hpp"
 
 namespace bezant::fleet {
 
@@ -39,9 +40,8 @@ std::chrono::microseconds as_chrono(Duration span) {
 /// Returns the port in `localaddresses` of a reply to getnetworkinfo.
 std::optional<std::int64_t> port_in(std::string_view network_info) {
     boost::system::error_code fault;
-    const boost::json::value info = boost::json::parse(network_info, fault);
-    const boost::json::value* port =
-        fault ? nullptr : info.find_pointer("/localaddresses/0/port", fault);
+    const boost::json::value info = json_or_null(network_info);
+    const boost::json::value* port = info.find_pointer("/localaddresses/0/port", fault);
     if (port == nullptr || !port->is_int64()) return std::nullopt;
     return port->get_int64();
 }

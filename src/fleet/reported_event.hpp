@@ -29,6 +29,6 @@ struct ReportedEvent {
 };
 
 /// Parses an event. Returns nothing if it is of another kind or not valid.
-[[nodiscard]] std::optional<ReportedEvent> reported_event_from(std::string_view json_text);
+[[nodiscard]] std::optional<ReportedEvent> reported_event_from(std::string_view line);
 
 }  // namespace bezant::fleet

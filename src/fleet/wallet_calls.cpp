@@ -7,7 +7,7 @@
 #include <array>
 
 #include "ledger/address.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::fleet {
 
@@ -22,11 +22,10 @@ Result<Amount, Failure> sum_of(Fleet& fleet, sim::ParticipantId who,
                                std::span<const std::string_view> members) {
     const auto balances = fleet.call(who, "getbalances");
     if (!balances) return unexpected{balances.error()};
+    const json::value answer = json_or_null(*balances);
     Amount sum;
     for (const std::string_view member : members) {
-        const auto mine = rpc::member_text(*balances, "mine");
-        const auto text = mine ? rpc::member_text(*mine, member) : std::nullopt;
-        const auto amount = text ? amount_from_text(*text) : std::nullopt;
+        const auto amount = amount_from_json(member_of(member_of(answer, "mine"), member));
         const auto more = amount ? checked_add(sum, *amount) : std::nullopt;
         if (!more) {
             return unexpected{

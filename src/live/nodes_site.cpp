@@ -13,7 +13,7 @@ namespace bezant::live {
 
 namespace {
 
-constexpr std::string_view only_run = R"({"run":1})";
+constexpr std::uint64_t only_run = 1;
 
 Result<void, Problem> check_payment(const sim::Action& action, std::uint32_t participants) {
     if (action.kind != sim::ActionKind::pay)
@@ -64,7 +64,7 @@ server::HttpResponse NodesSite::act(std::string_view text) const {
         if (auto sound = check_payment(action, nodes_.participants); !sound)
             return view::failure_response(400, sound.error());
     std::ranges::for_each(choice->actions, nodes_.pay);
-    return view::json_response(std::string{only_run});
+    return view::run_response(only_run);
 }
 
 }  // namespace bezant::live

@@ -91,8 +91,7 @@ std::string ShareJudge::make_job(const WorkSource::Issued& issued, bool clean) {
         {.number = next_job_++, .work = issued.number, .difficulty = *sent_difficulty_});
     std::string text;
     if (sent_difficulty_ != before)
-        text =
-            stratum_notice("mining.set_difficulty", fmt::format("[{}]", sent_difficulty_->value()));
+        text = stratum_notice("mining.set_difficulty", json::array{sent_difficulty_->value()});
     const std::string name = fmt::format("{:x}", jobs_.back().number);
     return text + stratum_notice("mining.notify", notify_params(*issued.work, name, clean,
                                                                 program_bytes + rolled_bytes));

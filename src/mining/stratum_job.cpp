@@ -18,23 +18,18 @@ std::string hex_of_words(ByteView bytes) {
     return text;
 }
 
-std::string branch_text(const BlockWork& work) {
-    std::string text;
-    for (const Hash256& partner : work.branch())
-        text += fmt::format("{}\"{}\"", text.empty() ? "" : ",", to_hex(partner.view()));
-    return text;
-}
-
 }  // namespace
 
-std::string notify_params(const BlockWork& work, const std::string& job, bool clean,
+json::array notify_params(const BlockWork& work, const std::string& job, bool clean,
                           std::size_t bytes_to_fill) {
     const BlockHeader& header = work.block().header;
     const std::string zeros(2 * (Extranonce{}.size() - bytes_to_fill), '0');
-    return fmt::format(R"(["{}","{}","{}","{}",[{}],"{:08x}","{:08x}","{:08x}",{}])", job,
-                       hex_of_words(header.previous.view()),
-                       to_hex(work.before_extranonce()) + zeros, to_hex(work.after_extranonce()),
-                       branch_text(work), header.version, header.target.value, header.time, clean);
+    json::array branch;
+    for (const Hash256& partner : work.branch()) branch.emplace_back(to_hex(partner.view()));
+    const auto word = [](std::uint32_t number) { return fmt::format("{:08x}", number); };
+    return {job, hex_of_words(header.previous.view()), to_hex(work.before_extranonce()) + zeros,
+            to_hex(work.after_extranonce()), branch, word(header.version),
+            word(header.target.value), word(header.time), clean};
 }
 
 }  // namespace bezant::mining

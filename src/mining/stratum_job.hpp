@@ -5,13 +5,14 @@
 #include <string>
 
 #include "mining/block_work.hpp"
+#include "text/json.hpp"
 
 namespace bezant::mining {
 
-/// The parameters of mining.notify as JSON text (docs/formats.md, "Work for mining programs").
+/// The parameters of mining.notify (docs/formats.md, "Work for mining programs").
 /// `job` is the name of the job. If `clean` is set, the program must drop all earlier jobs. The
 /// last `bytes_to_fill` bytes of the extranonce are left out: the program fills them in.
-[[nodiscard]] std::string notify_params(const BlockWork& work, const std::string& job, bool clean,
+[[nodiscard]] json::array notify_params(const BlockWork& work, const std::string& job, bool clean,
                                         std::size_t bytes_to_fill);
 
 }  // namespace bezant::mining

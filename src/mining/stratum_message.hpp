@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <boost/json/array.hpp>
-#include <boost/json/value.hpp>
 #include <optional>
 #include <string>
 #include <string_view>
 
-namespace bezant::mining {
+#include "text/json.hpp"
 
-namespace json = boost::json;
+namespace bezant::mining {
 
 /// A request of a mining program: a line of JSON-RPC in the form of Stratum v1.
 struct StratumRequest {
@@ -36,7 +34,7 @@ enum class StratumError : int {
 /// A line with the error of a request.
 [[nodiscard]] std::string stratum_refusal(const json::value& id, StratumError error,
                                           std::string_view why);
-/// A line that is not an answer, such as a new job. `params` is JSON text.
-[[nodiscard]] std::string stratum_notice(std::string_view method, std::string_view params);
+/// A line that is not an answer, such as a new job.
+[[nodiscard]] std::string stratum_notice(std::string_view method, const json::array& params);
 
 }  // namespace bezant::mining

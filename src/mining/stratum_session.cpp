@@ -81,7 +81,7 @@ bool is_worker_name(std::string_view name) {
 /// to if it is refused (BIP 310).
 json::object extensions(const StratumRequest& request) {
     json::object answers;
-    const auto* names = request.params.empty() ? nullptr : request.params[0].if_array();
+    const auto* names = request.params.empty() ? nullptr : array_in(request.params[0]);
     if (names == nullptr) return answers;
     for (const json::value& name : *names) {
         const auto* text = name.if_string();

@@ -5,12 +5,11 @@
 
 #include "base/hex.hpp"
 #include "sim/observed_world.hpp"
+#include "text/json.hpp"
 
 namespace bezant::report {
 
 namespace {
-
-namespace json = boost::json;
 
 json::object line_of(const sim::ObservedWorld& world, std::string_view what) {
     return {{"time_us", world.elapsed().microseconds}, {"event", what}};
@@ -122,24 +121,24 @@ struct Describe {
 void EventLog::round_started(const sim::ObservedWorld& world, std::uint32_t round) {
     json::object object = line_of(world, "round_started");
     object["round"] = round;
-    sink_(json::serialize(object) + "\n");
+    sink_(json_text(std::move(object)) + "\n");
 }
 
 void EventLog::round_ended(const sim::ObservedWorld& world, std::uint32_t round) {
     json::object object = line_of(world, "round_ended");
     object["round"] = round;
-    sink_(json::serialize(object) + "\n");
+    sink_(json_text(std::move(object)) + "\n");
 }
 
 void EventLog::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                        const Notice& notice) {
-    sink_(json::serialize(std::visit(Describe{world, who}, notice)) + "\n");
+    sink_(json_text(std::visit(Describe{world, who}, notice)) + "\n");
 }
 
 void EventLog::fault(const sim::ObservedWorld& world, const std::string& what) {
     json::object object = line_of(world, "fault");
     object["what"] = what;
-    sink_(json::serialize(object) + "\n");
+    sink_(json_text(std::move(object)) + "\n");
 }
 
 }  // namespace bezant::report

@@ -8,12 +8,11 @@
 
 #include "base/suggestion.hpp"
 #include "report/summary_object.hpp"
+#include "text/json.hpp"
 
 namespace bezant::report {
 
 namespace {
-
-namespace json = boost::json;
 
 /// Numbers that are no results: they say what was run, and how long it took on this machine.
 constexpr std::array<std::string_view, 2> no_measures{"seed", "wall_seconds"};

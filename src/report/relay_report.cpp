@@ -10,12 +10,11 @@
 #include "report/plain_numbers.hpp"
 #include "report/summary_object.hpp"
 #include "sim/results/wording.hpp"
+#include "text/json.hpp"
 
 namespace bezant::report {
 
 namespace {
-
-namespace json = boost::json;
 
 using sim::RelaySummary;
 
@@ -103,13 +102,13 @@ std::string relay_summary_json(const RelaySummary& summary, std::string_view ver
                                double wall_seconds, std::span<const std::string> warnings) {
     json::object object = summary_object(summary, version, wall_seconds);
     object["warnings"] = json::array(warnings.begin(), warnings.end());
-    return json::serialize(object);
+    return json_text(object);
 }
 
 std::string relay_failure_json(const sim::RunFailure& failure, const sim::RelayWorld& world,
                                std::string_view version, double wall_seconds) {
     const Duration elapsed{static_cast<std::int64_t>(world.engine().now_us())};
-    return json::serialize(json::object{
+    return json_text(json::object{
         {"scenario", world.scenario().name},
         {"seed", failure.seed},
         {"version", version},

@@ -6,12 +6,11 @@
 #include "base/hex.hpp"
 #include "report/plain_numbers.hpp"
 #include "report/summary_object.hpp"
+#include "text/json.hpp"
 
 namespace bezant::report {
 
 namespace {
-
-namespace json = boost::json;
 
 json::array counts(const std::vector<sim::Count>& list, std::string_view name_key) {
     json::array array;
@@ -130,12 +129,12 @@ std::string summary_json(const sim::Summary& summary, std::string_view version, 
                          std::span<const std::string> warnings) {
     json::object object = summary_object(summary, version, wall_seconds);
     object["warnings"] = json::array(warnings.begin(), warnings.end());
-    return json::serialize(object);
+    return json_text(object);
 }
 
 std::string failure_json(const sim::RunFailure& failure, const sim::World& world,
                          std::string_view version, double wall_seconds) {
-    return json::serialize(whole(failure, world, version, wall_seconds));
+    return json_text(whole(failure, world, version, wall_seconds));
 }
 
 }  // namespace bezant::report

@@ -5,7 +5,7 @@
 #include <optional>
 
 #include "rpc/index_lookup.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -32,7 +32,7 @@ bool is_in_bitcoind_order(std::span<const Parameter> parameters,
 std::optional<json::value> named_in_bitcoind_order(std::span<const Parameter> parameters,
                                                    std::span<const std::string_view> bitcoind_order,
                                                    const json::value& given) {
-    const auto* array = given.if_array();
+    const auto* array = array_in(given);
     if (array == nullptr || !is_in_bitcoind_order(parameters, bitcoind_order, *array))
         return std::nullopt;
     json::object named;

@@ -4,19 +4,18 @@
 #include <boost/json.hpp>
 
 #include "rpc/chain_lookup.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 
 namespace {
 
-/// Returns the first argument, which is given by position or by name, or nullptr.
-const boost::json::value* payment_in(const boost::json::object& call) {
-    const auto* method = call.if_contains("method");
-    const auto* given = call.if_contains("params");
-    if (method == nullptr || *method != "sendrawtransaction" || given == nullptr) return nullptr;
-    if (const auto* list = given->if_array()) return list->empty() ? nullptr : &list->front();
-    const auto* named = given->if_object();
-    return named != nullptr ? named->if_contains("hexstring") : nullptr;
+/// Returns the first argument of sendrawtransaction, which is given by position or by name.
+const json::string* payment_in(const json::value& call) {
+    if (text_in(call, "method") != "sendrawtransaction") return nullptr;
+    const json::value& given = member_of(call, "params");
+    const auto list = items_of(given);
+    return (list.empty() ? member_of(given, "hexstring") : list.front()).if_string();
 }
 
 }  // namespace
@@ -24,10 +23,9 @@ const boost::json::value* payment_in(const boost::json::object& call) {
 std::vector<Transaction> submitted_payments(std::span<const boost::json::value> calls) {
     std::vector<Transaction> payments;
     for (const boost::json::value& call : calls) {
-        const auto* object = call.if_object();
-        const auto* argument = object != nullptr ? payment_in(*object) : nullptr;
-        if (argument == nullptr || !argument->is_string()) continue;
-        if (auto payment = transaction_from_hex(std::string_view{argument->get_string()}))
+        const json::string* argument = payment_in(call);
+        if (argument == nullptr) continue;
+        if (auto payment = transaction_from_hex(std::string_view{*argument}))
             payments.push_back(*std::move(payment));
     }
     return payments;

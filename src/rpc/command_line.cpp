@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "rpc/argument_order.hpp"
-#include "rpc/json_text.hpp"
 #include "rpc/method.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 
@@ -27,9 +27,7 @@ bool is_for_a_string(const std::string& word, const Parameter* parameter) {
 
 /// The word as JSON, or as a string if it is not JSON.
 json::value json_or_string(const std::string& word) {
-    json::error_code error;
-    json::value value = json::parse(word, error);
-    return error ? json::value(word) : std::move(value);
+    return json_from_text(word).value_or(json::value(word));
 }
 
 json::value argument_of(const std::string& word, const Parameter* parameter) {
@@ -55,19 +53,15 @@ const Parameter* parameter_named(const Method* method, std::string_view name) {
 }
 
 std::string request_text(std::string_view method, json::value arguments) {
-    return json::serialize(json::object{
+    return json_text(json::object{
         {"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", std::move(arguments)}});
 }
 
-std::optional<RpcError> error_in(const json::object& answer) {
-    const json::value* error = answer.if_contains("error");
-    const auto* object = error == nullptr ? nullptr : error->if_object();
-    if (object == nullptr) return std::nullopt;
-    const json::value* code = object->if_contains("code");
-    const json::value* message = object->if_contains("message");
-    if (code == nullptr || message == nullptr || !code->is_int64() || !message->is_string())
-        return std::nullopt;
-    return RpcError{static_cast<ErrorCode>(code->get_int64()), std::string{message->get_string()}};
+std::optional<RpcError> error_in(const json::value& answer) {
+    const json::value& error = member_of(answer, "error");
+    const auto* code = member_of(error, "code").if_int64();
+    if (code == nullptr || !member_of(error, "message").is_string()) return std::nullopt;
+    return RpcError{static_cast<ErrorCode>(*code), text_in(error, "message")};
 }
 
 }  // namespace
@@ -103,17 +97,15 @@ Result<std::string, std::string> request_of_named_words(std::string_view method,
 }
 
 std::optional<ReadableAnswer> readable(std::string_view answer) {
-    json::error_code failed;
-    const json::value value = json::parse(answer, failed);
-    if (failed || !value.is_object()) return std::nullopt;
-    if (auto error = error_in(value.get_object()))
+    const json::value value = json_or_null(answer);
+    if (!value.is_object()) return std::nullopt;
+    if (auto error = error_in(value))
         return ReadableAnswer{.error = std::move(error), .text = {}};
     const json::value* result = value.get_object().if_contains("result");
-    const auto text = member_text(answer, "result");
-    if (result == nullptr || !text) return std::nullopt;
+    if (result == nullptr) return std::nullopt;
     if (const auto* string = result->if_string())
         return ReadableAnswer{.text = std::string{*string}};
-    return ReadableAnswer{.text = result->is_null() ? std::string{} : indented(*text)};
+    return ReadableAnswer{.text = result->is_null() ? std::string{} : indented_json_text(*result)};
 }
 
 }  // namespace bezant::rpc

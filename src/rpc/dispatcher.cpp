@@ -19,33 +19,34 @@ namespace {
 constexpr std::string_view unknown_method = "unknown";
 constexpr std::string_view malformed_call = "malformed";
 
-constexpr std::string_view null_id = "null";
-
 /// The form that the answer to a call must have.
 struct AnswerForm {
     bool version_2 = true;
     bool notification = false;
-    std::string id{null_id};  ///< as JSON text
+    json::value id;
 };
 
-bool is_id(const json::value& id) { return id.is_null() || id.is_string() || id.is_number(); }
-
-json::object error_in_json(const RpcError& error) {
-    return {{"code", static_cast<int>(error.code)}, {"message", error.message}};
+json::value answer_in_json(Answer answer, const AnswerForm& form, std::string_view warning = {}) {
+    json::object object;
+    if (form.version_2) {
+        object["jsonrpc"] = "2.0";
+    } else {
+        object = {{"result", nullptr}, {"error", nullptr}};
+    }
+    if (answer) {
+        object["result"] = *std::move(answer);
+    } else {
+        object["error"] = {{"code", static_cast<int>(answer.error().code)},
+                           {"message", answer.error().message}};
+    }
+    if (!warning.empty()) object["warning"] = warning;
+    object["id"] = form.id;
+    return object;
 }
 
-std::string answer_text(const Answer& answer, const AnswerForm& form,
-                        std::string_view warning = {}) {
-    std::string text = form.version_2 ? R"({"jsonrpc":"2.0",)" : "{";
-    if (answer) {
-        text += R"("result":)" + json_text(*answer);
-        if (!form.version_2) text += R"(,"error":null)";
-    } else {
-        if (!form.version_2) text += R"("result":null,)";
-        text += R"("error":)" + json::serialize(error_in_json(answer.error()));
-    }
-    if (!warning.empty()) text += R"(,"warning":)" + json::serialize(warning);
-    return text + R"(,"id":)" + form.id + "}";
+/// The answer to a request whose form is not known.
+json::value refusal_in_json(Answer refusal) {
+    return answer_in_json(std::move(refusal), AnswerForm{});
 }
 
 /// Returns the warning of the last call. That of the first call of a request also becomes a header.
@@ -66,59 +67,57 @@ Result<AnswerForm, RpcError> form_of(const json::object& request) {
         return fail(ErrorCode::invalid_request, "jsonrpc: expected \"2.0\"");
     const json::value* id = request.if_contains("id");
     form.notification = form.version_2 && id == nullptr;
-    if (id != nullptr && !is_id(*id))
+    if (id != nullptr && !is_call_id(*id))
         return fail(ErrorCode::invalid_request, "id: expected a string, a number or null");
-    if (id != nullptr) form.id = json_text(*id);
+    if (id != nullptr) form.id = *id;
     return form;
 }
 
 }  // namespace
 
 boost::asio::awaitable<Dispatcher::Reply> Dispatcher::answer(std::string_view request) {
-    json::parse_options options;
-    options.max_depth = json_depth_max;
-    json::error_code error;
-    const json::value value = json::parse(request, error, {}, options);
+    const auto value = json_from_text(request, json_depth_max);
     Reply reply;
-    if (error) {
+    std::optional<json::value> answer;
+    if (!value) {
         statistics_.count(malformed_call, false);
-        reply.text = answer_text(
-            fail(ErrorCode::parse_error, "the request is not valid JSON: " + error.message()), {});
-    } else if (const auto* batch = value.if_array()) {
-        co_await answer_batch(*batch, reply);
+        answer = refusal_in_json(
+            fail(ErrorCode::parse_error, "the request is not valid JSON: " + value.error().advice));
+    } else if (const auto* batch = array_in(*value)) {
+        answer = co_await answer_batch(*batch, reply.afterwards);
     } else {
-        reply.text = co_await answer_one(value, reply.afterwards);
+        answer = co_await answer_one(*value, reply.afterwards);
     }
+    if (answer) reply.text = json_text(*answer, Doubles::shortest);
     co_return reply;
 }
 
-Dispatcher::Task<> Dispatcher::answer_batch(const json::array& batch, Reply& reply) {
+Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_batch(const json::array& batch,
+                                                                      Afterwards& afterwards) {
     if (batch.empty() || batch.size() > calls_per_batch_max) {
         statistics_.count(malformed_call, false);
-        reply.text = answer_text(
+        co_return refusal_in_json(
             fail(ErrorCode::invalid_request, fmt::format("a batch has 1 to {} calls, got {}",
-                                                         calls_per_batch_max, batch.size())),
-            {});
-        co_return;
+                                                         calls_per_batch_max, batch.size())));
     }
-    std::string all;
+    JsonList all;
     for (std::size_t i = 0; i < batch.size(); ++i) {
         const json::value& request = batch[i];
         const bool is_open = co_await watch_.yield();
-        if (!is_open) co_return;
+        if (!is_open) co_return std::nullopt;
         if (i % signatures_together == 0) verify_payments(std::span{batch}.subspan(i));
-        std::optional<std::string> text;
-        if (all.size() <= answer_bytes_max) {
-            text = co_await answer_one(request, reply.afterwards);
+        std::optional<json::value> answer;
+        if (all.bytes() <= answer_bytes_max) {
+            answer = co_await answer_one(request, afterwards);
         } else {
-            text = answer_text(fail(ErrorCode::miscellaneous,
+            answer = refusal_in_json(fail(ErrorCode::miscellaneous,
                                     "the earlier answers of this batch have reached the size "
-                                    "limit; call again in a smaller batch"),
-                               {});
+                                    "limit; call again in a smaller batch"));
         }
-        if (text) all += (all.empty() ? "[" : ",") + *text;
+        if (answer) all.add(*answer, Doubles::shortest);
     }
-    if (!all.empty()) reply.text = all + "]";
+    if (all.bytes() == 0) co_return std::nullopt;
+    co_return all.slice(0, all.size());
 }
 
 /// Verifies the payments of the next few calls together.
@@ -128,22 +127,22 @@ void Dispatcher::verify_payments(std::span<const json::value> calls) {
     if (payments.size() > 1) node_.verify_together(payments);
 }
 
-Dispatcher::Task<std::optional<std::string>> Dispatcher::answer_one(const json::value& request,
+Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_one(const json::value& request,
                                                                     Afterwards& afterwards) {
     const auto* object = request.if_object();
     if (object == nullptr) {
         statistics_.count(malformed_call, false);
-        co_return answer_text(fail(ErrorCode::invalid_request, "a call must be a JSON object"), {});
+        co_return refusal_in_json(fail(ErrorCode::invalid_request, "a call must be a JSON object"));
     }
     const auto form = form_of(*object);
     if (!form) {
         statistics_.count(malformed_call, false);
-        co_return answer_text(unexpected{form.error()}, {});
+        co_return refusal_in_json(unexpected{form.error()});
     }
-    const Answer answer = co_await call(*object, !form->version_2, afterwards);
+    Answer answer = co_await call(*object, !form->version_2, afterwards);
     const std::string warning = take_warning(afterwards);
     if (form->notification) co_return std::nullopt;
-    co_return answer_text(answer, *form, warning);
+    co_return answer_in_json(std::move(answer), *form, warning);
 }
 
 Dispatcher::Task<Answer> Dispatcher::call(const json::object& request, bool is_version_1,

@@ -43,12 +43,13 @@ public:
     void close() { watch_.close(); }
 
 private:
-    template <class Value = void>
+    template <class Value>
     using Task = boost::asio::awaitable<Value>;
 
-    [[nodiscard]] Task<> answer_batch(const json::array& batch, Reply& reply);
+    [[nodiscard]] Task<std::optional<json::value>> answer_batch(const json::array& batch,
+                                                                Afterwards& afterwards);
     void verify_payments(std::span<const json::value> calls);
-    [[nodiscard]] Task<std::optional<std::string>> answer_one(const json::value& request,
+    [[nodiscard]] Task<std::optional<json::value>> answer_one(const json::value& request,
                                                               Afterwards& afterwards);
     [[nodiscard]] Task<Answer> call(const json::object& request, bool is_version_1,
                                     Afterwards& afterwards);

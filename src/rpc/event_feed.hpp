@@ -6,7 +6,7 @@
 #include <string>
 
 #include "net/running_node.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -7,10 +7,10 @@
 
 #include "page/page_file.hpp"
 #include "rpc/event_session.hpp"
-#include "rpc/json_text.hpp"
 #include "rpc/metrics.hpp"
 #include "rpc/rest.hpp"
 #include "server/access.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 
@@ -25,12 +25,15 @@ HttpResponse refusal(unsigned status, std::string_view why) {
     return {.status = status, .body = std::string{why} + "\n"};
 }
 
+HttpResponse response_with(const json::object& body) {
+    return {.content_type = json_type, .body = json_text(body) + "\n"};
+}
+
 /// What the page asks first: it then knows that it shows a node, and which.
 HttpResponse start_of(const net::RunningNode& node) {
-    const json::object start{{"kind", "node"},
+    return response_with({{"kind", "node"},
                              {"version", node.about().version},
-                             {"network", node.archive().parameters().name}};
-    return {.content_type = json_type, .body = json_text(start) + "\n"};
+                             {"network", node.archive().parameters().name}});
 }
 
 HttpResponse wrong_method(std::string_view allowed) {
@@ -39,23 +42,17 @@ HttpResponse wrong_method(std::string_view allowed) {
     return response;
 }
 
-bool has_arguments(const json::object& call) {
-    const json::value* params = call.if_contains("params");
-    if (params == nullptr) return false;
-    if (const auto* list = params->if_array()) return !list->empty();
-    if (const auto* named = params->if_object()) return !named->empty();
-    return !params->is_null();
+bool has_arguments(const json::value& call) {
+    const json::value& params = member_of(call, "params");
+    if (const auto* list = array_in(params)) return !list->empty();
+    if (const auto* named = params.if_object()) return !named->empty();
+    return !params.is_null();
 }
 
 /// Whether this is a call of getwork without a solution. A solution must not wait.
 bool asks_for_work(std::string_view request) {
-    json::parse_options options;
-    options.max_depth = json_depth_max;
-    json::error_code error;
-    const json::value value = json::parse(request, error, {}, options);
-    const auto* call = error ? nullptr : value.if_object();
-    if (call == nullptr || !call->contains("method")) return false;
-    return call->at("method") == json::value("getwork") && !has_arguments(*call);
+    const auto call = json_from_text(request, json_depth_max);
+    return call && text_in(*call, "method") == "getwork" && !has_arguments(*call);
 }
 
 /// The path of a request. Monitoring programs may add a query to these two paths, which changes
@@ -154,7 +151,7 @@ HttpResponse HttpService::read(std::string_view target) const {
     if (target == events_path) return refusal(426, "events are sent only over a WebSocket");
     if (auto file = page::page_file(target)) return *std::move(file);
     if (target == start_path) return start_of(node_);
-    if (target == "/health") return {.content_type = json_type, .body = "{\"status\":\"ok\"}\n"};
+    if (target == "/health") return response_with({{"status", "ok"}});
     if (target == "/metrics")
         return {.content_type = "text/plain; version=0.0.4; charset=utf-8",
                 .body = metrics_text(node_, statistics_, workers_)};

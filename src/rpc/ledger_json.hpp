@@ -8,7 +8,7 @@
 #include "base/hex.hpp"
 #include "ledger/parameters.hpp"
 #include "net/running_node.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -12,12 +12,12 @@
 #include "base/result.hpp"
 #include "mining/worker_book.hpp"
 #include "net/running_node.hpp"
-#include "rpc/json_text.hpp"
 #include "rpc/parameter.hpp"
 #include "rpc/rpc_error.hpp"
 #include "rpc/statistics.hpp"
 #include "rpc/template_source.hpp"
 #include "rpc/tip_watch.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -41,7 +41,7 @@ json::object schema_of(ParameterType type) {
 json::object parameter_in_json(const Parameter& parameter) {
     json::object schema = schema_of(parameter.type);
     if (parameter.default_value && *parameter.default_value != "null")
-        schema["default"] = json::parse(*parameter.default_value);
+        schema["default"] = json_or_null(*parameter.default_value);
     return {{"name", parameter.name},
             {"description", parameter.meaning},
             {"required", !parameter.default_value},

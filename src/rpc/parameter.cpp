@@ -4,11 +4,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <boost/json.hpp>
-#include <charconv>
 
 #include "base/suggestion.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 
@@ -23,17 +22,6 @@ std::optional<std::uint32_t> as_number(const json::value& value) {
     return static_cast<std::uint32_t>(*integer);
 }
 
-/// The text of a number as the caller wrote it. This is possible because each double has one
-/// shortest text, and all amounts up to 2^53 units have different doubles.
-std::string text_of_number(const json::value& number) {
-    if (const auto* integer = number.if_int64()) return fmt::format("{}", *integer);
-    const auto* real = number.if_double();
-    if (real == nullptr) return {};
-    std::array<char, 400> text{};
-    const auto end = std::to_chars(text.begin(), text.end(), *real, std::chars_format::fixed).ptr;
-    return {text.begin(), end};
-}
-
 bool says_all(const json::value& value) {
     const auto* text = value.if_string();
     return text != nullptr && *text == "all";
@@ -45,7 +33,7 @@ bool is_hash(const json::value& value) {
 }
 
 bool is_array_of_texts(const json::value& value) {
-    const auto* array = value.if_array();
+    const auto* array = array_in(value);
     return array != nullptr &&
            std::ranges::all_of(*array, [](const json::value& item) { return item.is_string(); });
 }
@@ -59,10 +47,10 @@ bool may_be_quoted(std::span<const Parameter> parameters) {
 
 /// The argument as an error may quote it: short, and without secrets.
 std::string shown_argument(std::span<const Parameter> parameters, const json::value& value) {
-    if (value.is_array()) return "an array";
+    if (array_in(value) != nullptr) return "an array";
     if (value.is_object()) return "an object";
     if (!may_be_quoted(parameters)) return value.is_string() ? "a string" : "no string";
-    std::string text = json::serialize(value);
+    std::string text = json_text(value);
     if (text.size() > shown_max) return fmt::format("{} characters", text.size());
     return text;
 }
@@ -85,7 +73,7 @@ Result<json::value, RpcError> checked(std::span<const Parameter> parameters,
                         fmt::format("parameter '{}' is missing: expected {} ({})", parameter.name,
                                     to_text(parameter.type), parameter.meaning));
         }
-        return json::parse(*parameter.default_value);
+        return json_or_null(*parameter.default_value);
     }
     if (!has_type(*value, parameter.type))
         return unexpected{type_error(parameters, parameter, *value)};
@@ -125,7 +113,7 @@ Result<void, RpcError> check_count(std::span<const Parameter> parameters,
 /// Checks that the arguments are an array, an object or null, and that none is too many or unknown.
 Result<void, RpcError> check_given(std::span<const Parameter> parameters,
                                    const json::value& given) {
-    if (const auto* array = given.if_array()) return check_count(parameters, *array);
+    if (const auto* array = array_in(given)) return check_count(parameters, *array);
     if (const auto* object = given.if_object()) return check_names(parameters, *object);
     if (given.is_null()) return {};
     return fail(ErrorCode::invalid_request,
@@ -135,7 +123,7 @@ Result<void, RpcError> check_given(std::span<const Parameter> parameters,
 
 const json::value* find_argument(const json::value& given, std::size_t position,
                                  std::string_view name) {
-    if (const auto* array = given.if_array())
+    if (const auto* array = array_in(given))
         return position < array->size() ? &(*array)[position] : nullptr;
     if (const auto* object = given.if_object()) return object->if_contains(name);
     return nullptr;
@@ -143,10 +131,8 @@ const json::value* find_argument(const json::value& given, std::size_t position,
 
 }  // namespace
 
-std::optional<Amount> amount_from_json(const json::value& value) {
-    const auto* text = value.if_string();
-    const auto amount = amount_from_text(text != nullptr ? std::string_view{*text}
-                                                         : std::string_view{text_of_number(value)});
+std::optional<Amount> payable_amount(const json::value& value) {
+    const auto amount = amount_from_json(value);
     return amount && *amount > Amount{} ? amount : std::nullopt;
 }
 
@@ -160,9 +146,9 @@ bool has_type(const json::value& value, ParameterType type) {
         case ParameterType::number:
             return as_number(value).has_value();
         case ParameterType::amount:
-            return amount_from_json(value).has_value();
+            return payable_amount(value).has_value();
         case ParameterType::amount_or_all:
-            return says_all(value) || amount_from_json(value).has_value();
+            return says_all(value) || payable_amount(value).has_value();
         case ParameterType::boolean:
             return value.is_bool();
         case ParameterType::verbosity:
@@ -215,7 +201,7 @@ std::uint32_t Arguments::number(std::size_t i) const {
 }
 
 Amount Arguments::amount(std::size_t i) const {
-    const auto amount = amount_from_json(values_.at(i));
+    const auto amount = payable_amount(values_.at(i));
     CHECK(amount, "an argument has the type of its parameter");
     return *amount;
 }

@@ -14,10 +14,9 @@
 #include "base/hex.hpp"
 #include "base/result.hpp"
 #include "rpc/rpc_error.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
-
-namespace json = boost::json;
 
 /// The type of an argument.
 enum class ParameterType : std::uint8_t {
@@ -50,7 +49,7 @@ struct Parameter {
 [[nodiscard]] bool has_type(const json::value& value, ParameterType type);
 
 /// Reads an amount above 0: a number of BZT with at most eight decimals, or a string of one.
-[[nodiscard]] std::optional<Amount> amount_from_json(const json::value& value);
+[[nodiscard]] std::optional<Amount> payable_amount(const json::value& value);
 
 /// The arguments of one call, in the order of the parameters. Each has the type of its parameter,
 /// or is null if it was left out and the default is null.

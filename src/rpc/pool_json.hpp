@@ -6,7 +6,7 @@
 
 #include "net/running_node.hpp"
 #include "rpc/chain_lookup.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -37,7 +37,7 @@ unexpected<RestError> not_found(std::string message) {
 }
 
 RestAnswer in_json_format(const json::value& value) {
-    return {.content_type = "application/json", .body = json_text(value) + "\n"};
+    return {.content_type = "application/json", .body = json_text(value, Doubles::shortest) + "\n"};
 }
 
 RestAnswer in_bytes(const Bytes& bytes, Format format) {

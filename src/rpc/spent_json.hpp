@@ -4,7 +4,7 @@
 #include <boost/json/object.hpp>
 
 #include "net/running_node.hpp"
-#include "rpc/json_text.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

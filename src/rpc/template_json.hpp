@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "rpc/json_text.hpp"
 #include "rpc/template_source.hpp"
+#include "text/json.hpp"
 
 namespace bezant::rpc {
 

@@ -6,25 +6,16 @@
 
 #include <fstream>
 
+#include "text/csv.hpp"
+
 namespace bezant::sweep {
 
 namespace {
 
-/// A text as a field of a CSV file (RFC 4180).
-std::string field_of(const std::string& text) {
-    if (text.find_first_of(",\"\r\n") == text.npos) return text;
-    std::string quoted = "\"";
-    for (const char letter : text) {
-        quoted += letter;
-        if (letter == '"') quoted += letter;
-    }
-    return quoted + '"';
-}
-
 /// A value of a row as a field of a CSV file. Numbers have the shortest text that identifies them.
 std::string field_of(const Statement& row, int column) {
     if (row.is_null(column)) return {};
-    if (row.is_text(column)) return field_of(row.text(column));
+    if (row.is_text(column)) return row.text(column);
     if (row.is_integer(column)) return fmt::format("{}", row.integer(column));
     return fmt::format("{}", row.number(column));
 }
@@ -34,13 +25,13 @@ Result<void, std::string> write_csv(ResultFile& file, const std::string& path,
                                     const std::vector<std::string>& columns,
                                     const std::string& query) {
     std::ofstream out{path, std::ios::binary | std::ios::trunc};
-    const auto line = [&](const auto& field_at) {
-        for (std::size_t i = 0; i < columns.size(); ++i) out << (i == 0 ? "" : ",") << field_at(i);
-        out << '\n';
-    };
-    line([&](std::size_t i) { return field_of(columns[i]); });
+    out << csv_line(columns);
     auto rows = file.database().prepare(query);
-    while (rows.step()) line([&](std::size_t i) { return field_of(rows, static_cast<int>(i)); });
+    std::vector<std::string> fields(columns.size());
+    while (rows.step()) {
+        for (std::size_t i = 0; i < fields.size(); ++i) fields[i] = field_of(rows, static_cast<int>(i));
+        out << csv_line(fields);
+    }
     out.close();
     if (!file.error().empty()) return unexpected(file.error());
     if (!out) return unexpected(fmt::format("cannot write {}", path));

@@ -8,12 +8,11 @@
 #include <numeric>
 
 #include "base/hex.hpp"
+#include "text/json.hpp"
 
 namespace bezant::sweep {
 
 namespace {
-
-namespace json = boost::json;
 
 constexpr std::size_t failed_shown_max = 20;
 
@@ -157,7 +156,7 @@ std::string result_json(const Plan& plan, const SweepResult& result) {
         failures.push_back(json::object{
             {"cell", job.cell}, {"number", job.number}, {"seed", seed}, {"error", error}});
     }
-    return json::serialize(json::object{{"name", plan.name},
+    return json_text(json::object{{"name", plan.name},
                                         {"scenario", plan.scenario},
                                         {"version", result.version},
                                         {"plan_hash", to_hex(result.plan_hash.view())},

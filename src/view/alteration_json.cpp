@@ -6,13 +6,12 @@
 #include <vector>
 
 #include "base/hex.hpp"
+#include "text/json.hpp"
 #include "view/json_reader.hpp"
 
 namespace bezant::view {
 
 namespace {
-
-namespace json = boost::json;
 
 constexpr std::uint64_t count_max = UINT32_MAX;
 
@@ -89,7 +88,7 @@ Result<std::string, Problem> alter_in(const SimulatedRun& run, const AlterationR
                                       .output = request.output,
                                       .amount = request.amount,
                                       .effort = request.effort});
-    return json::serialize(in_json(chain, blocks));
+    return json_text(in_json(chain, blocks));
 }
 
 }  // namespace bezant::view

@@ -5,9 +5,9 @@
 
 #include <utility>
 
-namespace bezant::view {
+#include "text/json.hpp"
 
-namespace json = boost::json;
+namespace bezant::view {
 
 JsonReader::JsonReader(const json::value& value, std::string name)
     : object_(value.if_object()), name_(std::move(name)) {
@@ -46,11 +46,8 @@ std::uint64_t JsonReader::whole_number(std::string_view member, std::uint64_t ma
 double JsonReader::seconds(std::string_view member) {
     constexpr double ten_years = 315'576'000;
     const json::value* value = find(member);
-    if (value != nullptr) {
-        boost::system::error_code error;
-        const auto number = value->to_number<double>(error);
-        if (!error && number >= 0 && number <= ten_years) return number;
-    }
+    const auto number = value != nullptr ? double_from_json(*value) : std::nullopt;
+    if (number && *number >= 0 && *number <= ten_years) return *number;
     fail(member, "give a number of seconds since the start");
     return 0;
 }
@@ -59,16 +56,9 @@ const json::array& JsonReader::list(std::string_view member) {
     static const json::array none;
     const json::value* value = find(member);
     if (value == nullptr) return none;
-    if (value->is_array()) return value->get_array();
+    if (const json::array* items = array_in(*value)) return *items;
     fail(member, "give a list");
     return none;
-}
-
-Result<json::value, Problem> json_from_text(std::string_view text) {
-    boost::system::error_code error;
-    json::value value = json::parse(text, error);
-    if (error) return unexpected(Problem{"this is not JSON", error.message()});
-    return value;
 }
 
 }  // namespace bezant::view

@@ -8,6 +8,7 @@
 
 #include "base/problem.hpp"
 #include "base/result.hpp"
+#include "text/json.hpp"
 
 namespace bezant::view {
 
@@ -38,8 +39,5 @@ private:
     std::string name_;
     Result<void, Problem> outcome_;
 };
-
-/// Reads a text as JSON.
-[[nodiscard]] Result<boost::json::value, Problem> json_from_text(std::string_view text);
 
 }  // namespace bezant::view

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "view/recorder.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "base/hex.hpp"
@@ -15,12 +13,6 @@ namespace {
 /// A key of Recorder::arrivals_.
 std::uint64_t arrival_key(bool is_block, std::uint32_t number, sim::ParticipantId who) {
     return (std::uint64_t{number} << 32U | who) << 1U | (is_block ? 1U : 0U);
-}
-
-/// Adds values to the text of a JSON list.
-void append(std::string& list, std::string_view values) {
-    if (!list.empty() && !values.empty()) list += ',';
-    list += values;
 }
 
 /// Refusals that are no fault of the payment, and happen all the time.
@@ -45,41 +37,43 @@ Recorder::Recorder(Recording& recording, const report::People& people)
     describe(genesis_index);
 }
 
-void Recorder::add(std::string_view members) {
+void Recorder::add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members) {
     const Duration now = world_.elapsed();
-    recording_.add_event(now, fmt::format(R"({{"at":{},{}}})", seconds_in_json(now), members));
+    json::object event{{"at", seconds_in_json(now)}, {"kind", kind}};
+    if (who) event["who"] = *who;
+    event.insert(members);
+    recording_.add_event(now, std::move(event));
 }
 
 void Recorder::round_started(const sim::ObservedWorld& /*world*/, std::uint32_t round) {
-    add(fmt::format(R"("kind":"round","round":{})", round));
+    add("round", std::nullopt, {{"round", round}});
 }
 
 void Recorder::round_ended(const sim::ObservedWorld& /*world*/, std::uint32_t round) {
-    add(fmt::format(R"("kind":"agreed","round":{})", round));
+    add("agreed", std::nullopt, {{"round", round}});
 }
 
-void Recorder::rounds_over() { add(R"("kind":"roundsOver")"); }
+void Recorder::rounds_over() { add("roundsOver", std::nullopt); }
 
 void Recorder::payment_failed(sim::ParticipantId who, std::string_view why) {
-    add(fmt::format(R"("kind":"notPaid","who":{},"detail":{})", who, text_in_json(why)));
+    add("notPaid", who, {{"detail", why}});
 }
 
 void Recorder::started(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
-    add(fmt::format(R"("kind":"started","who":{})", who));
+    add("started", who);
 }
 
 void Recorder::stopped(const sim::ObservedWorld& /*world*/, sim::ParticipantId who) {
-    add(fmt::format(R"("kind":"stopped","who":{})", who));
+    add("stopped", who);
 }
 
 void Recorder::connection_changed(const sim::ObservedWorld& /*world*/, sim::ParticipantId one,
                                   sim::ParticipantId other, bool is_open) {
-    add(fmt::format(R"("kind":"{}","who":{},"other":{})", is_open ? "connected" : "disconnected",
-                    one, other));
+    add(is_open ? "connected" : "disconnected", one, {{"other", other}});
 }
 
 void Recorder::fault(const sim::ObservedWorld& /*world*/, const std::string& what) {
-    add(fmt::format(R"("kind":"fault","detail":{})", text_in_json(people_.named(what))));
+    add("fault", std::nullopt, {{"detail", people_.named(what)}});
 }
 
 void Recorder::sent(const sim::ObservedWorld& /*world*/, sim::ParticipantId from,
@@ -105,8 +99,8 @@ void Recorder::add_transfer(sim::ParticipantId from, sim::ParticipantId to, std:
     known->second = arrives;
     recording_.add_transfer(
         world_.elapsed(),
-        fmt::format(R"({{"from":{},"to":{},"leaves":{},"arrives":{},"what":"{}","number":{}}})",
-                    from, to, seconds_in_json(leaves), seconds_in_json(arrives), what, number));
+        {{"from", from}, {"to", to}, {"leaves", seconds_in_json(leaves)},
+         {"arrives", seconds_in_json(arrives)}, {"what", what}, {"number", number}});
 }
 
 /// Records a notice.
@@ -114,12 +108,7 @@ struct Recorder::Describe {
     Recorder& self;
     sim::ParticipantId who;
 
-    void add(std::string_view kind, std::string_view members) const {
-        self.add(fmt::format(R"("kind":"{}","who":{},{})", kind, who, members));
-    }
-    void add_detail(std::string_view kind, std::string_view detail) const {
-        add(kind, fmt::format(R"("detail":{})", text_in_json(detail)));
-    }
+    void add(std::string_view kind, Members members) const { self.add(kind, who, members); }
 
     void operator()(const TipMoved& moved) const {
         std::vector<TransactionIndex> removed = moved.pool.confirmed;
@@ -127,42 +116,41 @@ struct Recorder::Describe {
             removed.push_back(dropped.payment);
         std::vector<TransactionIndex> added = moved.pool.returned;
         added.insert(added.end(), moved.pool.adopted.begin(), moved.pool.adopted.end());
-        add("tip",
-            fmt::format(R"("block":{},"removed":{},"added":{})", self.number_of(moved.change.to),
-                        self.payments_in_json(removed), self.payments_in_json(added)));
+        add("tip", {{"block", self.number_of(moved.change.to)},
+                    {"removed", self.payments_in_json(removed)},
+                    {"added", self.payments_in_json(added)}});
     }
     void operator()(const BlockMined& mined) const {
-        add("mined", fmt::format(R"("block":{})", self.number_of(mined.block)));
+        add("mined", {{"block", self.number_of(mined.block)}});
     }
     void operator()(const BlockLeftStale& stale) const {
-        add("stale", fmt::format(R"("block":{})", self.number_of(stale.block)));
+        add("stale", {{"block", self.number_of(stale.block)}});
     }
     void operator()(const BlockRefused& refused) const {
-        add("blockRefused",
-            fmt::format(R"("block":{},"rule":"{}","detail":{})", self.number_of(refused.block),
-                        to_text(refused.rejection.reason),
-                        text_in_json(self.people_.named(to_text(refused.rejection)))));
+        add("blockRefused", {{"block", self.number_of(refused.block)},
+                             {"rule", to_text(refused.rejection.reason)},
+                             {"detail", self.people_.named(to_text(refused.rejection))}});
     }
     void operator()(const PaymentAccepted& accepted) const {
         if (accepted.from && !self.has_pools_) return;
         add(accepted.from ? "held" : "paid",
-            fmt::format(R"("payment":{})", self.number_of(accepted.payment)));
+            {{"payment", self.number_of(accepted.payment)}});
     }
     void operator()(const PaymentRefused& refused) const {
         if (is_ordinary(refused.refusal)) return;
-        add("paymentRefused",
-            fmt::format(R"("payment":{},"rule":"{}","detail":{})", self.number_of(refused.payment),
-                        to_text(refused.refusal), text_in_json(detail_of(refused.refusal))));
+        add("paymentRefused", {{"payment", self.number_of(refused.payment)},
+                               {"rule", to_text(refused.refusal)},
+                               {"detail", detail_of(refused.refusal)}});
     }
     void operator()(const DoubleSpendAttempted& attempt) const {
-        add("doubleSpend", fmt::format(R"("payment":{},"refused":{})", self.number_of(attempt.held),
-                                       self.number_of(attempt.offered)));
+        add("doubleSpend", {{"payment", self.number_of(attempt.held)},
+                            {"refused", self.number_of(attempt.offered)}});
     }
     void operator()(const OrderFailed& failed) const {
-        add_detail("notPaid", to_text(failed.error));
+        add("notPaid", {{"detail", to_text(failed.error)}});
     }
     void operator()(const PeerDropped& dropped) const {
-        add_detail("peerDropped", to_text(dropped.misconduct));
+        add("peerDropped", {{"detail", to_text(dropped.misconduct)}});
     }
     void operator()(const ClockDiffers& /*clock*/) const {}
     void operator()(const DataRefused& /*refused*/) const {}
@@ -194,35 +182,40 @@ void Recorder::describe(BlockIndex block) {
     const Archive& archive = world_.archive();
     const BlockNode& node = archive.blocks()[block];
     const bool is_genesis = block == genesis_index;
-    std::string payments;
+    json::array payments;
     std::uint64_t fees = 0;
-    std::string created;
-    std::string miner = "null";
+    json::array created;
+    json::value miner;
     if (archive.has_body(block) && archive.is_loaded(block)) {
         const auto body = archive.body(block);
         const Transaction& coinbase = archive.transactions()[body.front()].transaction;
         created = coins_in_json(coinbase.outputs);
         for (const TransactionIndex payment : body.subspan(1)) {
             const std::uint32_t number = number_of(payment);
-            append(payments, std::to_string(number));
+            payments.emplace_back(number);
             fees += fees_[number];
         }
         if (!is_genesis) {
             const auto owner = world_.owner_of(public_key_hash(coinbase.inputs.front().public_key));
-            if (owner) miner = std::to_string(*owner);
+            if (owner) miner = *owner;
         }
     }
-    const std::string previous =
-        is_genesis ? "null" : std::to_string(block_numbers_.at(node.parent.value));
-    const std::string found = is_genesis ? "null" : seconds_in_json(world_.elapsed());
+    const auto previous =
+        is_genesis ? json::value() : json::value(block_numbers_.at(node.parent.value));
+    const auto found = is_genesis ? json::value() : seconds_in_json(world_.elapsed());
     block_numbers_.emplace(block.value, static_cast<std::uint32_t>(blocks_.size()));
     blocks_.push_back(block);
-    recording_.add_block(fmt::format(
-        R"({{"hash":"{}","previous":{},"height":{},"miner":{},"found":{},"created":[{}],)"
-        R"("fees":{},"payments":[{}],"bytes":{},"nonce":{},"merkleRoot":"{}"}})",
-        to_hex_reversed(node.hash.view()), previous, node.height.value, miner, found, created, fees,
-        payments, archive.is_loaded(block) ? archive.body_bytes(block) : 0, node.header.nonce,
-        to_hex_reversed(node.header.merkle_root.view())));
+    recording_.add_block({{"hash", to_hex_reversed(node.hash.view())},
+                          {"previous", previous},
+                          {"height", node.height.value},
+                          {"miner", miner},
+                          {"found", found},
+                          {"created", created},
+                          {"fees", fees},
+                          {"payments", payments},
+                          {"bytes", archive.is_loaded(block) ? archive.body_bytes(block) : 0},
+                          {"nonce", node.header.nonce},
+                          {"merkleRoot", to_hex_reversed(node.header.merkle_root.view())}});
 }
 
 void Recorder::describe(TransactionIndex payment) {
@@ -242,33 +235,29 @@ void Recorder::describe(TransactionIndex payment) {
     payment_numbers_.emplace(payment.value, static_cast<std::uint32_t>(fees_.size()));
     payments_.push_back(payment);
     fees_.push_back(fee);
-    recording_.add_payment(
-        fmt::format(R"({{"id":"{}","inputs":[{}],"outputs":[{}],"fee":{},"bytes":{}}})",
-                    to_hex_reversed(fact.id.view()), coins_in_json(inputs),
-                    coins_in_json(fact.transaction.outputs), fee, fact.bytes));
+    recording_.add_payment({{"id", to_hex_reversed(fact.id.view())},
+                            {"inputs", coins_in_json(inputs)},
+                            {"outputs", coins_in_json(fact.transaction.outputs)},
+                            {"fee", fee},
+                            {"bytes", fact.bytes}});
 }
 
-std::string Recorder::coins_in_json(const std::vector<Output>& outputs) const {
-    std::string json;
-    for (const Output& output : outputs) append(json, coin_in_json(output));
-    return json;
-}
-
-std::string Recorder::coin_in_json(const Output& output) const {
-    const auto who = world_.owner_of(output.owner);
-    const std::string owner =
-        who ? std::to_string(*who)
-            : text_in_json(address_of(output.owner, world_.archive().parameters().address_prefix));
-    return fmt::format(R"({{"owner":{},"amount":{}}})", owner, output.amount.value);
-}
-
-std::string Recorder::payments_in_json(const std::vector<TransactionIndex>& payments) {
-    std::string numbers;
-    if (has_pools_) {
-        for (const TransactionIndex payment : payments)
-            append(numbers, std::to_string(number_of(payment)));
+json::array Recorder::coins_in_json(const std::vector<Output>& outputs) const {
+    const auto& prefix = world_.archive().parameters().address_prefix;
+    json::array coins;
+    for (const Output& output : outputs) {
+        const auto who = world_.owner_of(output.owner);
+        const auto owner = who ? json::value(*who) : json::value(address_of(output.owner, prefix));
+        coins.push_back(json::object{{"owner", owner}, {"amount", output.amount.value}});
     }
-    return fmt::format("[{}]", numbers);
+    return coins;
+}
+
+json::array Recorder::payments_in_json(const std::vector<TransactionIndex>& payments) {
+    json::array numbers;
+    if (!has_pools_) return numbers;
+    for (const TransactionIndex payment : payments) numbers.emplace_back(number_of(payment));
+    return numbers;
 }
 
 }  // namespace bezant::view

@@ -3,6 +3,7 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,15 +52,16 @@ public:
 private:
     struct Describe;
 
-    /// Adds an event with these members besides `at`: `"kind":"mined","who":3,"block":7`.
-    void add(std::string_view members);
+    using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
+
+    /// Adds an event of this kind that happens now, to this participant if there is one.
+    void add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members = {});
     void add_transfer(sim::ParticipantId from, sim::ParticipantId to, std::string_view what,
                       std::uint32_t number, Duration leaves, Duration arrives);
     void describe(BlockIndex block);
     void describe(TransactionIndex payment);
-    [[nodiscard]] std::string coins_in_json(const std::vector<Output>& outputs) const;
-    [[nodiscard]] std::string coin_in_json(const Output& output) const;
-    [[nodiscard]] std::string payments_in_json(const std::vector<TransactionIndex>& payments);
+    [[nodiscard]] json::array coins_in_json(const std::vector<Output>& outputs) const;
+    [[nodiscard]] json::array payments_in_json(const std::vector<TransactionIndex>& payments);
 
     Recording& recording_;
     const report::People& people_;

@@ -4,26 +4,12 @@
 #include <cstddef>
 #include <mutex>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "base/time.hpp"
+#include "text/json.hpp"
 
 namespace bezant::view {
-
-/// A list of JSON values that only grows. It is kept as one text, so that any part of it can be
-/// sent as it is.
-class JsonList {
-public:
-    void add(std::string_view value);
-    [[nodiscard]] std::size_t size() const { return starts_.size(); }
-    /// The values from `first` to before `last`, with commas between them.
-    [[nodiscard]] std::string_view slice(std::size_t first, std::size_t last) const;
-
-private:
-    std::string text_;
-    std::vector<std::size_t> starts_;
-};
 
 /// How much of a recording a page has already.
 struct Seen {
@@ -40,16 +26,16 @@ inline constexpr std::size_t records_max = 2'000'000;
 /// while others read.
 class Recording {
 public:
-    void set_world(std::string json);
-    void add_block(std::string_view json);
-    void add_payment(std::string_view json);
+    void set_world(json::value world);
+    void add_block(const json::value& block);
+    void add_payment(const json::value& payment);
     /// Events and transfers are added in the order of these moments, which count from the start.
-    void add_event(Duration at, std::string_view json);
-    void add_transfer(Duration at, std::string_view json);
+    void add_event(Duration at, const json::value& event);
+    void add_transfer(Duration at, const json::value& transfer);
     /// Says that everything up to this moment has been added.
     void advance(Duration to);
-    /// Ends the recording. `outcome` is the member `result` or `failure` of the last part.
-    void end(Duration at, std::string outcome);
+    /// Ends the recording. `outcome` has the member `result` or `failure` of the last part.
+    void end(Duration at, json::object outcome);
 
     /// Whether it is as long as a page can show.
     [[nodiscard]] bool is_full() const;
@@ -72,18 +58,13 @@ private:
     };
 
     mutable std::mutex mutex_;
-    std::string world_;
+    json::value world_;
     Timed events_;
     Timed transfers_;
     JsonList blocks_;
     JsonList payments_;
     Duration now_;
-    std::string outcome_;  ///< empty until the end
+    json::object outcome_;  ///< empty until the end
 };
-
-/// A moment or span in seconds, as a JSON number.
-[[nodiscard]] std::string seconds_in_json(Duration span);
-/// A text as a JSON string.
-[[nodiscard]] std::string text_in_json(std::string_view text);
 
 }  // namespace bezant::view

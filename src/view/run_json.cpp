@@ -10,13 +10,12 @@
 #include "report/text_style.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/mining/hash_rate.hpp"
+#include "text/json.hpp"
 #include "view/recording.hpp"
 
 namespace bezant::view {
 
 namespace {
-
-namespace json = boost::json;
 
 json::array participants_of(const sim::ObservedWorld& world, const sim::Graph& graph,
                             const report::People& people) {
@@ -68,20 +67,19 @@ json::object attack_of(const sim::AttackOutcome& attack, const report::People& p
 
 }  // namespace
 
-std::string world_in_json(const sim::ObservedWorld& world, const sim::Graph& graph,
+json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& graph,
                           const report::People& people) {
     const sim::Scenario& scenario = world.scenario();
     const bool is_attacked = scenario.attack.kind != sim::AttackKind::none;
-    return json::serialize(
-        json::object{{"scenario", scenario.name},
+    return {{"scenario", scenario.name},
                      {"description", scenario.description},
                      {"seed", scenario.seed},
                      {"participants", participants_of(world, graph, people)},
                      {"links", links_of(scenario, graph)},
-                     {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}});
+                     {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
 }
 
-std::string result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,
+json::object result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,
                            const report::People& people, const std::string& command) {
     json::array balances;
     for (const Amount amount : summary.ledger.by_participant) balances.push_back(amount.value);
@@ -106,23 +104,23 @@ std::string result_in_json(const sim::Summary& summary, std::span<const report::
                         {"height", summary.agreement.height.value},
                         {"figures", std::move(figures)}};
     if (summary.attack) object["attack"] = attack_of(*summary.attack, people);
-    return R"("result":)" + json::serialize(object);
+    return {{"result", object}};
 }
 
-std::string overlong_run_in_json() {
-    return R"("failure":)" +
-           json::serialize(json::object{
+json::object overlong_run_in_json() {
+    const json::object object{
                {"what", fmt::format("The page can show {} events and messages, and this run has "
                                     "more",
                                     report::grouped(records_max))},
-               {"advice", "Choose fewer participants or a shorter run."}});
+               {"advice", "Choose fewer participants or a shorter run."}};
+    return {{"failure", object}};
 }
 
-std::string failure_in_json(const sim::RunFailure& failure, const report::People& people) {
+json::object failure_in_json(const sim::RunFailure& failure, const report::People& people) {
     const json::object object{{"what", fmt::format("The run failed its check \"{}\" {}",
                                                    failure.check, people.named(failure.detail))},
                               {"advice", "Change what you did last, or start another run."}};
-    return R"("failure":)" + json::serialize(object);
+    return {{"failure", object}};
 }
 
 }  // namespace bezant::view

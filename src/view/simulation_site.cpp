@@ -92,7 +92,7 @@ boost::asio::awaitable<server::HttpResponse> SimulationSite::start_run(std::stri
     }
     keep_newest(runs_max - 1, true);
     if (const auto found = runs_.find(number); found != runs_.end()) found->second.is_built = true;
-    co_return json_response(fmt::format(R"({{"run":{}}})", number));
+    co_return run_response(number);
 }
 
 boost::asio::awaitable<server::HttpResponse> SimulationSite::ask_run(std::uint64_t number,

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "view/site.hpp"
 
-#include <fmt/format.h>
-
 #include <charconv>
 #include <utility>
 
@@ -29,9 +27,12 @@ server::HttpResponse json_response(std::string body) {
     return {.content_type = "application/json", .body = std::move(body)};
 }
 
+server::HttpResponse run_response(std::uint64_t run) {
+    return json_response(json_text(json::object{{"run", run}}));
+}
+
 server::HttpResponse failure_response(unsigned status, const Problem& problem) {
-    server::HttpResponse response = json_response(fmt::format(
-        R"({{"what":{},"advice":{}}})", text_in_json(problem.what), text_in_json(problem.advice)));
+    server::HttpResponse response = json_response(json_text({{"what", problem.what}, {"advice", problem.advice}}));
     response.status = status;
     return response;
 }

@@ -22,6 +22,8 @@ namespace bezant::view {
 using page::page_file;
 
 [[nodiscard]] server::HttpResponse json_response(std::string body);
+/// A response with the number of a run that has started.
+[[nodiscard]] server::HttpResponse run_response(std::uint64_t run);
 /// A response with a `Failure`.
 [[nodiscard]] server::HttpResponse failure_response(unsigned status, const Problem& problem);
 

@@ -5,13 +5,12 @@
 
 #include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
+#include "text/json.hpp"
 #include "version/version.hpp"
 
 namespace bezant::view {
 
 namespace {
-
-namespace json = boost::json;
 
 /// Those that can be shown: with complete participants, and short enough.
 json::array scenarios() {
@@ -50,7 +49,7 @@ json::array keys() {
 }  // namespace
 
 std::string start_in_json(const Choice& first, WorldKind kind) {
-    return json::serialize(
+    return json_text(
         json::object{{"kind", kind == WorldKind::simulation ? "simulation" : "nodes"},
                      {"version", program_version()},
                      {"choice",

@@ -9,6 +9,7 @@
 
 #include "report/document/markup.hpp"
 #include "report/text_style.hpp"
+#include "text/csv.hpp"
 
 namespace bezant::report {
 
@@ -207,15 +208,12 @@ std::string_view chart_style() {
 }
 
 std::string chart_csv(const Chart& chart) {
-    std::string csv = "series,x,y,low,high\n";
+    std::string csv = csv_line_of("series", "x", "y", "low", "high");
     for (const ChartSeries& series : chart.series) {
         for (const ChartPoint& point : series.points) {
-            csv += fmt::format("{},{},{},", series.name, point.x, point.y);
-            if (point.interval)
-                csv += fmt::format("{},{}", point.interval->low, point.interval->high);
-            else
-                csv += ',';
-            csv += '\n';
+            const auto& range = point.interval;
+            csv += range ? csv_line_of(series.name, point.x, point.y, range->low, range->high)
+                         : csv_line_of(series.name, point.x, point.y, "", "");
         }
     }
     return csv;

@@ -22,7 +22,7 @@ Result<std::vector<Output>, RpcError> outputs_of(const Call& call, const json::o
             return fail(ErrorCode::invalid_address_or_key,
                         fmt::format("parameter 'amounts': {}", owner.error().message));
         }
-        const auto amount = amount_from_json(value);
+        const auto amount = payable_amount(value);
         if (!amount) {
             return fail(ErrorCode::type_error,
                         fmt::format("parameter 'amounts': the amount for {} is not {}",

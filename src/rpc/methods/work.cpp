@@ -26,8 +26,7 @@ std::string text_member(const json::object& object, std::string_view name,
 /// Whether the calling program says that it knows this rule.
 bool knows_rule(const json::object& request, std::string_view rule) {
     const json::value* rules = request.if_contains("rules");
-    const auto* list = rules == nullptr ? nullptr : rules->if_array();
-    return list != nullptr && std::ranges::find(*list, json::value(rule)) != list->end();
+    return rules != nullptr && std::ranges::count(items_of(*rules), json::value(rule)) > 0;
 }
 
 /// Whether the template with this id builds on the current tip. The id begins with the hash of the

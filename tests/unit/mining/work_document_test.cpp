@@ -92,8 +92,7 @@ TEST_F(WorkDocument, StratumJob) {
     EXPECT_EQ(work.header_with(solution).merkle_root, root);
     expect_fields_in_tables(shown);
 
-    const auto params =
-        boost::json::parse(notify_params(work, "1f", true, client.size() + rolled.size()));
+    const auto params = notify_params(work, "1f", true, client.size() + rolled.size());
     EXPECT_EQ(params,
               (boost::json::array{"1f", to_hex(turned(header.previous.view())), to_hex(before),
                                   to_hex(behind), boost::json::array{to_hex(payment.view())},

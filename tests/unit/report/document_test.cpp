@@ -99,6 +99,12 @@ TEST(Chart, ItsDataCanBeReadAsATable) {
     EXPECT_EQ(report::chart_csv(chart), "series,x,y,low,high\na,1,0.5,0.25,1\nb,2,3,,\n");
 }
 
+TEST(Chart, ACommaInTheNameOfASeriesAddsNoColumn) {
+    report::Chart chart;
+    chart.series.push_back({.name = "zipf, \"1\"", .points = {{.x = 2, .y = 3}}});
+    EXPECT_EQ(report::chart_csv(chart), "series,x,y,low,high\n\"zipf, \"\"1\"\"\",2,3,,\n");
+}
+
 TEST(Page, ShowsTextsOfUsersAsText) {
     const std::string evil = R"(<script>alert("1")</script>)";
     report::Page page{evil};

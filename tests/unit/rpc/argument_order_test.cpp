@@ -15,8 +15,8 @@ namespace {
 std::string order_of(std::string_view method, std::string_view given) {
     const Method& called = *find_method(method);
     const auto named =
-        named_in_bitcoind_order(called.parameters, called.bitcoind_order, json::parse(given));
-    return named ? json::serialize(*named) : "own";
+        named_in_bitcoind_order(called.parameters, called.bitcoind_order, json_or_null(given));
+    return named ? json_text(*named) : "own";
 }
 
 TEST(ArgumentOrder, IsBitcoindsIfOnlyThatFits) {

@@ -42,7 +42,7 @@ TEST(CommandLine, ArgumentsMayBeInBitcoindsOrder) {
     EXPECT_EQ(params_of("sendtoaddress", {"a", "1", "", "7", "false", "true"}),
               R"(["a",1,"","7",false,true])");
     EXPECT_EQ(params_of("sendtoaddress", {"a", "1", "3", "false", "0.5", "7", "8"}),
-              R"(["a",1,3,false,5E-1,"7","8"])");
+              R"(["a",1,3,false,0.5,"7","8"])");
 }
 
 TEST(CommandLine, ABlockIsNamedByItsHeightOrItsHash) {

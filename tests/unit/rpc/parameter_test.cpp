@@ -20,7 +20,7 @@ const std::array<Parameter, 3> parameters{{{"height", number, "a height"},
                                            {"name", text, "", "null"}}};
 
 Result<Arguments, RpcError> bind(std::string_view given) {
-    return bind_arguments(parameters, json::parse(given));
+    return bind_arguments(parameters, json_or_null(given));
 }
 
 void expect_refused(std::string_view given, ErrorCode code, std::string_view message) {
@@ -74,7 +74,7 @@ TEST(Parameters, ErrorsQuoteValuesOfTheWrongType) {
                    "parameter 'height': got 4294967296" + expected);
     expect_refused("[18446744073709551615]", ErrorCode::type_error,
                    "parameter 'height': got 18446744073709551615" + expected);
-    expect_refused("[1.5]", ErrorCode::type_error, "parameter 'height': got 1.5E0" + expected);
+    expect_refused("[1.5]", ErrorCode::type_error, "parameter 'height': got 1.5" + expected);
     expect_refused("[true]", ErrorCode::type_error, "parameter 'height': got true" + expected);
     expect_refused("[null]", ErrorCode::type_error, "parameter 'height': got null" + expected);
     expect_refused("[[1]]", ErrorCode::type_error, "parameter 'height': got an array" + expected);
@@ -89,11 +89,11 @@ TEST(Parameters, ErrorsQuoteValuesOfTheWrongType) {
 
 TEST(Parameters, ErrorsQuoteNothingIfTheMethodHasASecret) {
     const std::array<Parameter, 2> list{{{"passphrase", secret, ""}, {"timeout", number, ""}}};
-    EXPECT_EQ(bind_arguments(list, json::parse(R"(["123", 60])"))->text(0), "123");
+    EXPECT_EQ(bind_arguments(list, json_or_null(R"(["123", 60])"))->text(0), "123");
     for (const char* given :
          {R"(["123", "123"])", "[123, 60]", R"([60, 123.5])", R"(["123", -123])", R"({"123": 60})",
           R"("123")", R"([["123"], 60])", R"({"passphrase": "123", "timeouts": "123"})"}) {
-        const auto bound = bind_arguments(list, json::parse(given));
+        const auto bound = bind_arguments(list, json_or_null(given));
         ASSERT_FALSE(bound) << given;
         EXPECT_EQ(bound.error().message.find("123"), std::string::npos) << bound.error().message;
     }
@@ -130,12 +130,21 @@ TEST(Parameters, VerbosityIsANumberOrABoolean) {
 
 TEST(Parameters, AnAmountMayBeAll) {
     const std::array<Parameter, 2> list{{{"amount", amount_or_all, ""}, {"fee", amount, "", "1"}}};
-    EXPECT_TRUE(bind_arguments(list, json::parse(R"(["all"])"))->is_all(0));
-    const auto bound = bind_arguments(list, json::parse(R"(["1.5"])"));
+    EXPECT_TRUE(bind_arguments(list, json_or_null(R"(["all"])"))->is_all(0));
+    const auto bound = bind_arguments(list, json_or_null(R"(["1.5"])"));
     EXPECT_FALSE(bound->is_all(0));
     EXPECT_EQ(bound->amount(0), Amount{150'000'000});
-    EXPECT_FALSE(bind_arguments(list, json::parse(R"(["al"])")));
-    EXPECT_FALSE(bind_arguments(list, json::parse(R"([1, "all"])")));
+    EXPECT_FALSE(bind_arguments(list, json_or_null(R"(["al"])")));
+    EXPECT_FALSE(bind_arguments(list, json_or_null(R"([1, "all"])")));
+}
+
+TEST(Parameters, AnAmountIsNotRoundedToADouble) {
+    const std::array<Parameter, 1> list{{{"amount", amount, ""}}};
+    EXPECT_EQ(bind_arguments(list, json_or_null("[90071992.54740993]"))->amount(0),
+              Amount{9'007'199'254'740'993});
+    EXPECT_FALSE(bind_arguments(list, json_or_null("[1.00000000000000000001]")));
+    expect_refused("1.5", ErrorCode::invalid_request,
+                   "params: got 1.5, expected an array or an object");
 }
 
 TEST(Parameters, TheDefaultOfMaxFeeIsTheWalletsDefault) {
@@ -147,11 +156,11 @@ TEST(Parameters, TheDefaultOfMaxFeeIsTheWalletsDefault) {
 
 TEST(Parameters, ListsOfStringsContainOnlyStrings) {
     const std::array<Parameter, 1> list{{{"list", texts, ""}}};
-    const auto bound = bind_arguments(list, json::parse(R"([["a","b"]])"));
+    const auto bound = bind_arguments(list, json_or_null(R"([["a","b"]])"));
     ASSERT_TRUE(bound);
     EXPECT_EQ(bound->texts(0), (std::vector<std::string>{"a", "b"}));
-    EXPECT_FALSE(bind_arguments(list, json::parse(R"([["a",1]])")));
-    EXPECT_FALSE(bind_arguments(list, json::parse(R"(["a"])")));
+    EXPECT_FALSE(bind_arguments(list, json_or_null(R"([["a",1]])")));
+    EXPECT_FALSE(bind_arguments(list, json_or_null(R"(["a"])")));
 }
 
 }  // namespace

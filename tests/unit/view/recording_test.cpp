@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "view/recording.hpp"
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include <boost/json.hpp>
@@ -18,11 +17,11 @@ json::object part_of(const Recording& recording, const Seen& seen) {
 TEST(Recording, IsReadInPartsThatMakeTheWhole) {
     constexpr std::size_t events = 45'000;  // more than two parts
     Recording recording;
-    recording.set_world(R"({"seed":1})");
-    recording.add_block(R"({"height":0})");
+    recording.set_world(json::object{{"seed", 1}});
+    recording.add_block(json::object{{"height", 0}});
     for (std::size_t i = 0; i < events; ++i)
-        recording.add_event(milliseconds(static_cast<std::int64_t>(i)), fmt::format("{}", i));
-    recording.end(seconds(60), R"("result":{"tips":1})");
+        recording.add_event(milliseconds(static_cast<std::int64_t>(i)), i);
+    recording.end(seconds(60), {{"result", json::object{{"tips", 1}}}});
 
     Seen seen;
     std::size_t parts = 0;
@@ -45,19 +44,12 @@ TEST(Recording, IsReadInPartsThatMakeTheWhole) {
 
 TEST(Recording, GivesNothingToAPageThatClaimsToHaveMore) {
     Recording recording;
-    recording.set_world("{}");
-    recording.add_event(seconds(1), "1");
+    recording.set_world(json::object{});
+    recording.add_event(seconds(1), 1);
     const json::object part =
         part_of(recording, {.events = 9, .blocks = 9, .payments = 9, .transfers = 9});
     EXPECT_TRUE(part.at("events").as_array().empty());
     EXPECT_FALSE(part.at("isOver").as_bool());
-}
-
-TEST(Recording, WritesMomentsAndTextsAsJson) {
-    EXPECT_EQ(seconds_in_json(microseconds(1'250'007)), "1.250007");
-    EXPECT_EQ(seconds_in_json(Duration{} - milliseconds(20)), "-0.020000");
-    const std::string text = "\"<b>\"\n\\ é";
-    EXPECT_EQ(json::parse(text_in_json(text)).as_string(), text);
 }
 
 }  // namespace

@@ -1,0 +1,21 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <fmt/format.h>
+
+#include <array>
+#include <span>
+#include <string>
+
+namespace bezant {
+
+/// Returns a line of a CSV file, which ends with a line feed. A field that has a comma, a quotation
+/// mark or a line break is quoted (RFC 4180, section 2).
+[[nodiscard]] std::string csv_line(std::span<const std::string> fields);
+
+/// Returns the line for these texts and numbers. A number has the shortest text that identifies it.
+[[nodiscard]] std::string csv_line_of(const auto&... fields) {
+    return csv_line(std::array{fmt::to_string(fields)...});
+}
+
+}  // namespace bezant
