@@ -15,8 +15,6 @@ namespace bezant::rpc {
 
 namespace {
 
-constexpr std::size_t hash_digits = 64;
-
 /// Whether the word is a string even if it looks like a number.
 bool is_for_a_string(const std::string& word, const Parameter* parameter) {
     if (parameter == nullptr) return false;

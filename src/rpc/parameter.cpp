@@ -13,7 +13,6 @@ namespace bezant::rpc {
 
 namespace {
 
-constexpr std::size_t hash_digits = 64;
 constexpr std::size_t shown_max = 80;
 
 std::optional<std::uint32_t> as_number(const json::value& value) {

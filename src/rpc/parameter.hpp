@@ -18,6 +18,8 @@
 
 namespace bezant::rpc {
 
+inline constexpr std::size_t hash_digits = 64;
+
 /// The type of an argument.
 enum class ParameterType : std::uint8_t {
     text,    ///< any string
