@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <boost/json.hpp>
 #include <span>
 
 #include "apps/bench/bench_commands.hpp"

@@ -7,7 +7,6 @@
 #include <unistd.h>
 
 #include <array>
-#include <boost/json.hpp>
 #include <cerrno>
 #include <chrono>
 #include <cstring>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/event_log.hpp"
 
-#include <boost/json.hpp>
-
 #include "base/hex.hpp"
 #include "sim/observed_world.hpp"
 #include "text/json.hpp"

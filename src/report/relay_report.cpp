@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/json.hpp>
 
 #include "report/bar_text.hpp"
 #include "report/plain_numbers.hpp"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary_json.hpp"
 
-#include <boost/json.hpp>
-
 #include "base/hex.hpp"
 #include "report/plain_numbers.hpp"
 #include "report/summary_object.hpp"

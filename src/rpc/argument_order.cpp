@@ -2,7 +2,6 @@
 #include "rpc/argument_order.hpp"
 
 #include <algorithm>
-#include <boost/json.hpp>
 
 #include "base/check.hpp"
 

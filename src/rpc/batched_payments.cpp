@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "rpc/batched_payments.hpp"
 
-#include <boost/json.hpp>
-
 #include "rpc/chain_lookup.hpp"
 #include "text/json.hpp"
 

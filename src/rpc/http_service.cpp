@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <boost/beast/websocket/rfc6455.hpp>
-#include <boost/json.hpp>
 
 #include "page/page_file.hpp"
 #include "rpc/event_session.hpp"

@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <boost/json/array.hpp>
-#include <boost/json/object.hpp>
-
 #include "net/running_node.hpp"
 #include "rpc/chain_lookup.hpp"
 #include "text/json.hpp"

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <boost/json.hpp>
 #include <charconv>
 #include <optional>
 #include <vector>

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <boost/json/object.hpp>
-
 #include "net/running_node.hpp"
 #include "text/json.hpp"
 

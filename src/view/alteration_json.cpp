@@ -2,7 +2,6 @@
 #include "view/alteration_json.hpp"
 
 #include <algorithm>
-#include <boost/json.hpp>
 #include <vector>
 
 #include "base/hex.hpp"

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <boost/json.hpp>
-
 #include "report/network_shape.hpp"
 #include "report/plain_numbers.hpp"
 #include "report/text_style.hpp"

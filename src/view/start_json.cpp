@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "view/start_json.hpp"
 
-#include <boost/json.hpp>
-
 #include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
 #include "text/json.hpp"

@@ -2,8 +2,6 @@
 // One payment to several addresses.
 #include <fmt/format.h>
 
-#include <boost/json.hpp>
-
 #include "rpc/index_lookup.hpp"
 #include "rpc/ledger_json.hpp"
 #include "rpc/methods/groups.hpp"

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Work for mining programs: getblocktemplate (BIP 22 and 23) and getwork.
 #include <algorithm>
-#include <boost/json.hpp>
 
 #include "base/hex.hpp"
 #include "mining/block_verdict.hpp"
