@@ -78,6 +78,7 @@ private:
 [[nodiscard]] std::optional<double> double_from_json(const json::value& value);
 /// Reads an amount from the digits of a number of BZT, which may have an exponent, or from a string
 /// for `amount_from_text`. Returns nothing if it is negative, too large, or has a part of a unit.
+/// Digits that a double cannot tell from an amount count as that amount.
 [[nodiscard]] std::optional<Amount> amount_from_json(const json::value& value);
 /// Whether the value may be the id of a call of JSON-RPC: a number, a string or null.
 [[nodiscard]] bool is_call_id(const json::value& value);

@@ -127,7 +127,11 @@ std::optional<double> double_from_json(const json::value& value) {
 
 std::optional<Amount> amount_from_json(const json::value& value) {
     if (const json::string* text = value.if_string()) return amount_from_text(*text);
-    return is_json_number(value) ? amount_from_number(json_text(value)) : std::nullopt;
+    if (!is_json_number(value)) return std::nullopt;
+    if (const auto exact = amount_from_number(json_text(value))) return exact;
+    // Many clients print a double with 17 digits: 0.1 becomes 0.10000000000000001.
+    const auto nearest = double_from_json(value);
+    return nearest ? amount_from_number(json_text(*nearest, Doubles::shortest)) : std::nullopt;
 }
 
 bool is_call_id(const json::value& value) {

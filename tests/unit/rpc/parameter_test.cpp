@@ -142,7 +142,7 @@ TEST(Parameters, AnAmountIsNotRoundedToADouble) {
     const std::array<Parameter, 1> list{{{"amount", amount, ""}}};
     EXPECT_EQ(bind_arguments(list, json_or_null("[90071992.54740993]"))->amount(0),
               Amount{9'007'199'254'740'993});
-    EXPECT_FALSE(bind_arguments(list, json_or_null("[1.00000000000000000001]")));
+    EXPECT_FALSE(bind_arguments(list, json_or_null("[1.000000001]")));
     expect_refused("1.5", ErrorCode::invalid_request,
                    "params: got 1.5, expected an array or an object");
 }

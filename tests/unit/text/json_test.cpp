@@ -38,10 +38,16 @@ TEST(JsonText, AmountsAreReadFromTheirDigits) {
     EXPECT_EQ(amount_from_json(json_or_null("1e-05")), Amount{1'000});
     EXPECT_EQ(amount_from_json(json_or_null("2")), bezants(2));
     EXPECT_EQ(amount_from_json(json_or_null("90071992.54740993")), Amount{9'007'199'254'740'993});
-    for (const char* text : {"-1", "-0.5", "-1e-30", "1e-9", "1.00000000000000000001", "1e12",
+    for (const char* text : {"-1", "-0.5", "-1e-30", "1e-9", "1.000000001", "1e12",
                              "184467440737.09551616", "1e2000000000", "1e-2000000000", "\"1e1\"",
                              "[1]", "true", "null"})
         EXPECT_EQ(amount_from_json(json_or_null(text)), std::nullopt) << text;
+}
+
+TEST(JsonText, AnAmountThatWasPrintedWithSeventeenDigitsIsAccepted) {
+    EXPECT_EQ(amount_from_json(json_or_null("0.10000000000000001")), Amount{10'000'000});
+    EXPECT_EQ(amount_from_json(json_or_null("0.29999999999999999")), Amount{30'000'000});
+    EXPECT_EQ(amount_from_json(json_or_null("0.30000000000000004")), std::nullopt);
 }
 
 TEST(JsonText, SecondsHaveSixDecimals) {
