@@ -6,7 +6,9 @@
 #include <algorithm>
 
 #include "view/choice.hpp"
+#include "page/page_file.hpp"
 #include "view/site.hpp"
+#include "view/target.hpp"
 #include "view/start_json.hpp"
 
 namespace bezant::live {
@@ -41,7 +43,7 @@ boost::asio::awaitable<server::HttpResponse> NodesSite::answer(const server::Req
 
 server::HttpResponse NodesSite::read(std::string_view target) const {
     const std::string_view path = view::path_of(target);
-    if (auto file = view::page_file(path)) return *std::move(file);
+    if (auto file = page::page_file(path)) return *std::move(file);
     if (path == "/api/start") {
         const view::Choice choice{
             .scenario = nodes_.scenario, .settings = {}, .faults = {}, .actions = {}};

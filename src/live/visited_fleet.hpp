@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "view/mutex_exclusion.hpp"
 #include "fleet/fleet.hpp"
 #include "live/fleet_recorder.hpp"
 #include "server/http_service.hpp"
@@ -43,7 +44,7 @@ private:
     void record_regularly();
 
     fleet::Fleet& fleet_;
-    view::Recording recording_;
+    view::Recording recording_{view::mutex_exclusion()};
     FleetRecorder recorder_;
     boost::asio::steady_timer timer_;
     Duration looked_at_;

@@ -18,51 +18,70 @@ std::size_t Recording::Timed::end_of_part(std::size_t first) const {
 }
 
 void Recording::set_world(json::value world) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     world_ = std::move(world);
+});
 }
 
 void Recording::add_block(const json::value& block) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     blocks_.add(block);
+});
 }
 
 void Recording::add_payment(const json::value& payment) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     payments_.add(payment);
+});
 }
 
 void Recording::add_event(Duration at, const json::value& event) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     events_.values.add(event);
     events_.at.push_back(at);
     now_ = at;
+});
 }
 
 void Recording::add_transfer(Duration at, const json::value& transfer) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     transfers_.values.add(transfer);
     transfers_.at.push_back(at);
+});
 }
 
 void Recording::advance(Duration to) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     now_ = to;
+});
 }
 
 void Recording::end(Duration at, json::object outcome) {
-    const std::lock_guard lock{mutex_};
+    exclusively_([&] {
     now_ = at;
     outcome_ = std::move(outcome);
+});
+}
+
+bool Recording::has_ended() const {
+    bool ended = false;
+    exclusively_([&] { ended = !outcome_.empty(); });
+    return ended;
 }
 
 bool Recording::is_full() const {
-    const std::lock_guard lock{mutex_};
-    return events_.at.size() + transfers_.at.size() >= records_max;
+    std::size_t records = 0;
+    exclusively_([&] { records = events_.at.size() + transfers_.at.size(); });
+    return records >= records_max;
 }
 
 std::string Recording::part(const Seen& seen) const {
-    const std::lock_guard lock{mutex_};
+    json::object object;
+    exclusively_([&] { object = part_after(seen); });
+    return json_text(std::move(object));
+}
+
+json::object Recording::part_after(const Seen& seen) const {
     const Seen from{.events = std::min(seen.events, events_.at.size()),
                     .blocks = std::min(seen.blocks, blocks_.size()),
                     .payments = std::min(seen.payments, payments_.size()),
@@ -81,7 +100,7 @@ std::string Recording::part(const Seen& seen) const {
     object["now"] = seconds_in_json(known);
     object["isOver"] = is_over;
     if (is_over) object.insert(outcome_.begin(), outcome_.end());
-    return json_text(std::move(object));
+    return object;
 }
 
 }  // namespace bezant::view

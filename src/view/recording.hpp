@@ -2,12 +2,13 @@
 #pragma once
 
 #include <cstddef>
-#include <mutex>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/time.hpp"
 #include "text/json.hpp"
+#include "view/exclusion.hpp"
 
 namespace bezant::view {
 
@@ -22,10 +23,11 @@ struct Seen {
 /// Maximum number of events and transfers of a recording: about 200 MB.
 inline constexpr std::size_t records_max = 2'000'000;
 
-/// A run as the page reads it; page/src/protocol.ts describes the JSON. One thread may write it
-/// while others read.
+/// A run as the page reads it; page/src/protocol.ts describes the JSON.
 class Recording {
 public:
+    explicit Recording(Exclusion exclusion = at_once) : exclusively_(std::move(exclusion)) {}
+
     void set_world(json::value world);
     void add_block(const json::value& block);
     void add_payment(const json::value& payment);
@@ -37,6 +39,7 @@ public:
     /// Ends the recording. `outcome` has the member `result` or `failure` of the last part.
     void end(Duration at, json::object outcome);
 
+    [[nodiscard]] bool has_ended() const;
     /// Whether it is as long as a page can show.
     [[nodiscard]] bool is_full() const;
 
@@ -57,7 +60,9 @@ private:
         }
     };
 
-    mutable std::mutex mutex_;
+    [[nodiscard]] json::object part_after(const Seen& seen) const;
+
+    Exclusion exclusively_;
     json::value world_;
     Timed events_;
     Timed transfers_;

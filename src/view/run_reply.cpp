@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "view/alteration_json.hpp"
-#include "view/site.hpp"
+#include "view/target.hpp"
 
 namespace bezant::view {
 
@@ -33,7 +33,7 @@ Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
 }  // namespace
 
 Reply failure_reply(unsigned status, const Problem& problem) {
-    return {.status = status, .body = failure_response(status, problem).body};
+    return {.status = status, .body = json_text({{"what", problem.what}, {"advice", problem.advice}})};
 }
 
 Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {

@@ -11,6 +11,8 @@
 #include <thread>
 #include <utility>
 
+#include "view/mutex_exclusion.hpp"
+
 namespace bezant::view {
 
 namespace {
@@ -77,7 +79,7 @@ void work_on_run(int socket, const RunOrder& order) noexcept {
             return failure_reply(400, setup.error());
         });
     }
-    SimulatedRun run{*std::move(setup)};
+    SimulatedRun run{*std::move(setup), mutex_exclusion()};
     std::thread{[&run] { run.simulate(); }}.detach();
     answer_requests(socket, [&run](std::string_view target, std::string_view body) {
         return target.empty() ? Reply{} : reply_about(run, target, body);

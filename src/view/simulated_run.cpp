@@ -8,10 +8,11 @@
 
 namespace bezant::view {
 
-SimulatedRun::SimulatedRun(RunSetup setup)
+SimulatedRun::SimulatedRun(RunSetup setup, Exclusion exclusion)
     : source_(std::move(setup.source)),
       world_(setup.scenario, std::move(setup.graph), sim::make_attack(setup.scenario.attack)),
       people_(world_, setup.labels),
+      recording_(std::move(exclusion)),
       recorder_(recording_, people_) {
     recording_.set_world(world_in_json(world_, world_.graph(), people_));
     world_.add_observer(recorder_);
@@ -27,7 +28,6 @@ void SimulatedRun::simulate() {
     if (!summary) return recording_.end(end, failure_in_json(summary.error(), people_));
     auto charts = report::charts_of(world_, *summary, payments_);
     finished_.emplace(Finished{.summary = *std::move(summary), .charts = std::move(charts)});
-    is_finished_ = true;
     recording_.end(end,
                    result_in_json(finished_->summary, finished_->charts, people_, source_.command));
 }

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <atomic>
 #include <optional>
 #include <string>
 #include <vector>
@@ -23,10 +22,10 @@ struct RunSetup {
     report::RunSource source;
 };
 
-/// A simulation that other threads may look at while it runs. It never waits for them.
+/// A simulation that may be looked at while it runs.
 class SimulatedRun {
 public:
-    explicit SimulatedRun(RunSetup setup);
+    explicit SimulatedRun(RunSetup setup, Exclusion exclusion = at_once);
     SimulatedRun(const SimulatedRun&) = delete;
     SimulatedRun& operator=(const SimulatedRun&) = delete;
 
@@ -41,7 +40,7 @@ public:
         std::vector<report::Chart> charts;
     };
     /// Null before that.
-    [[nodiscard]] const Finished* finished() const { return is_finished_ ? &*finished_ : nullptr; }
+    [[nodiscard]] const Finished* finished() const { return recording_.has_ended() && finished_ ? &*finished_ : nullptr; }
 
     // Only of a finished run.
     [[nodiscard]] const sim::World& world() const { return world_; }
@@ -56,8 +55,7 @@ private:
     Recording recording_;
     Recorder recorder_;
     report::PaymentCount payments_;
-    std::optional<Finished> finished_;
-    std::atomic<bool> is_finished_ = false;
+    std::optional<Finished> finished_;  ///< written before the recording ends, and read after that
 };
 
 }  // namespace bezant::view

@@ -7,7 +7,9 @@
 #include <vector>
 
 #include "view/alteration_json.hpp"
+#include "page/page_file.hpp"
 #include "view/site.hpp"
+#include "view/target.hpp"
 #include "view/start_json.hpp"
 
 namespace bezant::view {
@@ -54,7 +56,7 @@ boost::asio::awaitable<server::HttpResponse> SimulationSite::answer(const server
     const std::uint64_t run = number_of(head.target, "run");
     const std::uint64_t page = number_of(head.target, "page");
     if (head.method == "GET") {
-        if (auto file = page_file(path)) co_return *std::move(file);
+        if (auto file = page::page_file(path)) co_return *std::move(file);
         if (path == "/api/start")
             co_return json_response(start_in_json(first_, WorldKind::simulation));
         if (path.starts_with("/api/")) co_return co_await ask_run(run, head.target, body);
