@@ -40,7 +40,7 @@ public:
 
     /// Nothing if it is no regular file, but for example a pipe.
     [[nodiscard]] std::optional<std::uint64_t> size() const;
-    /// Reads through this object, which must stay in its place meanwhile.
+    /// Reads through this object, which must not move meanwhile.
     [[nodiscard]] ByteSource source() {
         return {.read = [this](std::span<Byte> buffer) { return read(buffer); }, .size = size()};
     }

@@ -21,22 +21,22 @@ namespace {
 
 constexpr Duration answer_wait_max = seconds(900);
 
-std::filesystem::path data_folder(const NodePlace& place) {
-    return place.data.empty() ? default_data_folder(place.network)
-                              : std::filesystem::path{place.data};
+std::filesystem::path data_folder(const NodeLocation& location) {
+    return location.data.empty() ? default_data_folder(location.network)
+                              : std::filesystem::path{location.data};
 }
 
 /// The node's address: from the flags, otherwise from the file that the node writes to its folder.
-rpc::CallTarget target_of(const NodePlace& place, const std::string& cookie) {
+rpc::CallTarget target_of(const NodeLocation& location, const std::string& cookie) {
     rpc::CallTarget target{.host = "127.0.0.1",
-                           .port = rpc::default_port(place.network).value_or(0),
+                           .port = rpc::default_port(location.network).value_or(0),
                            .cookie = cookie};
-    if (const auto written = rpc::AddressFile::read(data_folder(place))) {
+    if (const auto written = rpc::AddressFile::read(data_folder(location))) {
         target.host = rpc::to_text(written->host);
         target.port = written->port;
     }
-    if (!place.host.empty()) target.host = place.host;
-    if (place.port != 0) target.port = place.port;
+    if (!location.host.empty()) target.host = location.host;
+    if (location.port != 0) target.port = location.port;
     return target;
 }
 
@@ -64,13 +64,13 @@ unexpected<Failure> environment(std::string what, std::string advice) {
         .code = ExitCode::environment, .what = std::move(what), .advice = std::move(advice)}};
 }
 
-Outcome<rpc::HttpClient> connect(const NodePlace& place) {
-    const auto cookie = rpc::read_cookie(data_folder(place));
+Outcome<rpc::HttpClient> connect(const NodeLocation& location) {
+    const auto cookie = rpc::read_cookie(data_folder(location));
     if (!cookie) {
         return environment(cookie.error(),
                            "check that the node is running, and name its folder with --data");
     }
-    auto node = rpc::HttpClient::connect(target_of(place, *cookie), answer_wait_max);
+    auto node = rpc::HttpClient::connect(target_of(location, *cookie), answer_wait_max);
     if (node) return *std::move(node);
     return environment(node.error(),
                        "check that the node is running, and name its port with --port");
@@ -78,30 +78,30 @@ Outcome<rpc::HttpClient> connect(const NodePlace& place) {
 
 }  // namespace
 
-void add_node_place(CLI::App& app, NodePlace& place) {
+void add_node_location(CLI::App& app, NodeLocation& location) {
     constexpr const char* group = "Which node";
     const auto option = [&app](const char* name, auto& value, const char* type, const char* help) {
         return app.add_option(name, value, help)->option_text(type)->group(group);
     };
-    option("--network", place.network, "NAME",
+    option("--network", location.network, "NAME",
            "Network of the node: main, test, local or classroom (default: local)")
         ->check(CLI::IsMember({"main", "test", "local", "classroom"}));
-    option("--data", place.data, "FOLDER",
+    option("--data", location.data, "FOLDER",
            "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
         ->envname(data_variable);
-    option("--host", place.host, "HOST", "Host of the node (default: read from its folder)");
-    option("--port", place.port, "PORT", "Port for calls (default: read from its folder)");
-    option("--wait", place.wait, "SECONDS",
+    option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
+    option("--port", location.port, "PORT", "Port for calls (default: read from its folder)");
+    option("--wait", location.wait, "SECONDS",
            "Time to wait for a node that is still starting (default: 0)")
         ->check(CLI::Range(0, 3'600));
 }
 
-Outcome<rpc::HttpClient> connect_to_node(const NodePlace& place) {
-    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{place.wait};
-    auto node = connect(place);
+Outcome<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
+    auto node = connect(location);
     while (!node && std::chrono::steady_clock::now() < end) {
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
-        node = connect(place);
+        node = connect(location);
     }
     return node;
 }

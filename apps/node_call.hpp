@@ -13,18 +13,18 @@
 namespace bezant::apps {
 
 /// The flags by which commands find a running node.
-struct NodePlace {
+struct NodeLocation {
     std::string network = "local";
     std::string data;
     std::string host;
     std::uint16_t port = 0;
     std::uint32_t wait = 0;
 };
-void add_node_place(CLI::App& app, NodePlace& place);
+void add_node_location(CLI::App& app, NodeLocation& location);
 
 /// Connects to a running node. With --wait, it tries again until the node answers or the time is
 /// up.
-[[nodiscard]] Outcome<rpc::HttpClient> connect_to_node(const NodePlace& place);
+[[nodiscard]] Outcome<rpc::HttpClient> connect_to_node(const NodeLocation& location);
 
 /// Sends a JSON-RPC request and returns the result as text: a string without its quotes, anything
 /// else as JSON over several lines. An error of the node becomes a failure with a fitting exit

@@ -24,7 +24,7 @@ namespace {
 struct CallOptions {
     std::string method;
     std::vector<std::string> words;
-    NodePlace place;
+    NodeLocation location;
     bool named = false;
     bool document = false;
     std::string new_user;
@@ -61,7 +61,7 @@ ExitCode call_method(CallOptions options) {
     }
     if (const auto forbidden = forbid_core_files(); !forbidden)
         return print_failure(forbidden.error());
-    auto node = connect_to_node(options.place);
+    auto node = connect_to_node(options.location);
     if (!node) return print_failure(node.error());
     const auto answer = send_request(*node, *request);
     if (!answer) return print_failure(answer.error());
@@ -97,7 +97,7 @@ Command add_rpc(CLI::App& program) {
                     "With --make-user: read the password from the first line of this file")
         ->option_text("FILE")
         ->needs(user);
-    add_node_place(*app, options->place);
+    add_node_location(*app, options->location);
     app->footer("Example: bezant rpc getblockchaininfo");
     return {app, [options] { return run(*options); }};
 }

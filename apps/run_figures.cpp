@@ -21,7 +21,7 @@ Failure unwritable(std::string what) {
     return {ExitCode::environment, std::move(what), "choose a file in a folder that you can write"};
 }
 
-Outcome<void> check_place(const std::filesystem::path& path) {
+Outcome<void> check_writable(const std::filesystem::path& path) {
     const bool was_there = std::filesystem::exists(path);
     if (!std::ofstream{path, std::ios::app})
         return unexpected(unwritable(fmt::format("cannot write {}", path.string())));
@@ -63,9 +63,9 @@ Outcome<void> check_figures(const FigureChoice& choice, std::span<const std::str
         const bool is_known =
             names.empty() || std::ranges::find(names, chart_name(plot)) != names.end();
         if (!is_known) return unexpected(no_such_chart(plot, names));
-        if (auto good = check_place(plot); !good) return good;
+        if (auto good = check_writable(plot); !good) return good;
     }
-    return choice.report.empty() ? Outcome<void>{} : check_place(choice.report);
+    return choice.report.empty() ? Outcome<void>{} : check_writable(choice.report);
 }
 
 Outcome<void> write_plots(const FigureChoice& choice, std::span<const report::Chart> charts) {

@@ -118,7 +118,7 @@ const Setting* flag_of(std::string_view key, const Settings& settings) {
 }
 
 /// Returns the flag or the line of the file that sets a key.
-std::string place_of(std::string_view key, const Source& source, const Settings& settings) {
+std::string location_of(std::string_view key, const Source& source, const Settings& settings) {
     if (const Setting* flag = flag_of(key, settings)) return flag->written;
     const auto line = sim::line_of_key(source.text, key);
     return line ? fmt::format("{}:{}", source.name, *line) : source.name;
@@ -127,7 +127,7 @@ std::string place_of(std::string_view key, const Source& source, const Settings&
 /// Names the flag or the line of the file that set the wrong key.
 Problem as_problem(const sim::ScenarioError& error, const Source& source,
                    const Settings& settings) {
-    return {fmt::format("{}: {}: {}", place_of(error.key, source, settings), error.key, error.what),
+    return {fmt::format("{}: {}: {}", location_of(error.key, source, settings), error.key, error.what),
             error.advice};
 }
 
@@ -139,8 +139,8 @@ std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Sourc
     for (const sim::IdleKey& key : sim::idle_keys(loaded.scenario, loaded.topology, runner)) {
         const Setting* flag = flag_of(key.key, settings);
         if (flag == nullptr && source.is_built_in) continue;
-        const std::string place = place_of(key.key, source, settings);
-        idle.push_back({flag != nullptr ? place : fmt::format("{}: {}", place, key.key), key});
+        const std::string location = location_of(key.key, source, settings);
+        idle.push_back({flag != nullptr ? location : fmt::format("{}: {}", location, key.key), key});
     }
     return idle;
 }
@@ -291,7 +291,7 @@ std::vector<std::string> doubts_about(const sim::Scenario& scenario, const Sourc
         doubts.push_back(
             fmt::format("{}: {} is {} seconds, so a run takes long; for milliseconds "
                         "write \"{} ms\"",
-                        place_of(key, source, settings), key, count, count));
+                        location_of(key, source, settings), key, count, count));
     };
     check("link.latency_min", scenario.link.latency_min);
     check("link.latency_max", scenario.link.latency_max);

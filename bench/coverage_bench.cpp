@@ -169,8 +169,8 @@ bool measure(std::size_t sweeps, std::size_t runs, std::uint32_t participants) {
 }  // namespace bezant::sweep
 
 int main(int count, char** words) {
-    const auto number = [&](int place, std::size_t otherwise) {
-        return count > place ? std::strtoul(words[place], nullptr, 10) : otherwise;
+    const auto number = [&](int index, std::size_t otherwise) {
+        return count > index ? std::strtoul(words[index], nullptr, 10) : otherwise;
     };
     const bool good = bezant::sweep::measure(number(1, 2'000), number(2, 20),
                                              static_cast<std::uint32_t>(number(3, 20)));

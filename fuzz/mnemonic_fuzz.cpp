@@ -20,7 +20,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const SecretBuffer phrase = mnemonic_phrase(*entropy);
     CHECK(mnemonic_entropy(as_text(phrase)) == *entropy, "a phrase has one entropy");
     CHECK(std::ranges::equal(mnemonic_words_in(text), mnemonic_words_in(as_text(phrase)), {},
-                             mnemonic_word_place, mnemonic_word_place),
+                             mnemonic_word_index, mnemonic_word_index),
           "a text names the words of its entropy, in order");
     return 0;
 }

@@ -22,15 +22,15 @@ Bytes with_right_checksums(Bytes bytes) {
     Mixer mixer;
     if (bytes.size() < head_bytes) return bytes;
     mixer.bytes(ByteView{bytes}.first(head_bytes));
-    std::size_t place = head_bytes;
-    while (bytes.size() - place >= length_bytes + Mix::size_bytes) {
-        const ByteView rest = ByteView{bytes}.subspan(place);
+    std::size_t position = head_bytes;
+    while (bytes.size() - position >= length_bytes + Mix::size_bytes) {
+        const ByteView rest = ByteView{bytes}.subspan(position);
         const std::size_t frame = length_bytes + Decoder{rest}.u32("content length");
         if (rest.size() < frame + Mix::size_bytes) break;
         mixer.bytes(rest.first(frame));
         std::ranges::copy(mixer.mix().bytes,
-                          bytes.begin() + static_cast<std::ptrdiff_t>(place + frame));
-        place += frame + Mix::size_bytes;
+                          bytes.begin() + static_cast<std::ptrdiff_t>(position + frame));
+        position += frame + Mix::size_bytes;
     }
     return bytes;
 }

@@ -50,10 +50,10 @@ extern "C" {
 ssize_t write(int file, const void* bytes, std::size_t count) {
     return is_full(file) ? -1 : syscall(SYS_write, file, bytes, count);
 }
-ssize_t pwrite(int file, const void* bytes, std::size_t count, off_t place) {
-    return is_full(file) ? -1 : syscall(SYS_pwrite64, file, bytes, count, place);
+ssize_t pwrite(int file, const void* bytes, std::size_t count, off_t offset) {
+    return is_full(file) ? -1 : syscall(SYS_pwrite64, file, bytes, count, offset);
 }
-ssize_t pwrite64(int file, const void* bytes, std::size_t count, off_t place)
+ssize_t pwrite64(int file, const void* bytes, std::size_t count, off_t offset)
     __attribute__((alias("pwrite")));
 
 int renameat2(int from_directory, const char* from, int to_directory, const char* to,

@@ -34,7 +34,7 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
     app.add_option("--max-fee", flags.max_fee,
                    "Refuse the payment if its fee is higher, in BZT (default: 0.1)")
         ->option_text("AMOUNT");
-    add_node_place(app, flags.place);
+    add_node_location(app, flags.location);
 }
 
 Outcome<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {

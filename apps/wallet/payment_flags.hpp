@@ -13,7 +13,7 @@ namespace bezant::apps {
 
 /// The flags of a payment from the wallet of a running node.
 struct PaymentFlags {
-    NodePlace place;
+    NodeLocation location;
     std::string address;
     std::string amount;
     std::uint32_t fee_rate = 2;

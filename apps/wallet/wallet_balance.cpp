@@ -27,8 +27,8 @@ constexpr std::array<Balance, 4> balances{{
     {"immature", "mined, not yet spendable"},
 }};
 
-Outcome<void> show_balance(const NodePlace& place) {
-    auto node = connect_to_node(place);
+Outcome<void> show_balance(const NodeLocation& location) {
+    auto node = connect_to_node(location);
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "getbalances");
     if (!answer) return unexpected{answer.error()};
@@ -52,10 +52,10 @@ Outcome<void> show_balance(const NodePlace& place) {
 
 Command add_wallet_balance(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("balance", "Show the balance of a node's wallet");
-    const auto place = std::make_shared<NodePlace>();
-    add_node_place(*app, *place);
+    const auto location = std::make_shared<NodeLocation>();
+    add_node_location(*app, *location);
     app->footer("Example: bezant wallet balance --data one");
-    return {app, [place] { return exit_code_of(show_balance(*place)); }};
+    return {app, [location] { return exit_code_of(show_balance(*location)); }};
 }
 
 }  // namespace bezant::apps

@@ -50,8 +50,8 @@ Outcome<void> show_item(const json::value& item) {
     return {};
 }
 
-Outcome<void> show_history(const NodePlace& place, std::uint32_t count) {
-    auto node = connect_to_node(place);
+Outcome<void> show_history(const NodeLocation& location, std::uint32_t count) {
+    auto node = connect_to_node(location);
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "listtransactions", std::array{std::to_string(count)});
     if (!answer) return unexpected{answer.error()};
@@ -68,13 +68,13 @@ Outcome<void> show_history(const NodePlace& place, std::uint32_t count) {
 Command add_wallet_history(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("history", "List the payments of a node's wallet, newest first");
-    const auto place = std::make_shared<NodePlace>();
+    const auto location = std::make_shared<NodeLocation>();
     const auto count = std::make_shared<std::uint32_t>(10);
     app->add_option("--count", *count, "Number of payments to list (default: 10)")
         ->option_text("NUMBER");
-    add_node_place(*app, *place);
+    add_node_location(*app, *location);
     app->footer("Example: bezant wallet history --data one --count 20");
-    return {app, [place, count] { return exit_code_of(show_history(*place, *count)); }};
+    return {app, [location, count] { return exit_code_of(show_history(*location, *count)); }};
 }
 
 }  // namespace bezant::apps

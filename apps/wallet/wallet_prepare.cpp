@@ -21,7 +21,7 @@ struct PrepareOptions {
 Outcome<void> prepare(const PrepareOptions& options) {
     const auto arguments = arguments_of(options.payment);
     if (!arguments) return unexpected{arguments.error()};
-    auto node = connect_to_node(options.payment.place);
+    auto node = connect_to_node(options.payment.location);
     if (!node) return unexpected{node.error()};
     const auto answer = call_named(*node, "preparepayment", *arguments);
     if (!answer) return unexpected{answer.error()};

@@ -80,7 +80,7 @@ Failure with_key(Failure failure, const std::string& key) {
 Outcome<void> send(const SendOptions& options) {
     auto arguments = arguments_of(options.payment);
     if (!arguments) return unexpected{arguments.error()};
-    auto node = connect_to_node(options.payment.place);
+    auto node = connect_to_node(options.payment.location);
     if (!node) return unexpected{node.error()};
     const std::string& address = options.payment.address;
     const auto shown = show_cost(*node, *arguments, address);

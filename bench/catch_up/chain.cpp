@@ -37,7 +37,7 @@ public:
         std::vector<Transaction> payments;
         while (payments.size() < payment_count) payments.push_back(pay());
         const Amount fees{fee.value * payment_count};
-        chain_.blocks.push_back(test::make_block(next_place(chain_.blocks.size()), people_.front(),
+        chain_.blocks.push_back(test::make_block(next_position(chain_.blocks.size()), people_.front(),
                                                  std::move(payments), fees, chain_.parameters));
         note_coinbase(chain_.blocks.back());
         chain_.payments += payment_count;
@@ -64,7 +64,7 @@ public:
     [[nodiscard]] LongChain finish() { return std::move(chain_); }
 
 private:
-    [[nodiscard]] test::BlockPlace next_place(std::size_t height) const {
+    [[nodiscard]] test::BlockPosition next_position(std::size_t height) const {
         const BlockHeader& parent =
             height == 0 ? chain_.parameters.genesis.header : chain_.blocks[height - 1].header;
         return {block_hash(parent), Height{static_cast<std::uint32_t>(height + 1)},
@@ -72,8 +72,8 @@ private:
     }
 
     Spend take_coin() {
-        Spend& place = coins_[random_.below(coins_.size())];
-        const Spend coin = std::exchange(place, coins_.back());
+        Spend& slot = coins_[random_.below(coins_.size())];
+        const Spend coin = std::exchange(slot, coins_.back());
         coins_.pop_back();
         return coin;
     }

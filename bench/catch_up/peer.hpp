@@ -47,7 +47,7 @@ private:
     DirectVerifier verifier_;
     Archive headers_;
     std::vector<BlockIndex> announced_;  ///< the chain that the peer announces, from genesis
-    std::vector<std::size_t> numbers_;   ///< by index of a block: its place in chain_.blocks
+    std::vector<std::size_t> numbers_;   ///< by index of a block: its position in chain_.blocks
     bool is_silent_ = false;
 
     boost::asio::io_context loop_{1};

@@ -32,11 +32,11 @@ std::vector<Output> Lanes::coins() const {
 std::vector<test::Spend> Lanes::first_coins(const Parameters& parameters) const {
     const Transaction& genesis = parameters.genesis.transactions.front();
     const TransactionId id = transaction_id(genesis);
-    auto place = static_cast<std::uint32_t>(genesis.outputs.size() - people_.size());
+    auto index = static_cast<std::uint32_t>(genesis.outputs.size() - people_.size());
     std::vector<test::Spend> coins;
     for (const test::Person& person : people_) {
-        coins.push_back({{id, place}, genesis.outputs[place], &person});
-        ++place;
+        coins.push_back({{id, index}, genesis.outputs[index], &person});
+        ++index;
     }
     return coins;
 }

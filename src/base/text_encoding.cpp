@@ -13,9 +13,9 @@ constexpr std::array<Byte, 3> mark_of_utf8{0xef, 0xbb, 0xbf};
 constexpr std::uint32_t mark = 0xfeff;
 constexpr std::uint32_t unreadable = 0xfffd;
 
-std::uint32_t unit_at(ByteView text, std::size_t place, Encoding encoding) {
-    const std::uint32_t first = text[place];
-    const std::uint32_t second = text[place + 1];
+std::uint32_t unit_at(ByteView text, std::size_t position, Encoding encoding) {
+    const std::uint32_t first = text[position];
+    const std::uint32_t second = text[position + 1];
     return encoding == Encoding::utf16_big ? first << 8U | second : second << 8U | first;
 }
 
@@ -48,13 +48,13 @@ private:
 };
 
 void convert_utf16(ByteView text, Encoding encoding, const std::function<void(ByteView)>& add) {
-    for (std::size_t place = 0; place + 1 < text.size(); place += 2) {
-        std::uint32_t code = unit_at(text, place, encoding);
-        if (place == 0 && code == mark) continue;
-        const std::uint32_t next = place + 3 < text.size() ? unit_at(text, place + 2, encoding) : 0;
+    for (std::size_t position = 0; position + 1 < text.size(); position += 2) {
+        std::uint32_t code = unit_at(text, position, encoding);
+        if (position == 0 && code == mark) continue;
+        const std::uint32_t next = position + 3 < text.size() ? unit_at(text, position + 2, encoding) : 0;
         if (is_high_surrogate(code) && is_low_surrogate(next)) {
             code = 0x10000 + ((code - 0xd800) << 10U) + (next - 0xdc00);
-            place += 2;
+            position += 2;
         }
         const bool is_half = is_high_surrogate(code) || is_low_surrogate(code);
         const Character character{is_half ? unreadable : code};

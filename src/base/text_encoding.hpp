@@ -29,7 +29,7 @@ void convert_to_utf8(ByteView text, const std::function<void(ByteView)>& add);
 /// carriage return alone.
 [[nodiscard]] std::string text_in_utf8(std::string_view text);
 
-/// Returns the size in bytes of the UTF-8 character at this place, or 0 if it is malformed (RFC
+/// Returns the size in bytes of the UTF-8 character at this position, or 0 if it is malformed (RFC
 /// 3629, section 4).
 [[nodiscard]] std::size_t utf8_character_size(std::string_view text, std::size_t at);
 

@@ -43,14 +43,14 @@ void Archive::sort_genesis_outputs() {
             genesis_outputs_.push_back({.transaction = transaction, .output = i});
     }
     std::ranges::stable_sort(genesis_outputs_, {},
-                             [this](const GenesisOutput& place) { return owner_of(place); });
+                             [this](const GenesisOutput& location) { return owner_of(location); });
 }
 
 std::span<const Archive::GenesisOutput> Archive::genesis_outputs_of(
     const PublicKeyHash& owner) const {
     CHECK(!has_storage(), "an archive with a storage may forget the genesis block's transactions");
     return std::ranges::equal_range(genesis_outputs_, owner, {},
-                                    [this](const GenesisOutput& place) { return owner_of(place); });
+                                    [this](const GenesisOutput& location) { return owner_of(location); });
 }
 
 std::optional<BlockIndex> Archive::add_header(const BlockHeader& header) {

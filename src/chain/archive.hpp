@@ -270,8 +270,8 @@ public:
 private:
     void add_genesis();
     void sort_genesis_outputs();
-    [[nodiscard]] const PublicKeyHash& owner_of(const GenesisOutput& place) const {
-        return facts_.transactions[place.transaction].transaction.outputs[place.output].owner;
+    [[nodiscard]] const PublicKeyHash& owner_of(const GenesisOutput& location) const {
+        return facts_.transactions[location.transaction].transaction.outputs[location.output].owner;
     }
     [[nodiscard]] std::optional<TransactionIndex> find_known(
         const FullTransactionId& full_id) const;

@@ -29,8 +29,8 @@ namespace bezant {
 template <class Index, class Value>
 class DenseMap {
 public:
-    [[nodiscard]] const Value* find(Index index) const { return place_of(index); }
-    [[nodiscard]] Value* find(Index index) { return place_of(index); }
+    [[nodiscard]] const Value* find(Index index) const { return value_of(index); }
+    [[nodiscard]] Value* find(Index index) { return value_of(index); }
     [[nodiscard]] bool contains(Index index) const {
         const Page* page = page_of(index);
         return page != nullptr && page->has(index);
@@ -42,7 +42,7 @@ public:
     }
     [[nodiscard]] Value& operator[](Index index) { return known(index); }
 
-    /// Prefetches the place of the value, whether it exists or not.
+    /// Prefetches the slot of the value, whether it exists or not.
     void prefetch_entry(Index index) const {
         const Page* page = page_of(index);
         if (page != nullptr && page->values) prefetch(&page->value(index));
@@ -121,13 +121,13 @@ private:
     [[nodiscard]] const Page* page_of(Index index) const { return page_in(*this, index); }
     [[nodiscard]] Page* page_of(Index index) { return page_in(*this, index); }
 
-    [[nodiscard, gnu::always_inline]] Value* place_of(Index index) const {
+    [[nodiscard, gnu::always_inline]] Value* value_of(Index index) const {
         const Page* page = page_of(index);
         return page != nullptr && page->has(index) ? &page->value(index) : nullptr;
     }
 
     [[nodiscard, gnu::always_inline]] Value& known(Index index) const {
-        Value* value = place_of(index);
+        Value* value = value_of(index);
         CHECK(value != nullptr, "only indices in use are read");
         return *value;
     }
@@ -163,9 +163,9 @@ private:
 
     void extend_back_to(std::uint32_t number) {
         if (number - first_number() > earlier_.capacity()) trim_front();
-        const std::size_t place = earlier_.size();
+        const std::size_t position = earlier_.size();
         earlier_.resize(number - first_number());
-        if (last_.filled != 0) std::swap(earlier_[place], last_);
+        if (last_.filled != 0) std::swap(earlier_[position], last_);
         last_number_ = number;
     }
 

@@ -40,8 +40,8 @@ Result<bool, Rejection> LocalChain::accept_header(BlockIndex block, Time now) {
 // Remembered so that its descendants are refused, too. An entry costs a peer the work of a header,
 // so the list cannot be filled for free.
 void LocalChain::remember_invalid(BlockIndex block, BlockIndex culprit) {
-    const auto place = std::ranges::lower_bound(invalid_, block, {}, &Invalid::block);
-    invalid_.insert(place, {.block = block, .culprit = culprit});
+    const auto position = std::ranges::lower_bound(invalid_, block, {}, &Invalid::block);
+    invalid_.insert(position, {.block = block, .culprit = culprit});
 }
 
 void LocalChain::remember_header(BlockIndex block) {

@@ -25,7 +25,7 @@ bool SignatureMemo::is_valid(const PublicKey& key, const Hash256& message,
 std::vector<bool> SignatureMemo::are_valid(std::span<const SignedHash> signatures) {
     std::vector<bool> verdicts(signatures.size());
     std::vector<SignedHash> unknown;
-    std::vector<std::pair<std::size_t, Hash256>> places;  // of the unknown ones, with their keys
+    std::vector<std::pair<std::size_t, Hash256>> indices;  // of the unknown ones, with their keys
     for (std::size_t i = 0; i < signatures.size(); ++i) {
         const SignedHash& each = signatures[i];
         const Hash256 memo_key = key_of(each.key, each.message, each.signature);
@@ -33,14 +33,14 @@ std::vector<bool> SignatureMemo::are_valid(std::span<const SignedHash> signature
             verdicts[i] = *remembered;
         } else {
             unknown.push_back(each);
-            places.emplace_back(i, memo_key);
+            indices.emplace_back(i, memo_key);
         }
     }
     const std::vector<bool> found = verifier_.are_valid(unknown);
     verified_ += unknown.size();
     for (std::size_t i = 0; i < unknown.size(); ++i) {
-        verdicts[places[i].first] = found[i];
-        if (found[i]) remember(places[i].second, true);
+        verdicts[indices[i].first] = found[i];
+        if (found[i]) remember(indices[i].second, true);
     }
     return verdicts;
 }

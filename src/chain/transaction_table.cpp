@@ -9,9 +9,9 @@
 namespace bezant {
 
 std::size_t memory_bytes_of(const Transaction& transaction) {
-    // A record in the table of coins, its place in that table's index, and the coin's own index.
+    // A record in the table of coins, its slot in that table's index, and the coin's own index.
     constexpr std::size_t coin_bytes = 64 + 8 + sizeof(CoinIndex);
-    // The fact and its place in the index. It decides when facts are forgotten, and so how a record
+    // The fact and its slot in the index. It decides when facts are forgotten, and so how a record
     // is replayed: it must not change with the layout.
     constexpr std::size_t fact_bytes = 216;
     return fact_bytes + transaction.inputs.size() * (sizeof(Input) + coin_bytes) +
@@ -31,7 +31,7 @@ std::optional<TransactionIndex> TransactionTable::find(const FullTransactionId& 
 TransactionIndex TransactionTable::add(TransactionFact fact) {
     CHECK(fact.bytes != 0, "a transaction's content has a length");
     const auto named = find(fact.full_id);
-    const TransactionIndex index = named ? *named : place(fact.full_id);
+    const TransactionIndex index = named ? *named : add_id(fact.full_id);
     CHECK(!is_known(index), "a transaction is stored once");
     known_memory_bytes_ += memory_bytes_of(fact.transaction);
     facts_[index] = std::move(fact);
@@ -39,7 +39,7 @@ TransactionIndex TransactionTable::add(TransactionFact fact) {
     return index;
 }
 
-TransactionIndex TransactionTable::place(const FullTransactionId& full_id) {
+TransactionIndex TransactionTable::add_id(const FullTransactionId& full_id) {
     const TransactionIndex index = free_index();
     TransactionFact named;
     named.full_id = full_id;
@@ -77,7 +77,7 @@ void TransactionTable::retire(TransactionIndex transaction) {
 
 TransactionIndex TransactionTable::name(const FullTransactionId& full_id) {
     const auto known = find(full_id);
-    return known ? *known : place(full_id);
+    return known ? *known : add_id(full_id);
 }
 
 void TransactionTable::forget_unknown(const HeldFacts& held) {

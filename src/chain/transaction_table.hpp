@@ -123,7 +123,7 @@ private:
 
     [[nodiscard]] std::uint32_t hash_of(const FullTransactionId& full_id) const;
     void remove(TransactionIndex transaction);
-    TransactionIndex place(const FullTransactionId& full_id);
+    TransactionIndex add_id(const FullTransactionId& full_id);
     TransactionIndex free_index();
 
     DenseMap<TransactionIndex, TransactionFact> facts_;

@@ -51,9 +51,9 @@ Result<Bytes, Bech32mError> groups_of(std::string_view letters) {
     Bytes groups;
     groups.reserve(letters.size());
     for (const char letter : letters) {
-        const std::size_t place = alphabet.find(letter);
-        if (place == std::string_view::npos) return unexpected(Bech32mError::invalid_data);
-        groups.push_back(static_cast<Byte>(place));
+        const std::size_t index = alphabet.find(letter);
+        if (index == std::string_view::npos) return unexpected(Bech32mError::invalid_data);
+        groups.push_back(static_cast<Byte>(index));
     }
     return groups;
 }

@@ -47,8 +47,8 @@ unexpected<MnemonicError> wrong_checksum() {
                    "replaced by another, or two were swapped; compare them with your backup");
 }
 
-bool bit_at(ByteView bytes, std::size_t place) {
-    return (bytes[place / 8] >> (7 - place % 8) & 1U) != 0;
+bool bit_at(ByteView bytes, std::size_t position) {
+    return (bytes[position / 8] >> (7 - position % 8) & 1U) != 0;
 }
 
 void append_bits(SecretBuffer& bits, std::size_t value, std::size_t count) {
@@ -80,8 +80,8 @@ SecretBuffer mnemonic_phrase(ByteView entropy) {
     CHECK(is_mnemonic_entropy_size(entropy.size()), "entropy has 16, 20, 24, 28 or 32 bytes");
     const SecretBuffer bits = checked_bits(entropy);
     SecretBuffer phrase;
-    for (std::size_t place = 0; place < bits.size(); place += bits_per_word) {
-        const std::size_t index = from_bits(std::span{bits}.subspan(place, bits_per_word));
+    for (std::size_t position = 0; position < bits.size(); position += bits_per_word) {
+        const std::size_t index = from_bits(std::span{bits}.subspan(position, bits_per_word));
         const ByteView word = as_bytes(mnemonic_words()[index]);
         if (!phrase.empty()) phrase.push_back(' ');
         phrase.insert(phrase.end(), word.begin(), word.end());
@@ -94,7 +94,7 @@ Result<SecretBuffer, MnemonicError> mnemonic_entropy(std::string_view phrase) {
     if (!is_mnemonic_word_count(words.size())) return wrong_word_count(words.size());
     SecretBuffer bits;
     for (std::size_t i = 0; i < words.size(); ++i) {
-        const auto index = mnemonic_word_place(words[i]);
+        const auto index = mnemonic_word_index(words[i]);
         if (!index) return unknown_word(words[i], i + 1);
         append_bits(bits, *index, bits_per_word);
     }

@@ -27,12 +27,12 @@ bool is_in_word(char letter) {
 /// Returns the words of a line without the numbers before them.
 Words words_of_line(std::string_view line) {
     Words words;
-    for (auto place = line.begin(); place != line.end();) {
-        place = std::find_if(place, line.end(), is_in_word);
-        const auto end = std::find_if_not(place, line.end(), is_in_word);
-        const auto begin = std::find_if_not(place, end, is_digit);
+    for (auto position = line.begin(); position != line.end();) {
+        position = std::find_if(position, line.end(), is_in_word);
+        const auto end = std::find_if_not(position, line.end(), is_in_word);
+        const auto begin = std::find_if_not(position, end, is_digit);
         if (begin != end) words.emplace_back(begin, end);
-        place = end;
+        position = end;
     }
     return words;
 }
@@ -63,22 +63,22 @@ std::vector<Words> paragraphs_of(std::string_view text) {
 /// third is in the list.
 bool is_prose(const Words& words) {
     const auto known = std::ranges::count_if(
-        words, [](std::string_view word) { return mnemonic_word_place(word).has_value(); });
+        words, [](std::string_view word) { return mnemonic_word_index(word).has_value(); });
     return static_cast<std::size_t>(known) * 3 < words.size() * 2;
 }
 
 }  // namespace
 
-std::optional<std::size_t> mnemonic_word_place(std::string_view word) {
+std::optional<std::size_t> mnemonic_word_index(std::string_view word) {
     SecretBuffer lower = secret_copy(as_bytes(word));
     for (Byte& letter : lower) {
         if (letter >= 'A' && letter <= 'Z') letter = static_cast<Byte>(letter - 'A' + 'a');
     }
     const auto words = mnemonic_words();
-    const auto place = std::ranges::lower_bound(words, as_text(lower));
-    if (place == words.end() || !place->starts_with(as_text(lower))) return std::nullopt;
-    if (place->size() > lower.size() && lower.size() < unique_prefix_letters) return std::nullopt;
-    return static_cast<std::size_t>(place - words.begin());
+    const auto position = std::ranges::lower_bound(words, as_text(lower));
+    if (position == words.end() || !position->starts_with(as_text(lower))) return std::nullopt;
+    if (position->size() > lower.size() && lower.size() < unique_prefix_letters) return std::nullopt;
+    return static_cast<std::size_t>(position - words.begin());
 }
 
 std::vector<std::string_view> mnemonic_words_in(std::string_view text) {

@@ -13,9 +13,9 @@ namespace bezant {
     return words >= 12 && words <= 24 && words % 3 == 0;
 }
 
-/// Returns the position of a word in mnemonic_words(). Upper and lower case count as equal. The
+/// Returns the index of a word in mnemonic_words(). Upper and lower case count as equal. The
 /// first four letters are enough, because no two words share them.
-[[nodiscard]] std::optional<std::size_t> mnemonic_word_place(std::string_view word);
+[[nodiscard]] std::optional<std::size_t> mnemonic_word_index(std::string_view word);
 
 /// Finds the words of a phrase in a text as people save it, with numbers and punctuation between
 /// the words and paragraphs of other text around them. The result points into the text. The words

@@ -52,19 +52,19 @@ void verify_some(std::span<const SignedHash> signed_hashes,
     // Equations with tables fill the list from its front, the others from its back, so that at
     // most one group of lanes has both kinds.
     std::array<signatures::Equation, signatures_at_once> equations;
-    std::array<std::size_t, signatures_at_once> places{};
+    std::array<std::size_t, signatures_at_once> slots{};
     for (std::size_t i = 0, front = 0, back = count; i < count; ++i) {
         const SignedHash& each = signed_hashes[i];
         const bool has_table = each.multiples != nullptr;
         CHECK(!has_table || each.multiples->key == each.key, "a table belongs to its key");
-        places[i] = has_table ? front++ : --back;
-        equations[places[i]] = {each.key, each.signature, signatures::to_scalar(hashes[i]),
+        slots[i] = has_table ? front++ : --back;
+        equations[slots[i]] = {each.key, each.signature, signatures::to_scalar(hashes[i]),
                                 each.multiples};
     }
     std::array<bool, signatures_at_once> hold{};
     functions.evaluate(std::span{equations}.first(count), std::span{hold}.first(count));
     for (std::size_t i = 0; i < count; ++i)
-        verdicts.push_back(hold[places[i]] &&
+        verdicts.push_back(hold[slots[i]] &&
                            has_valid_encoding(signed_hashes[i].key, signed_hashes[i].signature));
 }
 

@@ -62,12 +62,12 @@ public:
 
 private:
     template <std::unsigned_integral Integer>
-    static void store(Byte* place, Integer value) {
-        for (unsigned i = 0; i < sizeof(value); ++i) place[i] = static_cast<Byte>(value >> (8 * i));
+    static void store(Byte* destination, Integer value) {
+        for (unsigned i = 0; i < sizeof(value); ++i) destination[i] = static_cast<Byte>(value >> (8 * i));
     }
     template <class Tag, std::size_t N>
-    static void store(Byte* place, const FixedBytes<Tag, N>& value) {
-        std::memcpy(place, value.data(), N);
+    static void store(Byte* destination, const FixedBytes<Tag, N>& value) {
+        std::memcpy(destination, value.data(), N);
     }
 
     void integer(std::uint64_t value, unsigned width);

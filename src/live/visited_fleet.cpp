@@ -16,7 +16,7 @@ namespace bezant::live {
 namespace {
 
 /// How often events are recorded. All that nodes reported since the last time waits for the next
-/// time, so that late reports find their place.
+/// time, so that late reports are recorded in order.
 constexpr std::chrono::milliseconds recording_interval{150};
 
 }  // namespace

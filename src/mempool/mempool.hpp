@@ -83,7 +83,7 @@ public:
     void prefetch_state() const {
         prefetch(this, sizeof(Mempool) - sizeof(OrphanPool) + sizeof(std::size_t));
     }
-    /// Prefetches the place of the payment's entry.
+    /// Prefetches the slot of the payment's entry.
     void prefetch_entry(TransactionIndex payment) const { graph_.prefetch_entry(payment); }
     [[nodiscard]] bool contains(TransactionIndex payment) const {
         return graph_.find(payment) != nullptr;

@@ -79,7 +79,7 @@ public:
     /// Removes a payment and its links.
     void remove(TransactionIndex payment, const TransactionFact& fact);
 
-    /// Prefetches the place of the payment's entry.
+    /// Prefetches the slot of the payment's entry.
     void prefetch_entry(TransactionIndex payment) const { entries_.prefetch_entry(payment); }
     /// The payment's entry, or nullptr. Valid until the next `insert` or `remove`.
     [[nodiscard]] const PoolEntry* find(TransactionIndex payment) const {

@@ -63,8 +63,8 @@ std::string worker_in(const json::array& params) {
 
 /// Whether the program says that it has changed bits of the version (BIP 310, mining.submit).
 bool has_rolled_version(const json::array& params) {
-    constexpr std::size_t place = 5;
-    return hex_number<std::uint32_t>(text_at(params, place)).value_or(0) != 0;
+    constexpr std::size_t index = 5;
+    return hex_number<std::uint32_t>(text_at(params, index)).value_or(0) != 0;
 }
 
 /// Names appear in messages, JSON and metrics, so characters with a meaning there are not allowed.

@@ -53,11 +53,11 @@ bool deserves_ban(const Host& host, Misconduct why) {
 
 BanList::BanList(Database& database) : database_(database) {
     database_.scan(Family::bans, [this](ByteView key, ByteView value) {
-        Decoder place{key};
+        Decoder key_in{key};
         Decoder in{value};
-        const auto host = place.fixed<Host>("host");
+        const auto host = key_in.fixed<Host>("host");
         const Span span{.since = in.u64("since"), .until = in.u64("until")};
-        if (!place.finish() || !in.finish()) database_.fail("a record of a ban is damaged");
+        if (!key_in.finish() || !in.finish()) database_.fail("a record of a ban is damaged");
         bans_[host] = span;
         return true;
     });

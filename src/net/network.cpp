@@ -156,10 +156,10 @@ Task<std::optional<PeerId>> Network::try_to_dial(NetworkAddress address) {
 }
 
 void Network::keep_dialling(const NetworkAddress& address) {
-    const auto [place, added] = redials_.try_emplace(address);
+    const auto [entry, added] = redials_.try_emplace(address);
     if (!added) return;
-    place->second = std::make_shared<Redial>(executor_, address);
-    run([this, redial = place->second] { return dial_again(redial); });
+    entry->second = std::make_shared<Redial>(executor_, address);
+    run([this, redial = entry->second] { return dial_again(redial); });
 }
 
 void Network::dial_once(const NetworkAddress& address) {

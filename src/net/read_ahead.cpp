@@ -85,7 +85,7 @@ bool ReadAhead::begin(PeerId peer, Block block, ByteView bytes) {
     if (found->root != block.header.merkle_root || unread_.contains(found->ids.front()))
         return false;
     Reading reading{
-        .block = Boxed{std::move(block)}, .found = std::move(found), .places = {}, .work = {}};
+        .block = Boxed{std::move(block)}, .found = std::move(found), .positions = {}, .work = {}};
     watch(reading);
     std::vector<PaymentCheck> checks = checks_of(reading);
     if (!checks.empty()) {
@@ -152,7 +152,7 @@ void ReadAhead::deliver_gathered() {
     if (payments_.empty()) return;
     gathering_ends_.cancel();
     std::vector<GatheredPayment> payments = std::exchange(payments_, {});
-    for (const auto& [place, fee] : batch_.verify(signatures_)) payments[place].found.fee = fee;
+    for (const auto& [position, fee] : batch_.verify(signatures_)) payments[position].found.fee = fee;
     for (const GatheredPayment& each : payments) unread_.erase(each.found.id);
     for (GatheredPayment& each : payments) {
         each.message.found = std::make_shared<PaymentFindings>(each.found);
@@ -172,7 +172,7 @@ std::vector<PaymentCheck> ReadAhead::checks_of(Reading& reading) {
         auto spent = spent_by(transactions[i]);
         if (!spent) continue;
         checks.push_back({.payment = &transactions[i], .spent = *std::move(spent)});
-        reading.places.push_back(i);
+        reading.positions.push_back(i);
     }
     return checks;
 }
@@ -259,7 +259,7 @@ NewBlock ReadAhead::read(Reading& reading) {
     if (reading.work) {
         const std::vector<PaymentCheck> checks = pool_.finish(*reading.work);
         for (std::size_t i = 0; i < checks.size(); ++i)
-            reading.found->fees[reading.places[i]] = checks[i].fee;
+            reading.found->fees[reading.positions[i]] = checks[i].fee;
     }
     forget(reading);
     return {.block = reading.block, .found = reading.found};

@@ -73,7 +73,7 @@ private:
         Boxed<Block> block;
         std::shared_ptr<BlockFindings> found;
         /// Positions in the block of the payments that are verified.
-        std::vector<std::uint32_t> places;
+        std::vector<std::uint32_t> positions;
         std::shared_ptr<workers::CheckingPool::Work> work;
     };
     struct Waiting {

@@ -22,9 +22,9 @@ TimerQueue::TimerQueue(const boost::asio::any_io_executor& executor, Fired fired
 
 void TimerQueue::set(const Timer& timer, Duration delay) {
     const Clock::time_point due = Clock::now() + real(std::max(delay, Duration{}));
-    const auto [place, added] =
+    const auto [position, added] =
         waiting_.insert({.due = due, .number = next_number_++, .timer = timer});
-    if (place == waiting_.begin()) arm();
+    if (position == waiting_.begin()) arm();
 }
 
 void TimerQueue::forget(PeerId peer) {

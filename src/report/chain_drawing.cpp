@@ -61,7 +61,7 @@ std::size_t row_capacity(std::size_t name_width, std::size_t columns) {
     return columns < needed ? 0 : (columns - needed) / (name_width + gap) + 1;
 }
 
-struct Place {
+struct Position {
     std::size_t row = 0;
     std::size_t cell = 0;
 };
@@ -78,8 +78,8 @@ public:
     [[nodiscard]] std::size_t middle(std::size_t cell) const { return begin(cell) + width_ / 2; }
     [[nodiscard]] std::size_t end(std::size_t cell) const { return begin(cell) + width_; }
 
-    void put(LineCanvas& canvas, Place place, NodeIndex node) const {
-        put_around(canvas, place.row, middle(place.cell), node);
+    void put(LineCanvas& canvas, Position position, NodeIndex node) const {
+        put_around(canvas, position.row, middle(position.cell), node);
     }
 
     /// Puts a label with its middle in this column.
@@ -88,7 +88,7 @@ public:
     }
 
     /// Joins two neighbours in a row, or the ends of two successive rows by a turn.
-    void join(LineCanvas& canvas, Place from, Place to) const {
+    void join(LineCanvas& canvas, Position from, Position to) const {
         if (from.row == to.row) {
             canvas.horizontal(from.row, middle(from.cell), middle(to.cell));
             return;
@@ -106,9 +106,9 @@ private:
     std::size_t first_column_;
 };
 
-/// Returns the place of participant number `index` on a line that winds through rows of this many
+/// Returns the position of participant `index` on a line that winds through rows of this many
 /// cells.
-Place winding_place(std::size_t index, std::size_t row_cells) {
+Position winding_position(std::size_t index, std::size_t row_cells) {
     const std::size_t row = index / row_cells;
     const std::size_t along = index % row_cells;
     return {row, row % 2 == 0 ? along : row_cells - 1 - along};
@@ -168,9 +168,9 @@ std::optional<LineCanvas> draw_line(const Graph& graph, Names names, std::size_t
     LineCanvas canvas;
     const Cells cells{names, winds ? margin : 0};
     for (std::size_t i = 0; i < order.size(); ++i) {
-        const Place place = winding_place(i, row_cells);
-        cells.put(canvas, place, order[i]);
-        if (i > 0) cells.join(canvas, winding_place(i - 1, row_cells), place);
+        const Position position = winding_position(i, row_cells);
+        cells.put(canvas, position, order[i]);
+        if (i > 0) cells.join(canvas, winding_position(i - 1, row_cells), position);
     }
     return canvas;
 }

@@ -60,8 +60,8 @@ LineCanvas::Row& LineCanvas::row_at(std::size_t row) {
     return rows_[row];
 }
 
-std::vector<LineCanvas::Place> LineCanvas::places() const {
-    std::vector<Place> all;
+std::vector<LineCanvas::Position> LineCanvas::positions() const {
+    std::vector<Position> all;
     for (std::size_t row = 0; row < rows_.size(); ++row) {
         for (const Label& label : rows_[row].labels)
             all.push_back({.number = label.number,

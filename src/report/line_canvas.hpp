@@ -32,13 +32,13 @@ public:
     void label(std::size_t row, std::size_t column, std::string text, std::size_t number);
 
     /// The middle of a label.
-    struct Place {
+    struct Position {
         std::size_t number = 0;  ///< as given to `label`
         std::size_t row = 0;
         std::size_t column = 0;
     };
     /// Returns where all labels are.
-    [[nodiscard]] std::vector<Place> places() const;
+    [[nodiscard]] std::vector<Position> positions() const;
 
     /// Returns all rows. Each ends with a newline, and has no blanks before it. Without `unicode`
     /// the drawing is in ASCII.

@@ -43,32 +43,32 @@ NodeIndex best_connected(const Graph& graph) {
     return best;
 }
 
-std::vector<NetworkPlace> places_in(const LineCanvas& canvas, std::size_t participants) {
-    const auto labels = canvas.places();
-    const auto [left, right] = std::ranges::minmax(labels, {}, &LineCanvas::Place::column);
-    const auto [top, bottom] = std::ranges::minmax(labels, {}, &LineCanvas::Place::row);
+std::vector<NetworkPosition> positions_in(const LineCanvas& canvas, std::size_t participants) {
+    const auto labels = canvas.positions();
+    const auto [left, right] = std::ranges::minmax(labels, {}, &LineCanvas::Position::column);
+    const auto [top, bottom] = std::ranges::minmax(labels, {}, &LineCanvas::Position::row);
     const auto share = [](std::size_t value, std::size_t from, std::size_t to) {
         return from == to ? 0.5
                           : static_cast<double>(value - from) / static_cast<double>(to - from);
     };
-    std::vector<NetworkPlace> places(participants);
-    for (const LineCanvas::Place& label : labels)
-        places[label.number] = {.x = share(label.column, left.column, right.column),
+    std::vector<NetworkPosition> positions(participants);
+    for (const LineCanvas::Position& label : labels)
+        positions[label.number] = {.x = share(label.column, left.column, right.column),
                                 .y = share(label.row, top.row, bottom.row)};
-    return places;
+    return positions;
 }
 
 /// Puts a tree into rings around its root. Each participant has a sector of the circle that is in
 /// proportion to the participants behind it.
 class Rings {
 public:
-    explicit Rings(const SpanningTree& tree) : tree_(tree), places_(tree.children.size()) {
+    explicit Rings(const SpanningTree& tree) : tree_(tree), positions_(tree.children.size()) {
         order_by_distance();
-        const auto participants = static_cast<double>(places_.size());
-        std::vector<double> sizes(places_.size(), 1);  // of the trees below each
+        const auto participants = static_cast<double>(positions_.size());
+        std::vector<double> sizes(positions_.size(), 1);  // of the trees below each
         for (std::size_t i = order_.size(); i-- > 1;)
             sizes[parents_[order_[i]]] += sizes[order_[i]];
-        std::vector<double> begins(places_.size(), 0);  // of the sectors, in participants
+        std::vector<double> begins(positions_.size(), 0);  // of the sectors, in participants
         for (const NodeIndex node : order_) {
             double begin = begins[node];
             for (const NodeIndex child : tree_.children[node]) {
@@ -83,16 +83,16 @@ public:
                 0.5 * std::sqrt(static_cast<double>(ring_ends_[i]) / participants);
             const double angle =
                 2 * std::numbers::pi * (begins[node] + sizes[node] / 2) / participants;
-            places_[node] = {.x = 0.5 + radius * std::cos(angle),
+            positions_[node] = {.x = 0.5 + radius * std::cos(angle),
                              .y = 0.5 + radius * std::sin(angle)};
         }
     }
 
-    [[nodiscard]] std::vector<NetworkPlace> take() { return std::move(places_); }
+    [[nodiscard]] std::vector<NetworkPosition> take() { return std::move(positions_); }
 
 private:
     void order_by_distance() {
-        parents_.resize(places_.size());
+        parents_.resize(positions_.size());
         std::vector<NodeIndex> ring{tree_.root};
         while (!ring.empty()) {
             order_.insert(order_.end(), ring.begin(), ring.end());
@@ -109,9 +109,9 @@ private:
     }
 
     const SpanningTree& tree_;
-    std::vector<NetworkPlace> places_;
+    std::vector<NetworkPosition> positions_;
     std::vector<NodeIndex> order_;        ///< by distance from the root
-    std::vector<std::size_t> ring_ends_;  ///< by place in `order_`: how many are as near or nearer
+    std::vector<std::size_t> ring_ends_;  ///< by position in `order_`: how many are as near or nearer
     std::vector<NodeIndex> parents_;
 };
 
@@ -130,11 +130,11 @@ std::optional<NetworkShape> network_shape(const Graph& graph, Names names, std::
     return NetworkShape{*std::move(drawing), std::move(tree.other_links)};
 }
 
-std::vector<NetworkPlace> network_places(const Graph& graph) {
+std::vector<NetworkPosition> network_positions(const Graph& graph) {
     if (graph.node_count() <= drawn_participants_max) {
         const std::vector<std::string> names(graph.node_count(), "(1234567)");
         if (const auto shape = network_shape(graph, names, picture_columns))
-            return places_in(shape->canvas, graph.node_count());
+            return positions_in(shape->canvas, graph.node_count());
     }
     return Rings{spanning_tree(graph, best_connected(graph))}.take();
 }

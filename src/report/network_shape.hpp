@@ -24,15 +24,15 @@ struct NetworkShape {
                                                         std::size_t columns);
 
 /// Where a participant is in a picture: from 0 to 1, from the left and from the top.
-struct NetworkPlace {
+struct NetworkPosition {
     double x = 0.5;
     double y = 0.5;
 };
 
-/// Returns a place for each participant of a connected network. Small networks look as on a
+/// Returns a position for each participant of a connected network. Small networks look as on a
 /// terminal. In others, participants are in rings around the centre, by their distance to it, and
 /// next to those that are connected with them. Takes O(participants * edges) for small networks,
 /// and O(participants + edges) for others.
-[[nodiscard]] std::vector<NetworkPlace> network_places(const sim::Graph& graph);
+[[nodiscard]] std::vector<NetworkPosition> network_positions(const sim::Graph& graph);
 
 }  // namespace bezant::report

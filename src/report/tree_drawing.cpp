@@ -40,7 +40,7 @@ public:
           row_step_(row_step),
           rows_(names.size()),
           widths_{0} {
-        for (const NodeIndex child : children_) place(child, 1);
+        for (const NodeIndex child : children_) lay_out(child, 1);
     }
 
     /// Returns the row of the root, which is in the middle of its children.
@@ -61,7 +61,7 @@ public:
     }
 
 private:
-    std::size_t place(NodeIndex node, std::size_t distance) {
+    std::size_t lay_out(NodeIndex node, std::size_t distance) {
         if (widths_.size() <= distance) widths_.push_back(0);
         widths_[distance] = std::max(widths_[distance], width_of(names_[node]));
         const auto& children = tree_.children[node];
@@ -70,7 +70,7 @@ private:
             next_row_ += row_step_;
             return rows_[node];
         }
-        for (const NodeIndex child : children) place(child, distance + 1);
+        for (const NodeIndex child : children) lay_out(child, distance + 1);
         return rows_[node] = (rows_[children.front()] + rows_[children.back()]) / 2;
     }
 
@@ -169,7 +169,7 @@ std::optional<LineCanvas> draw_sideways(const SpanningTree& tree, Names names, S
 class Downwards {
 public:
     Downwards(const SpanningTree& tree, Names names) : tree_(tree), names_(names) {
-        place(tree.root, 0);
+        lay_out(tree.root, 0);
     }
 
     [[nodiscard]] std::ptrdiff_t width() const { return width_; }
@@ -177,14 +177,14 @@ public:
     LineCanvas take() { return std::move(canvas_); }
 
 private:
-    void place(NodeIndex node, std::size_t column) {
+    void lay_out(NodeIndex node, std::size_t column) {
         const std::size_t row = next_row_++;
         canvas_.label(row, column, names_[node], node);
         width_ = std::max(width_, static_cast<std::ptrdiff_t>(column) + width_of(names_[node]));
         for (const NodeIndex child : tree_.children[node]) {
             canvas_.vertical(column + 1, row, next_row_);
             canvas_.horizontal(next_row_, column + 1, column + level_gap);
-            place(child, column + level_gap);
+            lay_out(child, column + level_gap);
         }
     }
 

@@ -36,8 +36,8 @@ json::object line_in_json(net::RunningNode& node, const HistoryLine& line) {
                         {"received", in_json(line.entry.received)},
                         {"spent", in_json(line.entry.spent)},
                         {"balance", in_json(line.entry.balance)}};
-    add_block_at(object, node, line.place.height);
-    object["blockindex"] = line.place.position;
+    add_block_at(object, node, line.location.height);
+    object["blockindex"] = line.location.position;
     return object;
 }
 
@@ -62,10 +62,10 @@ Result<IndexReader, RpcError> index_for(net::RunningNode& node, std::uint32_t co
                             address_entries_per_answer_max));
 }
 
-/// The place of the transaction after which a page starts.
-Result<storage::TransactionPlace, RpcError> place_of(const IndexReader& index,
+/// The location of the transaction after which a page starts.
+Result<storage::TransactionLocation, RpcError> location_of(const IndexReader& index,
                                                      const TransactionId& after) {
-    if (const auto place = index.find(after)) return *place;
+    if (const auto location = index.find(after)) return *location;
     return fail(ErrorCode::invalid_address_or_key,
                 "parameter 'after': this transaction is no longer on the best chain; start again "
                 "without 'after'");
@@ -97,11 +97,11 @@ Result<json::object, RpcError> history_in_json(net::RunningNode& node, const Pub
                                                const std::optional<TransactionId>& after) {
     const auto index = index_for(node, count);
     if (!index) return unexpected{index.error()};
-    std::optional<storage::TransactionPlace> before;
+    std::optional<storage::TransactionLocation> before;
     if (after) {
-        const auto place = place_of(*index, *after);
-        if (!place) return unexpected{place.error()};
-        before = *place;
+        const auto location = location_of(*index, *after);
+        if (!location) return unexpected{location.error()};
+        before = *location;
     }
     std::vector<HistoryLine> lines = index->history(owner, count + std::size_t{1}, before);
     const bool has_more = remove_surplus(lines, count);
@@ -120,9 +120,9 @@ Result<json::object, RpcError> coins_in_json(net::RunningNode& node, const Publi
     if (!index) return unexpected{index.error()};
     std::optional<std::pair<Height, OutPoint>> last;
     if (after) {
-        const auto place = place_of(*index, after->transaction);
-        if (!place) return unexpected{place.error()};
-        last = {place->height, *after};
+        const auto location = location_of(*index, after->transaction);
+        if (!location) return unexpected{location.error()};
+        last = {location->height, *after};
     }
     std::vector<SpentCoin> coins = index->coins(owner, count + std::size_t{1}, last);
     const bool has_more = remove_surplus(coins, count);

@@ -10,8 +10,8 @@ namespace bezant::rpc {
 
 using SpentCoins = std::span<const SpentCoin>;
 
-/// Divides the coins that a block spent among its payments: calls `function(place, transaction,
-/// coins)` for each, where `place` is its position in the block. The block must have been loaded.
+/// Divides the coins that a block spent among its payments: calls `function(position, transaction,
+/// coins)` for each, with its position in the block. The block must have been loaded.
 /// Does nothing for a block that is not on the best chain.
 template <class Function>
 void for_each_payment(net::RunningNode& node, BlockIndex block, const Function& function) {
@@ -19,10 +19,10 @@ void for_each_payment(net::RunningNode& node, BlockIndex block, const Function& 
     if (!spent || block == genesis_index) return;
     SpentCoins rest{*spent};
     const auto body = node.archive().body(block);
-    for (std::size_t place = 1; place < body.size(); ++place) {
+    for (std::size_t position = 1; position < body.size(); ++position) {
         const std::size_t count =
-            node.archive().transactions()[body[place]].transaction.inputs.size();
-        function(place, body[place], rest.first(count));
+            node.archive().transactions()[body[position]].transaction.inputs.size();
+        function(position, body[position], rest.first(count));
         rest = rest.subspan(count);
     }
 }

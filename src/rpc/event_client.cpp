@@ -49,9 +49,9 @@ Result<void, std::string> EventClient::State::open() {
     stream.set_option(websocket::stream_base::decorator([this](websocket::request_type& request) {
         request.set(http::field::authorization, server::basic_authorization(target.cookie));
     }));
-    if (!error) stream.handshake(place_of(target), "/events", error);
+    if (!error) stream.handshake(host_and_port(target), "/events", error);
     if (!error) return {};
-    return unexpected{fmt::format("cannot receive events from the node at {}: {}", place_of(target),
+    return unexpected{fmt::format("cannot receive events from the node at {}: {}", host_and_port(target),
                                   error.message())};
 }
 
@@ -67,7 +67,7 @@ void EventClient::State::handle_read(const beast::error_code& error) {
         is_over = true;
         return hooks.ended(
             fmt::format("the connection for events from the node at {} has ended: {}",
-                        place_of(target), error.message()));
+                        host_and_port(target), error.message()));
     }
     const auto bytes = buffer.cdata();
     const std::string event{static_cast<const char*>(bytes.data()), bytes.size()};

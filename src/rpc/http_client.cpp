@@ -27,7 +27,7 @@ constexpr std::uint64_t received_bytes_max = std::uint64_t{1} << 30U;
 
 }  // namespace
 
-std::string place_of(const CallTarget& target) {
+std::string host_and_port(const CallTarget& target) {
     return fmt::format("{}:{}", target.host, target.port);
 }
 
@@ -66,7 +66,7 @@ Result<HttpClient, std::string> HttpClient::connect(const CallTarget& target, Du
     }
     if (error) {
         return unexpected{
-            fmt::format("cannot reach a node at {}: {}", place_of(target), error.message())};
+            fmt::format("cannot reach a node at {}: {}", host_and_port(target), error.message())};
     }
     state->stream.socket().set_option(Tcp::no_delay(true), error);
     return HttpClient{std::move(state)};
@@ -74,7 +74,7 @@ Result<HttpClient, std::string> HttpClient::connect(const CallTarget& target, Du
 
 Result<CallReply, std::string> HttpClient::post(std::string_view body) {
     http::request<http::string_body> request{http::verb::post, "/", 11};
-    request.set(http::field::host, place_of(state_->target));
+    request.set(http::field::host, host_and_port(state_->target));
     request.set(http::field::authorization, state_->authorization);
     request.set(http::field::content_type, "application/json");
     request.body() = body;
@@ -90,7 +90,7 @@ Result<CallReply, std::string> HttpClient::post(std::string_view body) {
     }
     if (error) {
         return unexpected{fmt::format("the node at {} does not answer: {}",
-                                      place_of(state_->target), error.message())};
+                                      host_and_port(state_->target), error.message())};
     }
     return CallReply{.status = parser.get().result_int(),
                      .body = std::move(parser.get().body()),

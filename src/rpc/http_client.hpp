@@ -19,7 +19,7 @@ struct CallTarget {
 };
 
 /// The host and port as text, such as "127.0.0.1:7332".
-[[nodiscard]] std::string place_of(const CallTarget& target);
+[[nodiscard]] std::string host_and_port(const CallTarget& target);
 
 struct CallReply {
     unsigned status = 0;  ///< the HTTP status code

@@ -28,8 +28,8 @@ Result<storage::IndexReader, RpcError> index_of(net::RunningNode& node) {
 Result<BlockIndex, RpcError> find_confirmed(net::RunningNode& node, const TransactionId& id) {
     const auto index = index_of(node);
     if (!index) return unexpected{index.error()};
-    if (const auto place = index->find(id))
-        return node.participant().chain().block_at(place->height);
+    if (const auto location = index->find(id))
+        return node.participant().chain().block_at(location->height);
     return fail(ErrorCode::invalid_address_or_key,
                 "neither the pool nor the best chain has a transaction with this id");
 }

@@ -37,7 +37,7 @@ template <class Hash>
 /// The bytes of a transaction in hexadecimal digits.
 [[nodiscard]] std::string transaction_in_hex(const Transaction& transaction);
 
-/// A header with its place relative to the best chain. `confirmations` is -1 for a block that is
+/// A header with its position relative to the best chain. `confirmations` is -1 for a block that is
 /// not on it.
 [[nodiscard]] json::object header_in_json(net::RunningNode& node, BlockIndex block);
 

@@ -36,8 +36,8 @@ bool is_array_of_texts(const json::value& value) {
            std::ranges::all_of(*array, [](const json::value& item) { return item.is_string(); });
 }
 
-/// Whether errors may quote arguments. If the method has a secret, a caller could have put it in
-/// the place of another argument.
+/// Whether errors may quote arguments. If the method has a secret, a caller could have put it at
+/// the position of another argument.
 bool may_be_quoted(std::span<const Parameter> parameters) {
     return std::ranges::find(parameters, ParameterType::secret, &Parameter::type) ==
            parameters.end();

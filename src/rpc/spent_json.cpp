@@ -63,8 +63,8 @@ json::object block_with_coins_in_json(net::RunningNode& node, BlockIndex block) 
     json::object object = block_in_json(node, block, Transactions::whole);
     json::array& transactions = object.at("tx").as_array();
     for_each_payment(
-        node, block, [&](std::size_t place, TransactionIndex payment, SpentCoins spent) {
-            add_spent(transactions.at(place).as_object(),
+        node, block, [&](std::size_t position, TransactionIndex payment, SpentCoins spent) {
+            add_spent(transactions.at(position).as_object(),
                       archive.transactions()[payment].transaction, spent, archive.parameters());
         });
     return object;

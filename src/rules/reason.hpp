@@ -60,7 +60,7 @@ inline constexpr std::size_t reason_count =
 [[nodiscard]] std::string_view explanation(Reason reason);
 [[nodiscard]] std::optional<Reason> reason_from_text(std::string_view text);
 
-/// Why a block or transaction is refused: the first broken rule, its place, and what was found.
+/// Why a block or transaction is refused: the first broken rule, its location, and what was found.
 struct Rejection {
     Reason reason{};
     std::string got;

@@ -28,7 +28,7 @@ struct Seat {
     }
 };
 
-/// What acts at a participant's place in the world: an honest participant, or an adversary.
+/// What acts on a participant's machine in the world: an honest participant, or an adversary.
 /// Adversaries are classes of their own, never a flag in honest code.
 class Actor {
 public:
@@ -37,7 +37,7 @@ public:
     Actor& operator=(const Actor&) = delete;
     virtual ~Actor() = default;
 
-    /// Handles an event, like Participant::handle. `now` is the time of the clock at this place.
+    /// Handles an event, like Participant::handle. `now` is the time of its machine's clock.
     virtual void handle(const Event& event, Time now, Effects& effects) = 0;
 
     /// Called at the moment that an attack asked for with AttackControl::poke.

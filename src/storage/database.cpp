@@ -186,10 +186,10 @@ struct Database::Handle {
         rocksdb::ReadOptions chosen = reading();
         chosen.fill_cache = false;
         chosen.total_order_seek = true;
-        const std::unique_ptr<rocksdb::Iterator> place{database->NewIterator(chosen, of(family))};
-        for (place->SeekToFirst(); place->Valid(); place->Next())
-            if (!visit(view(place->key()), view(place->value()))) break;
-        return checked(place->status());
+        const std::unique_ptr<rocksdb::Iterator> cursor{database->NewIterator(chosen, of(family))};
+        for (cursor->SeekToFirst(); cursor->Valid(); cursor->Next())
+            if (!visit(view(cursor->key()), view(cursor->value()))) break;
+        return checked(cursor->status());
     }
 
     /// Returns the status of a read, or an error if any table could not be opened, since its
@@ -342,13 +342,13 @@ void Database::scan_back(Family family, ByteView prefix, ByteView end,
     options.prefix_same_as_start = true;
     const rocksdb::Slice first = slice(prefix);
     options.iterate_lower_bound = &first;
-    const std::unique_ptr<rocksdb::Iterator> place{
+    const std::unique_ptr<rocksdb::Iterator> cursor{
         handle_->database->NewIterator(options, handle_->of(family))};
-    place->SeekForPrev(slice(end));
-    if (place->Valid() && place->key() == slice(end)) place->Prev();
-    for (; place->Valid() && place->key().starts_with(first); place->Prev())
-        if (!visit(view(place->key()), view(place->value()))) return;
-    const rocksdb::Status status = handle_->checked(place->status());
+    cursor->SeekForPrev(slice(end));
+    if (cursor->Valid() && cursor->key() == slice(end)) cursor->Prev();
+    for (; cursor->Valid() && cursor->key().starts_with(first); cursor->Prev())
+        if (!visit(view(cursor->key()), view(cursor->value()))) return;
+    const rocksdb::Status status = handle_->checked(cursor->status());
     if (!status.ok()) end_program(handle_->options, handle_->fault(status));
 }
 

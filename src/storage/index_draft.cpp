@@ -29,7 +29,7 @@ void IndexDraft::connect(const ChainStep& step, Database::Batch& batch) {
     const IndexedBlock block = indexed(step);
     for (std::uint32_t position = 0; position < block.ids.size(); ++position) {
         batch.put(Family::transaction_index, block.ids[position].view(),
-                  bytes_of(TransactionPlace{step.height, position}));
+                  bytes_of(TransactionLocation{step.height, position}));
     }
     put_touches(block, step.height, batch);
     for (const SpentCoin& created : block.created) put_coin(batch, created);
@@ -62,9 +62,9 @@ void IndexDraft::put_touches(const IndexedBlock& block, Height height, Database:
 }
 
 AddressEntry& IndexDraft::last(const PublicKeyHash& owner) {
-    const auto place = last_.lower_bound(owner);
-    if (place != last_.end() && place->first == owner) return place->second;
-    return last_.emplace_hint(place, owner, reader_.last_below(owner, *first_))->second;
+    const auto found = last_.lower_bound(owner);
+    if (found != last_.end() && found->first == owner) return found->second;
+    return last_.emplace_hint(found, owner, reader_.last_below(owner, *first_))->second;
 }
 
 void IndexDraft::move_to(const BlockHash& tip, Database::Batch& batch) {

@@ -31,13 +31,13 @@ std::optional<BlockHash> IndexReader::tip() const {
     return read(database_, Family::transaction_index, index_tip_key(), decode_hash);
 }
 
-std::optional<TransactionPlace> IndexReader::find(const TransactionId& id) const {
-    return read(database_, Family::transaction_index, id.view(), decode_transaction_place);
+std::optional<TransactionLocation> IndexReader::find(const TransactionId& id) const {
+    return read(database_, Family::transaction_index, id.view(), decode_transaction_location);
 }
 
 std::optional<AddressEntry> IndexReader::entry(const PublicKeyHash& owner,
-                                               const TransactionPlace& place) const {
-    return read(database_, Family::address_index, history_key(owner, place), decode_address_entry);
+                                               const TransactionLocation& location) const {
+    return read(database_, Family::address_index, history_key(owner, location), decode_address_entry);
 }
 
 AddressEntry IndexReader::last(const PublicKeyHash& owner) const {
@@ -59,13 +59,13 @@ AddressEntry IndexReader::last_before(const PublicKeyHash& owner, const Bytes& e
 }
 
 std::vector<HistoryLine> IndexReader::history(const PublicKeyHash& owner, std::size_t count,
-                                              const std::optional<TransactionPlace>& before) const {
+                                              const std::optional<TransactionLocation>& before) const {
     const Bytes prefix = history_prefix(owner);
     const Bytes end = before ? history_key(owner, *before) : end_of(prefix);
     std::vector<HistoryLine> lines;
     if (count == 0) return lines;
     database_.scan_back(Family::address_index, prefix, end, [&](ByteView key, ByteView value) {
-        lines.push_back({.place = intact(database_, place_from_key(key)),
+        lines.push_back({.location = intact(database_, location_from_key(key)),
                          .entry = intact(database_, whole(value, decode_address_entry))});
         return lines.size() < count;
     });

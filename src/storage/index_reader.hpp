@@ -11,7 +11,7 @@ namespace bezant::storage {
 
 /// An entry of an address's history, with the position of its transaction.
 struct HistoryLine {
-    TransactionPlace place;
+    TransactionLocation location;
     AddressEntry entry;
 
     friend bool operator==(const HistoryLine&, const HistoryLine&) = default;
@@ -27,11 +27,11 @@ public:
     [[nodiscard]] std::optional<BlockHash> tip() const;
 
     /// Returns the position of a transaction if it is on the chain.
-    [[nodiscard]] std::optional<TransactionPlace> find(const TransactionId& id) const;
+    [[nodiscard]] std::optional<TransactionLocation> find(const TransactionId& id) const;
 
     /// Returns the entry that this transaction made for the address.
     [[nodiscard]] std::optional<AddressEntry> entry(const PublicKeyHash& owner,
-                                                    const TransactionPlace& place) const;
+                                                    const TransactionLocation& location) const;
     /// Returns the address's last entry, which has its balance. All amounts are zero if there is
     /// none.
     [[nodiscard]] AddressEntry last(const PublicKeyHash& owner) const;
@@ -42,7 +42,7 @@ public:
     /// transaction.
     [[nodiscard]] std::vector<HistoryLine> history(
         const PublicKeyHash& owner, std::size_t count,
-        const std::optional<TransactionPlace>& before = {}) const;
+        const std::optional<TransactionLocation>& before = {}) const;
 
     /// Returns up to `count` unspent coins, those of the highest block first. With `after`, only
     /// coins that follow this one in that order; its height is that of the block that created it.

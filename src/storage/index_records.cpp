@@ -38,10 +38,10 @@ Bytes history_end(const PublicKeyHash& owner, Height height) {
     return key;
 }
 
-Bytes history_key(const PublicKeyHash& owner, const TransactionPlace& place) {
-    Bytes key = history_end(owner, place.height);
+Bytes history_key(const PublicKeyHash& owner, const TransactionLocation& location) {
+    Bytes key = history_end(owner, location.height);
     Encoder out{key};
-    put_big_endian(out, place.position);
+    put_big_endian(out, location.position);
     return key;
 }
 
@@ -59,14 +59,14 @@ Bytes end_of(Bytes prefix) {
     return prefix;
 }
 
-Result<TransactionPlace, DecodeError> place_from_key(ByteView key) {
+Result<TransactionLocation, DecodeError> location_from_key(ByteView key) {
     Decoder in{key};
     skip_prefix(in, Kind::history);
-    TransactionPlace place;
-    place.height = Height{read_big_endian(in, "height")};
-    place.position = read_big_endian(in, "position");
+    TransactionLocation location;
+    location.height = Height{read_big_endian(in, "height")};
+    location.position = read_big_endian(in, "position");
     if (const auto end = in.finish(); !end) return unexpected{end.error()};
-    return place;
+    return location;
 }
 
 Result<std::pair<Height, OutPoint>, DecodeError> coin_from_key(ByteView key) {
@@ -80,16 +80,16 @@ Result<std::pair<Height, OutPoint>, DecodeError> coin_from_key(ByteView key) {
     return std::pair{height, outpoint};
 }
 
-void encode(Encoder& out, const TransactionPlace& place) {
-    out.u32(place.height.value);
-    out.u32(place.position);
+void encode(Encoder& out, const TransactionLocation& location) {
+    out.u32(location.height.value);
+    out.u32(location.position);
 }
 
-TransactionPlace decode_transaction_place(Decoder& in) {
-    TransactionPlace place;
-    place.height = Height{in.u32("height")};
-    place.position = in.u32("position");
-    return place;
+TransactionLocation decode_transaction_location(Decoder& in) {
+    TransactionLocation location;
+    location.height = Height{in.u32("height")};
+    location.position = in.u32("position");
+    return location;
 }
 
 void encode(Encoder& out, const AddressEntry& entry) {

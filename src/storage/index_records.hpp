@@ -14,12 +14,12 @@ namespace bezant::storage {
 
 // The records of the index, as docs/formats.md, "Index records", specifies them.
 
-/// The position of a transaction on the indexed chain.
-struct TransactionPlace {
+/// The location of a transaction on the indexed chain.
+struct TransactionLocation {
     Height height;
     std::uint32_t position = 0;  ///< in its block
 
-    friend auto operator<=>(const TransactionPlace&, const TransactionPlace&) = default;
+    friend auto operator<=>(const TransactionLocation&, const TransactionLocation&) = default;
 };
 
 /// The effect of one transaction on one address, and the state after it.
@@ -49,7 +49,7 @@ struct AddressCoin {
 [[nodiscard]] Bytes coins_prefix(const PublicKeyHash& owner);
 /// Returns keys of the history, which sort by time. `history_end` comes before all keys of its
 /// height.
-[[nodiscard]] Bytes history_key(const PublicKeyHash& owner, const TransactionPlace& place);
+[[nodiscard]] Bytes history_key(const PublicKeyHash& owner, const TransactionLocation& location);
 [[nodiscard]] Bytes history_end(const PublicKeyHash& owner, Height height);
 [[nodiscard]] Bytes address_coin_key(const PublicKeyHash& owner, Height height,
                                      const OutPoint& outpoint);
@@ -57,13 +57,13 @@ struct AddressCoin {
 [[nodiscard]] Bytes end_of(Bytes prefix);
 
 /// Reads what a key contains besides the address.
-[[nodiscard]] Result<TransactionPlace, DecodeError> place_from_key(ByteView key);
+[[nodiscard]] Result<TransactionLocation, DecodeError> location_from_key(ByteView key);
 [[nodiscard]] Result<std::pair<Height, OutPoint>, DecodeError> coin_from_key(ByteView key);
 
-void encode(Encoder& out, const TransactionPlace& place);
+void encode(Encoder& out, const TransactionLocation& location);
 void encode(Encoder& out, const AddressEntry& entry);
 void encode(Encoder& out, const AddressCoin& coin);
-[[nodiscard]] TransactionPlace decode_transaction_place(Decoder& in);
+[[nodiscard]] TransactionLocation decode_transaction_location(Decoder& in);
 [[nodiscard]] AddressEntry decode_address_entry(Decoder& in);
 [[nodiscard]] AddressCoin decode_address_coin(Decoder& in);
 

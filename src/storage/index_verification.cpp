@@ -27,7 +27,7 @@ public:
         if (!spent)
             return unexpected{fault(hash, height, "block", "it spends a coin that does not exist")};
         const IndexedBlock made = indexed(step_to(*block, hash, height, *spent));
-        if (const auto wrong = wrong_place(made, height))
+        if (const auto wrong = wrong_location(made, height))
             return unexpected{fault(hash, height, "transaction index", "it " + *wrong)};
         if (const auto wrong = wrong_entry(made, height))
             return unexpected{fault(hash, height, "address index", "it " + *wrong)};
@@ -90,11 +90,11 @@ private:
         return spent;
     }
 
-    [[nodiscard]] std::optional<std::string> wrong_place(const IndexedBlock& block, Height height) {
+    [[nodiscard]] std::optional<std::string> wrong_location(const IndexedBlock& block, Height height) {
         transactions_ += block.ids.size();
         for (std::uint32_t position = 0; position < block.ids.size(); ++position) {
             const TransactionId& id = block.ids[position];
-            if (reader_.find(id) == TransactionPlace{height, position}) continue;
+            if (reader_.find(id) == TransactionLocation{height, position}) continue;
             return "has no or a wrong position for transaction " + to_hex_reversed(id.view());
         }
         return std::nullopt;

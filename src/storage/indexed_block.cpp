@@ -18,13 +18,13 @@ void add(Amount& sum, Amount amount) {
 
 /// Merges the touches of one transaction and one owner into one.
 void merge(std::vector<AddressTouch>& touches) {
-    const auto place = [](const AddressTouch& touch) {
+    const auto key_of = [](const AddressTouch& touch) {
         return std::tie(touch.owner, touch.position);
     };
-    std::ranges::sort(touches, {}, place);
+    std::ranges::sort(touches, {}, key_of);
     std::size_t kept = 0;
     for (const AddressTouch& touch : touches) {
-        if (kept != 0 && place(touches[kept - 1]) == place(touch)) {
+        if (kept != 0 && key_of(touches[kept - 1]) == key_of(touch)) {
             add(touches[kept - 1].received, touch.received);
             add(touches[kept - 1].spent, touch.spent);
         } else {

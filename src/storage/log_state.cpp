@@ -21,7 +21,7 @@ namespace {
 
 constexpr std::size_t block_bytes = 32'768;
 constexpr std::size_t head_bytes = 7;
-constexpr std::size_t kind_place = 6;
+constexpr std::size_t kind_position = 6;
 constexpr std::size_t empty_write_bytes = 12;  // a sequence number and a count
 constexpr Byte whole_write = 1;
 constexpr Byte first_of_write = 2;
@@ -39,13 +39,13 @@ std::uint32_t checksum_of(ByteView kind_and_content) {
 /// checksum.
 bool matches_checksum(ByteView record, std::size_t content_bytes) {
     const std::uint32_t expected = Decoder{record}.u32("checksum");
-    return checksum_of(record.subspan(kind_place, 1 + content_bytes)) == expected;
+    return checksum_of(record.subspan(kind_position, 1 + content_bytes)) == expected;
 }
 
 /// Returns the length of the record at the start of these bytes, or nothing if it is invalid.
 std::optional<std::size_t> valid_record(ByteView rest) {
     if (rest.size() < head_bytes) return std::nullopt;
-    const Byte kind = rest[kind_place];
+    const Byte kind = rest[kind_position];
     const std::size_t content = rest[4] + (std::size_t{rest[5]} << 8U);
     // A write begins with an empty record if its block has room only for a head.
     const bool may_be_empty = kind == first_of_write && rest.size() == head_bytes;
@@ -56,11 +56,11 @@ std::optional<std::size_t> valid_record(ByteView rest) {
 }
 
 bool begins_write(ByteView record) {
-    return record[kind_place] == whole_write || record[kind_place] == first_of_write;
+    return record[kind_position] == whole_write || record[kind_position] == first_of_write;
 }
 
 bool ends_write(ByteView record) {
-    return record[kind_place] == whole_write || record[kind_place] == last_of_write;
+    return record[kind_position] == whole_write || record[kind_position] == last_of_write;
 }
 
 /// Checks a log block by block.

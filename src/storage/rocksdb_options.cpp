@@ -94,7 +94,7 @@ rocksdb::ColumnFamilyOptions family_options(Family family, const DatabaseOptions
     if (family == Family::coins || family == Family::address_index)
         options.memtable_prefix_bloom_size_ratio =
             memory_filter_share * buffer_share(options, chosen);
-    // Coins are written in order (CoinChanges), so the search for a coin's place begins at that of
+    // Coins are written in order (CoinChanges), so the search for a coin begins at that of
     // the last one. All keys have the empty prefix, and so share one hint.
     if (family == Family::coins)
         options.memtable_insert_with_hint_prefix_extractor.reset(

@@ -9,9 +9,9 @@ namespace bezant::storage {
 
 namespace {
 
-/// A coin that a block spent, and the position of the transaction that created it.
+/// A coin that a block spent, and the location of the transaction that created it.
 struct Source {
-    TransactionPlace place;
+    TransactionLocation location;
     OutPoint outpoint;
     std::size_t order = 0;  ///< position among the coins that the block spent
 };
@@ -28,23 +28,23 @@ std::vector<Source> sources_of(StoredLedger& ledger, const Block& block) {
     for (const Transaction& transaction : block.transactions) {
         if (transaction.is_coinbase()) continue;
         for (const Input& input : transaction.inputs) {
-            const auto place = index.find(input.previous.transaction);
-            if (!place) ledger.database().fail("the index lacks a transaction of its chain");
-            sources.push_back({*place, input.previous, sources.size()});
+            const auto location = index.find(input.previous.transaction);
+            if (!location) ledger.database().fail("the index lacks a transaction of its chain");
+            sources.push_back({*location, input.previous, sources.size()});
         }
     }
     return sources;
 }
 
 Coin coin_in(StoredLedger& ledger, const Block& block, const Source& source) {
-    const auto& [place, outpoint, order] = source;
-    if (place.position >= block.transactions.size() ||
-        outpoint.index >= block.transactions[place.position].outputs.size())
+    const auto& [location, outpoint, order] = source;
+    if (location.position >= block.transactions.size() ||
+        outpoint.index >= block.transactions[location.position].outputs.size())
         ledger.database().fail("the index refers to a transaction that does not exist");
-    const Transaction& transaction = block.transactions[place.position];
+    const Transaction& transaction = block.transactions[location.position];
     return {.output = transaction.outputs[outpoint.index],
-            .height = place.height,
-            .coinbase = transaction.is_coinbase() && place.height > Height{}};
+            .height = location.height,
+            .coinbase = transaction.is_coinbase() && location.height > Height{}};
 }
 
 }  // namespace
@@ -65,13 +65,13 @@ StoredBlock read_abandoned_block(StoredLedger& ledger, const Archive& archive, B
                      .block = body_of(ledger, blocks[block].hash),
                      .spent = {}};
     std::vector<Source> sources = sources_of(ledger, read.block);
-    std::ranges::sort(sources, {}, &Source::place);
+    std::ranges::sort(sources, {}, &Source::location);
     read.spent.resize(sources.size());
     Block creator;
     std::optional<Height> height;
     for (const Source& source : sources) {
-        if (height != source.place.height) {
-            height = source.place.height;
+        if (height != source.location.height) {
+            height = source.location.height;
             creator = body_of(ledger, blocks[blocks.ancestor(block, *height)].hash);
         }
         read.spent[source.order] = {source.outpoint, coin_in(ledger, creator, source)};

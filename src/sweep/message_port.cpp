@@ -35,11 +35,11 @@ bool is_started_by_mpirun() {
 }
 
 Result<std::unique_ptr<MessagePort>, std::string> open_message_port() {
-    for (const std::filesystem::path& place : library_paths()) {
+    for (const std::filesystem::path& path : library_paths()) {
         std::error_code ignored;
-        if (!std::filesystem::exists(place, ignored)) continue;
+        if (!std::filesystem::exists(path, ignored)) continue;
         // The symbols must be global, because parts of Open MPI that are loaded later need them.
-        void* library = dlopen(place.c_str(), RTLD_NOW | RTLD_GLOBAL);
+        void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
         void* symbol = library == nullptr ? nullptr : dlsym(library, open_message_port_name);
         if (symbol == nullptr) return unexpected(std::string{dlerror()});
         auto port = std::unique_ptr<MessagePort>{reinterpret_cast<OpenMessagePort*>(symbol)()};

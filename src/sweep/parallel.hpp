@@ -24,14 +24,14 @@ void on_threads(unsigned threads, const std::function<void(unsigned)>& body);
 template <class Work>
 [[nodiscard]] auto parallel_map(std::size_t count, unsigned threads, const Work& work)
     -> std::vector<std::invoke_result_t<const Work&, std::size_t>> {
-    std::vector<std::optional<std::invoke_result_t<const Work&, std::size_t>>> places(count);
+    std::vector<std::optional<std::invoke_result_t<const Work&, std::size_t>>> slots(count);
     std::atomic<std::size_t> next = 0;
     on_threads(threads, [&](unsigned) {
-        for (std::size_t i = next++; i < count; i = next++) places[i].emplace(work(i));
+        for (std::size_t i = next++; i < count; i = next++) slots[i].emplace(work(i));
     });
     std::vector<std::invoke_result_t<const Work&, std::size_t>> results;
     results.reserve(count);
-    for (auto& place : places) results.push_back(*std::move(place));
+    for (auto& slot : slots) results.push_back(*std::move(slot));
     return results;
 }
 

@@ -17,7 +17,7 @@ namespace {
 
 using sim::ScenarioError;
 
-/// One key of the plan: checks its values, and makes errors that name its place.
+/// One key of the plan: checks its values, and makes errors that name its location.
 class Item {
 public:
     Item(const KeyNode& item, std::string_view source) : item_(item), source_(source) {}
@@ -125,13 +125,13 @@ Result<Range, ScenarioError> range_of(const Item& item, const Quantity& quantity
                                       const toml::table& table) {
     const std::string advice = "write { from = LOWEST, to = HIGHEST, step = STEP }";
     Range range;
-    for (const auto& [name, place] :
+    for (const auto& [name, field] :
          {std::pair{"from", &range.from}, {"to", &range.to}, {"step", &range.step}}) {
         const toml::node* node = table.get(name);
         if (node == nullptr) return item.error(fmt::format("the range has no '{}'", name), advice);
         const auto units = quantity.read(*node);
         if (!units) return item.bad_value(units.error());
-        *place = *units;
+        *field = *units;
     }
     if (table.size() != 3) return item.error("the range has an unknown key", advice);
     if (range.from > range.to || range.step <= 0)

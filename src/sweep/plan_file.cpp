@@ -240,13 +240,13 @@ private:
             }
             const auto value = cell_value_of(item, source_);
             if (!value) return unexpected(value.error());
-            const auto place = std::ranges::find(axis->values, *value);
-            if (place == axis->values.end()) {
+            const auto found = std::ranges::find(axis->values, *value);
+            if (found == axis->values.end()) {
                 return error(*item.node,
                              fmt::format("no cell has {} = {}", item.key, value->written),
                              "name one of its values in [grid]");
             }
-            set_baseline(axis - grid_.begin(), place - axis->values.begin());
+            set_baseline(axis - grid_.begin(), found - axis->values.begin());
         }
         return {};
     }

@@ -91,8 +91,8 @@ void add_theory(report::Chart& chart, const Plan& plan, const Results& results, 
     const auto theory =
         std::ranges::find(results.measures, theory_of(chart.name), &KnownMeasure::name);
     if (theory == results.measures.end()) return;
-    const auto place = static_cast<std::size_t>(theory - results.measures.begin());
-    for (report::ChartSeries& line : lines_of(plan, results.estimates[place], axis)) {
+    const auto index = static_cast<std::size_t>(theory - results.measures.begin());
+    for (report::ChartSeries& line : lines_of(plan, results.estimates[index], axis)) {
         line.name = chart.series.size() == 1 ? "theory" : "theory for " + line.name;
         line.mark = report::ChartSeries::Mark::line;
         line.is_theory = true;

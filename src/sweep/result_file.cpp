@@ -139,13 +139,13 @@ void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {
 void ResultFile::create(const SweepIdentity& identity) {
     database_.run(tables);
     std::string columns = "cell INTEGER PRIMARY KEY";
-    std::string places = "?";
+    std::string placeholders = "?";
     for (const std::string& key : plan_->keys) {
         columns += ", " + quoted_name(key);
-        places += ", ?";
+        placeholders += ", ?";
     }
     database_.run(fmt::format("CREATE TABLE cells ({})", columns));
-    auto add_cell = database_.prepare(fmt::format("INSERT INTO cells VALUES ({})", places));
+    auto add_cell = database_.prepare(fmt::format("INSERT INTO cells VALUES ({})", placeholders));
     for (std::size_t cell = 0; cell < plan_->cells.size(); ++cell) {
         add_cell.bind(static_cast<std::int64_t>(cell));
         for (const KeyValue& value : plan_->cells[cell])

@@ -87,11 +87,11 @@ Result<StoredResults, Problem> results_in(Database& database, const std::string&
 
 }  // namespace
 
-Result<StoredResults, SweepFailure> read_results(const std::string& place) {
+Result<StoredResults, SweepFailure> read_results(const std::string& location) {
     std::error_code ignored;
-    const bool is_folder = std::filesystem::is_directory(place, ignored);
+    const bool is_folder = std::filesystem::is_directory(location, ignored);
     const std::string path =
-        is_folder ? (std::filesystem::path{place} / "results.sqlite").string() : place;
+        is_folder ? (std::filesystem::path{location} / "results.sqlite").string() : location;
     if (!std::filesystem::is_regular_file(path, ignored)) {
         return unexpected(SweepFailure{
             SweepFault::input,

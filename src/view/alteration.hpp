@@ -19,7 +19,7 @@ enum class Effort : std::uint8_t {
 /// Another amount for one output of a payment in a block.
 struct Alteration {
     BlockIndex block;
-    std::size_t transaction = 0;  ///< its place in the block
+    std::size_t transaction = 0;  ///< its position in the block
     std::size_t output = 0;
     Amount amount;
     Effort effort = Effort::payment;

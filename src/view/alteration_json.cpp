@@ -74,16 +74,16 @@ Result<std::string, Problem> alter_in(const SimulatedRun& run, const AlterationR
     if (!archive.blocks().is_ancestor(block, tip))
         return refused("this block is not on the best chain", "choose one that is");
     const auto body = archive.body(block);
-    const auto place = request.payment < payments.size()
+    const auto found = request.payment < payments.size()
                            ? std::ranges::find(body, payments[request.payment])
                            : body.end();
-    if (place == body.end())
+    if (found == body.end())
         return refused("the block has no such payment", "choose one of its payments");
-    if (request.output >= archive.transactions()[*place].transaction.outputs.size())
+    if (request.output >= archive.transactions()[*found].transaction.outputs.size())
         return refused("the payment has no such output", "choose one of its outputs");
     const AlteredChain chain = alter(archive, tip,
                                      {.block = block,
-                                      .transaction = static_cast<std::size_t>(place - body.begin()),
+                                      .transaction = static_cast<std::size_t>(found - body.begin()),
                                       .output = request.output,
                                       .amount = request.amount,
                                       .effort = request.effort});

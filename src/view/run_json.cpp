@@ -18,7 +18,7 @@ namespace {
 json::array participants_of(const sim::ObservedWorld& world, const sim::Graph& graph,
                             const report::People& people) {
     const sim::Scenario& scenario = world.scenario();
-    const auto places = report::network_places(graph);
+    const auto positions = report::network_positions(graph);
     const auto rates = sim::hash_rates(scenario);
     double all = 0;
     for (const sim::HashRate& rate : rates) all += static_cast<double>(rate.per_million_seconds);
@@ -27,8 +27,8 @@ json::array participants_of(const sim::ObservedWorld& world, const sim::Graph& g
         const auto rate = static_cast<double>(rates[who].per_million_seconds);
         participants.push_back(json::object{
             {"name", people.name(who)},
-            {"x", places[who].x},
-            {"y", places[who].y},
+            {"x", positions[who].x},
+            {"y", positions[who].y},
             {"hashShare", all > 0 ? rate / all : 0},
             {"isAttacker",
              scenario.attack.kind != sim::AttackKind::none && scenario.attack.attacker == who}});

@@ -70,9 +70,9 @@ asio::awaitable<Reply> RunProcess::ask(std::string_view target, std::string_view
         const Problem busy{"this run is busy with other requests", "try again later"};
         co_return failure_reply(503, busy);
     }
-    const std::size_t place = requests_++;
+    const std::size_t turn = requests_++;
     asio::steady_timer timer{co_await asio::this_coro::executor};
-    while (replies_ < place) {
+    while (replies_ < turn) {
         timer.expires_after(turn_interval);
         co_await timer.async_wait(server::as_result);
     }

@@ -34,18 +34,18 @@ std::size_t most_resident_bytes() {
 }
 
 // A worker handles no signal, so these two fail only if the server is gone.
-void receive_or_exit(int socket, void* place, std::size_t bytes) {
+void receive_or_exit(int socket, void* buffer, std::size_t bytes) {
     for (std::size_t done = 0; done < bytes;) {
-        const ssize_t count = recv(socket, static_cast<char*>(place) + done, bytes - done, 0);
+        const ssize_t count = recv(socket, static_cast<char*>(buffer) + done, bytes - done, 0);
         if (count <= 0) std::_Exit(0);
         done += static_cast<std::size_t>(count);
     }
 }
 
-void send_or_exit(int socket, const void* place, std::size_t bytes) {
+void send_or_exit(int socket, const void* buffer, std::size_t bytes) {
     for (std::size_t done = 0; done < bytes;) {
         const ssize_t count =
-            send(socket, static_cast<const char*>(place) + done, bytes - done, MSG_NOSIGNAL);
+            send(socket, static_cast<const char*>(buffer) + done, bytes - done, MSG_NOSIGNAL);
         if (count <= 0) std::_Exit(0);
         done += static_cast<std::size_t>(count);
     }

@@ -62,22 +62,22 @@ private:
 
 /// Returns positions in random order, one at a time. It performs the steps of a Fisher-Yates
 /// shuffle but stores only the items that moved.
-class RandomPlaces {
+class RandomPositions {
 public:
-    RandomPlaces(std::size_t count, Random& random) : count_(count), random_(random) {}
+    RandomPositions(std::size_t count, Random& random) : count_(count), random_(random) {}
 
     /// Returns the next position. There must be one left.
     std::size_t next() {
         const std::size_t drawn = drawn_ + random_.below(count_ - drawn_);
-        const std::size_t place = at(drawn);
+        const std::size_t position = at(drawn);
         moved_[drawn] = at(drawn_++);
-        return place;
+        return position;
     }
 
 private:
-    [[nodiscard]] std::size_t at(std::size_t place) const {
-        const auto found = moved_.find(place);
-        return found == moved_.end() ? place : found->second;
+    [[nodiscard]] std::size_t at(std::size_t position) const {
+        const auto found = moved_.find(position);
+        return found == moved_.end() ? position : found->second;
     }
 
     std::size_t count_;
@@ -147,12 +147,12 @@ std::optional<CoinChoice> Chooser::without_change() const {
     std::vector<std::uint64_t> values;
     for (auto coin = coins_.from(first); values.size() < last - first; ++coin)
         values.push_back(coin->output.amount.value - needed_each);
-    const auto places = least_sum_within(values, {low, high, small_count_max});
-    if (!places) return std::nullopt;
+    const auto positions = least_sum_within(values, {low, high, small_count_max});
+    if (!positions) return std::nullopt;
     std::vector<SpentCoin> coins;
     Amount sum;
-    for (const std::size_t place : *places) {
-        coins.push_back(coins_[first + place]);
+    for (const std::size_t position : *positions) {
+        coins.push_back(coins_[first + position]);
         add(sum, coins.back().output.amount);
     }
     auto choice = choice_of(std::move(coins), sum, {});
@@ -160,11 +160,11 @@ std::optional<CoinChoice> Chooser::without_change() const {
 }
 
 std::optional<CoinChoice> Chooser::at_random() {
-    RandomPlaces places{worthwhile_, random_};
+    RandomPositions positions{worthwhile_, random_};
     std::vector<SpentCoin> drawn;
     Amount sum;
     while (drawn.size() < worthwhile_ && prices_.fits(drawn.size() + 1, 1)) {
-        drawn.push_back(coins_[places.next()]);
+        drawn.push_back(coins_[positions.next()]);
         add(sum, drawn.back().output.amount);
         const Amount change = change_of(drawn.size(), sum);
         if (change == Amount{}) continue;

@@ -26,15 +26,15 @@ public:
     [[nodiscard]] std::size_t size() const { return coins_.size(); }
     /// Returns the value of all coins.
     [[nodiscard]] Amount sum() const { return sum_; }
-    [[nodiscard]] const SpentCoin& operator[](std::size_t place) const {
-        return *coins_.get<ByAmount>().nth(place);
+    [[nodiscard]] const SpentCoin& operator[](std::size_t position) const {
+        return *coins_.get<ByAmount>().nth(position);
     }
     /// Returns how many coins are worth more than this. This is the position of the first that is
     /// not.
     [[nodiscard]] std::size_t count_above(Amount amount) const;
 
     /// Returns an iterator from this position on.
-    [[nodiscard]] auto from(std::size_t place) const { return coins_.get<ByAmount>().nth(place); }
+    [[nodiscard]] auto from(std::size_t position) const { return coins_.get<ByAmount>().nth(position); }
     [[nodiscard]] auto begin() const { return coins_.get<ByAmount>().begin(); }
     [[nodiscard]] auto end() const { return coins_.get<ByAmount>().end(); }
 

@@ -39,7 +39,7 @@ void check_together(std::span<PaymentCheck> checks, const Parameters& parameters
     for (std::size_t i = 0; i < checks.size(); ++i)
         batch.add(i, *checks[i].payment, checks[i].spent);
     DirectVerifier verifier;
-    for (const auto& [place, fee] : batch.verify(verifier)) checks[place].fee = fee;
+    for (const auto& [index, fee] : batch.verify(verifier)) checks[index].fee = fee;
 }
 
 }  // namespace

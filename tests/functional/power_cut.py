@@ -55,16 +55,16 @@ class File:
 
 
 class Written:
-    def __init__(self, place, piece):
-        self.place = place
+    def __init__(self, offset, piece):
+        self.offset = offset
         self.piece = piece
 
     def __call__(self, content):
-        content.extend(bytes(max(0, self.place - len(content))))
-        content[self.place:self.place + len(self.piece)] = self.piece
+        content.extend(bytes(max(0, self.offset - len(content))))
+        content[self.offset:self.offset + len(self.piece)] = self.piece
 
     def torn(self, random):
-        return Written(self.place, self.piece[:random.randint(0, len(self.piece))])
+        return Written(self.offset, self.piece[:random.randint(0, len(self.piece))])
 
 
 class Resized:
@@ -158,23 +158,23 @@ class Disk:
         data = self.journal.read_bytes() if self.journal.exists() else b""
         at = 0
         while at + HEAD.size <= len(data):
-            kind, _, inode, place, first, second = HEAD.unpack_from(data, at)
+            kind, _, inode, offset, first, second = HEAD.unpack_from(data, at)
             begin, at = at + HEAD.size, at + HEAD.size + first + second
             if at <= len(data):
-                yield kind, inode, place, data[begin:begin + first], data[begin + first:at]
+                yield kind, inode, offset, data[begin:begin + first], data[begin + first:at]
 
-    def apply(self, entry, kind, inode, place, first, second, inodes):
+    def apply(self, entry, kind, inode, offset, first, second, inodes):
         if kind == Kind.OPENED:
             inodes[inode] = self.find(first)
         elif kind == Kind.CREATED:
             inodes[inode] = File()
             self.set_names(entry, {first: inodes[inode]})
         elif kind == Kind.WRITTEN:
-            inodes[inode].changes.append((entry, Written(place, first)))
+            inodes[inode].changes.append((entry, Written(offset, first)))
         elif kind == Kind.RESIZED:
-            inodes[inode].changes.append((entry, Resized(place)))
+            inodes[inode].changes.append((entry, Resized(offset)))
         elif kind == Kind.SYNCED:
-            inodes[inode].sync(place)
+            inodes[inode].sync(offset)
         elif kind == Kind.RENAMED:
             self.set_names(entry, {first: None, second: self.find(first)})
         elif kind == Kind.LINKED:

@@ -59,9 +59,9 @@ void note_sync_of(Journal& journal, int file, std::uint64_t inode) {
     if ((flags & O_DSYNC) != 0) journal.note(Kind::synced, inode, journal.entries(), {});
 }
 
-/// `write` gives what the system call gave; `place_of`, once it did, at which byte that began.
-template <class Write, class PlaceOf>
-ssize_t write_and_note(int file, Write write, PlaceOf place_of, std::string_view bytes) {
+/// `write` gives what the system call gave; `offset_of`, once it did, at which byte that began.
+template <class Write, class OffsetOf>
+ssize_t write_and_note(int file, Write write, OffsetOf offset_of, std::string_view bytes) {
     Journal& journal = Journal::of_process();
     auto lock = journal.lock();
     const auto inode = journal.inode_of(file);
@@ -69,13 +69,13 @@ ssize_t write_and_note(int file, Write write, PlaceOf place_of, std::string_view
     if (!inode) lock.unlock();
     const auto count = static_cast<ssize_t>(write());
     if (!inode || count <= 0) return count;
-    const auto place = static_cast<std::uint64_t>(place_of(count));
-    journal.note(Kind::written, *inode, place, bytes.substr(0, static_cast<std::size_t>(count)));
+    const auto offset = static_cast<std::uint64_t>(offset_of(count));
+    journal.note(Kind::written, *inode, offset, bytes.substr(0, static_cast<std::size_t>(count)));
     note_sync_of(journal, file, *inode);
     return count;
 }
 
-/// Where a write at the file's own place began.
+/// Where a write at the file's own offset began.
 auto behind(int file) {
     return [file](ssize_t count) { return lseek(file, 0, SEEK_CUR) - count; };
 }
@@ -192,12 +192,12 @@ ssize_t writev(int file, const iovec* pieces, int count) {
     return write_and_note(
         file, [&] { return syscall(SYS_writev, file, pieces, count); }, behind(file), joined);
 }
-ssize_t pwrite(int file, const void* bytes, std::size_t count, off_t place) {
+ssize_t pwrite(int file, const void* bytes, std::size_t count, off_t offset) {
     return write_and_note(
-        file, [&] { return syscall(SYS_pwrite64, file, bytes, count, place); },
-        [place](ssize_t) { return place; }, text(bytes, count));
+        file, [&] { return syscall(SYS_pwrite64, file, bytes, count, offset); },
+        [offset](ssize_t) { return offset; }, text(bytes, count));
 }
-ssize_t pwrite64(int file, const void* bytes, std::size_t count, off_t place)
+ssize_t pwrite64(int file, const void* bytes, std::size_t count, off_t offset)
     __attribute__((alias("pwrite")));
 
 int ftruncate(int file, off_t size) noexcept { return resize_and_note(file, size); }

@@ -19,7 +19,7 @@ struct Head {
     std::uint32_t kind;
     std::uint32_t reserved;
     std::uint64_t inode;
-    std::uint64_t place;
+    std::uint64_t offset;
     std::uint32_t first_bytes;
     std::uint32_t second_bytes;
 };
@@ -66,12 +66,12 @@ std::optional<std::string> Journal::watched(int directory, const char* path) con
     return std::nullopt;
 }
 
-void Journal::note(Kind kind, std::uint64_t inode, std::uint64_t place, std::string_view first,
+void Journal::note(Kind kind, std::uint64_t inode, std::uint64_t offset, std::string_view first,
                    std::string_view second) {
     const Head head{.kind = static_cast<std::uint32_t>(kind),
                     .reserved = 0,
                     .inode = inode,
-                    .place = place,
+                    .offset = offset,
                     .first_bytes = static_cast<std::uint32_t>(first.size()),
                     .second_bytes = static_cast<std::uint32_t>(second.size())};
     const std::string_view head_bytes{reinterpret_cast<const char*>(&head), sizeof head};

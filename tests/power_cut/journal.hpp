@@ -18,16 +18,16 @@ namespace bezant::test {
 /// An entry is written after what it tells of was done. `lock` is held from before until after, so
 /// at most one deed of a process that is killed is not in its journal.
 ///
-/// Each entry is a head of 32 bytes (kind, nothing, inode, place, length of the first and of the
+/// Each entry is a head of 32 bytes (kind, nothing, inode, offset, length of the first and of the
 /// second text, of 4, 4, 8, 8, 4 and 4 bytes, as this machine writes them), and the two texts.
 class Journal {
 public:
     enum class Kind : std::uint32_t {
         opened,       ///< inode; first: the path of a file or folder that is there
         created,      ///< the same, of a file that is new
-        written,      ///< inode; place: at which byte; first: what
-        resized,      ///< inode; place: how long it is now
-        synced,       ///< inode; place: how many entries there were when it began
+        written,      ///< inode; offset: at which byte; first: what
+        resized,      ///< inode; offset: how long it is now
+        synced,       ///< inode; offset: how many entries there were when it began
         renamed,      ///< first: the old path; second: the new one
         linked,       ///< the same
         removed,      ///< first: the path of a file or folder
@@ -44,7 +44,7 @@ public:
     [[nodiscard]] std::optional<std::string> watched(int directory, const char* path) const;
 
     // Under the lock.
-    void note(Kind kind, std::uint64_t inode, std::uint64_t place, std::string_view first,
+    void note(Kind kind, std::uint64_t inode, std::uint64_t offset, std::string_view first,
               std::string_view second = {});
     /// The file or folder behind a descriptor is one of those that are watched from now on.
     void note_open(Kind kind, int descriptor, std::string_view path);

@@ -83,7 +83,7 @@ inline void seal(Block& block, const Person& miner, const Parameters& parameters
 }
 
 /// The position of a block in the chain.
-struct BlockPlace {
+struct BlockPosition {
     BlockHash previous;
     Height height;  ///< of the block itself
     std::uint32_t time = 0;
@@ -91,17 +91,17 @@ struct BlockPlace {
 };
 
 /// Makes a complete block. Its coinbase pays the subsidy and these fees to the miner.
-inline Block make_block(const BlockPlace& place, const Person& miner,
+inline Block make_block(const BlockPosition& position, const Person& miner,
                         std::vector<Transaction> payments, Amount fees,
                         const Parameters& parameters) {
     Block block;
-    block.header.previous = place.previous;
-    block.header.time = place.time;
-    block.header.target = place.target;
-    const Amount claim{subsidy_at(place.height, parameters).value + fees.value};
+    block.header.previous = position.previous;
+    block.header.time = position.time;
+    block.header.target = position.target;
+    const Amount claim{subsidy_at(position.height, parameters).value + fees.value};
     std::vector<Output> outputs;
     if (claim.value > 0) outputs.push_back({claim, miner.owner});
-    block.transactions.push_back(make_coinbase(place.height, miner, std::move(outputs)));
+    block.transactions.push_back(make_coinbase(position.height, miner, std::move(outputs)));
     for (Transaction& payment : payments) block.transactions.push_back(std::move(payment));
     seal(block, miner, parameters);
     return block;

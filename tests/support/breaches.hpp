@@ -13,14 +13,14 @@ namespace bezant::test::breaches {
 // One case for each rule: a block that breaks only this rule, and that an attacker has mined again
 // to obey all others.
 
-using Place = std::optional<std::uint32_t>;
+using Position = std::optional<std::uint32_t>;
 using Deed = std::function<void(Scene&)>;
 
 struct Breach {
     Reason reason;
     Deed commit_it;
-    Place transaction{};
-    Place input{};
+    Position transaction{};
+    Position input{};
     std::string got{};
     std::string expected{};
 };

@@ -78,7 +78,7 @@ public:
         // Some miners claim less than they may. Sums are right modulo 2^64.
         const std::uint64_t most = subsidy_at(height, parameters_).value + fees;
         const std::uint64_t unclaimed = random_.chance(1, 4) ? random_.below(most + 1) : 0;
-        return add(parent, make_block(place_on(parent), miner(), payments, Amount{fees - unclaimed},
+        return add(parent, make_block(position_on(parent), miner(), payments, Amount{fees - unclaimed},
                                       parameters_));
     }
 
@@ -96,7 +96,7 @@ public:
 
     /// Adds a block whose coinbase claims one unit too much.
     std::size_t grow_overclaiming(std::size_t parent) {
-        return add(parent, make_block(place_on(parent), miner(), {}, Amount{1}, parameters_));
+        return add(parent, make_block(position_on(parent), miner(), {}, Amount{1}, parameters_));
     }
 
     /// Adds a block with a payment that has a wrong signature.
@@ -105,7 +105,7 @@ public:
         CHECK(payment, "there is a coin to spend");
         payment->inputs.front().signature.bytes[0] ^= 1U;
         return add(parent,
-                   make_block(place_on(parent), miner(), {*payment}, Amount{0}, parameters_));
+                   make_block(position_on(parent), miner(), {*payment}, Amount{0}, parameters_));
     }
 
     /// Adds a block whose time is not above the median of its ancestors.
@@ -222,9 +222,9 @@ public:
 
 private:
     std::size_t grow_at(std::size_t parent, std::uint32_t time) {
-        BlockPlace place = place_on(parent);
-        place.time = time;
-        return add(parent, make_block(place, miner(), {}, Amount{0}, parameters_));
+        BlockPosition position = position_on(parent);
+        position.time = time;
+        return add(parent, make_block(position, miner(), {}, Amount{0}, parameters_));
     }
 
     static const Person& owner_of(const Output& coin) {
@@ -251,7 +251,7 @@ private:
 
     const Person& miner() { return random_.pick(people()); }
 
-    BlockPlace place_on(std::size_t parent) {
+    BlockPosition position_on(std::size_t parent) {
         const ParentContext context = context_of(parent);
         const auto time = random_.between(context.median_time_past + 1, context.time + 20);
         return {built_[parent].hash, next(built_[parent].height), static_cast<std::uint32_t>(time),

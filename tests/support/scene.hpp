@@ -118,9 +118,9 @@ private:
                 const std::array spends{coin_of(blocks[5].transactions.front(), 0, alice)};
                 payments.push_back(make_payment(spends, {{bezants(7), carol.owner}}, rules));
             }
-            const BlockPlace place{block_hash(blocks.back().header), Height{at},
+            const BlockPosition position{block_hash(blocks.back().header), Height{at},
                                    now - 10 * (height.value - 1 - at), rules.target_limit};
-            blocks.push_back(make_block(place, miner, std::move(payments), {}, rules));
+            blocks.push_back(make_block(position, miner, std::move(payments), {}, rules));
             if (at != 5) continue;
             blocks.back().transactions.front().outputs = {{bezants(7), alice.owner}};
             seal(blocks.back(), miner, rules);

@@ -61,7 +61,7 @@ struct Evaluation {
     };
 
     /// A digit in each lane: how often to add, and all bits set where to subtract.
-    struct Place {
+    struct LaneDigits {
         std::array<std::uint32_t, lanes> size;
         Row is_negative;
     };
@@ -69,12 +69,12 @@ struct Evaluation {
     /// The digits of a number in each lane, the lowest first.
     template <unsigned bits>
     struct Digits {
-        std::array<Place, digit_count(bits)> places;
+        std::array<LaneDigits, digit_count(bits)> positions;
 
         void set(unsigned lane, std::span<const Byte, 32> bytes) {
-            each_digit<bits>(words_of(bytes), [&](unsigned place, int digit) {
-                places[place].size[lane] = static_cast<std::uint32_t>(std::abs(digit));
-                places[place].is_negative.lane[lane] = digit < 0 ? ~std::uint64_t{0} : 0;
+            each_digit<bits>(words_of(bytes), [&](unsigned position, int digit) {
+                positions[position].size[lane] = static_cast<std::uint32_t>(std::abs(digit));
+                positions[position].is_negative.lane[lane] = digit < 0 ? ~std::uint64_t{0} : 0;
             });
         }
     };
@@ -113,7 +113,7 @@ struct Evaluation {
         }
     }
 
-    /// -(x, y) is (-x, y): y + x and y - x change places, and T changes its sign.
+    /// -(x, y) is (-x, y): y + x and y - x are swapped, and T changes its sign.
     template <std::size_t size>
     BEZANT_KERNEL_INLINE static Addend addend_in(const std::array<Word, size>& words,
                                                  const Row& is_negative) {
@@ -132,7 +132,7 @@ struct Evaluation {
     }
     BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_key(Point& sum,
                                                                const Multiples& multiples,
-                                                               const Place& digits) {
+                                                               const LaneDigits& digits) {
         std::array<const std::uint64_t*, lanes> entries;
         for (unsigned i = 0; i < lanes; ++i)
             entries[i] = multiples[digits.size[i]][i].numbers.data();
@@ -147,7 +147,7 @@ struct Evaluation {
                                      addend_in(Field::template read<16>(entries), is_negative));
     }
     BEZANT_KERNEL_INLINE static void add_base(Point& sum, std::span<const BaseMultiple> multiples,
-                                              const Place& digits) {
+                                              const LaneDigits& digits) {
         std::array<const std::uint64_t*, lanes> entries;
         for (unsigned i = 0; i < lanes; ++i) entries[i] = multiples[digits.size[i]].data();
         add_entries(sum, entries, digits.is_negative);
@@ -195,10 +195,10 @@ struct Evaluation {
         const DigitMultiples<base_digit_bits>& base = base_multiples();
 
         Point sum = neutral_point();
-        for (unsigned place = digit_count(key_digit_bits); place-- > 0;) {
-            if (place + 1 < digit_count(key_digit_bits)) shift_by_digit(sum);
-            if (place % 2 == 0) add_base(sum, base, base_digits.places[place / 2]);
-            add_key(sum, key_multiples, key_digits.places[place]);
+        for (unsigned position = digit_count(key_digit_bits); position-- > 0;) {
+            if (position + 1 < digit_count(key_digit_bits)) shift_by_digit(sum);
+            if (position % 2 == 0) add_base(sum, base, base_digits.positions[position / 2]);
+            add_key(sum, key_multiples, key_digits.positions[position]);
         }
         return {.x = sum.x, .y = sum.y, .z = sum.z, .is_on_curve = is_on_curve};
     }
@@ -207,7 +207,7 @@ struct Evaluation {
     BEZANT_KERNEL_TARGET static Candidate calculate_by_tables(std::span<const Equation> equations) {
         std::array<const KeyMultiples*, lanes> keys;
         Digits<key_digit_bits> key_digits;
-        Digits<place_digit_bits> base_digits;
+        Digits<position_digit_bits> base_digits;
         for (unsigned lane = 0; lane < lanes; ++lane) {
             const Equation& equation = in_lane(equations, lane);
             keys[lane] = equation.multiples;
@@ -216,19 +216,19 @@ struct Evaluation {
         }
         Point sum = neutral_point();
         for (unsigned first = digits_per_row; first-- > 0;) {
-            for (unsigned place = first; place < key_digits.places.size();
-                 place += digits_per_row) {
-                const Place& digits = key_digits.places[place];
+            for (unsigned position = first; position < key_digits.positions.size();
+                 position += digits_per_row) {
+                const LaneDigits& digits = key_digits.positions[position];
                 std::array<const std::uint64_t*, lanes> entries;
                 for (unsigned i = 0; i < lanes; ++i)
-                    entries[i] = keys[i]->rows[place / digits_per_row][digits.size[i]].data();
+                    entries[i] = keys[i]->rows[position / digits_per_row][digits.size[i]].data();
                 add_entries(sum, entries, digits.is_negative);
             }
             if (first > 0) shift_by_digit(sum);
         }
-        const PlaceMultiples& base = base_multiples_by_place();
-        for (unsigned place = 0; place < base.size(); ++place)
-            add_base(sum, base[place], base_digits.places[place]);
+        const PositionMultiples& base = base_multiples_by_position();
+        for (unsigned position = 0; position < base.size(); ++position)
+            add_base(sum, base[position], base_digits.positions[position]);
         return {.x = sum.x, .y = sum.y, .z = sum.z, .is_on_curve = ~Word{}};
     }
 
@@ -299,15 +299,15 @@ struct Evaluation {
         }
     }
 
-    /// Each lane adds the digits at some places, and then the lanes are added.
+    /// Each lane adds the digits at some positions, and then the lanes are added.
     BEZANT_KERNEL_TARGET static Fraction multiply_base(const Scalar& number) {
-        constexpr unsigned places = digit_count(place_digit_bits);
-        std::array<int, (std::size_t{places} + lanes - 1) / lanes * lanes> digits{};
-        each_digit<place_digit_bits>(words_of(number.bytes),
-                                     [&](unsigned place, int digit) { digits[place] = digit; });
+        constexpr unsigned positions = digit_count(position_digit_bits);
+        std::array<int, (std::size_t{positions} + lanes - 1) / lanes * lanes> digits{};
+        each_digit<position_digit_bits>(words_of(number.bytes),
+                                     [&](unsigned position, int digit) { digits[position] = digit; });
         Point sum = neutral_point();
-        for (unsigned first = 0; first < places; first += lanes)
-            add_places(sum, first, std::span{digits}.subspan(first).template first<lanes>());
+        for (unsigned first = 0; first < positions; first += lanes)
+            add_positions(sum, first, std::span{digits}.subspan(first).template first<lanes>());
         for (unsigned distance = lanes / 2; distance > 0; distance /= 2) {
             const Point others{rotated(sum.x, distance), rotated(sum.y, distance),
                                rotated(sum.z, distance), rotated(sum.t, distance)};
@@ -315,14 +315,14 @@ struct Evaluation {
         }
         return {first_lane(sum.x), first_lane(sum.y), first_lane(sum.z)};
     }
-    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_places(
+    BEZANT_KERNEL_TARGET [[gnu::noinline]] static void add_positions(
         Point& sum, unsigned first, std::span<const int, lanes> digits) {
-        const PlaceMultiples& table = base_multiples_by_place();
+        const PositionMultiples& table = base_multiples_by_position();
         std::array<const std::uint64_t*, lanes> entries;
         Row is_negative;
         for (unsigned i = 0; i < lanes; ++i) {
-            const std::size_t place = std::min<std::size_t>(first + i, table.size() - 1);
-            entries[i] = table[place][static_cast<unsigned>(std::abs(digits[i]))].data();
+            const std::size_t position = std::min<std::size_t>(first + i, table.size() - 1);
+            entries[i] = table[position][static_cast<unsigned>(std::abs(digits[i]))].data();
             is_negative.lane[i] = digits[i] < 0 ? ~std::uint64_t{0} : 0;
         }
         add_entries(sum, entries, is_negative);

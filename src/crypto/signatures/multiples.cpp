@@ -72,10 +72,10 @@ void write_rows(ScalarCurve::Point point, unsigned bits, auto& rows) {
     }
 }
 
-std::unique_ptr<const PlaceMultiples> calculate_by_place() {
-    auto places = std::make_unique<PlaceMultiples>();
-    write_rows(base_point(), place_digit_bits, *places);
-    return places;
+std::unique_ptr<const PositionMultiples> calculate_by_position() {
+    auto table = std::make_unique<PositionMultiples>();
+    write_rows(base_point(), position_digit_bits, *table);
+    return table;
 }
 
 }  // namespace
@@ -85,8 +85,8 @@ const DigitMultiples<base_digit_bits>& base_multiples() {
     return *multiples;
 }
 
-const PlaceMultiples& base_multiples_by_place() {
-    static const auto multiples = calculate_by_place();
+const PositionMultiples& base_multiples_by_position() {
+    static const auto multiples = calculate_by_position();
     return *multiples;
 }
 

@@ -20,12 +20,12 @@ using DigitMultiples = std::array<BaseMultiple, (1U << (digit_bits - 1)) + 1>;
 /// a tenth of a millisecond. Thread-safe.
 [[nodiscard]] const DigitMultiples<base_digit_bits>& base_multiples();
 
-/// Multiples of the base point for each digit of a number, at its place. So the point times a
+/// Multiples of the base point for each digit of a number, at its position. So the point times a
 /// number is a sum without doublings. Calculated at the first call, which takes a third of a
 /// millisecond. Thread-safe.
-inline constexpr unsigned place_digit_bits = 5;
-using PlaceMultiples = std::array<DigitMultiples<place_digit_bits>, digit_count(place_digit_bits)>;
-[[nodiscard]] const PlaceMultiples& base_multiples_by_place();
+inline constexpr unsigned position_digit_bits = 5;
+using PositionMultiples = std::array<DigitMultiples<position_digit_bits>, digit_count(position_digit_bits)>;
+[[nodiscard]] const PositionMultiples& base_multiples_by_position();
 
 /// Digits of k that share a row of a key's table. Four make the table a quarter as large as one
 /// does, for 15 doublings.
@@ -37,7 +37,7 @@ inline constexpr unsigned key_row_count =
 
 namespace bezant {
 
-/// Multiples of -A for a key A: a row for each fourth digit of k, at its place. It has 28 KB.
+/// Multiples of -A for a key A: a row for each fourth digit of k, at its position. It has 28 KB.
 struct KeyMultiples {
     PublicKey key;
     alignas(64) std::array<signatures::DigitMultiples<signatures::key_digit_bits>,

@@ -54,8 +54,8 @@ struct Sha512Lanes {
     }
     /// The words stay in place; their names a to h move on by one.
     BEZANT_KERNEL_INLINE void do_round(unsigned round, std::uint64_t constant) {
-        const auto letter = [&](unsigned place) -> Word& {
-            return state[(place + 80 - round) % 8];
+        const auto letter = [&](unsigned index) -> Word& {
+            return state[(index + 80 - round) % 8];
         };
         const Word& a = letter(0);
         const Word& e = letter(4);

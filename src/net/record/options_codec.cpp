@@ -11,7 +11,7 @@ namespace {
 
 /// Maximum sizes of an address book in a record: twice the defaults.
 constexpr std::uint32_t buckets_max = 2'048;
-constexpr std::uint32_t bucket_places_max = 128;
+constexpr std::uint32_t bucket_slots_max = 128;
 constexpr std::int64_t interval_max = seconds(1'000'000'000).microseconds;
 
 void put(Encoder& out, Duration span) { out.u64(static_cast<std::uint64_t>(span.microseconds)); }
@@ -49,9 +49,9 @@ MempoolLimits decode_mempool_limits(Decoder& in) {
 }
 
 void encode(Encoder& out, const AddressBookLimits& limits) {
-    const auto& [new_buckets, tried_buckets, places, new_each, tried_each, collisions] = limits;
+    const auto& [new_buckets, tried_buckets, slots, new_each, tried_each, collisions] = limits;
     for (const std::uint32_t value :
-         {new_buckets, tried_buckets, places, new_each, tried_each, collisions})
+         {new_buckets, tried_buckets, slots, new_each, tried_each, collisions})
         out.u32(value);
 }
 
@@ -59,7 +59,7 @@ AddressBookLimits decode_address_book_limits(Decoder& in) {
     AddressBookLimits limits;
     limits.new_buckets = bounded(in, "new buckets", buckets_max);
     limits.tried_buckets = bounded(in, "tried buckets", buckets_max);
-    limits.bucket_places = bounded(in, "bucket places", bucket_places_max);
+    limits.bucket_places = bounded(in, "bucket places", bucket_slots_max);
     limits.new_buckets_per_source_group = bounded(in, "new buckets per source group", buckets_max);
     limits.tried_buckets_per_group = bounded(in, "tried buckets per group", buckets_max);
     limits.collisions_max = bounded(in, "collisions", buckets_max);
@@ -88,7 +88,7 @@ void encode(Encoder& out, const ParticipantOptions& options) {
     out.u64(inbound);
     put(out, dial);
     put(out, feeler);
-    put_optional(out, advertised, [&](const NetworkAddress& place) { bezant::encode(out, place); });
+    put_optional(out, advertised, [&](const NetworkAddress& value) { bezant::encode(out, value); });
     out.u8(static_cast<std::uint8_t>(realm));
     encode(out, book);
     put(out, address);

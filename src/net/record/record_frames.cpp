@@ -15,7 +15,7 @@ constexpr std::uint32_t format_version = 1;
 constexpr std::size_t head_bytes = Magic::size_bytes + 4;
 constexpr std::size_t length_bytes = 4;
 constexpr const char* damaged_advice =
-    "the file was changed or damaged; everything before this place is good";
+    "the file was changed or damaged; everything before this position is good";
 
 std::string at_byte(std::uint64_t offset) { return " at byte " + std::to_string(offset); }
 

@@ -38,7 +38,7 @@ private:
 ReplayError error_of_record(const Problem& fault) {
     return {.is_of_record = true, .what = fault.what, .advice = fault.advice};
 }
-Problem out_of_place(const Frame& frame) {
+Problem unexpected_frame(const Frame& frame) {
     return {.what = "the record's frame at byte " + std::to_string(frame.offset - 1) +
                     " is of kind " + std::to_string(static_cast<unsigned>(frame.kind)) +
                     ", which is not allowed here",
@@ -165,7 +165,7 @@ void Replay::read_whole(const Frame& frame, Read&& read) {
 
 void Replay::play(const Frame& frame) {
     if (report_.ending == RecordEnding::clean) {
-        report_.damage = out_of_place(frame);
+        report_.damage = unexpected_frame(frame);
         return;
     }
     switch (frame.kind) {
@@ -195,7 +195,7 @@ void Replay::play(const Frame& frame) {
         case FrameKind::outcome:
             break;
     }
-    report_.damage = out_of_place(frame);
+    report_.damage = unexpected_frame(frame);
 }
 
 void Replay::load(Decoder& in) {
@@ -227,7 +227,7 @@ void Replay::play_event(const Frame& frame) {
     participant_->handle(event.event, event.at, *digest_);
     report_.digest = digest_->finish_event(participant_->participant());
     if (expected) return compare(event, *expected);
-    if (next_frame_) report_.damage = out_of_place(*next_frame_);
+    if (next_frame_) report_.damage = unexpected_frame(*next_frame_);
     if (next_fault_) return;
     report_.ending = RecordEnding::in_event;
     report_.lacks_signature = signatures_.lacked;

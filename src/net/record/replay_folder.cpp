@@ -17,7 +17,7 @@ using std::filesystem::path;
 
 StartError folder_error(const std::error_code& failure) {
     return {.what = "cannot make a folder where temporary files go: " + failure.message(),
-            .advice = "choose another place for them with TMPDIR"};
+            .advice = "choose another folder for them with TMPDIR"};
 }
 
 /// RocksDB writes its tables and blobs only once.
@@ -37,7 +37,7 @@ void take_file(const path& from, const path& to, std::error_code& failure) {
 ReplayError store_error(std::string what) {
     return {.is_of_record = true,
             .what = std::move(what),
-            .advice = "copy the folder that was beside the record to this place"};
+            .advice = "copy the folder that was beside the record to this location"};
 }
 
 }  // namespace

@@ -108,9 +108,9 @@ wallet::WalletFile LiveWallet::file() const {
 void LiveWallet::note_issued(const wallet::AccountKeys& keys) {
     bool has_changed = false;
     for (const wallet::KeyBranch branch : wallet::key_branches) {
-        const auto place = static_cast<std::size_t>(branch);
-        has_changed |= keys[place].issued > keyring_.keys()[place].issued;
-        keyring_.note_issued(branch, keys[place].issued);
+        const auto index = static_cast<std::size_t>(branch);
+        has_changed |= keys[index].issued > keyring_.keys()[index].issued;
+        keyring_.note_issued(branch, keys[index].issued);
     }
     if (!has_changed) return;
     [[maybe_unused]] const auto written = write_position();

@@ -284,7 +284,7 @@ private:
     void write_losses();
 
     [[nodiscard]] std::vector<HistoryItem> unconfirmed() const;
-    [[nodiscard]] HistoryItem confirmed(const LedgerPlace& place,
+    [[nodiscard]] HistoryItem confirmed(const LedgerLocation& location,
                                         const WalletPayment& payment) const;
 
     // Choice of coins (live_wallet_choice.cpp).

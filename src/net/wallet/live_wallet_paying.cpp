@@ -99,8 +99,8 @@ Result<wallet::UnsignedPayment, SendFault> LiveWallet::prepare(const SendOrder& 
         const auto change = change_output(choice->change);
         if (!change) return unexpected{change.error()};
         // A random position, so that the order does not reveal which output is change.
-        const auto place = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
-        outputs.insert(outputs.begin() + place, *change);
+        const auto index = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
+        outputs.insert(outputs.begin() + index, *change);
     }
     return wallet::prepare_payment(choice->coins, std::move(outputs), keyring_, file_.genesis);
 }

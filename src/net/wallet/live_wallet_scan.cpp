@@ -102,8 +102,8 @@ Result<void, StorageError> LiveWallet::start_over() {
     Database::Batch batch{ledger_.database()};
     for (const auto& [outpoint, coin] : books_.coins)
         batch.remove(Family::wallet, coin_key(id_, outpoint));
-    for (const auto& [place, payment] : books_.history)
-        batch.remove(Family::wallet, history_key(id_, place));
+    for (const auto& [location, payment] : books_.history)
+        batch.remove(Family::wallet, history_key(id_, location));
     for (const auto& [id, pending] : fresh.pending) {
         if (kept.contains(id)) {
             batch.put(Family::wallet, pending_key(id_, id), storage::bytes_of(pending));

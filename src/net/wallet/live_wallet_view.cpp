@@ -92,12 +92,12 @@ std::vector<HistoryItem> LiveWallet::unconfirmed() const {
     return items;
 }
 
-HistoryItem LiveWallet::confirmed(const LedgerPlace& place, const WalletPayment& payment) const {
+HistoryItem LiveWallet::confirmed(const LedgerLocation& location, const WalletPayment& payment) const {
     return {.payment = payment,
             .status = PaymentStatus::confirmed,
-            .confirmations = next_height().value - place.height.value,
-            .height = place.height,
-            .position = place.position};
+            .confirmations = next_height().value - location.height.value,
+            .height = location.height,
+            .position = location.position};
 }
 
 std::vector<HistoryItem> LiveWallet::history(std::size_t count, std::size_t skip) const {

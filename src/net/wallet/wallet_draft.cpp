@@ -118,7 +118,7 @@ void WalletDraft::confirm(BlockReader& block, std::uint32_t position) {
     for (const SpentCoin& each : block.spent(position))
         if (is_ours(each.coin.output, keyring_)) coins_.emplace_back(each.outpoint, std::nullopt);
     create(block.transaction(position), block.id(position), block.step().height);
-    history_.emplace_back(LedgerPlace{block.step().height, position},
+    history_.emplace_back(LedgerLocation{block.step().height, position},
                           block.meaning(position, keyring_));
 }
 
@@ -140,7 +140,7 @@ void WalletDraft::undo(BlockReader& block, std::uint32_t position) {
             coins_.emplace_back(OutPoint{id, i}, std::nullopt);
     for (const SpentCoin& each : block.spent(position))
         if (is_ours(each.coin.output, keyring_)) coins_.emplace_back(each.outpoint, each.coin);
-    history_.emplace_back(LedgerPlace{block.step().height, position}, std::nullopt);
+    history_.emplace_back(LedgerLocation{block.step().height, position}, std::nullopt);
     if (transaction.is_coinbase()) return;
     pending_[id] = {.payment = block.meaning(position, keyring_),
                     .transaction = transaction,
@@ -186,13 +186,13 @@ void WalletDraft::note_undone_block(BlockReader& block) {
 }
 
 void WalletDraft::set_rival(PendingPayment& pending, const TransactionId& rival, bool stands) {
-    const auto place = std::ranges::lower_bound(pending.rivals, rival);
-    const bool stood = place != pending.rivals.end() && *place == rival;
+    const auto found = std::ranges::lower_bound(pending.rivals, rival);
+    const bool stood = found != pending.rivals.end() && *found == rival;
     if (stood == stands) return;
     if (stands) {
-        pending.rivals.insert(place, rival);
+        pending.rivals.insert(found, rival);
     } else {
-        pending.rivals.erase(place);
+        pending.rivals.erase(found);
     }
     changed_.insert(pending.payment.id);
 }

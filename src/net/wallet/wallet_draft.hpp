@@ -55,7 +55,7 @@ private:
     WalletId wallet_;
     WalletPosition position_;
     Changes<OutPoint, Coin> coins_;
-    Changes<LedgerPlace, WalletPayment> history_;
+    Changes<LedgerLocation, WalletPayment> history_;
     PendingPayments pending_;
     std::set<TransactionId> changed_;  ///< pending payments that are not written yet
     std::set<TransactionId> stored_;   ///< pending payments that are in the store

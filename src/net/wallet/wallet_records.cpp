@@ -30,11 +30,11 @@ Bytes coin_key(const WalletId& wallet, const OutPoint& coin) {
     return key;
 }
 
-Bytes history_key(const WalletId& wallet, const LedgerPlace& place) {
+Bytes history_key(const WalletId& wallet, const LedgerLocation& location) {
     Bytes key = key_of(wallet, WalletRecord::history);
     Encoder out{key};
-    storage::put_big_endian(out, place.height.value);
-    storage::put_big_endian(out, place.position);
+    storage::put_big_endian(out, location.height.value);
+    storage::put_big_endian(out, location.position);
     return key;
 }
 

@@ -20,12 +20,12 @@ namespace bezant::net {
 /// Maximum number of counterparts that are stored for a transaction. The others are only counted.
 inline constexpr std::size_t counterparts_max = 16;
 
-/// A transaction's position on the chain. Later transactions compare greater.
-struct LedgerPlace {
+/// A transaction's location on the chain. Later transactions compare greater.
+struct LedgerLocation {
     Height height;
     std::uint32_t position = 0;  ///< in its block; 0 is the coinbase
 
-    friend auto operator<=>(const LedgerPlace&, const LedgerPlace&) = default;
+    friend auto operator<=>(const LedgerLocation&, const LedgerLocation&) = default;
 };
 
 enum class PaymentKind : std::uint8_t {
@@ -107,7 +107,7 @@ struct KeyedPayment {
 struct WalletBooks {
     WalletPosition position;
     std::map<OutPoint, Coin> coins;  ///< unspent coins after the last block that was read
-    std::map<LedgerPlace, WalletPayment> history;
+    std::map<LedgerLocation, WalletPayment> history;
     std::map<TransactionId, PendingPayment> pending;
 };
 
@@ -118,7 +118,7 @@ using WalletId = PublicKeyHash;
 enum class WalletRecord : std::uint8_t { position, coin, history, pending };
 [[nodiscard]] Bytes position_key(const WalletId& wallet);
 [[nodiscard]] Bytes coin_key(const WalletId& wallet, const OutPoint& coin);
-[[nodiscard]] Bytes history_key(const WalletId& wallet, const LedgerPlace& place);
+[[nodiscard]] Bytes history_key(const WalletId& wallet, const LedgerLocation& location);
 [[nodiscard]] Bytes pending_key(const WalletId& wallet, const TransactionId& payment);
 /// Returns the key of a KeyedPayment. Such records are read when they are needed; `read_record`
 /// does not accept them.

@@ -37,11 +37,11 @@ void refresh(KnownAddress& known, std::uint32_t heard_at, Duration penalty, std:
     if (std::int64_t{known.heard_at} + interval < std::int64_t{moment}) known.heard_at = moment;
 }
 
-/// Whether the word of another source gives the address a further place in the new table. Each one
+/// Whether the word of another source gives the address a further slot in the new table. Each one
 /// is half as likely as the one before.
-bool may_have_another_place(const KnownAddress& known, std::uint32_t heard_at, Random& random) {
+bool may_have_another_slot(const KnownAddress& known, std::uint32_t heard_at, Random& random) {
     if (known.tried || heard_at <= known.heard_at) return false;
-    if (known.new_place_count == new_places_max) return false;
+    if (known.new_place_count == new_slots_max) return false;
     return random.below(std::uint64_t{1} << known.new_place_count) == 0;
 }
 
@@ -64,36 +64,36 @@ bool AddressBook::add(const HeardAddress& heard, const NetworkAddress& source, D
     const std::uint32_t moment = seconds_of(now);
     if (KnownAddress* known = find_entry(heard.address)) {
         refresh(*known, heard.heard_at, penalty, moment);
-        if (!may_have_another_place(*known, heard.heard_at, random)) return false;
-        return take_new_place(*number_of(heard.address), source, moment);
+        if (!may_have_another_slot(*known, heard.heard_at, random)) return false;
+        return take_new_slot(*number_of(heard.address), source, moment);
     }
     const Number number = make_entry(heard.address, source);
     entries_[number].heard_at = earlier(heard.heard_at, penalty);
-    const bool placed = take_new_place(number, source, moment);
-    if (!placed) free_entry(number);
-    return placed;
+    const bool has_slot = take_new_slot(number, source, moment);
+    if (!has_slot) free_entry(number);
+    return has_slot;
 }
 
-bool AddressBook::take_new_place(Number number, const NetworkAddress& source, std::uint32_t now) {
+bool AddressBook::take_new_slot(Number number, const NetworkAddress& source, std::uint32_t now) {
     KnownAddress& known = entries_[number];
-    const std::uint32_t place = buckets_.new_place(known.address, source);
-    const Number holder = new_.at(place);
+    const std::uint32_t slot = buckets_.new_slot(known.address, source);
+    const Number holder = new_.at(slot);
     if (holder == number) return false;
     if (holder != BucketTable::nothing) {
         const bool spares = entries_[holder].new_place_count > 1 && known.new_place_count == 0;
         if (!spares && !is_terrible(entries_[holder], now)) return false;
-        clear_new(place);
+        clear_new(slot);
     }
-    new_.put(place, number);
-    known.add_place(place);
+    new_.put(slot, number);
+    known.add_place(slot);
     return true;
 }
 
-void AddressBook::clear_new(std::uint32_t place) {
-    const Number number = new_.at(place);
+void AddressBook::clear_new(std::uint32_t slot) {
+    const Number number = new_.at(slot);
     if (number == BucketTable::nothing) return;
-    new_.clear(place);
-    entries_[number].remove_place(place);
+    new_.clear(slot);
+    entries_[number].remove_place(slot);
     if (!entries_[number].is_kept()) free_entry(number);
 }
 

@@ -31,19 +31,19 @@ struct AddressRecord {
 };
 
 /// The addresses that a participant knows. The new table holds addresses that others sent; the
-/// tried table holds those that have answered a dial. A keyed hash chooses each address's place in
+/// tried table holds those that have answered a dial. A keyed hash chooses each address's slot in
 /// them (AddressBuckets). So an attacker can neither fill the book from a few network groups, nor
 /// displace a chosen entry. The design is that of Bitcoin Core's addrman, which follows Heilman et
 /// al. 2015, "Eclipse attacks on Bitcoin's peer-to-peer network".
 ///
-/// - An address that others send gets up to new_places_max places in the new table, each further
-/// one being half as likely. It takes a free place, or replaces an address that is terrible, or one
-/// that has other places if it has none itself.
-/// - An address that answers a dial moves to the tried table. If its place there is taken, it waits
-/// until a dial to the address in that place has failed ("test before evict"). An address that has
-/// answered in the last four hours keeps its place.
-/// - An address that loses its place in the tried table returns to the new table. One that loses
-/// its last place in the new table is forgotten.
+/// - An address that others send gets up to new_slots_max slots in the new table, each further
+/// one being half as likely. It takes a free slot, or replaces an address that is terrible, or one
+/// that has other slots if it has none itself.
+/// - An address that answers a dial moves to the tried table. If its slot there is taken, it waits
+/// until a dial to the address in that slot has failed ("test before evict"). An address that has
+/// answered in the last four hours keeps its slot.
+/// - An address that loses its slot in the tried table returns to the new table. One that loses
+/// its last slot in the new table is forgotten.
 ///
 /// A value type: deterministic for the same secret, calls and random numbers. An empty book uses no
 /// heap memory. Nothing depends on the order of the hash table.
@@ -53,7 +53,7 @@ public:
 
     /// Adds what `source` says: that this address was up at `heard.heard_at`. That time is reduced
     /// by `penalty`, unless `source` speaks of its own host. Returns whether the address got a new
-    /// place. Addresses that are not routable in this realm are ignored.
+    /// slot. Addresses that are not routable in this realm are ignored.
     bool add(const HeardAddress& heard, const NetworkAddress& source, Duration penalty, Time now,
              Random& random);
 
@@ -74,10 +74,10 @@ public:
     enum class Among : std::uint8_t { all, only_new };
     [[nodiscard]] std::optional<NetworkAddress> draw(Among among, Time now, Random& random) const;
 
-    /// Draws a tried address whose place another address is waiting for. It must be dialled to find
+    /// Draws a tried address whose slot another address is waiting for. It must be dialled to find
     /// out whether it still answers.
     [[nodiscard]] std::optional<NetworkAddress> draw_contested(Random& random) const;
-    /// Decides which address keeps a contested place, after the test dial, or after 40 minutes
+    /// Decides which address keeps a contested slot, after the test dial, or after 40 minutes
     /// without one.
     void resolve_collisions(Time now);
 
@@ -113,11 +113,11 @@ private:
     [[nodiscard]] KnownAddress* find_entry(const NetworkAddress& address);
     Number make_entry(const NetworkAddress& address, const NetworkAddress& source);
     void free_entry(Number number);
-    bool take_new_place(Number number, const NetworkAddress& source, std::uint32_t now);
-    void clear_new(std::uint32_t place);
+    bool take_new_slot(Number number, const NetworkAddress& source, std::uint32_t now);
+    void clear_new(std::uint32_t slot);
     void make_tried(Number number);
     void put_back(Number number);
-    void wait_for_place(const NetworkAddress& address);
+    void wait_for_slot(const NetworkAddress& address);
     [[nodiscard]] bool resolve_collision(const NetworkAddress& address, std::uint32_t now);
 
     AddressSecret secret_;
@@ -129,7 +129,7 @@ private:
     std::vector<KnownAddress> entries_;  ///< by number
     std::vector<Number> free_;           ///< numbers of forgotten entries
     boost::unordered_flat_map<NetworkAddress, Number, AddressHasher> numbers_;
-    std::vector<NetworkAddress> waiting_;  ///< for a place in the tried table
+    std::vector<NetworkAddress> waiting_;  ///< for a slot in the tried table
     std::uint32_t last_success_ = 1;       ///< with any address
 };
 

@@ -43,7 +43,7 @@ AddressRecord decode_record(Decoder& in, const NetworkAddress& last) {
     record.succeeded_at = in.u32("succeeded");
     record.failures = in.u32("failures");
     const std::size_t buckets = in.size("new bucket count", 2);
-    if (buckets > new_places_max) in.fail(DecodeReason::too_many, "new bucket count");
+    if (buckets > new_slots_max) in.fail(DecodeReason::too_many, "new bucket count");
     for (std::size_t i = 0; i < buckets && !in.failed(); ++i)
         record.new_buckets.push_back(in.u16("new bucket"));
     return record;

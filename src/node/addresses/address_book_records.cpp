@@ -17,15 +17,15 @@ AddressRecord record_of(const KnownAddress& known, const BucketTable& table) {
                          .succeeded_at = known.succeeded_at,
                          .failures = known.failures,
                          .new_buckets = {}};
-    for (const std::uint32_t place : known.places())
-        record.new_buckets.push_back(table.bucket_of(place));
+    for (const std::uint32_t slot : known.places())
+        record.new_buckets.push_back(table.bucket_of(slot));
     std::ranges::sort(record.new_buckets);
     return record;
 }
 
 /// Whether the buckets are in ascending order, exist, and are not too many.
 bool are_possible(const std::vector<std::uint32_t>& buckets, const BucketTable& table) {
-    return buckets.size() <= new_places_max &&
+    return buckets.size() <= new_slots_max &&
            std::ranges::adjacent_find(buckets, std::greater_equal{}) == buckets.end() &&
            (buckets.empty() || buckets.back() < table.buckets());
 }
@@ -47,13 +47,13 @@ bool AddressBook::restore(const AddressRecord& record) {
         !are_possible(record.new_buckets, new_))
         return false;
     const bool tried = record.new_buckets.empty();
-    const std::uint32_t tried_place = buckets_.tried_place(record.address);
-    if (tried && tried_.at(tried_place) != BucketTable::nothing) return false;
-    std::vector<std::uint32_t> places;
+    const std::uint32_t tried_slot = buckets_.tried_slot(record.address);
+    if (tried && tried_.at(tried_slot) != BucketTable::nothing) return false;
+    std::vector<std::uint32_t> slots;
     for (const std::uint32_t bucket : record.new_buckets)
-        places.push_back(buckets_.place_in_new(bucket, record.address));
+        slots.push_back(buckets_.slot_in_new(bucket, record.address));
     if (std::ranges::any_of(
-            places, [&](std::uint32_t place) { return new_.at(place) != BucketTable::nothing; }))
+            slots, [&](std::uint32_t slot) { return new_.at(slot) != BucketTable::nothing; }))
         return false;
     const Number number = make_entry(record.address, record.source);
     KnownAddress& known = entries_[number];
@@ -61,10 +61,10 @@ bool AddressBook::restore(const AddressRecord& record) {
     known.succeeded_at = record.succeeded_at;
     known.failures = record.failures;
     known.tried = tried;
-    if (tried) tried_.put(tried_place, number);
-    for (const std::uint32_t place : places) {
-        new_.put(place, number);
-        known.add_place(place);
+    if (tried) tried_.put(tried_slot, number);
+    for (const std::uint32_t slot : slots) {
+        new_.put(slot, number);
+        known.add_place(slot);
     }
     return true;
 }
@@ -72,7 +72,7 @@ bool AddressBook::restore(const AddressRecord& record) {
 void AddressBook::check_invariants() const {
     std::size_t kept = 0;
     std::size_t tried = 0;
-    std::size_t new_places = 0;
+    std::size_t new_slots = 0;
     for (Number number = 0; number < entries_.size(); ++number) {
         const KnownAddress& known = entries_[number];
         if (!known.is_kept()) continue;
@@ -83,21 +83,21 @@ void AddressBook::check_invariants() const {
               "an entry is in exactly one of the tables");
         if (known.tried) {
             ++tried;
-            CHECK(tried_.at(buckets_.tried_place(known.address)) == number,
-                  "a tried entry is in its place");
+            CHECK(tried_.at(buckets_.tried_slot(known.address)) == number,
+                  "a tried entry is in its slot");
         }
-        for (const std::uint32_t place : known.places()) {
-            ++new_places;
-            CHECK(new_.at(place) == number, "a new entry is in its places");
-            CHECK(buckets_.place_in_new(new_.bucket_of(place), known.address) == place,
+        for (const std::uint32_t slot : known.places()) {
+            ++new_slots;
+            CHECK(new_.at(slot) == number, "a new entry is in its slots");
+            CHECK(buckets_.slot_in_new(new_.bucket_of(slot), known.address) == slot,
                   "an entry has one position in a bucket");
         }
     }
     CHECK(kept == numbers_.size() && kept + free_.size() == entries_.size(),
           "every entry is kept or free");
-    CHECK(tried == tried_.size() && new_places == new_.size(), "the tables contain only entries");
+    CHECK(tried == tried_.size() && new_slots == new_.size(), "the tables contain only entries");
     CHECK(waiting_.size() <= limits_.collisions_max,
-          "at most collisions_max addresses wait for a place");
+          "at most collisions_max addresses wait for a slot");
 }
 
 }  // namespace bezant

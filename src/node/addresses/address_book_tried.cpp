@@ -9,12 +9,12 @@ namespace bezant {
 
 namespace {
 
-/// An address that has answered within this time keeps its place; Bitcoin Core's
+/// An address that has answered within this time keeps its slot; Bitcoin Core's
 /// ADDRMAN_REPLACEMENT.
 constexpr std::int64_t replacement = 14'400;
 /// A dial that has not succeeded after this time has failed.
 constexpr std::int64_t dial_takes_max = 60;
-/// An address that has waited this long without a test gets the place; Bitcoin Core's
+/// An address that has waited this long without a test gets the slot; Bitcoin Core's
 /// ADDRMAN_TEST_WINDOW.
 constexpr std::int64_t test_window = 2'400;
 /// Shortest time between two updates of the time at which a connected peer was seen.
@@ -40,9 +40,9 @@ void AddressBook::succeeded(const NetworkAddress& address, Time now) {
     known.tried_at = seconds_of(now);
     known.failures = 0;
     if (known.tried) return;
-    if (tried_.at(buckets_.tried_place(address)) == BucketTable::nothing)
+    if (tried_.at(buckets_.tried_slot(address)) == BucketTable::nothing)
         return make_tried(*number);
-    wait_for_place(address);
+    wait_for_slot(address);
 }
 
 void AddressBook::seen(const NetworkAddress& address, Time now) {
@@ -52,23 +52,23 @@ void AddressBook::seen(const NetworkAddress& address, Time now) {
         known->heard_at = seconds_of(now);
 }
 
-void AddressBook::wait_for_place(const NetworkAddress& address) {
+void AddressBook::wait_for_slot(const NetworkAddress& address) {
     const bool waits = std::ranges::find(waiting_, address) != waiting_.end();
     if (waits || waiting_.size() >= limits_.collisions_max) return;
     waiting_.push_back(address);
 }
 
-/// Moves an entry from the new to the tried table. The entry in its place there goes back.
+/// Moves an entry from the new to the tried table. The entry in its slot there goes back.
 void AddressBook::make_tried(Number number) {
     KnownAddress& known = entries_[number];
-    for (const std::uint32_t place : known.places()) new_.clear(place);
+    for (const std::uint32_t slot : known.places()) new_.clear(slot);
     known.new_place_count = 0;
-    const std::uint32_t place = buckets_.tried_place(known.address);
-    if (const Number holder = tried_.at(place); holder != BucketTable::nothing) {
-        tried_.clear(place);
+    const std::uint32_t slot = buckets_.tried_slot(known.address);
+    if (const Number holder = tried_.at(slot); holder != BucketTable::nothing) {
+        tried_.clear(slot);
         put_back(holder);
     }
-    tried_.put(place, number);
+    tried_.put(slot, number);
     known.tried = true;
 }
 
@@ -77,15 +77,15 @@ void AddressBook::make_tried(Number number) {
 void AddressBook::put_back(Number number) {
     KnownAddress& known = entries_[number];
     known.tried = false;
-    const std::uint32_t place = buckets_.new_place(known.address, known.source);
-    clear_new(place);
-    new_.put(place, number);
-    known.add_place(place);
+    const std::uint32_t slot = buckets_.new_slot(known.address, known.source);
+    clear_new(slot);
+    new_.put(slot, number);
+    known.add_place(slot);
 }
 
 std::optional<NetworkAddress> AddressBook::draw_contested(Random& random) const {
     if (waiting_.empty()) return std::nullopt;
-    const Number holder = tried_.at(buckets_.tried_place(random.pick(waiting_)));
+    const Number holder = tried_.at(buckets_.tried_slot(random.pick(waiting_)));
     if (holder == BucketTable::nothing) return std::nullopt;
     return entries_[holder].address;
 }
@@ -96,11 +96,11 @@ void AddressBook::resolve_collisions(Time now) {
     });
 }
 
-/// Returns true if the address no longer waits: it has got the place, or will not get it.
+/// Returns true if the address no longer waits: it has got the slot, or will not get it.
 bool AddressBook::resolve_collision(const NetworkAddress& address, std::uint32_t now) {
     const auto number = number_of(address);
     if (!number || entries_[*number].tried) return true;
-    const Number holder = tried_.at(buckets_.tried_place(address));
+    const Number holder = tried_.at(buckets_.tried_slot(address));
     if (holder != BucketTable::nothing) {
         const KnownAddress& rival = entries_[holder];
         if (seconds_since(rival.succeeded_at, now) < replacement) return true;

@@ -45,7 +45,7 @@ std::uint32_t below(const Sha256& hasher, std::uint32_t bound) {
 
 AddressBuckets::AddressBuckets(const AddressSecret& secret, const AddressBookLimits& limits)
     : limits_(limits), keyed_(tagged_hasher("bezant/address-book").update(secret.view())) {
-    CHECK(limits.new_places() != 0 && limits.tried_places() != 0, "an address book has places");
+    CHECK(limits.new_places() != 0 && limits.tried_places() != 0, "an address book has slots");
     CHECK(limits.new_buckets_per_source_group != 0 && limits.tried_buckets_per_group != 0,
           "every group has buckets");
 }
@@ -56,7 +56,7 @@ Sha256 AddressBuckets::hasher(Purpose purpose) const {
     return hasher;
 }
 
-std::uint32_t AddressBuckets::new_place(const NetworkAddress& address,
+std::uint32_t AddressBuckets::new_slot(const NetworkAddress& address,
                                         const NetworkAddress& source) const {
     const NetworkGroup source_group = group_of(source);
     const std::uint32_t lane = below(
@@ -64,17 +64,17 @@ std::uint32_t AddressBuckets::new_place(const NetworkAddress& address,
         limits_.new_buckets_per_source_group);
     Sha256 bucket = hasher(Purpose::new_bucket);
     add(bucket.update(source_group.view()), lane);
-    return place_in_new(below(bucket, limits_.new_buckets), address);
+    return slot_in_new(below(bucket, limits_.new_buckets), address);
 }
 
-std::uint32_t AddressBuckets::place_in_new(std::uint32_t bucket,
+std::uint32_t AddressBuckets::slot_in_new(std::uint32_t bucket,
                                            const NetworkAddress& address) const {
     Sha256 position = hasher(Purpose::new_position);
     add(add(position, bucket), address);
     return bucket * limits_.bucket_places + below(position, limits_.bucket_places);
 }
 
-std::uint32_t AddressBuckets::tried_place(const NetworkAddress& address) const {
+std::uint32_t AddressBuckets::tried_slot(const NetworkAddress& address) const {
     Sha256 lane = hasher(Purpose::tried_lane);
     add(lane, address);
     Sha256 hash = hasher(Purpose::tried_bucket);

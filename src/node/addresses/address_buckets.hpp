@@ -19,10 +19,10 @@ using AddressSecret = FixedBytes<AddressSecretTag, 32>;
 struct AddressBookLimits {
     std::uint32_t new_buckets = 1'024;
     std::uint32_t tried_buckets = 256;
-    std::uint32_t bucket_places = 64;
+    std::uint32_t bucket_places = 64;  ///< slots in each bucket
     std::uint32_t new_buckets_per_source_group = 64;
     std::uint32_t tried_buckets_per_group = 8;
-    std::uint32_t collisions_max = 10;  ///< addresses that may wait for a place in the tried table
+    std::uint32_t collisions_max = 10;  ///< addresses that may wait for a slot in the tried table
 
     [[nodiscard]] constexpr std::size_t new_places() const {
         return std::size_t{new_buckets} * bucket_places;
@@ -33,7 +33,7 @@ struct AddressBookLimits {
 };
 
 /// Computes where each address may be stored, by hashes with the secret (Heilman et al. 2015,
-/// section 2.2; Bitcoin Core's AddrInfo). A place is the bucket's number times bucket_places, plus
+/// section 2.2; Bitcoin Core's AddrInfo). A slot is the bucket's number times bucket_places, plus
 /// a position in the bucket. An address has one position in each bucket.
 ///
 /// - New table: the addresses sent by one group of sources fall into at most
@@ -46,11 +46,11 @@ class AddressBuckets {
 public:
     AddressBuckets(const AddressSecret& secret, const AddressBookLimits& limits);
 
-    [[nodiscard]] std::uint32_t new_place(const NetworkAddress& address,
+    [[nodiscard]] std::uint32_t new_slot(const NetworkAddress& address,
                                           const NetworkAddress& source) const;
-    [[nodiscard]] std::uint32_t tried_place(const NetworkAddress& address) const;
-    /// Returns the address's place in this bucket of the new table.
-    [[nodiscard]] std::uint32_t place_in_new(std::uint32_t bucket,
+    [[nodiscard]] std::uint32_t tried_slot(const NetworkAddress& address) const;
+    /// Returns the address's slot in this bucket of the new table.
+    [[nodiscard]] std::uint32_t slot_in_new(std::uint32_t bucket,
                                              const NetworkAddress& address) const;
 
 private:

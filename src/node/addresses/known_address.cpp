@@ -22,9 +22,9 @@ constexpr std::uint32_t failures_weighed_max = 8;
 
 }  // namespace
 
-void KnownAddress::remove_place(std::uint32_t place) {
+void KnownAddress::remove_place(std::uint32_t slot) {
     const auto end = new_places.begin() + new_place_count;
-    const auto left = std::remove(new_places.begin(), end, place);
+    const auto left = std::remove(new_places.begin(), end, slot);
     new_place_count = static_cast<std::uint8_t>(left - new_places.begin());
 }
 

@@ -11,10 +11,10 @@
 
 namespace bezant {
 
-/// How many places one address can have in the new table; Bitcoin Core's
+/// How many slots one address can have in the new table; Bitcoin Core's
 /// ADDRMAN_NEW_BUCKETS_PER_ADDRESS. An address that many sources send is thus up to this many times
 /// as likely to be dialled.
-inline constexpr std::size_t new_places_max = 8;
+inline constexpr std::size_t new_slots_max = 8;
 
 /// What an address book stores about an address. Times are in whole seconds since 1970, as on the
 /// wire and on disk; 0 means never.
@@ -28,14 +28,14 @@ struct KnownAddress {
     std::uint32_t failures = 0;        ///< counted since then
     bool tried = false;                ///< whether it is in the tried table
     std::uint8_t new_place_count = 0;  ///< how many of `new_places` are in use
-    std::array<std::uint32_t, new_places_max> new_places{};
+    std::array<std::uint32_t, new_slots_max> new_places{};  ///< its slots in the new table
 
     [[nodiscard]] std::span<const std::uint32_t> places() const {
         return std::span{new_places}.first(new_place_count);
     }
     [[nodiscard]] bool is_kept() const { return tried || new_place_count != 0; }
-    void add_place(std::uint32_t place) { new_places[new_place_count++] = place; }
-    void remove_place(std::uint32_t place);
+    void add_place(std::uint32_t slot) { new_places[new_place_count++] = slot; }
+    void remove_place(std::uint32_t slot);
 };
 
 /// Converts a time to whole seconds, limited to what the wire can hold.
@@ -46,7 +46,7 @@ struct KnownAddress {
     return std::int64_t{now} - std::int64_t{moment};
 }
 
-/// Whether an address is not worth its place (Bitcoin Core's AddrInfo::IsTerrible): it was not up
+/// Whether an address is not worth its slot (Bitcoin Core's AddrInfo::IsTerrible): it was not up
 /// for 30 days, has a time in the future, failed three times and never answered, or failed ten
 /// times since it last answered more than a week ago. An address dialled in the last minute
 /// is never terrible.

@@ -58,29 +58,29 @@ PartialBlock::PartialBlock(const BlockHeader& header, const CompactBlock& messag
     CHECK(is_well_formed(message), "the message was checked to be well formed");
     parts_.resize(message.short_ids.size() + message.prefilled.size(), no_transaction);
     for (const Prefilled& each : message.prefilled) parts_[each.position] = each.transaction;
-    name_places(message);
+    name_slots(message);
     mark_equal_ids();
     find_buckets();
 }
 
-void PartialBlock::name_places(const CompactBlock& message) {
-    places_.reserve(message.short_ids.size());
+void PartialBlock::name_slots(const CompactBlock& message) {
+    slots_.reserve(message.short_ids.size());
     auto prefilled = message.prefilled.begin();
     for (std::uint32_t position = 0; position < parts_.size(); ++position) {
         if (prefilled != message.prefilled.end() && prefilled->position == position) {
             ++prefilled;
             continue;
         }
-        places_.push_back({.id = message.short_ids[places_.size()], .position = position});
+        slots_.push_back({.id = message.short_ids[slots_.size()], .position = position});
     }
-    std::ranges::sort(places_, {},
-                      [](const Place& place) { return std::pair{place.id, place.position}; });
+    std::ranges::sort(slots_, {},
+                      [](const Slot& slot) { return std::pair{slot.id, slot.position}; });
 }
 
 void PartialBlock::mark_equal_ids() {
-    for (std::size_t i = 1; i < places_.size(); ++i) {
-        if (places_[i - 1].id == places_[i].id)
-            places_[i - 1].state = places_[i].state = State::ambiguous;
+    for (std::size_t i = 1; i < slots_.size(); ++i) {
+        if (slots_[i - 1].id == slots_[i].id)
+            slots_[i - 1].state = slots_[i].state = State::ambiguous;
     }
 }
 
@@ -89,61 +89,61 @@ std::size_t PartialBlock::bucket_of(ShortId id) const {
 }
 
 void PartialBlock::find_buckets() {
-    bucket_starts_.resize(places_.size() + 2);
-    for (const Place& place : places_) ++bucket_starts_[bucket_of(place.id) + 1];
+    bucket_starts_.resize(slots_.size() + 2);
+    for (const Slot& slot : slots_) ++bucket_starts_[bucket_of(slot.id) + 1];
     std::partial_sum(bucket_starts_.begin(), bucket_starts_.end(), bucket_starts_.begin());
 }
 
 void PartialBlock::offer(TransactionIndex payment, ShortId id) {
-    const auto begin = places_.begin() + bucket_starts_[bucket_of(id)];
-    const auto end = places_.begin() + bucket_starts_[bucket_of(id) + 1];
-    const auto place = std::ranges::lower_bound(begin, end, id, {}, &Place::id);
-    if (place == end || place->id != id) return;
-    BodyPart& part = parts_[place->position];
-    if (place->state == State::empty) {
-        place->state = State::guessed;
+    const auto begin = slots_.begin() + bucket_starts_[bucket_of(id)];
+    const auto end = slots_.begin() + bucket_starts_[bucket_of(id) + 1];
+    const auto slot = std::ranges::lower_bound(begin, end, id, {}, &Slot::id);
+    if (slot == end || slot->id != id) return;
+    BodyPart& part = parts_[slot->position];
+    if (slot->state == State::empty) {
+        slot->state = State::guessed;
         part = payment;
         ++guesses_;
-    } else if (place->state == State::guessed && part != BodyPart{payment}) {
-        place->state = State::ambiguous;
+    } else if (slot->state == State::guessed && part != BodyPart{payment}) {
+        slot->state = State::ambiguous;
         --guesses_;
     }
 }
 
 std::vector<std::uint32_t> PartialBlock::missing() const {
     std::vector<std::uint32_t> positions;
-    for (const Place& place : places_) {
-        if (place.is_missing()) positions.push_back(place.position);
+    for (const Slot& slot : slots_) {
+        if (slot.is_missing()) positions.push_back(slot.position);
     }
     std::ranges::sort(positions);
     return positions;
 }
 
-std::vector<PartialBlock::Place*> PartialBlock::missing_places() {
-    std::vector<Place*> missing;
-    for (Place& place : places_) {
-        if (place.is_missing()) missing.push_back(&place);
+std::vector<PartialBlock::Slot*> PartialBlock::missing_slots() {
+    std::vector<Slot*> missing;
+    for (Slot& slot : slots_) {
+        if (slot.is_missing()) missing.push_back(&slot);
     }
-    std::ranges::sort(missing, {}, &Place::position);
+    std::ranges::sort(missing, {}, &Slot::position);
     return missing;
 }
 
 bool PartialBlock::fill(std::span<const Transaction> transactions) {
-    const std::vector<Place*> places = missing_places();
-    if (transactions.size() != places.size()) return false;
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        if (short_ids_.of(full_transaction_id(transactions[i])) != places[i]->id) return false;
+    const std::vector<Slot*> slots = missing_slots();
+    if (transactions.size() != slots.size()) return false;
+    for (std::size_t i = 0; i < slots.size(); ++i) {
+        if (short_ids_.of(full_transaction_id(transactions[i])) != slots[i]->id) return false;
     }
-    for (std::size_t i = 0; i < places.size(); ++i) {
-        parts_[places[i]->position] = transactions[i];
-        places[i]->state = State::sent;
+    for (std::size_t i = 0; i < slots.size(); ++i) {
+        parts_[slots[i]->position] = transactions[i];
+        slots[i]->state = State::sent;
     }
     return true;
 }
 
 std::size_t PartialBlock::memory_bytes() const {
     std::size_t bytes = sizeof(*this) + parts_.capacity() * sizeof(BodyPart) +
-                        places_.capacity() * sizeof(Place) +
+                        slots_.capacity() * sizeof(Slot) +
                         bucket_starts_.capacity() * sizeof(std::uint32_t);
     for (const BodyPart& part : parts_) {
         if (const auto* sent = std::get_if<Transaction>(&part))

@@ -44,8 +44,8 @@ public:
     [[nodiscard]] BlockIndex block() const { return block_; }
     [[nodiscard]] const ShortIds& short_ids() const { return short_ids_; }
 
-    /// Puts a payment that the receiver holds in the place with this short id, if there is one. If
-    /// two payments fit the same place, or two places have the same id, the place stays empty, and
+    /// Puts a payment that the receiver holds in the slot with this short id, if there is one. If
+    /// two payments fit the same slot, or two slots have the same id, the slot stays empty, and
     /// the transaction is requested. The result does not depend on the order of the offers. O(log
     /// n).
     void offer(TransactionIndex payment, ShortId id);
@@ -69,7 +69,7 @@ private:
     enum class State : std::uint8_t { empty, guessed, ambiguous, sent };
 
     /// A position that is not prefilled.
-    struct Place {
+    struct Slot {
         ShortId id = 0;
         std::uint32_t position = 0;
         State state = State::empty;
@@ -79,19 +79,19 @@ private:
         }
     };
 
-    void name_places(const CompactBlock& message);
+    void name_slots(const CompactBlock& message);
     void mark_equal_ids();
     void find_buckets();
     [[nodiscard]] std::size_t bucket_of(ShortId id) const;
-    [[nodiscard]] std::vector<Place*> missing_places();
+    [[nodiscard]] std::vector<Slot*> missing_slots();
 
     BlockIndex block_;
     ShortIds short_ids_;
     std::vector<BodyPart> parts_;
     /// Ordered by id. Not a hash table, because a stranger chose the ids.
-    std::vector<Place> places_;
-    /// The range of ids is split into equal buckets, with about one place each. This says where
-    /// each begins in `places_`, and where the last one ends.
+    std::vector<Slot> slots_;
+    /// The range of ids is split into equal buckets, with about one slot each. This says where
+    /// each begins in `slots_`, and where the last one ends.
     std::vector<std::uint32_t> bucket_starts_;
     std::size_t guesses_ = 0;
 };

@@ -13,7 +13,7 @@ CompactSenders::Change CompactSenders::record_first(PeerId peer, bool outbound) 
     if (!change.is_new) {
         forget(peer);
     } else if (senders_.size() == compact_senders_max) {
-        const auto former = senders_.begin() + static_cast<std::ptrdiff_t>(place_to_free(outbound));
+        const auto former = senders_.begin() + static_cast<std::ptrdiff_t>(index_to_free(outbound));
         change.former = former->peer;
         senders_.erase(former);
     }
@@ -21,7 +21,7 @@ CompactSenders::Change CompactSenders::record_first(PeerId peer, bool outbound) 
     return change;
 }
 
-std::size_t CompactSenders::place_to_free(bool for_outbound) const {
+std::size_t CompactSenders::index_to_free(bool for_outbound) const {
     const bool is_last_outbound =
         senders_.front().outbound && std::ranges::count(senders_, true, &Sender::outbound) == 1;
     return is_last_outbound && !for_outbound ? 1 : 0;

@@ -39,7 +39,7 @@ private:
         bool outbound = false;
     };
 
-    [[nodiscard]] std::size_t place_to_free(bool for_outbound) const;
+    [[nodiscard]] std::size_t index_to_free(bool for_outbound) const;
 
     boost::container::static_vector<Sender, compact_senders_max> senders_;  ///< oldest first
 };

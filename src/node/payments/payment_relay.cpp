@@ -10,7 +10,7 @@ namespace bezant {
 void PaymentRelay::add(TransactionIndex payment) {
     const auto* offset = offsets_.emplace(payment, static_cast<std::uint32_t>(order_.size()));
     CHECK(offset != nullptr, "a payment is added only once");
-    order_.emplace_back(next_place_++, payment);
+    order_.emplace_back(next_position_++, payment);
 }
 
 void PaymentRelay::remove(TransactionIndex payment) { remove_all({&payment, 1}); }
@@ -38,10 +38,10 @@ bool PaymentRelay::is_known_by_high_slot(TransactionIndex payment, std::uint32_t
 
 /// Returns the offset of the first entry that is not before this position. It needs a search only
 /// if later entries were dropped.
-std::size_t PaymentRelay::offset_of(std::uint64_t place) const {
-    const std::size_t guess = order_.size() - (next_place_ - place);
-    if (guess < order_.size() && order_[guess].place == place) return guess;
-    return static_cast<std::size_t>(std::ranges::lower_bound(order_, place, {}, &Entry::place) -
+std::size_t PaymentRelay::offset_of(std::uint64_t position) const {
+    const std::size_t guess = order_.size() - (next_position_ - position);
+    if (guess < order_.size() && order_[guess].position == position) return guess;
+    return static_cast<std::size_t>(std::ranges::lower_bound(order_, position, {}, &Entry::position) -
                                     order_.begin());
 }
 

@@ -47,16 +47,16 @@ public:
         return offset != nullptr && is_known(order_[*offset], slot);
     }
 
-    /// Returns the next payments from `place` on, at most `count_max`, that the peer in this slot
-    /// does not know and that `is_wanted` accepts. Marks them as known, and moves `place` past all
-    /// that were checked.
+    /// Returns the next payments from `position` on, at most `count_max`, that the peer in this
+    /// slot does not know and that `is_wanted` accepts. Marks them as known, and moves `position`
+    /// past all that were checked.
     template <class Condition>
     [[nodiscard]] std::vector<TransactionIndex> take_unknown(std::uint32_t slot,
-                                                             std::uint64_t& place,
+                                                             std::uint64_t& position,
                                                              std::size_t count_max,
                                                              const Condition& is_wanted) {
         std::vector<TransactionIndex> taken;
-        std::size_t next = offset_of(place);
+        std::size_t next = offset_of(position);
         for (; next < order_.size() && taken.size() < count_max; ++next) {
             Entry& entry = order_[next];
             if (entry.is_removed() || is_known(entry, slot) || !is_wanted(entry.payment)) continue;
@@ -64,14 +64,14 @@ public:
             if (taken.empty()) taken.reserve(std::min(count_max, order_.size() - next));
             taken.push_back(entry.payment);
         }
-        place = next == order_.size() ? next_place_ : order_[next].place;
+        position = next == order_.size() ? next_position_ : order_[next].position;
         return taken;
     }
 
     /// Whether there are payments at or after this position.
-    [[nodiscard]] bool has_more(std::uint64_t place) const { return place < next_place_; }
+    [[nodiscard]] bool has_more(std::uint64_t position) const { return position < next_position_; }
     /// Returns the position of the next payment to be added.
-    [[nodiscard]] std::uint64_t end() const { return next_place_; }
+    [[nodiscard]] std::uint64_t end() const { return next_position_; }
 
     /// Frees a slot after its peer has disconnected. Linear in the number of payments.
     void forget_slot(std::uint32_t slot);
@@ -82,7 +82,7 @@ private:
     static constexpr std::uint32_t low_slots = 32;
 
     struct Entry {
-        std::uint64_t place = 0;
+        std::uint64_t position = 0;
         TransactionIndex payment;
         std::uint32_t known_by = 0;  ///< one bit for each of the low slots
 
@@ -99,11 +99,11 @@ private:
     }
     void mark_known_by_high_slot(TransactionIndex payment, std::uint32_t slot);
     [[nodiscard]] bool is_known_by_high_slot(TransactionIndex payment, std::uint32_t slot) const;
-    [[nodiscard]] std::size_t offset_of(std::uint64_t place) const;
+    [[nodiscard]] std::size_t offset_of(std::uint64_t position) const;
     void drop_removed();
 
     std::vector<Entry> order_;  ///< entries of removed payments stay until there are many
-    std::uint64_t next_place_ = 0;
+    std::uint64_t next_position_ = 0;
     DenseMap<TransactionIndex, std::uint32_t> offsets_;  ///< into order_
     DenseMap<TransactionIndex, PeerSet>
         high_slots_;  ///< that know a payment, counted from low_slots

@@ -118,7 +118,7 @@ std::optional<NetworkAddress> next_for_slot(const Turn& turn) {
                 [&](const NetworkAddress& address) { return suits_slot(turn, address); });
 }
 
-/// Returns a tried address whose place another one is waiting for, if it can be dialled. If we are
+/// Returns a tried address whose slot another one is waiting for, if it can be dialled. If we are
 /// connected to it, no dial is needed.
 std::optional<NetworkAddress> next_contested(const Turn& turn) {
     ParticipantState& self = turn.self;

@@ -20,7 +20,7 @@ struct ParticipantState;
 // - Anchors are dialled first: the peers that had been connected longest before a restart. So an
 // attacker gains nothing by causing a restart.
 // - Feelers are dials that end with the handshake, one at a time. They test addresses of the new
-// table, and tried addresses whose place another address could take, so that the tried table is
+// table, and tried addresses whose slot another address could take, so that the tried table is
 // full of addresses that answer.
 // - A peer whose chain stays behind ours is replaced after another has sent its hello, because it
 // may belong to an attacker that hides new blocks (node/peers/lagging_peers.hpp).

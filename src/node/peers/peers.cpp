@@ -20,8 +20,8 @@ auto position(auto& entries, PeerId id) {
 
 Peer& Peers::add(PeerId id) {
     CHECK(entries_.size() < peers_max, "the driver accepts at most peers_max peers");
-    const auto place = position(entries_, id);
-    CHECK(place == entries_.end() || place->id != id, "the driver never reuses the id of a peer");
+    const auto found = position(entries_, id);
+    CHECK(found == entries_.end() || found->id != id, "the driver never reuses the id of a peer");
     auto peer = std::make_unique<Peer>();
     peer->id = id;
     peer->slot = static_cast<std::uint32_t>(entries_.size());
@@ -30,26 +30,26 @@ Peer& Peers::add(PeerId id) {
         peer->slot = free_slots_.back();
         free_slots_.pop_back();
     }
-    return *entries_.insert(place, {.id = id, .peer = std::move(peer)})->peer;
+    return *entries_.insert(found, {.id = id, .peer = std::move(peer)})->peer;
 }
 
 void Peers::remove(PeerId id) {
-    const auto place = position(entries_, id);
-    CHECK(place != entries_.end() && place->id == id, "only a connected peer is removed");
-    free_slots_.push_back(place->peer->slot);
+    const auto found = position(entries_, id);
+    CHECK(found != entries_.end() && found->id == id, "only a connected peer is removed");
+    free_slots_.push_back(found->peer->slot);
     std::ranges::push_heap(free_slots_, std::greater{});
-    entries_.erase(place);
+    entries_.erase(found);
 }
 
 Peer* Peers::search(PeerId id) const {
-    const auto place = position(entries_, id);
-    return place == entries_.end() || place->id != id ? nullptr : place->peer.get();
+    const auto found = position(entries_, id);
+    return found == entries_.end() || found->id != id ? nullptr : found->peer.get();
 }
 
 Peer* Peers::first_dropped() {
-    const auto place =
+    const auto found =
         std::ranges::find_if(entries_, [](const auto& entry) { return entry.peer->dropped; });
-    return place == entries_.end() ? nullptr : place->peer.get();
+    return found == entries_.end() ? nullptr : found->peer.get();
 }
 
 std::size_t Peers::memory_bytes() const {

@@ -23,8 +23,8 @@ public:
     /// Returns null if no such peer is connected. O(1) if ids count from 0 and no older peer has
     /// left, else O(log n).
     [[nodiscard]] Peer* find(PeerId id) const {
-        const bool is_in_place = id.value < entries_.size() && entries_[id.value].id == id;
-        return is_in_place ? entries_[id.value].peer.get() : search(id);
+        const bool is_at_own_index = id.value < entries_.size() && entries_[id.value].id == id;
+        return is_at_own_index ? entries_[id.value].peer.get() : search(id);
     }
 
     /// Returns a peer that was disconnected but not yet removed; null if there is none. Linear.

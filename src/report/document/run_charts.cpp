@@ -35,12 +35,12 @@ struct FoundBlock {
     Amount fees;
 };
 
-/// At most `points_max` of so many places, evenly spaced; the last is one of them.
-std::vector<std::size_t> shown_places(std::size_t count) {
+/// At most `points_max` of so many indices, evenly spaced; the last is one of them.
+std::vector<std::size_t> shown_indices(std::size_t count) {
     const std::size_t shown = std::min(count, points_max);
-    std::vector<std::size_t> places;
-    for (std::size_t i = 1; i <= shown; ++i) places.push_back(i * count / shown - 1);
-    return places;
+    std::vector<std::size_t> indices;
+    for (std::size_t i = 1; i <= shown; ++i) indices.push_back(i * count / shown - 1);
+    return indices;
 }
 
 /// A unit in which a span is a handy number.
@@ -96,10 +96,10 @@ Chart interval_chart(std::span<const FoundBlock> blocks) {
         std::reduce(intervals.begin(), intervals.end()) / static_cast<double>(intervals.size());
     const TimeUnit unit = unit_for(Duration{static_cast<std::int64_t>(intervals.back() * 1e6)});
     ChartSeries measured{.name = "measured", .mark = Mark::steps, .points = {{.x = 0, .y = 0}}};
-    for (const std::size_t place : shown_places(intervals.size())) {
+    for (const std::size_t index : shown_indices(intervals.size())) {
         measured.points.push_back(
-            {.x = intervals[place] / unit.seconds,
-             .y = static_cast<double>(place + 1) / static_cast<double>(intervals.size())});
+            {.x = intervals[index] / unit.seconds,
+             .y = static_cast<double>(index + 1) / static_cast<double>(intervals.size())});
     }
     return {.name = std::string{intervals_name},
             .title = "Time between two blocks",
@@ -163,9 +163,9 @@ Chart over_time(std::span<const FoundBlock> blocks, std::string_view name, std::
                 std::string_view caption, std::string_view label, const Value& value) {
     const TimeUnit unit = unit_for(blocks.back().at);
     ChartSeries measured{.name = "after each block", .mark = Mark::line, .points = {}};
-    for (const std::size_t place : shown_places(blocks.size()))
+    for (const std::size_t index : shown_indices(blocks.size()))
         measured.points.push_back(
-            {.x = seconds_of(blocks[place].at) / unit.seconds, .y = value(blocks[place])});
+            {.x = seconds_of(blocks[index].at) / unit.seconds, .y = value(blocks[index])});
     return {.name = std::string{name},
             .title = std::string{title},
             .caption = std::string{caption},

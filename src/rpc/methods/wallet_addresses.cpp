@@ -110,7 +110,7 @@ std::vector<Method> wallet_address_methods() {
          "An object: `address`, `owner` (hash of the public key), `ismine` and `solvable` (whether "
          "it belongs to the wallet), `iswatchonly`, `isscript` and `iswitness` (always false), "
          "`labels` (always empty), and for an address of the wallet `pubkey`, `ischange` (whether "
-         "it is for change of own payments) and `hdkeypath` (the place of its key).",
+         "it is for change of own payments) and `hdkeypath` (the path of its key).",
          {no_wallet, no_address},
          "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28",
          get_address_info},

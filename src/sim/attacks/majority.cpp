@@ -29,7 +29,7 @@ void Majority::noticed(AttackControl& control, ParticipantId who, const Notice& 
     const auto* moved = std::get_if<TipMoved>(&notice);
     const auto* mined = std::get_if<BlockMined>(&notice);
     if (is_attacker && mined != nullptr) secret_block_found(control, mined->block);
-    // The attacker knows the public chain from its own place and from the victim's, since it sees
+    // The attacker knows the public chain from its own position and the victim's, since it sees
     // how well the victim is paid. If it published its branch without knowing the last public
     // block, some participants would take the branch for a rival of equal height, and help the
     // attacker.

@@ -53,19 +53,19 @@ Engine::Engine(const Scenario& scenario, const Graph& graph, Archive& archive, c
       agreement_(scenario.participants, archive.blocks()),
       digest_(archive),
       mining_(make_mining(scenario, archive.parameters(), timeline_, random_)),
-      places_(scenario.participants),
+      machines_(scenario.participants),
       directory_(scenario.participants),
-      prefetch_(timeline_, places_, connections_, listener),
+      prefetch_(timeline_, machines_, connections_, listener),
       awaited_(scenario.discovery.on) {}
 
 Engine::~Engine() = default;
 
 const Participant* Engine::participant(ParticipantId who) const {
-    return is_running(who) ? places_[who].actor->participant() : nullptr;
+    return is_running(who) ? machines_[who].actor->participant() : nullptr;
 }
 
 bool Engine::is_honest(ParticipantId who) const {
-    return is_running(who) && (places_[who].state != nullptr || places_[who].actor->is_honest());
+    return is_running(who) && (machines_[who].state != nullptr || machines_[who].actor->is_honest());
 }
 
 void Engine::switch_mining(bool on) {
@@ -102,10 +102,10 @@ void Engine::prune_below(BlockIndex block) {
     HeldFacts held;
     timeline_.for_each(
         [&](const EventOrder&, const EventContent& content) { hold_facts_of(content, held); });
-    for (const Place& place : places_) {
-        for (const auto& waiting : place.storage->inbox.waiting())
+    for (const Machine& machine : machines_) {
+        for (const auto& waiting : machine.storage->inbox.waiting())
             if (waiting.has_payload()) hold_facts_of(timeline_.content(waiting.slot), held);
-        const Participant* participant = place.actor ? place.actor->participant() : nullptr;
+        const Participant* participant = machine.actor ? machine.actor->participant() : nullptr;
         if (participant != nullptr) participant->hold_waiting_facts(held);
     }
     digest_.note_facts();

@@ -14,7 +14,7 @@
 #include "sim/engine/awaited_events.hpp"
 #include "sim/engine/engine_listener.hpp"
 #include "sim/engine/event_prefetch.hpp"
-#include "sim/engine/place.hpp"
+#include "sim/engine/machine.hpp"
 #include "sim/engine/timeline.hpp"
 #include "sim/links/address_directory.hpp"
 #include "sim/links/connected_peer.hpp"
@@ -64,10 +64,10 @@ public:
     [[nodiscard]] const Timeline& timeline() const { return timeline_; }
     [[nodiscard]] Archive& archive() const { return archive_; }
     [[nodiscard]] const Agreement& agreement() const { return agreement_; }
-    [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(places_.size()); }
-    [[nodiscard]] bool is_running(ParticipantId who) const { return places_[who].actor != nullptr; }
+    [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(machines_.size()); }
+    [[nodiscard]] bool is_running(ParticipantId who) const { return machines_[who].actor != nullptr; }
     /// Null while the participant does not run.
-    [[nodiscard]] Actor* actor(ParticipantId who) const { return places_[who].actor.get(); }
+    [[nodiscard]] Actor* actor(ParticipantId who) const { return machines_[who].actor.get(); }
     /// Null while it does not run, and for an actor without a participant inside.
     [[nodiscard]] const Participant* participant(ParticipantId who) const;
     [[nodiscard]] bool is_honest(ParticipantId who) const;
@@ -110,7 +110,7 @@ public:
     /// Stops a participant in good order: everything that it has written is safe on its disk.
     void leave(ParticipantId who);
     /// Sets how far the participant's clock is ahead of virtual time.
-    void set_skew(ParticipantId who, Duration skew) { places_[who].skew = skew; }
+    void set_skew(ParticipantId who, Duration skew) { machines_[who].skew = skew; }
     /// Links between the two sides carry nothing until `heal`. `side` has the side of each
     /// participant.
     void partition(const std::vector<bool>& side);
@@ -148,14 +148,14 @@ private:
     class EventEffects;
 
     /// Schedules an event whose content is a `Content` with these members. It is constructed in its
-    /// place in the queue.
+    /// slot in the queue.
     template <class Content, class... Members>
     void schedule(Time at, EventKind kind, ParticipantId to, ParticipantId from,
                   Members&&... members) {
         EventContent& content = timeline_.schedule(at, kind, to, from);
         awaited_.add(content.emplace<Content>(std::forward<Members>(members)...));
     }
-    /// Frees the place of an event that has been handled or dropped.
+    /// Frees the slot of an event that has been handled or dropped.
     void release(const Timeline::Queue::Popped& popped);
 
     // Events that no participant is given
@@ -227,7 +227,7 @@ private:
     Agreement agreement_;
     RunDigest digest_;
     std::unique_ptr<Mining> mining_;
-    std::vector<Place> places_;
+    std::vector<Machine> machines_;
     AddressDirectory directory_;
     EventPrefetch prefetch_;
     AwaitedEvents awaited_;

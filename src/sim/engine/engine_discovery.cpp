@@ -17,12 +17,12 @@ constexpr std::int64_t latencies_of_a_dial = 4;
 
 /// Adds to a seat what a participant needs to find others.
 void Engine::prepare_discovery(ParticipantId who, Seat& seat) {
-    Place& place = places_[who];
-    place.storage->peers_stored_at = timeline_.now();
+    Machine& machine = machines_[who];
+    machine.storage->peers_stored_at = timeline_.now();
     seat.options.advertised_address = directory_.home(who);
     seat.options.address_realm = AddressRealm::internet;
-    if (place.storage->disk.peers().empty()) return;
-    auto peers = decode_address_book(place.storage->disk.peers(), seat.options.address_book,
+    if (machine.storage->disk.peers().empty()) return;
+    auto peers = decode_address_book(machine.storage->disk.peers(), seat.options.address_book,
                                      seat.options.address_realm);
     CHECK(peers, "simulated disks can be read");
     const std::size_t anchors = std::min(scenario_.discovery.anchors, peers->anchors.size());
@@ -42,7 +42,7 @@ void Engine::introduce_by_graph(ParticipantId who) {
 void Engine::introduce(ParticipantId who, std::vector<NetworkAddress> addresses) {
     schedule<LocalEvent>(timeline_.now() + microseconds(1), EventKind::introduction, who,
                          timeline_.world(), AddressesGiven{std::move(addresses)},
-                         places_[who].incarnation);
+                         machines_[who].incarnation);
 }
 
 /// Schedules the end of a handshake with whoever answers at this address.
@@ -53,7 +53,7 @@ void Engine::dial(ParticipantId who, const NetworkAddress& address, Time at) {
     const Duration latency =
         is_another ? connections_.latency_between(pair, traits_of(pair)) : Duration{};
     schedule<DialArrival>(at + latency * latencies_of_a_dial, EventKind::dial, who, who, address,
-                          places_[who].incarnation);
+                          machines_[who].incarnation);
 }
 
 /// Connects the dialler if somebody answers. That participant decides later whether it has
@@ -63,7 +63,7 @@ void Engine::finish_dial(ParticipantId dialler, const NetworkAddress& address) {
     if (answerer && *answerer != dialler && can_connect(edge_of(dialler, *answerer)))
         return connect_dial(idle_link(edge_of(dialler, *answerer)), dialler, address);
     schedule<LocalEvent>(timeline_.now() + dial_time_max, EventKind::dial_failed, dialler, dialler,
-                         DialFailed{address}, places_[dialler].incarnation);
+                         DialFailed{address}, machines_[dialler].incarnation);
 }
 
 /// Both ends learn of the connection at once: the last message of the handshake is half way between
@@ -76,7 +76,7 @@ void Engine::connect_dial(Connections::EdgeIndex edge, ParticipantId dialler,
     const auto tell = [&](const Connections::End& end, const Connections::End& other,
                           PeerConnected event) {
         schedule<ConnectionChange>(timeline_.now(), EventKind::connection, end.who, other.who,
-                                   event, places_[end.who].incarnation);
+                                   event, machines_[end.who].incarnation);
     };
     const auto& [dialling, dialled] = std::pair{ends[side], ends[1 - side]};
     tell(dialling, dialled, {.peer = dialling.peer, .outbound = true, .address = address});
@@ -109,12 +109,12 @@ void Engine::remove_idle_links(Edge pair) {
 /// Writes the participant's address book to its disk if that is due. What it has learned since the
 /// last time is lost in a crash, as in a deployed node.
 void Engine::store_peers(ParticipantId who) {
-    Place& place = places_[who];
-    if (timeline_.now() - place.storage->peers_stored_at < peers_stored_every) return;
-    place.storage->peers_stored_at = timeline_.now();
-    const Participant* participant = place.actor->participant();
+    Machine& machine = machines_[who];
+    if (timeline_.now() - machine.storage->peers_stored_at < peers_stored_every) return;
+    machine.storage->peers_stored_at = timeline_.now();
+    const Participant* participant = machine.actor->participant();
     if (participant == nullptr) return;
-    place.storage->disk.store_peers(
+    machine.storage->disk.store_peers(
         encode_address_book(participant->addresses(), participant->anchors()));
 }
 

@@ -14,7 +14,7 @@ void Engine::step() {
     prefetch_.advance();
     const ParticipantId who = popped.order.destination();
     if (!popped.has_payload()) {
-        if (is_running(who) && popped.order.sequence() > places_[who].sequence_at_start)
+        if (is_running(who) && popped.order.sequence() > machines_[who].sequence_at_start)
             arrive(popped);
         return;
     }
@@ -38,17 +38,17 @@ void Engine::release(const Timeline::Queue::Popped& popped) {
 }
 
 void Engine::react(ParticipantId who, const DiskSynced& synced) {
-    if (synced.incarnation == places_[who].incarnation)
-        places_[who].storage->disk.sync_first(synced.blocks);
+    if (synced.incarnation == machines_[who].incarnation)
+        machines_[who].storage->disk.sync_first(synced.blocks);
 }
 
 void Engine::react(ParticipantId who, const DialArrival& dial) {
-    if (is_running(who) && dial.incarnation == places_[who].incarnation)
+    if (is_running(who) && dial.incarnation == machines_[who].incarnation)
         finish_dial(who, dial.address);
 }
 
 void Engine::react(ParticipantId who, const WorkDone& done) {
-    if (done.incarnation == places_[who].incarnation) take_from_inbox(who);
+    if (done.incarnation == machines_[who].incarnation) take_from_inbox(who);
 }
 
 void Engine::react(ParticipantId who, const SearchSlice& slice) {
@@ -65,11 +65,11 @@ void Engine::react(ParticipantId /*world*/, const WorldEvent& event) { listener_
 bool Engine::reaches(ParticipantId /*who*/, const UserRequest& /*request*/) const { return true; }
 
 bool Engine::reaches(ParticipantId who, const LocalEvent& local) const {
-    return local.incarnation == places_[who].incarnation;
+    return local.incarnation == machines_[who].incarnation;
 }
 
 bool Engine::reaches(ParticipantId who, const ConnectionChange& change) {
-    if (change.incarnation != places_[who].incarnation) return false;
+    if (change.incarnation != machines_[who].incarnation) return false;
     if (!change.closes_end) return true;
     const Connections::End end{.who = who, .peer = std::get<PeerDisconnected>(change.event).peer};
     if (!connections_.is_open(end)) return false;
@@ -94,10 +94,10 @@ bool Engine::reaches(ParticipantId /*who*/, const Poke& /*poke*/) const { return
 /// Gives the event to the participant, or puts it into the inbox while the participant is busy.
 inline void Engine::arrive(const Timeline::Queue::Popped& popped) {
     const ParticipantId who = popped.order.destination();
-    Place& place = places_[who];
-    if (!place.has_waiting_events && timeline_.now() >= place.busy_until) return handle(popped);
-    if (!std::exchange(place.has_waiting_events, true)) wait_until_idle(who);
-    place.storage->inbox.push(popped);
+    Machine& machine = machines_[who];
+    if (!machine.has_waiting_events && timeline_.now() >= machine.busy_until) return handle(popped);
+    if (!std::exchange(machine.has_waiting_events, true)) wait_until_idle(who);
+    machine.storage->inbox.push(popped);
 }
 
 inline void Engine::handle(const Timeline::Queue::Popped& popped) {
@@ -130,7 +130,7 @@ template <class Action>
 void Engine::let_act(ParticipantId who, const Action& action) {
     ++events_;
     EventEffects effects{*this, who};
-    action(*places_[who].actor, timeline_.now() + places_[who].skew, effects);
+    action(*machines_[who].actor, timeline_.now() + machines_[who].skew, effects);
     effects.finish();
     if (has_discovery()) store_peers(who);
     if (effects.tip_moved()) note_tip(who);
@@ -155,21 +155,21 @@ void Engine::give(const EventOrder& order, const Poke& poke) {
 }
 
 void Engine::take_from_inbox(ParticipantId who) {
-    Place& place = places_[who];
-    Inbox& inbox = place.storage->inbox;
-    while (!inbox.empty() && timeline_.now() >= place.busy_until) handle(inbox.pop());
-    place.has_waiting_events = !inbox.empty();
-    if (place.has_waiting_events) wait_until_idle(who);
+    Machine& machine = machines_[who];
+    Inbox& inbox = machine.storage->inbox;
+    while (!inbox.empty() && timeline_.now() >= machine.busy_until) handle(inbox.pop());
+    machine.has_waiting_events = !inbox.empty();
+    if (machine.has_waiting_events) wait_until_idle(who);
 }
 
 void Engine::wait_until_idle(ParticipantId who) {
-    schedule<WorkDone>(places_[who].busy_until, EventKind::work_done, who, who,
-                       places_[who].incarnation);
+    schedule<WorkDone>(machines_[who].busy_until, EventKind::work_done, who, who,
+                       machines_[who].incarnation);
 }
 
 void Engine::note_tip(ParticipantId who) {
-    const Participant* participant = places_[who].actor->participant();
-    if (participant == nullptr || !places_[who].actor->is_honest()) return;
+    const Participant* participant = machines_[who].actor->participant();
+    if (participant == nullptr || !machines_[who].actor->is_honest()) return;
     agreement_.set(who, participant->chain().tip());
 }
 

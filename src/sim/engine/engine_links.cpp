@@ -85,7 +85,7 @@ void Engine::connect_if_possible(Connections::EdgeIndex edge) {
         const auto [who, peer] = ends[side];
         schedule<ConnectionChange>(timeline_.now(), EventKind::connection, who, ends[1 - side].who,
                                    PeerConnected{.peer = peer, .outbound = side == 0},
-                                   places_[who].incarnation);
+                                   machines_[who].incarnation);
     }
 }
 
@@ -97,7 +97,7 @@ void Engine::disconnect(Connections::EdgeIndex edge) {
     for (const auto& [who, peer] : closed) {
         if (!is_running(who)) continue;
         schedule<ConnectionChange>(timeline_.now(), EventKind::connection, who, who,
-                                   PeerDisconnected{peer}, places_[who].incarnation);
+                                   PeerDisconnected{peer}, machines_[who].incarnation);
     }
     remove_idle_links(connections_.ends_of(edge));
 }
@@ -129,7 +129,7 @@ void Engine::drop_peer(Connections::End end, Misconduct why, Time leave) {
     if (!is_running(other)) return;
     // Messages may arrive at the same moment, and by their kind they would come after this.
     schedule<ConnectionChange>(arrival.at + microseconds(1), EventKind::connection, other, end.who,
-                               PeerDisconnected{arrival.end.peer}, places_[other].incarnation,
+                               PeerDisconnected{arrival.end.peer}, machines_[other].incarnation,
                                true);
 }
 

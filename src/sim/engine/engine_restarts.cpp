@@ -5,30 +5,30 @@
 namespace bezant::sim {
 
 void Engine::start(ParticipantId who) {
-    Place& place = places_[who];
-    CHECK(!place.actor, "a participant that starts was not running");
-    ++place.incarnation;
-    place.sequence_at_start = timeline_.sequence_of(who);
-    place.busy_until = timeline_.now();
+    Machine& machine = machines_[who];
+    CHECK(!machine.actor, "a participant that starts was not running");
+    ++machine.incarnation;
+    machine.sequence_at_start = timeline_.sequence_of(who);
+    machine.busy_until = timeline_.now();
     seat_actor(who);
     schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, Started{},
-                         place.incarnation);
+                         machine.incarnation);
     if (mining_on_) {
         schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who,
                               MiningSwitched{true});
     }
-    if (has_discovery() && place.storage->disk.peers().empty()) introduce_by_graph(who);
+    if (has_discovery() && machine.storage->disk.peers().empty()) introduce_by_graph(who);
     for (const Connections::EdgeIndex edge : connections_.links_of(who)) connect_if_possible(edge);
 }
 
-/// Has an actor made for this place, with what the disk has kept.
+/// Has an actor made for this machine, with what the disk has kept.
 void Engine::seat_actor(ParticipantId who) {
-    Place& place = places_[who];
-    const auto stored = place.storage->disk.load();
+    Machine& machine = machines_[who];
+    const auto stored = machine.storage->disk.load();
     CHECK(stored, "simulated disks can be read");
     ParticipantOptions options = scenario_.participant;
     options.mines = false;  // Events switch mining on and off.
-    const Random random = random_.stream("participant", who).stream("life", place.incarnation);
+    const Random random = random_.stream("participant", who).stream("life", machine.incarnation);
     Seat seat{.id = who,
               .archive = archive_,
               .key = keys_.of_participant(who),
@@ -36,20 +36,20 @@ void Engine::seat_actor(ParticipantId who) {
               .random = random,
               .stored = *stored};
     if (has_discovery()) prepare_discovery(who, seat);
-    place.actor = listener_.make_actor(std::move(seat));
+    machine.actor = listener_.make_actor(std::move(seat));
     // Other actors may replace their participant at any time.
-    if (const auto* honest = dynamic_cast<const HonestActor*>(place.actor.get()))
-        place.state = honest->participant()->state_to_prefetch();
+    if (const auto* honest = dynamic_cast<const HonestActor*>(machine.actor.get()))
+        machine.state = honest->participant()->state_to_prefetch();
     note_tip(who);
     listener_.started(who, *stored);
 }
 
 void Engine::crash(ParticipantId who) {
-    Place& place = places_[who];
-    CHECK(place.actor, "a participant that crashes was running");
-    place.state = nullptr;
-    place.actor.reset();
-    place.storage->disk.crash();
+    Machine& machine = machines_[who];
+    CHECK(machine.actor, "a participant that crashes was running");
+    machine.state = nullptr;
+    machine.actor.reset();
+    machine.storage->disk.crash();
     mining_->stop(who);
     agreement_.set(who, std::nullopt);
     drop_inbox(who);
@@ -65,15 +65,15 @@ void Engine::crash(ParticipantId who) {
 }
 
 void Engine::leave(ParticipantId who) {
-    SimulatedDisk& disk = places_[who].storage->disk;
+    SimulatedDisk& disk = machines_[who].storage->disk;
     disk.sync_first(disk.appended());
     crash(who);
 }
 
 void Engine::drop_inbox(ParticipantId who) {
-    Inbox& inbox = places_[who].storage->inbox;
+    Inbox& inbox = machines_[who].storage->inbox;
     while (!inbox.empty()) release(inbox.pop());
-    places_[who].has_waiting_events = false;
+    machines_[who].has_waiting_events = false;
 }
 
 }  // namespace bezant::sim

@@ -95,7 +95,7 @@ struct FaultDue {
 /// A user does what the scenario says.
 struct ActionDue {
     static constexpr EventKind kind = EventKind::workload;
-    std::size_t action = 0;  ///< its place in the scenario
+    std::size_t action = 0;  ///< its index in the scenario
 };
 
 /// The next random fault strikes.
@@ -126,7 +126,7 @@ using EventContent =
 template <class Content>
 concept HoldsEvent = requires(const Content& content) { content.event; };
 
-/// Whether the event goes to the actor at a participant's place.
+/// Whether the event goes to the actor on a participant's machine.
 template <class Content>
 concept ForActor = HoldsEvent<Content> || std::same_as<Content, Poke>;
 

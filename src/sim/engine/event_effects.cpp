@@ -45,12 +45,12 @@ void Engine::EventEffects::disconnect(PeerId peer, Misconduct why) {
 
 // `at` is a time of the participant's own clock.
 void Engine::EventEffects::set_timer(Timer timer, Time at) {
-    engine_.timeline_.schedule_timer(at - place().skew, who_, timer);
+    engine_.timeline_.schedule_timer(at - machine().skew, who_, timer);
 }
 
 // One sync makes safe what is stored in one event, and messages sent after it wait for it.
 void Engine::EventEffects::store(BlockIndex block) {
-    const auto appended = place().storage->disk.append(block);
+    const auto appended = machine().storage->disk.append(block);
     CHECK(appended, "simulated disks have room");
     if (stored_) return;
     stored_ = true;
@@ -90,8 +90,8 @@ void Engine::EventEffects::dial(const NetworkAddress& address) {
 }
 
 void Engine::EventEffects::schedule_sync() {
-    engine_.schedule<DiskSynced>(moment_, EventKind::disk_synced, who_, who_, place().incarnation,
-                                 static_cast<std::uint32_t>(place().storage->disk.appended()));
+    engine_.schedule<DiskSynced>(moment_, EventKind::disk_synced, who_, who_, machine().incarnation,
+                                 static_cast<std::uint32_t>(machine().storage->disk.appended()));
 }
 
 }  // namespace bezant::sim

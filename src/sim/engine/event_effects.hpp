@@ -24,14 +24,14 @@ public:
 
     /// To be called after the event: keeps the participant busy for the time that the event took.
     void finish() {
-        place().busy_until = moment_;
+        machine().busy_until = moment_;
         if (stored_) schedule_sync();
     }
 
     [[nodiscard]] bool tip_moved() const { return tip_moved_; }
 
 private:
-    [[nodiscard]] Place& place() { return engine_.places_[who_]; }
+    [[nodiscard]] Machine& machine() { return engine_.machines_[who_]; }
 
     void schedule_sync();
 

@@ -35,8 +35,8 @@ enum class EventKind : std::uint8_t {
     introduction,   ///< a participant's user tells it addresses of others
 };
 
-/// The place of an event in the total order of events: by time, kind, destination, source, and the
-/// number of events that the source made before it. No two events have the same place.
+/// The position of an event in the total order: by time, kind, destination, source, and the
+/// number of events that the source made before it. No two events have the same position.
 class EventOrder {
 public:
     static constexpr std::uint32_t end_max = (1U << 28U) - 1;

@@ -24,29 +24,29 @@ void EventPrefetch::take_steps() const {
         const std::size_t at = steps_left * events_per_step - 1;
         if (at >= coming.size()) return;
         const ParticipantId who = coming[at].order.destination();
-        if (who != timeline_.world()) step(coming[at], who, places_[who]);
+        if (who != timeline_.world()) step(coming[at], who, machines_[who]);
     };
-    before(4, [&](const auto& event, ParticipantId who, const Place& place) {
-        prefetch(&place);
+    before(4, [&](const auto& event, ParticipantId who, const Machine& machine) {
+        prefetch(&machine);
         prefetch(&timeline_.sequence_of(who));
         connections_.prefetch_table(who);
         timeline_.prefetch_entry(event.has_payload() ? event.slot : 0);
     });
-    before(3, [&](const auto&, ParticipantId, const Place& place) {
-        prefetch_line(place.actor.get());
-        if (place.state != nullptr) prefetch_state(*place.state);
+    before(3, [&](const auto&, ParticipantId, const Machine& machine) {
+        prefetch_line(machine.actor.get());
+        if (machine.state != nullptr) prefetch_state(*machine.state);
     });
-    before(2, [&](const auto& event, ParticipantId who, const Place& place) {
-        if (place.state == nullptr) return;
-        if (prefetch_subject(*place.state, event.hint))
+    before(2, [&](const auto& event, ParticipantId who, const Machine& machine) {
+        if (machine.state == nullptr) return;
+        if (prefetch_subject(*machine.state, event.hint))
             connections_.prefetch_entry({.who = who, .peer = event.hint.peer()});
         if (event.order.kind() != EventKind::message) return;
         prefetch_list_in(std::get<Delivery>(timeline_.content(event.slot)));
         if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_table(who);
     });
-    before(1, [&](const auto& event, ParticipantId who, const Place& place) {
-        if (!event.hint.offers_payment() || place.state == nullptr) return;
-        prefetch_admission(*place.state, event.hint);
+    before(1, [&](const auto& event, ParticipantId who, const Machine& machine) {
+        if (!event.hint.offers_payment() || machine.state == nullptr) return;
+        prefetch_admission(*machine.state, event.hint);
         if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_entry(who);
     });
 }

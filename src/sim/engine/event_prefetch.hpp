@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "sim/engine/engine_listener.hpp"
-#include "sim/engine/place.hpp"
+#include "sim/engine/machine.hpp"
 #include "sim/engine/timeline.hpp"
 #include "sim/links/connections.hpp"
 
@@ -25,13 +25,13 @@ public:
     }
 
     /// All must outlive this.
-    EventPrefetch(const Timeline& timeline, const std::vector<Place>& places,
+    EventPrefetch(const Timeline& timeline, const std::vector<Machine>& machines,
                   const Connections& connections, const EngineListener& listener)
         : timeline_(timeline),
-          places_(places),
+          machines_(machines),
           connections_(connections),
           listener_(listener),
-          is_on_(events_ahead(places.size()) > 0) {}
+          is_on_(events_ahead(machines.size()) > 0) {}
 
     /// Does the next step for each of the coming events; to be called once an event.
     void advance() const {
@@ -46,7 +46,7 @@ private:
     void take_steps() const;
 
     const Timeline& timeline_;
-    const std::vector<Place>& places_;
+    const std::vector<Machine>& machines_;
     const Connections& connections_;
     const EngineListener& listener_;
     bool is_on_;

@@ -37,7 +37,7 @@ public:
     explicit EventQueue(std::size_t ahead = 0) : keys_(ahead) {}
 
     /// Adds an event and returns its payload for the caller to assign. The event must come after
-    /// the last one popped, and no other may have its place in the order.
+    /// the last one popped, and no other may have its position in the order.
     Payload& push(const EventOrder& order, EventHint hint = {}) {
         const Slot slot = payloads_.take();
         keys_.push({order, slot, hint});
@@ -79,7 +79,7 @@ public:
     [[nodiscard]] Payload& payload(Slot slot) { return payloads_[slot]; }
     [[nodiscard]] const Payload& payload(Slot slot) const { return payloads_[slot]; }
 
-    /// Frees the place of a payload. What the payload owns is freed when the place is used again.
+    /// Frees the slot of a payload. What the payload owns is freed when the slot is used again.
     void release(Slot slot) { payloads_.give_back(slot); }
 
 private:

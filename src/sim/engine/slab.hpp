@@ -48,10 +48,10 @@ private:
     static constexpr Slot chunk_size = 1024;
     /// A value that is longer than a cache line begins with one, so that it lies in as few as
     /// possible.
-    struct alignas(sizeof(Value) > cache_line_bytes ? cache_line_bytes : alignof(Value)) Place {
+    struct alignas(sizeof(Value) > cache_line_bytes ? cache_line_bytes : alignof(Value)) AlignedValue {
         Value value{};
     };
-    using Chunk = std::array<Place, chunk_size>;
+    using Chunk = std::array<AlignedValue, chunk_size>;
 
     /// After a burst, the few slots in use would stay scattered over many pages of memory. Sorting
     /// is so rare that it costs less than a comparison for each use of a slot.

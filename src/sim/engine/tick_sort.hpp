@@ -14,7 +14,7 @@ namespace bezant::sim {
 /// The times of a *tick* differ only in the lowest 12 bits: it lasts about 4 ms.
 inline constexpr unsigned tick_bits = 12;
 
-/// Sorts keys of which each is at most a few places away from its own.
+/// Sorts keys of which each is at most a few positions away from its own.
 template <class Key>
 void sort_by_insertion(std::span<Key> keys) {
     for (std::size_t next = 1; next < keys.size(); ++next) {

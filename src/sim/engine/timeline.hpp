@@ -67,7 +67,7 @@ public:
     [[nodiscard]] const EventContent& content(Queue::Slot slot) const {
         return queue_.payload(slot);
     }
-    /// Frees the place of an event that has been handled.
+    /// Frees the slot of an event that has been handled.
     void release(Queue::Slot slot) { queue_.release(slot); }
 
 private:

@@ -18,11 +18,11 @@ constexpr std::uint32_t values_of_a_byte = 256;
 /// Returns a participant's first address. The first two bytes are its network group.
 NetworkAddress address_of(ParticipantId who) {
     const std::uint32_t group = who % AddressDirectory::groups;
-    const std::uint32_t place = who / AddressDirectory::groups + 1;
+    const std::uint32_t index = who / AddressDirectory::groups + 1;
     return {.host = ipv4_host(static_cast<Byte>(first_network_byte + group / values_of_a_byte),
                               static_cast<Byte>(group % values_of_a_byte),
-                              static_cast<Byte>(place / values_of_a_byte),
-                              static_cast<Byte>(place % values_of_a_byte)),
+                              static_cast<Byte>(index / values_of_a_byte),
+                              static_cast<Byte>(index % values_of_a_byte)),
             .port = port_default};
 }
 

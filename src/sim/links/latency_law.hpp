@@ -24,7 +24,7 @@ inline constexpr std::uint64_t latency_us_max = std::uint64_t{30} * 60 * 1'000'0
     return {(latency.microseconds + step_us / 2) / step_us * step_us};
 }
 
-/// The distribution of the latency between two places. A draw interpolates in a table of quantiles,
+/// The distribution of latency between two locations. A draw interpolates in a table of quantiles,
 /// which takes a few nanoseconds and needs no power function.
 class LatencyLaw {
 public:
@@ -41,17 +41,17 @@ public:
     /// Draws a latency in microseconds, at most half an hour.
     [[nodiscard]] std::uint32_t draw_us(Random& random) const {
         const std::uint64_t bits = random.next();
-        const auto place = static_cast<std::uint32_t>(bits >> place_shift);
-        if (place == 0) return draw_from_tail(random);
-        const std::uint64_t fraction = bits << bits_of_place >> 32U;
-        const std::uint64_t above = quantiles_us_[place - 1] - quantiles_us_[place];
-        return quantiles_us_[place] + static_cast<std::uint32_t>(above * fraction >> 32U);
+        const auto index = static_cast<std::uint32_t>(bits >> index_shift);
+        if (index == 0) return draw_from_tail(random);
+        const std::uint64_t fraction = bits << index_bits >> 32U;
+        const std::uint64_t above = quantiles_us_[index - 1] - quantiles_us_[index];
+        return quantiles_us_[index] + static_cast<std::uint32_t>(above * fraction >> 32U);
     }
 
 private:
-    static constexpr unsigned bits_of_place = 10;
-    static constexpr unsigned place_shift = 64 - bits_of_place;
-    static constexpr std::uint32_t size = 1U << bits_of_place;
+    static constexpr unsigned index_bits = 10;
+    static constexpr unsigned index_shift = 64 - index_bits;
+    static constexpr std::uint32_t size = 1U << index_bits;
 
     [[nodiscard]] std::uint32_t draw_from_tail(Random& random) const;
 

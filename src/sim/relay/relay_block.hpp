@@ -23,7 +23,7 @@ struct RelayBlock {
     std::uint32_t half_us = 0;           ///< from then until half of the participants had it
     std::uint32_t nine_tenths_us = 0;    ///< from then until nine in ten participants had it
     std::uint32_t tips = 0;              ///< participants that have it as their tip
-    std::optional<std::uint32_t> place;  ///< of its RelayedBlock, while it is under way
+    std::optional<std::uint32_t> slot;  ///< of its RelayedBlock, while it is under way
 };
 
 /// What a participant knows of a block, in four bytes. Times are in microseconds after the block
@@ -67,7 +67,7 @@ struct RelayedBlock {
     std::uint32_t reached = 0;              ///< participants that have it
     std::uint64_t pending = 0;              ///< events to come that concern it
     /// Participants that received a child of this block before the block itself, and the child's
-    /// place.
+    /// slot.
     std::vector<std::pair<ParticipantId, std::uint32_t>> waiting;
 };
 

@@ -35,33 +35,33 @@ void RelayEngine::finish() {
 RelayBlockIndex RelayEngine::find_block(ParticipantId miner, std::uint32_t bytes) {
     retire_blocks();
     const auto block = static_cast<RelayBlockIndex>(blocks_.size());
-    const std::uint32_t place = make_place();
+    const std::uint32_t slot = make_slot();
     blocks_.push_back({.parent = locals_[miner].tip,
                        .height = locals_[miner].height + 1,
                        .miner = miner,
                        .found_us = now_us_,
-                       .place = place});
-    relayed_[place].block = block;
-    relayed_[place].bytes = bytes;
+                       .slot = slot});
+    relayed_[slot].block = block;
+    relayed_[slot].bytes = bytes;
     if (blocks_[block].height > blocks_[best_].height) {
         best_ = block;
         first_found_us_.push_back(now_us_);
     }
     digest_.word(now_us_);
     digest_.word(miner);
-    accept(miner, place);
+    accept(miner, slot);
     return block;
 }
 
 BlockKnowledge RelayEngine::knowledge(RelayBlockIndex block, ParticipantId who) const {
-    CHECK(blocks_[block].place, "the block is under way");
-    return relayed_[*blocks_[block].place].knowledge[who];
+    CHECK(blocks_[block].slot, "the block is under way");
+    return relayed_[*blocks_[block].slot].knowledge[who];
 }
 
-void RelayEngine::schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32_t place,
+void RelayEngine::schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32_t slot,
                            ParticipantId to, ParticipantId from) {
-    queue_.push({at_us, kind, place, to, from});
-    ++relayed_[place].pending;
+    queue_.push({at_us, kind, slot, to, from});
+    ++relayed_[slot].pending;
 }
 
 void RelayEngine::handle(const RelayEvent& event) {
@@ -69,21 +69,21 @@ void RelayEngine::handle(const RelayEvent& event) {
     ++events_;
     digest_.word(event.microseconds());
     digest_.word(event.what());
-    const std::uint32_t place = event.block_place();
-    --relayed_[place].pending;
+    const std::uint32_t slot = event.block_slot();
+    --relayed_[slot].pending;
     switch (event.kind()) {
         case RelayEventKind::moment:
             return;
         case RelayEventKind::announced:
-            return request(event.to(), event.from(), place);
+            return request(event.to(), event.from(), slot);
         case RelayEventKind::asked:
-            return send_block(event.to(), event.from(), place);
+            return send_block(event.to(), event.from(), slot);
         case RelayEventKind::asked_again:
-            return send_missing(event.to(), event.from(), place);
+            return send_missing(event.to(), event.from(), slot);
         case RelayEventKind::compact:
-            return receive_compact(event.to(), event.from(), place);
+            return receive_compact(event.to(), event.from(), slot);
         case RelayEventKind::whole:
-            return receive(event.to(), place);
+            return receive(event.to(), slot);
     }
 }
 
@@ -103,16 +103,16 @@ std::uint64_t RelayEngine::small_message_arrives(ParticipantId from, Participant
 
 /// Requests an announced block, and the blocks before it that are missing, from the peer that
 /// announced it, which has them all. Blocks below the participant's own tip are not requested.
-void RelayEngine::request(ParticipantId who, ParticipantId from, std::uint32_t place) {
+void RelayEngine::request(ParticipantId who, ParticipantId from, std::uint32_t slot) {
     // Most announcements end here, and this costs least, so it comes first.
-    if (!relayed_[place].knowledge[who].is_missing()) return;
-    if (blocks_[relayed_[place].block].height < locals_[who].height) return;
-    for (std::optional<std::uint32_t> wanted = place; wanted;) {
+    if (!relayed_[slot].knowledge[who].is_missing()) return;
+    if (blocks_[relayed_[slot].block].height < locals_[who].height) return;
+    for (std::optional<std::uint32_t> wanted = slot; wanted;) {
         RelayedBlock& relayed = relayed_[*wanted];
         if (!relayed.knowledge[who].is_missing()) return;
         relayed.knowledge[who] = BlockKnowledge::requested();
         schedule(small_message_arrives(who, from), RelayEventKind::asked, *wanted, from, who);
-        wanted = blocks_[blocks_[relayed.block].parent].place;
+        wanted = blocks_[blocks_[relayed.block].parent].slot;
     }
 }
 
@@ -134,22 +134,22 @@ std::uint64_t RelayEngine::upload(ParticipantId from, ParticipantId to, std::uin
     return arrives;
 }
 
-void RelayEngine::send_block(ParticipantId from, ParticipantId to, std::uint32_t place) {
-    const bool compact = network_.place(from).compact && network_.place(to).compact;
-    const std::uint64_t bytes = compact ? settings_.compact_bytes : relayed_[place].bytes;
+void RelayEngine::send_block(ParticipantId from, ParticipantId to, std::uint32_t slot) {
+    const bool compact = network_.profile(from).compact && network_.profile(to).compact;
+    const std::uint64_t bytes = compact ? settings_.compact_bytes : relayed_[slot].bytes;
     schedule(upload(from, to, bytes), compact ? RelayEventKind::compact : RelayEventKind::whole,
-             place, to, from);
+             slot, to, from);
 }
 
-void RelayEngine::send_missing(ParticipantId from, ParticipantId to, std::uint32_t place) {
-    const std::uint64_t bytes = missing_bytes(to, relayed_[place].bytes);
-    schedule(upload(from, to, bytes), RelayEventKind::whole, place, to, from);
+void RelayEngine::send_missing(ParticipantId from, ParticipantId to, std::uint32_t slot) {
+    const std::uint64_t bytes = missing_bytes(to, relayed_[slot].bytes);
+    schedule(upload(from, to, bytes), RelayEventKind::whole, slot, to, from);
 }
 
 /// Draws how much of a block a participant lacks, by linear interpolation between the quantiles.
 std::uint64_t RelayEngine::missing_bytes(ParticipantId who, std::uint64_t block_bytes) {
     const std::vector<PartsPerMillion>& shares =
-        network_.place(who).churning ? settings_.missing_churning : settings_.missing_staying;
+        network_.profile(who).churning ? settings_.missing_churning : settings_.missing_staying;
     const std::uint64_t drawn = random_.below((shares.size() - 1) * one_million + 1);
     const std::uint64_t low = drawn / one_million;
     const std::uint64_t high = std::min<std::uint64_t>(low + 1, shares.size() - 1);
@@ -159,30 +159,30 @@ std::uint64_t RelayEngine::missing_bytes(ParticipantId who, std::uint64_t block_
     return block_bytes * share / one_million;
 }
 
-void RelayEngine::receive_compact(ParticipantId who, ParticipantId from, std::uint32_t place) {
+void RelayEngine::receive_compact(ParticipantId who, ParticipantId from, std::uint32_t slot) {
     const PartsPerMillion failure =
-        network_.place(who).churning ? settings_.failure_churning : settings_.failure_staying;
-    if (!random_.chance(failure, one_million)) return receive(who, place);
-    schedule(small_message_arrives(who, from), RelayEventKind::asked_again, place, from, who);
+        network_.profile(who).churning ? settings_.failure_churning : settings_.failure_staying;
+    if (!random_.chance(failure, one_million)) return receive(who, slot);
+    schedule(small_message_arrives(who, from), RelayEventKind::asked_again, slot, from, who);
 }
 
-void RelayEngine::receive(ParticipantId who, std::uint32_t place) {
-    const auto parent_place = blocks_[blocks_[relayed_[place].block].parent].place;
-    if (parent_place && !relayed_[*parent_place].knowledge[who].is_received()) {
-        relayed_[*parent_place].waiting.emplace_back(who, place);
+void RelayEngine::receive(ParticipantId who, std::uint32_t slot) {
+    const auto parent_slot = blocks_[blocks_[relayed_[slot].block].parent].slot;
+    if (parent_slot && !relayed_[*parent_slot].knowledge[who].is_received()) {
+        relayed_[*parent_slot].waiting.emplace_back(who, slot);
         return;
     }
-    accept(who, place);
+    accept(who, slot);
 }
 
-void RelayEngine::accept(ParticipantId who, std::uint32_t place) {
-    const RelayBlockIndex block = relayed_[place].block;
-    note_reached(who, relayed_[place]);
+void RelayEngine::accept(ParticipantId who, std::uint32_t slot) {
+    const RelayBlockIndex block = relayed_[slot].block;
+    note_reached(who, relayed_[slot]);
     if (blocks_[block].height > locals_[who].height) {
         move_tip(who, block);
-        announce(who, place);
+        announce(who, slot);
     }
-    if (!relayed_[place].waiting.empty()) accept_waiting(who, place);
+    if (!relayed_[slot].waiting.empty()) accept_waiting(who, slot);
 }
 
 void RelayEngine::note_reached(ParticipantId who, RelayedBlock& relayed) {
@@ -207,22 +207,22 @@ void RelayEngine::move_tip(ParticipantId who, RelayBlockIndex block) {
     hash_rate_times_.add(Duration{static_cast<std::int64_t>(after_us)}, hash_rates_[who]);
 }
 
-void RelayEngine::announce(ParticipantId who, std::uint32_t place) {
+void RelayEngine::announce(ParticipantId who, std::uint32_t slot) {
     if (network_.link_values().empty()) {
-        const std::span<const LatencyLaw> laws = network_.laws_from(network_.place(who).region);
+        const std::span<const LatencyLaw> laws = network_.laws_from(network_.profile(who).region);
         const std::span<const RelayLink> links = network_.links_of(who);
-        announce_by(who, place,
+        announce_by(who, slot,
                     [&](std::size_t i) -> const LatencyLaw& { return laws[links[i].region()]; });
     } else {
         const std::size_t first = network_.first_link(who);
-        announce_by(who, place,
+        announce_by(who, slot,
                     [&](std::size_t i) { return network_.link_values().latency(first + i); });
     }
 }
 
 template <class LatencyOf>
-void RelayEngine::announce_by(ParticipantId who, std::uint32_t place, const LatencyOf& latency_of) {
-    RelayedBlock& relayed = relayed_[place];
+void RelayEngine::announce_by(ParticipantId who, std::uint32_t slot, const LatencyOf& latency_of) {
+    RelayedBlock& relayed = relayed_[slot];
     const std::uint64_t found = blocks_[relayed.block].found_us;
     const std::uint64_t leaves =
         now_us_ + static_cast<std::uint64_t>(settings_.message_time.microseconds) - found;
@@ -237,20 +237,20 @@ void RelayEngine::announce_by(ParticipantId who, std::uint32_t place, const Late
                                       network_.draw_disturbance_us(random_);
         if (!knowledge.is_news(arrives)) continue;
         knowledge = BlockKnowledge::announced_at(arrives);
-        schedule(found + arrives, RelayEventKind::announced, place, neighbour, who);
+        schedule(found + arrives, RelayEventKind::announced, slot, neighbour, who);
     }
 }
 
-void RelayEngine::accept_waiting(ParticipantId who, std::uint32_t parent_place) {
-    auto& waiting = relayed_[parent_place].waiting;
+void RelayEngine::accept_waiting(ParticipantId who, std::uint32_t parent_slot) {
+    auto& waiting = relayed_[parent_slot].waiting;
     for (std::size_t i = 0; i < waiting.size();) {
-        const auto [waiter, place] = waiting[i];
+        const auto [waiter, slot] = waiting[i];
         if (waiter != who) {
             ++i;
             continue;
         }
         waiting.erase(waiting.begin() + static_cast<std::ptrdiff_t>(i));
-        accept(who, place);
+        accept(who, slot);
     }
 }
 

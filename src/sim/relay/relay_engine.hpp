@@ -59,7 +59,7 @@ public:
     void finish();
     /// Whether another block can be found. The number of blocks under way is limited.
     [[nodiscard]] bool has_room() const {
-        return !free_places_.empty() || relayed_.size() < RelayEvent::places_max;
+        return !free_slots_.empty() || relayed_.size() < RelayEvent::slots_max;
     }
     /// Lets a participant find a block of this size on its tip now; there must be room.
     RelayBlockIndex find_block(ParticipantId miner, std::uint32_t bytes);
@@ -94,34 +94,34 @@ private:
     };
 
     void handle(const RelayEvent& event);
-    void schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32_t place, ParticipantId to,
+    void schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32_t slot, ParticipantId to,
                   ParticipantId from);
     [[nodiscard]] std::uint64_t sending_small_message_us(ParticipantId from,
                                                          ParticipantId to) const;
     [[nodiscard]] std::uint64_t small_message_arrives(ParticipantId from, ParticipantId to);
 
-    void request(ParticipantId who, ParticipantId from, std::uint32_t place);
-    void send_block(ParticipantId from, ParticipantId to, std::uint32_t place);
-    void send_missing(ParticipantId from, ParticipantId to, std::uint32_t place);
+    void request(ParticipantId who, ParticipantId from, std::uint32_t slot);
+    void send_block(ParticipantId from, ParticipantId to, std::uint32_t slot);
+    void send_missing(ParticipantId from, ParticipantId to, std::uint32_t slot);
     [[nodiscard]] std::uint64_t upload(ParticipantId from, ParticipantId to, std::uint64_t bytes);
     [[nodiscard]] std::uint64_t missing_bytes(ParticipantId who, std::uint64_t block_bytes);
-    void receive_compact(ParticipantId who, ParticipantId from, std::uint32_t place);
-    void receive(ParticipantId who, std::uint32_t place);
-    void accept(ParticipantId who, std::uint32_t place);
+    void receive_compact(ParticipantId who, ParticipantId from, std::uint32_t slot);
+    void receive(ParticipantId who, std::uint32_t slot);
+    void accept(ParticipantId who, std::uint32_t slot);
     void note_reached(ParticipantId who, RelayedBlock& relayed);
     void move_tip(ParticipantId who, RelayBlockIndex block);
-    void announce(ParticipantId who, std::uint32_t place);
+    void announce(ParticipantId who, std::uint32_t slot);
     /// Announces a block over all links of a participant. `latency_of` returns a link's latency
     /// law, given its index among these links.
     template <class LatencyOf>
-    void announce_by(ParticipantId who, std::uint32_t place, const LatencyOf& latency_of);
-    void accept_waiting(ParticipantId who, std::uint32_t parent_place);
+    void announce_by(ParticipantId who, std::uint32_t slot, const LatencyOf& latency_of);
+    void accept_waiting(ParticipantId who, std::uint32_t parent_slot);
 
-    [[nodiscard]] std::uint32_t make_place();
+    [[nodiscard]] std::uint32_t make_slot();
     [[nodiscard]] RelayBlockIndex common_ancestor();
     [[nodiscard]] bool is_ancestor(RelayBlockIndex ancestor, RelayBlockIndex block) const;
     void retire_blocks();
-    void retire(std::uint32_t place, bool on_main_chain);
+    void retire(std::uint32_t slot, bool on_main_chain);
 
     const RelayNetwork& network_;
     RelayObserver* observer_ = nullptr;
@@ -132,9 +132,9 @@ private:
     std::uint64_t events_ = 0;
 
     std::vector<RelayBlock> blocks_;
-    std::vector<RelayedBlock> relayed_;  ///< by place
-    std::vector<std::uint32_t> free_places_;
-    std::vector<std::uint32_t> used_places_;   ///< in the order in which their blocks were found
+    std::vector<RelayedBlock> relayed_;  ///< by slot
+    std::vector<std::uint32_t> free_slots_;
+    std::vector<std::uint32_t> used_slots_;   ///< in the order in which their blocks were found
     std::vector<Local> locals_;                ///< by participant
     std::vector<RelayBlockIndex> tip_blocks_;  ///< all present tips, and some earlier ones
     RelayBlockIndex best_ = 0;

@@ -20,29 +20,29 @@ enum class RelayEventKind : std::uint8_t {
     whole,        ///< a full block arrives, or the missing payments of a compact one
 };
 
-/// An event in 16 bytes. These are also its place in the total order: by time, kind, block,
+/// An event in 16 bytes. These are also its position in the total order: by time, kind, block,
 /// destination and source.
 class RelayEvent {
 public:
-    static constexpr unsigned place_bits = 13;  ///< for the place of a block under way
+    static constexpr unsigned slot_bits = 13;  ///< for the slot of a block under way
     static constexpr unsigned end_bits = 24;    ///< for the number of a participant
-    static constexpr std::size_t places_max = std::size_t{1} << place_bits;
+    static constexpr std::size_t slots_max = std::size_t{1} << slot_bits;
 
     RelayEvent() = default;
-    RelayEvent(std::uint64_t at_us, RelayEventKind kind, std::uint32_t block_place,
+    RelayEvent(std::uint64_t at_us, RelayEventKind kind, std::uint32_t block_slot,
                ParticipantId to, ParticipantId from)
         : at_us_(at_us),
-          what_(static_cast<std::uint64_t>(kind) << (place_bits + 2 * end_bits) |
-                static_cast<std::uint64_t>(block_place) << (2 * end_bits) |
+          what_(static_cast<std::uint64_t>(kind) << (slot_bits + 2 * end_bits) |
+                static_cast<std::uint64_t>(block_slot) << (2 * end_bits) |
                 static_cast<std::uint64_t>(to) << end_bits | from) {}
 
     [[nodiscard]] std::uint64_t microseconds() const { return at_us_; }
     [[nodiscard]] std::uint64_t what() const { return what_; }
     [[nodiscard]] RelayEventKind kind() const {
-        return static_cast<RelayEventKind>(what_ >> (place_bits + 2 * end_bits));
+        return static_cast<RelayEventKind>(what_ >> (slot_bits + 2 * end_bits));
     }
-    [[nodiscard]] std::uint32_t block_place() const {
-        return static_cast<std::uint32_t>(what_ >> (2 * end_bits)) & ((1U << place_bits) - 1);
+    [[nodiscard]] std::uint32_t block_slot() const {
+        return static_cast<std::uint32_t>(what_ >> (2 * end_bits)) & ((1U << slot_bits) - 1);
     }
     [[nodiscard]] ParticipantId to() const { return end(what_ >> end_bits); }
     [[nodiscard]] ParticipantId from() const { return end(what_); }

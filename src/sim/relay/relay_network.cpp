@@ -37,7 +37,7 @@ RelayNetwork::RelayNetwork(const Topology& topology, const RegionModel& regions,
           "a participant's number fits into a RelayLink");
     const Random random{scenario.seed};
     const bool by_region = follows_regions(topology, scenario);
-    place_participants(by_region ? regions_of(topology, regions, random.stream("relay"))
+    make_profiles(by_region ? regions_of(topology, regions, random.stream("relay"))
                                  : std::vector<std::uint32_t>(topology.graph.node_count()),
                        scenario.relay, random.stream("relay"));
     link_participants(topology.graph);
@@ -79,7 +79,7 @@ RelayRate RelayNetwork::rate(ParticipantId from, ParticipantId to) const {
         const std::uint64_t upload_bps = bandwidths_[from].upload_bps;
         return {upload_bps, std::min(upload_bps, bandwidths_[to].download_bps)};
     } else {
-        link_bps = bandwidths_bps_[places_[from].region * regions_ + places_[to].region];
+        link_bps = bandwidths_bps_[profiles_[from].region * regions_ + profiles_[to].region];
     }
     return {link_bps, link_bps};
 }
@@ -96,18 +96,18 @@ Topology RelayNetwork::measured(Topology network, const Scenario& scenario) cons
         return network;
     }
     network.regions.clear();
-    for (ParticipantId who = 0; who < size(); ++who) network.regions.push_back(places_[who].region);
+    for (ParticipantId who = 0; who < size(); ++who) network.regions.push_back(profiles_[who].region);
     network.bandwidths = bandwidths_;
     return network;
 }
 
-void RelayNetwork::place_participants(std::span<const std::uint32_t> regions,
+void RelayNetwork::make_profiles(std::span<const std::uint32_t> regions,
                                       const RelaySettings& settings, const Random& random) {
     Random compact_random = random.stream("compact");
     Random churn_random = random.stream("churn");
-    places_.resize(regions.size() + 1);
+    profiles_.resize(regions.size() + 1);
     for (ParticipantId who = 0; who < size(); ++who) {
-        places_[who] = {.first_link = 0,
+        profiles_[who] = {.first_link = 0,
                         .region = static_cast<std::uint8_t>(regions[who]),
                         .compact = compact_random.chance(settings.compact_share, one_million),
                         .churning = churn_random.chance(settings.churning_share, one_million)};
@@ -118,8 +118,8 @@ void RelayNetwork::link_participants(const Graph& graph) {
     links_.reserve(2 * graph.edges().size());
     for (ParticipantId who = 0; who < size(); ++who) {
         for (const NodeIndex neighbour : graph.neighbours(who))
-            links_.emplace_back(neighbour, places_[neighbour].region);
-        places_[who + 1].first_link = static_cast<std::uint32_t>(links_.size());
+            links_.emplace_back(neighbour, profiles_[neighbour].region);
+        profiles_[who + 1].first_link = static_cast<std::uint32_t>(links_.size());
     }
 }
 

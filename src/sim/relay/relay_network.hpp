@@ -35,8 +35,8 @@ private:
 
 /// A participant's region, links, and way of receiving blocks. They are used together, so they lie
 /// together in memory.
-struct RelayPlace {
-    std::uint32_t first_link = 0;  ///< index of its first link; the last is before the next place's
+struct RelayProfile {
+    std::uint32_t first_link = 0;  ///< index of its first link; the last is before the next profile's
     std::uint8_t region = 0;
     bool compact = false;   ///< sends and reads compact blocks
     bool churning = false;  ///< comes and goes, so that its pool lacks more payments
@@ -62,7 +62,7 @@ public:
     RelayNetwork(const Topology& topology, const RegionModel& regions, const Scenario& scenario);
 
     [[nodiscard]] std::uint32_t size() const {
-        return static_cast<std::uint32_t>(places_.size() - 1);
+        return static_cast<std::uint32_t>(profiles_.size() - 1);
     }
     [[nodiscard]] std::size_t link_count() const { return links_.size() / 2; }
     /// Returns the topology of which the network was made, with everything that was drawn for it.
@@ -70,16 +70,16 @@ public:
     [[nodiscard]] Topology measured(Topology network, const Scenario& scenario) const;
 
     [[nodiscard]] std::span<const RelayLink> links_of(ParticipantId who) const {
-        const std::uint32_t first = places_[who].first_link;
-        return std::span{links_}.subspan(first, places_[who + 1].first_link - first);
+        const std::uint32_t first = profiles_[who].first_link;
+        return std::span{links_}.subspan(first, profiles_[who + 1].first_link - first);
     }
-    [[nodiscard]] RelayPlace place(ParticipantId who) const { return places_[who]; }
+    [[nodiscard]] RelayProfile profile(ParticipantId who) const { return profiles_[who]; }
 
     /// The latency and bandwidth of each link; empty if they follow from the regions.
     [[nodiscard]] const RelayLinkValues& link_values() const { return link_values_; }
     /// The number in `link_values` of a participant's first link.
     [[nodiscard]] std::size_t first_link(ParticipantId who) const {
-        return places_[who].first_link;
+        return profiles_[who].first_link;
     }
     /// The latency laws from a region to each region, one way; only where they follow from regions.
     [[nodiscard]] std::span<const LatencyLaw> laws_from(std::uint8_t region) const {
@@ -91,7 +91,7 @@ public:
                                                 Random& random) const {
         if (!link_values_.empty())
             return link_values_.latency(link_between(from, to)).draw_us(random);
-        return laws_from(places_[from].region)[places_[to].region].draw_us(random);
+        return laws_from(profiles_[from].region)[profiles_[to].region].draw_us(random);
     }
     /// Draws how much longer a message takes because of jitter and losses, in microseconds.
     [[nodiscard]] std::uint32_t draw_disturbance_us(Random& random) const {
@@ -107,14 +107,14 @@ private:
     void connect_regions(const RegionModel& regions, LatencyKind kind);
     std::vector<std::uint32_t> regions_of(const Topology& topology, const RegionModel& regions,
                                           const Random& random);
-    void place_participants(std::span<const std::uint32_t> regions, const RelaySettings& settings,
+    void make_profiles(std::span<const std::uint32_t> regions, const RelaySettings& settings,
                             const Random& random);
     void link_participants(const Graph& graph);
 
     std::size_t regions_;
     std::vector<LatencyLaw> laws_;               ///< by sender's region and receiver's region
     std::vector<std::uint64_t> bandwidths_bps_;  ///< by sender's region and receiver's region
-    std::vector<RelayPlace> places_;             ///< by participant, and one more as the end
+    std::vector<RelayProfile> profiles_;             ///< by participant, and one more as the end
     std::vector<RelayLink> links_;
     std::vector<ParticipantBandwidth> bandwidths_;  ///< by participant; empty: those of the regions
     RelayLinkValues link_values_;

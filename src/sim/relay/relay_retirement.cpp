@@ -7,19 +7,19 @@
 
 namespace bezant::sim {
 
-std::uint32_t RelayEngine::make_place() {
+std::uint32_t RelayEngine::make_slot() {
     CHECK(has_room(), "a block can be found only while there is room");
-    if (free_places_.empty()) {
-        free_places_.push_back(static_cast<std::uint32_t>(relayed_.size()));
+    if (free_slots_.empty()) {
+        free_slots_.push_back(static_cast<std::uint32_t>(relayed_.size()));
         relayed_.emplace_back();
     }
-    const std::uint32_t place = free_places_.back();
-    free_places_.pop_back();
-    used_places_.push_back(place);
-    RelayedBlock& relayed = relayed_[place];
+    const std::uint32_t slot = free_slots_.back();
+    free_slots_.pop_back();
+    used_slots_.push_back(slot);
+    RelayedBlock& relayed = relayed_[slot];
     relayed.knowledge.assign(network_.size(), BlockKnowledge{});
     relayed.reached = 0;
-    return place;
+    return slot;
 }
 
 /// Returns the last block that is on the chains of all participants.
@@ -47,23 +47,23 @@ bool RelayEngine::is_ancestor(RelayBlockIndex ancestor, RelayBlockIndex block) c
 /// Frees the memory of blocks up to the height of the common ancestor: all participants have built
 /// on it, so nobody will request them. Those that an event to come concerns stay.
 void RelayEngine::retire_blocks() {
-    if (used_places_.empty()) return;
+    if (used_slots_.empty()) return;
     const RelayBlockIndex common = common_ancestor();
-    std::erase_if(used_places_, [&](std::uint32_t place) {
-        const RelayedBlock& relayed = relayed_[place];
+    std::erase_if(used_slots_, [&](std::uint32_t slot) {
+        const RelayedBlock& relayed = relayed_[slot];
         if (relayed.pending > 0 || blocks_[relayed.block].height > blocks_[common].height)
             return false;
-        retire(place, is_ancestor(relayed.block, common));
+        retire(slot, is_ancestor(relayed.block, common));
         return true;
     });
 }
 
-void RelayEngine::retire(std::uint32_t place, bool on_main_chain) {
-    RelayedBlock& relayed = relayed_[place];
+void RelayEngine::retire(std::uint32_t slot, bool on_main_chain) {
+    RelayedBlock& relayed = relayed_[slot];
     RelayBlock& block = blocks_[relayed.block];
-    block.place.reset();
+    block.slot.reset();
     relayed.waiting.clear();
-    free_places_.push_back(place);
+    free_slots_.push_back(slot);
     if (!on_main_chain) return;
     for (ParticipantId who = 0; who < network_.size(); ++who) {
         if (who == block.miner) continue;

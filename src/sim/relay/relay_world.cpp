@@ -84,7 +84,7 @@ void RelayWorld::find_next() {
     engine_.advance_to(next_us_);
     if (!engine_.has_room())
         return fail(fmt::format("{} blocks are under way: they are found faster than they spread",
-                                RelayEvent::places_max));
+                                RelayEvent::slots_max));
     const ParticipantId miner = draw_miner();
     engine_.find_block(miner, block_bytes());
 }

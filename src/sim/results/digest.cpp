@@ -117,9 +117,9 @@ private:
         (mixer_.word(static_cast<std::uint64_t>(values)), ...);
     }
 
-    void address(const NetworkAddress& place) {
-        mixer_.bytes(place.host);
-        words(place.port);
+    void address(const NetworkAddress& value) {
+        mixer_.bytes(value.host);
+        words(value.port);
     }
 
     void transactions(const std::vector<Transaction>& list) {

@@ -65,8 +65,8 @@ void Measurement::noticed(ParticipantId who, const Notice& notice, Time at) {
 }
 
 void Measurement::mined(ParticipantId who, BlockIndex block, Time at) {
-    const auto place = static_cast<std::uint32_t>(histories_.size());
-    if (!by_block_.emplace(block.value, place).second) return;
+    const auto index = static_cast<std::uint32_t>(histories_.size());
+    if (!by_block_.emplace(block.value, index).second) return;
     ++mined_;
     BlockHistory& history = histories_.emplace_back();
     history.block = block;
@@ -74,7 +74,7 @@ void Measurement::mined(ParticipantId who, BlockIndex block, Time at) {
     history.mined = at;
     history.reached.resize(participants_);
     history.hops.resize(participants_);
-    fresh_.push_back(place);
+    fresh_.push_back(index);
 }
 
 BlockCopy Measurement::note_copy(ParticipantId from, ParticipantId to, BlockIndex block) {
@@ -119,8 +119,8 @@ void Measurement::retire_histories(BlockIndex tip) {
     const BlockTree& blocks = archive_.blocks();
     if (blocks[tip].height <= best_height_) return;
     best_height_ = blocks[tip].height;
-    std::erase_if(fresh_, [&](std::uint32_t place) {
-        BlockHistory& history = histories_[place];
+    std::erase_if(fresh_, [&](std::uint32_t index) {
+        BlockHistory& history = histories_[index];
         if (blocks[history.block].height.value + buried_depth > best_height_.value) return false;
         if (blocks.is_ancestor(history.block, tip)) add_times(history, buried_);
         history.reached = {};
@@ -136,8 +136,8 @@ const BlockHistory* Measurement::history(BlockIndex block) const {
 
 Quantiles Measurement::propagation(BlockIndex tip) const {
     Quantiles all = buried_;
-    for (const std::uint32_t place : fresh_) {
-        const BlockHistory& history = histories_[place];
+    for (const std::uint32_t index : fresh_) {
+        const BlockHistory& history = histories_[index];
         if (archive_.blocks().is_ancestor(history.block, tip)) add_times(history, all);
     }
     return all;

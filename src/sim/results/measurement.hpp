@@ -78,7 +78,7 @@ private:
     std::set<ParticipantId> adversaries_;
     boost::unordered_flat_map<std::uint32_t, std::uint32_t> by_block_;  ///< into histories_
     std::deque<BlockHistory> histories_;                                ///< in order of mining
-    std::vector<std::uint32_t> fresh_;  ///< places of the histories that still have their times
+    std::vector<std::uint32_t> fresh_;  ///< indices of the histories that still have their times
     Height best_height_;
     Quantiles buried_;
     std::uint64_t mined_ = 0;

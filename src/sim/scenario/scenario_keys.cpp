@@ -35,25 +35,25 @@ void store(std::optional<Field>& field, T value) {
 }
 
 /// Returns a function that writes the value of a key as TOML, or an empty text if it is not set.
-/// `place` returns a reference to the key's field in a scenario or fault.
-template <class Whole, class T, class Place>
-std::function<std::string(Whole&)> writer(const ValueKind<T>& kind, Place place) {
-    return [kind, place](Whole& whole) -> std::string {
-        using Field = std::remove_reference_t<std::invoke_result_t<Place, Whole&>>;
+/// `field_of` returns a reference to the key's field in a scenario or fault.
+template <class Whole, class T, class FieldOf>
+std::function<std::string(Whole&)> writer(const ValueKind<T>& kind, FieldOf field_of) {
+    return [kind, field_of](Whole& whole) -> std::string {
+        using Field = std::remove_reference_t<std::invoke_result_t<FieldOf, Whole&>>;
         if constexpr (std::is_constructible_v<Field, std::nullopt_t>) {
-            return place(whole) ? kind.write(T{*place(whole)}) : std::string{};
+            return field_of(whole) ? kind.write(T{*field_of(whole)}) : std::string{};
         } else {
-            return kind.write(static_cast<T>(place(whole)));
+            return kind.write(static_cast<T>(field_of(whole)));
         }
     };
 }
 
-/// Makes the entry of a key. `place` returns a reference to the key's field in a scenario. The
+/// Makes the entry of a key. `field_of` returns a reference to the key's field in a scenario. The
 /// field may have another integer type than the key's kind of value, or be optional.
-template <class T, class Place>
-KeyEntry entry(std::string_view path, const ValueKind<T>& kind, Place place,
+template <class T, class FieldOf>
+KeyEntry entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of,
                std::string_view meaning) {
-    const auto write = writer<Scenario>(kind, place);
+    const auto write = writer<Scenario>(kind, field_of);
     Scenario defaults;
     std::string default_text = write(defaults);
     if (default_text.empty()) default_text = "not set";
@@ -61,124 +61,124 @@ KeyEntry entry(std::string_view path, const ValueKind<T>& kind, Place place,
             kind.type,
             meaning,
             default_text,
-            [kind, place](Scenario& scenario, const toml::node& node) -> Result<void, std::string> {
+            [kind, field_of](Scenario& scenario, const toml::node& node) -> Result<void, std::string> {
                 auto value = kind.read(node);
                 if (!value) return unexpected(value.error());
-                store(place(scenario), *std::move(value));
+                store(field_of(scenario), *std::move(value));
                 return {};
             },
             write};
 }
 
 // This is a macro because a lambda cannot take the name of a field.
-#define PLACE(field) ([](Scenario& scenario) -> auto& { return scenario.field; })
+#define FIELD(field) ([](Scenario& scenario) -> auto& { return scenario.field; })
 
 std::vector<KeyEntry> run_keys() {
     return {
-        entry("name", text(), PLACE(name), "The name of the scenario in results."),
-        entry("description", text(), PLACE(description), "A sentence about the scenario."),
-        entry("seed", whole_number(0, INT64_MAX), PLACE(seed),
+        entry("name", text(), FIELD(name), "The name of the scenario in results."),
+        entry("description", text(), FIELD(description), "A sentence about the scenario."),
+        entry("seed", whole_number(0, INT64_MAX), FIELD(seed),
               "All random numbers of the run follow from this one."),
-        entry("participants", whole_number(2, participant_count_max), PLACE(participants),
+        entry("participants", whole_number(2, participant_count_max), FIELD(participants),
               "How many participants there are; left out with a `topology.file`: as many as that "
               "has."),
-        entry("names", names_or_file(), PLACE(names),
+        entry("names", names_or_file(), FIELD(names),
               "The names of the participants, or a file with one name a line. There are as many "
               "participants as names, unless `participants` or a `topology.file` of your own says "
               "otherwise."),
-        entry("model", models(), PLACE(model),
+        entry("model", models(), FIELD(model),
               "\"ledger\": complete participants, with keys, payments and a ledger; \"relay\": "
               "participants that only relay blocks, for networks of any size."),
-        entry("encode_messages", yes_or_no(), PLACE(encode_messages),
+        entry("encode_messages", yes_or_no(), FIELD(encode_messages),
               "Encode and decode every message, as a real network does; changes no result."),
-        entry("checkers", yes_or_no(), PLACE(checkers),
+        entry("checkers", yes_or_no(), FIELD(checkers),
               "Check the ledger and the state of honest participants from outside, while the run "
               "goes on and at its end."),
-        entry("virtual_time_max", duration(seconds(1), ten_years), PLACE(virtual_time_max),
+        entry("virtual_time_max", duration(seconds(1), ten_years), FIELD(virtual_time_max),
               "A run that takes longer in virtual time fails with \"no_convergence\"."),
     };
 }
 
 std::vector<KeyEntry> network_keys() {
     return {
-        entry("network.rules", networks(), PLACE(network.rules),
+        entry("network.rules", networks(), FIELD(network.rules),
               "The built-in network whose rules apply; the keys below change some of them."),
-        entry("network.proof_of_work", proofs(), PLACE(network.proof_of_work),
+        entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
               "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
               "exact distribution."),
         entry("network.hashes_per_block", whole_number(1, hashes_max),
-              PLACE(network.hashes_per_block),
+              FIELD(network.hashes_per_block),
               "Expected number of hashes to find a block; sets the first target."),
-        entry("network.schedule", schedules(), PLACE(network.schedule),
+        entry("network.schedule", schedules(), FIELD(network.schedule),
               "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
               "take."),
         entry("network.block_interval_seconds", whole_number(1, 86'400),
-              PLACE(network.block_interval_seconds),
+              FIELD(network.block_interval_seconds),
               "The mean time between blocks: the schedule \"asert\" aims at it; otherwise it sets "
               "the "
               "target, instead of `network.hashes_per_block`."),
         entry("network.coinbase_maturity", whole_number(0, 1'000'000),
-              PLACE(network.coinbase_maturity),
+              FIELD(network.coinbase_maturity),
               "How many blocks must pass before a miner can spend its reward."),
         entry("network.block_bytes_max", whole_number(1'000, 32'000'000),
-              PLACE(network.block_bytes_max), "The maximum size of a block."),
-        entry("network.allocation", amount(), PLACE(network.allocation),
+              FIELD(network.block_bytes_max), "The maximum size of a block."),
+        entry("network.allocation", amount(), FIELD(network.allocation),
               "How much the genesis block gives to each participant."),
-        entry("network.allocation_coins", whole_number(1, 1'000), PLACE(network.allocation_coins),
+        entry("network.allocation_coins", whole_number(1, 1'000), FIELD(network.allocation_coins),
               "The number of equal coins in which each participant gets it."),
     };
 }
 
 std::vector<KeyEntry> link_and_mining_keys() {
     return {
-        entry("topology.generator", text(), PLACE(topology.generator),
+        entry("topology.generator", text(), FIELD(topology.generator),
               "A rule that makes the network: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
-        entry("topology.file", text(), PLACE(topology.file),
+        entry("topology.file", text(), FIELD(topology.file),
               "A file with the network, as an edge list or GraphML; its path is relative to the "
               "scenario's folder."),
-        entry("topology.latency_attribute", text(), PLACE(topology.latency_attribute),
+        entry("topology.latency_attribute", text(), FIELD(topology.latency_attribute),
               "The attribute of links in that file that is their latency in milliseconds, such as "
               "\"weight\"; left out: \"latency_ms\" or \"latency\"."),
-        entry("topology.bandwidth_attribute", text(), PLACE(topology.bandwidth_attribute),
+        entry("topology.bandwidth_attribute", text(), FIELD(topology.bandwidth_attribute),
               "The same for their bandwidth in bits a second; left out: \"bandwidth_bps\" or "
               "\"bandwidth\"."),
-        entry("topology.regions", text(), PLACE(topology.regions),
+        entry("topology.regions", text(), FIELD(topology.regions),
               "A file with regions, their latencies and bandwidths, for the generator "
               "\"geographic\" and the model \"relay\"."),
-        entry("discovery.on", yes_or_no(), PLACE(discovery.on),
+        entry("discovery.on", yes_or_no(), FIELD(discovery.on),
               "Participants find and choose their peers themselves; the topology only says which "
               "addresses each knows at first."),
-        entry("discovery.anchors", whole_number(0, anchors_max), PLACE(discovery.anchors),
+        entry("discovery.anchors", whole_number(0, anchors_max), FIELD(discovery.anchors),
               "How many of its oldest peers a participant dials first after a restart."),
-        entry("link.latency_min", duration(no_time, an_hour), PLACE(link.latency_min),
+        entry("link.latency_min", duration(no_time, an_hour), FIELD(link.latency_min),
               "The latency of each link is drawn once, uniformly, from this …"),
-        entry("link.latency_max", duration(no_time, an_hour), PLACE(link.latency_max),
+        entry("link.latency_max", duration(no_time, an_hour), FIELD(link.latency_max),
               "… to this."),
-        entry("link.jitter", duration(no_time, an_hour), PLACE(link.jitter),
+        entry("link.jitter", duration(no_time, an_hour), FIELD(link.jitter),
               "Each message takes longer by a random time of up to this."),
-        entry("link.bandwidth_bps", whole_number(0, 1'000'000'000'000), PLACE(link.bandwidth_bps),
+        entry("link.bandwidth_bps", whole_number(0, 1'000'000'000'000), FIELD(link.bandwidth_bps),
               "Bits a second in each direction; messages queue. 0: unlimited."),
-        entry("link.loss", share(), PLACE(link.loss),
+        entry("link.loss", share(), FIELD(link.loss),
               "Chance that a message is lost and must be sent again."),
-        entry("link.retransmit_after", duration(instant, an_hour), PLACE(link.retransmit_after),
+        entry("link.retransmit_after", duration(instant, an_hour), FIELD(link.retransmit_after),
               "How much each loss delays the message."),
-        entry("link.latency_law", latency_kinds(), PLACE(link.latency_law),
+        entry("link.latency_law", latency_kinds(), FIELD(link.latency_law),
               "\"fixed\": every message takes the latency of its link; \"pareto\": each draws its "
               "own from a Pareto distribution around it."),
-        entry("link.shared_upload", yes_or_no(), PLACE(link.shared_upload),
+        entry("link.shared_upload", yes_or_no(), FIELD(link.shared_upload),
               "All messages of a participant queue for one upload, which is as fast as the link in "
               "use; otherwise each link has its own queue."),
-        entry("mining.hash_rate", whole_number(1, hashes_max), PLACE(mining.hash_rate),
+        entry("mining.hash_rate", whole_number(1, hashes_max), FIELD(mining.hash_rate),
               "Hashes a second of all participants together."),
-        entry("mining.shares", share_list(participant_count_max), PLACE(mining.shares),
+        entry("mining.shares", share_list(participant_count_max), FIELD(mining.shares),
               "Each participant's share of the hash rate; those without one do not mine; left out: "
               "as "
               "`mining.law` says."),
         entry(
-            "mining.law", hash_rate_law(), PLACE(mining.law),
+            "mining.law", hash_rate_law(), FIELD(mining.law),
             "How the hash rate is distributed without `mining.shares`: \"equal\", \"normal:0.25\" "
             "(standard deviation as a share of the mean), \"zipf:1\" (exponent)."),
-        entry("mining.miners", whole_number(1, participant_count_max), PLACE(mining.miners),
+        entry("mining.miners", whole_number(1, participant_count_max), FIELD(mining.miners),
               "Only this many participants mine, those with the lowest numbers; left out: all."),
     };
 }
@@ -186,41 +186,41 @@ std::vector<KeyEntry> link_and_mining_keys() {
 std::vector<KeyEntry> relay_keys() {
     constexpr std::uint64_t bytes_max = 1'000'000'000;
     return {
-        entry("relay.block_bytes", whole_number(1, bytes_max), PLACE(relay.block_bytes),
+        entry("relay.block_bytes", whole_number(1, bytes_max), FIELD(relay.block_bytes),
               "Size of the first block (keys of `relay` count only with the model \"relay\")."),
-        entry("relay.block_bytes_last", whole_number(1, bytes_max), PLACE(relay.block_bytes_last),
+        entry("relay.block_bytes_last", whole_number(1, bytes_max), FIELD(relay.block_bytes_last),
               "Size of the last block; sizes grow evenly in between; left out: all blocks have the "
               "same size."),
         entry("relay.block_interval_last", duration(instant, ten_years),
-              PLACE(relay.block_interval_last),
+              FIELD(relay.block_interval_last),
               "Mean time before the last block; it changes evenly from the first one; left out: "
               "always the same."),
         entry(
-            "relay.message_time", duration(no_time, an_hour), PLACE(relay.message_time),
+            "relay.message_time", duration(no_time, an_hour), FIELD(relay.message_time),
             "How long an announcement or a request takes in addition to the latency of the link."),
-        entry("relay.message_bytes", whole_number(0, bytes_max), PLACE(relay.message_bytes),
+        entry("relay.message_bytes", whole_number(0, bytes_max), FIELD(relay.message_bytes),
               "Size of an announcement or a request, which takes longer over a slow link; 0: takes "
               "none of the bandwidth."),
-        entry("relay.send_time", duration(no_time, an_hour), PLACE(relay.send_time),
+        entry("relay.send_time", duration(no_time, an_hour), FIELD(relay.send_time),
               "How long a participant needs before it sends a block."),
-        entry("relay.one_at_a_time", yes_or_no(), PLACE(relay.one_at_a_time),
+        entry("relay.one_at_a_time", yes_or_no(), FIELD(relay.one_at_a_time),
               "A participant sends the next block only when the previous one has arrived; "
               "otherwise as soon as that has been sent."),
-        entry("relay.compact_share", share(), PLACE(relay.compact_share),
+        entry("relay.compact_share", share(), FIELD(relay.compact_share),
               "Share of participants that send and accept compact blocks."),
-        entry("relay.compact_bytes", whole_number(1, bytes_max), PLACE(relay.compact_bytes),
+        entry("relay.compact_bytes", whole_number(1, bytes_max), FIELD(relay.compact_bytes),
               "Size of a compact block."),
-        entry("relay.churning_share", share(), PLACE(relay.churning_share),
+        entry("relay.churning_share", share(), FIELD(relay.churning_share),
               "Share of participants that leave and come back, and so lack more payments."),
-        entry("relay.failure_staying", share(), PLACE(relay.failure_staying),
+        entry("relay.failure_staying", share(), FIELD(relay.failure_staying),
               "Chance that a participant that never leaves lacks payments of a compact block, and "
               "must ask for them."),
-        entry("relay.failure_churning", share(), PLACE(relay.failure_churning),
+        entry("relay.failure_churning", share(), FIELD(relay.failure_churning),
               "The same for a participant that leaves and comes back."),
         entry(
-            "relay.missing_staying", share_list(quantiles_max), PLACE(relay.missing_staying),
+            "relay.missing_staying", share_list(quantiles_max), FIELD(relay.missing_staying),
             "What share of the block is then missing: evenly spaced quantiles in ascending order."),
-        entry("relay.missing_churning", share_list(quantiles_max), PLACE(relay.missing_churning),
+        entry("relay.missing_churning", share_list(quantiles_max), FIELD(relay.missing_churning),
               "The same for a participant that leaves and comes back."),
     };
 }
@@ -229,165 +229,165 @@ std::vector<KeyEntry> workload_keys() {
     const auto kinds =
         one_of<WorkloadKind>({{"rounds", WorkloadKind::rounds}, {"stream", WorkloadKind::stream}});
     return {
-        entry("workload.kind", kinds, PLACE(workload.kind),
+        entry("workload.kind", kinds, FIELD(workload.kind),
               "\"rounds\": participants pay, then mine, in turn; \"stream\": they do both all the "
               "time."),
-        entry("workload.rounds", whole_number(1, 1'000'000), PLACE(workload.rounds),
+        entry("workload.rounds", whole_number(1, 1'000'000), FIELD(workload.rounds),
               "Number of rounds (kind \"rounds\")."),
         entry("workload.payments_per_round", whole_number(0, payments_max),
-              PLACE(workload.payments_per_round),
+              FIELD(workload.payments_per_round),
               "Number of payments made at the start of each round."),
-        entry("workload.spread_time", duration(no_time, an_hour), PLACE(workload.spread_time),
+        entry("workload.spread_time", duration(no_time, an_hour), FIELD(workload.spread_time),
               "How long payments spread in a round before mining begins."),
         entry("workload.payments_per_1000_seconds", whole_number(0, payments_max),
-              PLACE(workload.payments_per_1000_seconds),
+              FIELD(workload.payments_per_1000_seconds),
               "Mean number of payments in 1,000 seconds, at random moments (kind \"stream\")."),
-        entry("workload.payments_max", whole_number(0, payments_max), PLACE(workload.payments_max),
+        entry("workload.payments_max", whole_number(0, payments_max), FIELD(workload.payments_max),
               "Total number of payments after which no more are made; 0: no limit."),
-        entry("workload.blocks", whole_number(0, 10'000'000), PLACE(workload.blocks),
+        entry("workload.blocks", whole_number(0, 10'000'000), FIELD(workload.blocks),
               "Length of the main chain at which the run ends; 0: no limit (kind \"stream\")."),
-        entry("workload.duration", duration(no_time, ten_years), PLACE(workload.duration),
+        entry("workload.duration", duration(no_time, ten_years), FIELD(workload.duration),
               "Virtual time after which the run ends; 0: no limit (kind \"stream\")."),
-        entry("workload.hops_max", whole_number(0, participant_count_max), PLACE(workload.hops_max),
+        entry("workload.hops_max", whole_number(0, participant_count_max), FIELD(workload.hops_max),
               "Maximum distance between payer and payee, in links; 0: no limit."),
-        entry("workload.amount_min", amount(), PLACE(workload.amount_min),
+        entry("workload.amount_min", amount(), FIELD(workload.amount_min),
               "Amounts are drawn uniformly from this …"),
-        entry("workload.amount_max", amount(), PLACE(workload.amount_max), "… to this."),
-        entry("workload.fee_min", amount(), PLACE(workload.fee_min),
+        entry("workload.amount_max", amount(), FIELD(workload.amount_max), "… to this."),
+        entry("workload.fee_min", amount(), FIELD(workload.fee_min),
               "Fees are drawn uniformly from this …"),
-        entry("workload.fee_max", amount(), PLACE(workload.fee_max), "… to this."),
+        entry("workload.fee_max", amount(), FIELD(workload.fee_max), "… to this."),
     };
 }
 
 std::vector<KeyEntry> participant_keys() {
     return {
         entry("participant.announce_interval", duration(no_time, an_hour),
-              PLACE(participant.announce_interval),
+              FIELD(participant.announce_interval),
               "Mean time for which payments are collected before they are announced to a peer."),
         entry("participant.request_timeout", duration(instant, an_hour),
-              PLACE(participant.request_timeout),
+              FIELD(participant.request_timeout),
               "How long a participant waits for a requested block or payment before it asks "
               "another peer."),
         entry("participant.ping_interval", duration(no_time, ten_years),
-              PLACE(participant.ping_interval),
+              FIELD(participant.ping_interval),
               "How often a participant checks that a peer is still there; 0: never."),
         entry("participant.template_interval", duration(instant, an_hour),
-              PLACE(participant.template_interval),
+              FIELD(participant.template_interval),
               "Maximum age of the block being mined; then it is updated with new payments."),
         entry("participant.mempool_bytes_max", whole_number(10'000, 10'000'000'000),
-              PLACE(participant.mempool.bytes_max),
+              FIELD(participant.mempool.bytes_max),
               "Maximum size of the pool of unconfirmed payments."),
         entry("participant.fee_per_kilobyte_min", amount(),
-              PLACE(participant.mempool.fee_per_kilobyte_min),
+              FIELD(participant.mempool.fee_per_kilobyte_min),
               "The lowest fee rate with which payments are relayed and mined."),
         entry("participant.fee_floor_interval", duration(no_time, ten_years),
-              PLACE(participant.fee_floor_interval),
+              FIELD(participant.fee_floor_interval),
               "Mean time until peers are told that the lowest accepted fee rate has changed; 0: "
               "never."),
-        entry("participant.block_relay", block_relays(), PLACE(participant.block_relay),
+        entry("participant.block_relay", block_relays(), FIELD(participant.block_relay),
               "\"headers\": announce new blocks by their headers, and send them whole; "
               "\"compact\": send the short ids of their payments."),
         entry("participant.outbound_slots", whole_number(0, slots_max),
-              PLACE(participant.outbound_slots),
+              FIELD(participant.outbound_slots),
               "How many others a participant dials (this key and the six after "
               "`participant.inbound_slots` count only with discovery)."),
         entry("participant.inbound_slots", whole_number(1, slots_max),
-              PLACE(participant.inbound_slots),
+              FIELD(participant.inbound_slots),
               "Maximum number of inbound connections; when it is exceeded, the least useful peer "
               "is evicted."),
         entry("participant.feeler_interval", duration(no_time, ten_years),
-              PLACE(participant.feeler_interval),
+              FIELD(participant.feeler_interval),
               "Mean time between dials that only test an address; 0: none."),
         entry("participant.new_buckets", whole_number(1, buckets_max),
-              PLACE(participant.address_book.new_buckets),
+              FIELD(participant.address_book.new_buckets),
               "Number of buckets in the address book for addresses heard from others."),
         entry("participant.tried_buckets", whole_number(1, buckets_max),
-              PLACE(participant.address_book.tried_buckets),
+              FIELD(participant.address_book.tried_buckets),
               "Number of buckets for addresses that have answered."),
         entry("participant.bucket_places", whole_number(1, 1'024),
-              PLACE(participant.address_book.bucket_places), "Number of addresses in a bucket."),
+              FIELD(participant.address_book.bucket_places), "Number of addresses in a bucket."),
         entry("participant.new_buckets_per_source_group", whole_number(1, buckets_max),
-              PLACE(participant.address_book.new_buckets_per_source_group),
+              FIELD(participant.address_book.new_buckets_per_source_group),
               "Number of new buckets that addresses heard from one network group can reach."),
         entry("participant.tried_buckets_per_group", whole_number(1, buckets_max),
-              PLACE(participant.address_book.tried_buckets_per_group),
+              FIELD(participant.address_book.tried_buckets_per_group),
               "Number of tried buckets that addresses of one network group can reach."),
     };
 }
 
 std::vector<KeyEntry> cost_keys() {
     return {
-        entry("cost.per_signature", duration(no_time, an_hour), PLACE(cost.per_signature),
+        entry("cost.per_signature", duration(no_time, an_hour), FIELD(cost.per_signature),
               "Virtual time to verify a signature."),
-        entry("cost.per_kilobyte", duration(no_time, an_hour), PLACE(cost.per_kilobyte),
+        entry("cost.per_kilobyte", duration(no_time, an_hour), FIELD(cost.per_kilobyte),
               "Virtual time to read and check 1,000 bytes."),
-        entry("cost.disk_sync_min", duration(no_time, an_hour), PLACE(cost.disk_sync_min),
+        entry("cost.disk_sync_min", duration(no_time, an_hour), FIELD(cost.disk_sync_min),
               "Virtual time to write a block to the disk, drawn uniformly from this …"),
-        entry("cost.disk_sync_max", duration(no_time, an_hour), PLACE(cost.disk_sync_max),
+        entry("cost.disk_sync_max", duration(no_time, an_hour), FIELD(cost.disk_sync_max),
               "… to this."),
     };
 }
 
 std::vector<KeyEntry> fault_and_attack_keys() {
     return {
-        entry("chaos.until", duration(no_time, ten_years), PLACE(chaos.until),
+        entry("chaos.until", duration(no_time, ten_years), FIELD(chaos.until),
               "Random faults happen until this moment, then all are repaired; 0: none."),
-        entry("chaos.mean_gap", duration(instant, ten_years), PLACE(chaos.mean_gap),
+        entry("chaos.mean_gap", duration(instant, ten_years), FIELD(chaos.mean_gap),
               "Mean time between random faults."),
-        entry("chaos.partitions", yes_or_no(), PLACE(chaos.partitions),
+        entry("chaos.partitions", yes_or_no(), FIELD(chaos.partitions),
               "Whether the network may be partitioned."),
-        entry("chaos.crashes", yes_or_no(), PLACE(chaos.crashes),
+        entry("chaos.crashes", yes_or_no(), FIELD(chaos.crashes),
               "Whether participants may crash."),
-        entry("chaos.link_cuts", yes_or_no(), PLACE(chaos.link_cuts),
+        entry("chaos.link_cuts", yes_or_no(), FIELD(chaos.link_cuts),
               "Whether single links may be cut."),
-        entry("chaos.clock_skew", yes_or_no(), PLACE(chaos.clock_skew),
+        entry("chaos.clock_skew", yes_or_no(), FIELD(chaos.clock_skew),
               "Whether clocks may be wrong."),
-        entry("churn.until", duration(no_time, ten_years), PLACE(churn.until),
+        entry("churn.until", duration(no_time, ten_years), FIELD(churn.until),
               "Participants leave and come back until this moment, then all come back; 0: none "
               "leaves."),
-        entry("churn.share", share(), PLACE(churn.share),
+        entry("churn.share", share(), FIELD(churn.share),
               "Chance that a participant leaves and comes back at all; an attacker never does."),
-        entry("churn.online_mean", duration(instant, ten_years), PLACE(churn.online_mean),
+        entry("churn.online_mean", duration(instant, ten_years), FIELD(churn.online_mean),
               "How long a participant stays: the mean of an exponential distribution."),
-        entry("churn.offline_mean", duration(instant, ten_years), PLACE(churn.offline_mean),
+        entry("churn.offline_mean", duration(instant, ten_years), FIELD(churn.offline_mean),
               "How long a participant is away: the mean of an exponential distribution."),
-        entry("attack.kind", attacks(), PLACE(attack.kind), "The attack."),
-        entry("attack.attacker", whole_number(0, participant_count_max), PLACE(attack.attacker),
+        entry("attack.kind", attacks(), FIELD(attack.kind), "The attack."),
+        entry("attack.attacker", whole_number(0, participant_count_max), FIELD(attack.attacker),
               "The number of the attacker."),
-        entry("attack.victim", whole_number(0, participant_count_max), PLACE(attack.victim),
+        entry("attack.victim", whole_number(0, participant_count_max), FIELD(attack.victim),
               "The number of the victim; left out: the participant farthest from the attacker."),
-        entry("attack.hash_share", share(), PLACE(attack.hash_share),
+        entry("attack.hash_share", share(), FIELD(attack.hash_share),
               "The attacker's share of the hash rate; left out: a value that suits the attack."),
-        entry("attack.gamma", share(), PLACE(attack.gamma),
+        entry("attack.gamma", share(), FIELD(attack.gamma),
               "The share of the others' hash rate that mines on the attacker's block in a tie "
               "(selfish mining and its variants); left out: as the links have it."),
         entry(
-            "attack.trail", whole_number(0, 100), PLACE(attack.trail),
+            "attack.trail", whole_number(0, 100), FIELD(attack.trail),
             "How many blocks the attacker may be behind before it gives up its branch (selfish "
             "mining and its stubborn variants); left out: 1 for \"trail-stubborn\", otherwise 0."),
-        entry("attack.connections", share(), PLACE(attack.connections),
+        entry("attack.connections", share(), FIELD(attack.connections),
               "To which share of the other participants the attacker is linked; left out: as the "
               "network has it."),
         entry(
-            "attack.confirmations", whole_number(1, 100), PLACE(attack.confirmations),
+            "attack.confirmations", whole_number(1, 100), FIELD(attack.confirmations),
             "How many confirmations the victim waits for (kinds \"majority\" and \"partition\")."),
-        entry("attack.groups", whole_number(1, 10'000), PLACE(attack.groups),
+        entry("attack.groups", whole_number(1, 10'000), FIELD(attack.groups),
               "In how many network groups the attacker has addresses (kind \"eclipse\")."),
     };
 }
 
 /// Makes the entry of a key in a table that describes an `Item`.
-template <class Item, class T, class Place>
-TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind, Place place,
+template <class Item, class T, class FieldOf>
+TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of,
                                 std::string_view meaning) {
     return {path, kind.type, meaning,
-            [kind, place](Item& item, const toml::node& node) -> Result<void, std::string> {
+            [kind, field_of](Item& item, const toml::node& node) -> Result<void, std::string> {
                 auto value = kind.read(node);
                 if (!value) return unexpected(value.error());
-                store(place(item), *std::move(value));
+                store(field_of(item), *std::move(value));
                 return {};
             },
-            writer<Item>(kind, place)};
+            writer<Item>(kind, field_of)};
 }
 
 ValueKind<std::vector<std::uint32_t>> participant_list() {

@@ -9,7 +9,7 @@
 
 namespace bezant::sim {
 
-/// The places of two equal edges in a list.
+/// The indices of two equal edges in a list.
 struct DuplicateEdge {
     std::size_t repeated = 0;
     std::size_t original = 0;

@@ -14,7 +14,7 @@ constexpr std::size_t quoted_bytes_max = 40;
 
 bool is_continuation(char byte) { return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80U; }
 
-/// Returns the size in bytes of the control character at this place, or 0 if there is none. U+0000
+/// Returns the size in bytes of the control character at this position; 0 if there is none. U+0000
 /// to U+001F and U+007F take one byte in UTF-8, U+0080 to U+009F two.
 std::size_t control_size(std::string_view text, std::size_t at) {
     const auto byte = static_cast<unsigned char>(text[at]);

@@ -45,10 +45,10 @@ unexpected<TopologyError> GraphmlReader::refuse(TopologyFault fault, std::string
 GraphmlReader::Status GraphmlReader::open(std::string_view name, XmlAttributes attributes,
                                           std::size_t line) {
     line_ = line;
-    const auto place = enter(name, attributes);
-    if (!place) return unexpected(place.error());
-    places_.push_back(*place);
-    if (*place != Place::skipped) {
+    const auto element = enter(name, attributes);
+    if (!element) return unexpected(element.error());
+    elements_.push_back(*element);
+    if (*element != Element::skipped) {
         text_.clear();
         text_line_ = line;
     }
@@ -56,27 +56,27 @@ GraphmlReader::Status GraphmlReader::open(std::string_view name, XmlAttributes a
 }
 
 GraphmlReader::Entered GraphmlReader::enter(std::string_view name, XmlAttributes attributes) {
-    const Place parent = places_.back();
-    if (parent == Place::document) return enter_graphml(name);
-    if (name == "NodeLabel" && !node_.empty()) return Place::node_label;  // of yEd
+    const Element parent = elements_.back();
+    if (parent == Element::document) return enter_graphml(name);
+    if (name == "NodeLabel" && !node_.empty()) return Element::node_label;  // of yEd
     // Descriptions, and elements that other programs keep for themselves, are skipped.
-    if (parent == Place::skipped || parent == Place::key_default || parent == Place::edge_data ||
-        parent == Place::node_data || parent == Place::node_label || name == "desc") {
-        return Place::skipped;
+    if (parent == Element::skipped || parent == Element::key_default || parent == Element::edge_data ||
+        parent == Element::node_data || parent == Element::node_label || name == "desc") {
+        return Element::skipped;
     }
-    if (parent == Place::graphml && name == "key") return enter_key(attributes);
-    if (parent == Place::graphml && name == "graph") return enter_graph(attributes);
-    if (parent == Place::key && name == "default") return Place::key_default;
-    if (parent == Place::graph && name == "node") return enter_node(attributes);
-    if (parent == Place::graph && name == "edge") return enter_edge(attributes);
-    if (parent == Place::edge && name == "data") return enter_edge_data(attributes);
-    if (parent == Place::node && name == "data") return enter_node_data(attributes);
-    if (parent != Place::key && name == "data") return Place::skipped;
+    if (parent == Element::graphml && name == "key") return enter_key(attributes);
+    if (parent == Element::graphml && name == "graph") return enter_graph(attributes);
+    if (parent == Element::key && name == "default") return Element::key_default;
+    if (parent == Element::graph && name == "node") return enter_node(attributes);
+    if (parent == Element::graph && name == "edge") return enter_edge(attributes);
+    if (parent == Element::edge && name == "data") return enter_edge_data(attributes);
+    if (parent == Element::node && name == "data") return enter_node_data(attributes);
+    if (parent != Element::key && name == "data") return Element::skipped;
     return refuse_element(name);
 }
 
 GraphmlReader::Entered GraphmlReader::enter_graphml(std::string_view name) const {
-    if (name == "graphml") return Place::graphml;
+    if (name == "graphml") return Element::graphml;
     return refuse(
         TopologyFault::malformed,
         fmt::format("the document is a {}, not a 'graphml'; give a GraphML file", quoted(name)));
@@ -91,7 +91,7 @@ GraphmlReader::Entered GraphmlReader::enter_key(XmlAttributes attributes) {
             TopologyFault::malformed,
             fmt::format("the key {} is declared twice; give each an id of its own", quoted(*id)));
     }
-    return Place::key;
+    return Element::key;
 }
 
 GraphmlReader::Entered GraphmlReader::enter_graph(XmlAttributes attributes) {
@@ -101,7 +101,7 @@ GraphmlReader::Entered GraphmlReader::enter_graph(XmlAttributes attributes) {
     has_graph_ = true;
     const auto kind = attributes.find("edgedefault");
     if (kind == "directed") network_.merge_directions();
-    if (kind == "undirected" || kind == "directed") return Place::graph;
+    if (kind == "undirected" || kind == "directed") return Element::graph;
     return refuse(TopologyFault::malformed,
                   "the graph does not say edgedefault=\"undirected\"; add it");
 }
@@ -114,7 +114,7 @@ GraphmlReader::Entered GraphmlReader::enter_node(XmlAttributes attributes) {
     }
     node_ = *id;
     facts_ = {};
-    return Place::node;
+    return Element::node;
 }
 
 GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
@@ -131,7 +131,7 @@ GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
     edge_to_ = *to;
     edge_line_ = line_;
     values_ = {};
-    return Place::edge;
+    return Element::edge;
 }
 
 GraphmlReader::Entered GraphmlReader::enter_edge_data(XmlAttributes attributes) {
@@ -144,14 +144,14 @@ GraphmlReader::Entered GraphmlReader::enter_edge_data(XmlAttributes attributes) 
             fmt::format("the key {} is not declared; declare it before the graph", quoted(*id)));
     }
     key_ = key->second;
-    return Place::edge_data;
+    return Element::edge_data;
 }
 
 GraphmlReader::Entered GraphmlReader::enter_node_data(XmlAttributes attributes) {
     const auto key = keys_.find(std::string{attributes.find("key").value_or("")});
-    if (key == keys_.end() || key->second.fact == Fact::nothing) return Place::skipped;
+    if (key == keys_.end() || key->second.fact == Fact::nothing) return Element::skipped;
     key_ = key->second;
-    return Place::node_data;
+    return Element::node_data;
 }
 
 GraphmlReader::Entered GraphmlReader::refuse_element(std::string_view name) const {
@@ -167,34 +167,34 @@ GraphmlReader::Entered GraphmlReader::refuse_element(std::string_view name) cons
 }
 
 void GraphmlReader::text(std::string_view piece) {
-    const Place place = places_.back();
-    if (place == Place::key_default || place == Place::edge_data || place == Place::node_data ||
-        place == Place::node_label)
+    const Element element = elements_.back();
+    if (element == Element::key_default || element == Element::edge_data || element == Element::node_data ||
+        element == Element::node_label)
         text_ += piece;
 }
 
 GraphmlReader::Status GraphmlReader::close() {
-    CHECK(places_.size() > 1, "only an open element can end");
-    const Place place = places_.back();
-    places_.pop_back();
-    close_value(place);
-    if (place == Place::node) close_node();
-    return place == Place::edge ? close_edge() : Status{};
+    CHECK(elements_.size() > 1, "only an open element can end");
+    const Element element = elements_.back();
+    elements_.pop_back();
+    close_value(element);
+    if (element == Element::node) close_node();
+    return element == Element::edge ? close_edge() : Status{};
 }
 
-void GraphmlReader::close_value(Place place) {
-    if (place == Place::node_data || place == Place::node_label) {
-        const Fact fact = place == Place::node_label ? Fact::label : key_.fact;
+void GraphmlReader::close_value(Element element) {
+    if (element == Element::node_data || element == Element::node_label) {
+        const Fact fact = element == Element::node_label ? Fact::label : key_.fact;
         if (std::string text = in_one_line(text_); !text.empty())
             facts_.at(static_cast<std::size_t>(fact)) = std::move(text);
         return;
     }
-    if (place != Place::key_default && place != Place::edge_data) return;
+    if (element != Element::key_default && element != Element::edge_data) return;
     if (key_.meaning == LinkAttributes::Meaning::nothing) {
         if (!key_.ignored.empty()) attributes_.ignore(key_.ignored);
         return;
     }
-    LinkTexts& texts = place == Place::key_default ? defaults_ : values_;
+    LinkTexts& texts = element == Element::key_default ? defaults_ : values_;
     texts.set(key_.meaning, in_one_line(text_), text_line_);
 }
 
@@ -214,7 +214,7 @@ void GraphmlReader::close_node() {
     const auto region = number(Fact::region);
     const auto upload = number(Fact::upload);
     const auto download = number(Fact::download);
-    network_.place(node_,
+    network_.locate(node_,
                    region && *region < region_numbers_max
                        ? std::optional{static_cast<std::uint32_t>(*region)}
                        : std::nullopt,

@@ -53,7 +53,7 @@ public:
 
 private:
     /// The kind of an open element. Everything inside a skipped element is skipped too.
-    enum class Place : std::uint8_t {
+    enum class Element : std::uint8_t {
         document,
         graphml,
         key,
@@ -79,7 +79,7 @@ private:
         std::string ignored;                ///< its name, if it has numbers that are not read
     };
 
-    using Entered = Result<Place, TopologyError>;
+    using Entered = Result<Element, TopologyError>;
     [[nodiscard]] Entered enter(std::string_view name, XmlAttributes attributes);
     [[nodiscard]] Entered enter_graphml(std::string_view name) const;
     [[nodiscard]] Entered enter_key(XmlAttributes attributes);
@@ -94,9 +94,9 @@ private:
     [[nodiscard]] Key key_of(XmlAttributes attributes) const;
     void close_node();
     Status close_edge();
-    void close_value(Place place);
+    void close_value(Element element);
 
-    std::vector<Place> places_ = {Place::document};
+    std::vector<Element> elements_ = {Element::document};
     std::size_t line_ = 0;  // where the last element began
     bool has_graph_ = false;
     LabelledGraph network_;

@@ -72,11 +72,11 @@ void LabelledGraph::name(std::string_view label, std::string name) {
     if (can_be_label(name)) names_[node->second] = std::move(name);
 }
 
-void LabelledGraph::place(std::string_view label, std::optional<std::uint32_t> region,
+void LabelledGraph::locate(std::string_view label, std::optional<std::uint32_t> region,
                           std::optional<ParticipantBandwidth> bandwidth) {
     const auto node = numbers_.find(std::string{label});
     CHECK(node != numbers_.end(), "the participant is declared");
-    places_[node->second] = {region, bandwidth};
+    locations_[node->second] = {region, bandwidth};
 }
 
 LabelledGraph::Status LabelledGraph::link_new(std::string_view from, std::string_view to,
@@ -131,7 +131,7 @@ Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view label
     numbers_.emplace(label, number);
     labels_.emplace_back(label);
     names_.emplace_back();
-    places_.emplace_back();
+    locations_.emplace_back();
     first_lines_.push_back(line);
     declared_lines_.push_back(0);
     return number;
@@ -163,7 +163,7 @@ LabelledGraph::Status LabelledGraph::check_duplicates() const {
 /// direction stay, to be refused.
 void LabelledGraph::merge_opposite_links() {
     struct Pair {
-        std::size_t link = 0;            // the first one's place
+        std::size_t link = 0;            // the first one's index
         std::array<bool, 2> has_link{};  // by direction
     };
     boost::unordered_flat_map<std::uint64_t, Pair> pairs;
@@ -199,13 +199,13 @@ void LabelledGraph::keep_numbers() {
         if (low > high) traits_[i] = turned(traits_[i]);
     }
     std::vector<std::string> names(names_.size());
-    std::vector<Place> places(places_.size());
+    std::vector<Location> locations(locations_.size());
     for (std::size_t i = 0; i < names_.size(); ++i) {
         names[(*numbers)[i]] = std::move(names_[i]);
-        places[(*numbers)[i]] = places_[i];
+        locations[(*numbers)[i]] = locations_[i];
     }
     names_ = std::move(names);
-    places_ = std::move(places);
+    locations_ = std::move(locations);
     for (std::size_t i = 0; i < labels_.size(); ++i) labels_[i] = std::to_string(i);
 }
 
@@ -221,12 +221,12 @@ std::vector<std::string> LabelledGraph::labels_for_people() const {
     return are_numbers ? std::vector<std::string>{} : distinct_labels(names, labels_);
 }
 
-void LabelledGraph::add_places(Topology& topology) const {
-    if (places_.empty()) return;
-    if (std::ranges::all_of(places_, [](const Place& at) { return at.region.has_value(); }))
-        for (const Place& at : places_) topology.regions.push_back(*at.region);
-    if (std::ranges::all_of(places_, [](const Place& at) { return at.bandwidth.has_value(); }))
-        for (const Place& at : places_) topology.bandwidths.push_back(*at.bandwidth);
+void LabelledGraph::add_locations(Topology& topology) const {
+    if (locations_.empty()) return;
+    if (std::ranges::all_of(locations_, [](const Location& at) { return at.region.has_value(); }))
+        for (const Location& at : locations_) topology.regions.push_back(*at.region);
+    if (std::ranges::all_of(locations_, [](const Location& at) { return at.bandwidth.has_value(); }))
+        for (const Location& at : locations_) topology.bandwidths.push_back(*at.bandwidth);
 }
 
 Result<Topology, TopologyError> LabelledGraph::finish() {
@@ -237,7 +237,7 @@ Result<Topology, TopologyError> LabelledGraph::finish() {
     keep_numbers();
     if (!any_traits_) traits_.clear();
     Topology topology{Graph{count, std::move(edges_), std::move(traits_)}, labels_for_people(), {}};
-    add_places(topology);
+    add_locations(topology);
     return topology;
 }
 

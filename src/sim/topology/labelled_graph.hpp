@@ -43,7 +43,7 @@ public:
 
     /// Says where a declared participant is, and how fast its connection is. These count only if
     /// they are known of all.
-    void place(std::string_view label, std::optional<std::uint32_t> region,
+    void locate(std::string_view label, std::optional<std::uint32_t> region,
                std::optional<ParticipantBandwidth> bandwidth);
 
     /// Links two participants. In `traits` the first one counts as the lower end.
@@ -66,20 +66,20 @@ private:
     Result<NodeIndex, TopologyError> number_of(std::string_view label, std::size_t line);
     [[nodiscard]] Status check_declared() const;
     [[nodiscard]] Status check_duplicates() const;
-    struct Place {
+    struct Location {
         std::optional<std::uint32_t> region;
         std::optional<ParticipantBandwidth> bandwidth;
     };
 
     void merge_opposite_links();
-    void add_places(Topology& topology) const;
+    void add_locations(Topology& topology) const;
     void keep_numbers();
     [[nodiscard]] std::vector<std::string> labels_for_people() const;
 
     boost::unordered_flat_map<std::string, NodeIndex> numbers_;
     std::vector<std::string> labels_;
     std::vector<std::string> names_;  // for people; empty: the label
-    std::vector<Place> places_;
+    std::vector<Location> locations_;
     std::vector<std::size_t> first_lines_;     // where each label first occurs
     std::vector<std::size_t> declared_lines_;  // 0 if not declared
     std::vector<Edge> edges_;

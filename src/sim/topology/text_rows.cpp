@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::string_view blanks = " \t\r";
 
-/// Returns the place of the first such character outside of quotes; the size if there is none.
+/// Returns the position of the first such character outside of quotes; the size if there is none.
 std::size_t find_unquoted(std::string_view text, std::string_view characters) {
     bool is_quoted = false;
     for (std::size_t at = 0; at < text.size(); ++at) {

@@ -15,7 +15,7 @@ namespace {
 
 /// Links are ordered by distance and then by participant, the order in which the paper rewires
 /// them. Edge (distance - 1) * participants + node leads from `node` to the participant `distance`
-/// places further.
+/// positions further.
 class SmallWorld {
 public:
     SmallWorld(std::uint32_t participants, std::uint32_t degree, Random& random)

@@ -39,12 +39,12 @@ TEST(Archive, FindsEachOwnersOutputsInTheGenesisBlock) {
     std::size_t found = 0;
     for (const Transaction& transaction : builder.parameters().genesis.transactions) {
         for (const Output& output : transaction.outputs) {
-            const auto places = archive.genesis_outputs_of(output.owner);
-            EXPECT_FALSE(places.empty());
-            for (const auto& [index, place] : places)
-                EXPECT_EQ(archive.transactions()[index].transaction.outputs[place].owner,
+            const auto locations = archive.genesis_outputs_of(output.owner);
+            EXPECT_FALSE(locations.empty());
+            for (const auto& [index, position] : locations)
+                EXPECT_EQ(archive.transactions()[index].transaction.outputs[position].owner,
                           output.owner);
-            found += places.size();
+            found += locations.size();
         }
     }
     EXPECT_GE(found, builder.parameters().genesis.transactions[0].outputs.size());

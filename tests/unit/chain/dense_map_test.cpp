@@ -22,13 +22,13 @@ TransactionIndex index(std::uint64_t value) {
 class MapTwins {
 public:
     void emplace(TransactionIndex at, std::uint64_t value) {
-        const auto* placed = fast_.emplace(at, value);
-        ASSERT_EQ(placed != nullptr, plain_.emplace(at, value).second);
-        if (placed != nullptr) places_[at] = placed;
+        const auto* added = fast_.emplace(at, value);
+        ASSERT_EQ(added != nullptr, plain_.emplace(at, value).second);
+        if (added != nullptr) addresses_[at] = added;
     }
     void erase(TransactionIndex at) {
         ASSERT_EQ(fast_.erase(at), plain_.erase(at) == 1);
-        places_.erase(at);
+        addresses_.erase(at);
     }
     void expect_same() const {
         ASSERT_EQ(fast_.size(), plain_.size());
@@ -37,7 +37,7 @@ public:
             ASSERT_NE(next, plain_.end());
             EXPECT_EQ(at, next->first);
             EXPECT_EQ(value, next->second);
-            EXPECT_EQ(&value, places_.at(at)) << "a value does not move";
+            EXPECT_EQ(&value, addresses_.at(at)) << "a value does not move";
             EXPECT_EQ(fast_.find(at), &value);
             ++next;
         });
@@ -48,7 +48,7 @@ public:
 private:
     Map fast_;
     std::map<TransactionIndex, std::uint64_t> plain_;
-    std::map<TransactionIndex, const std::uint64_t*> places_;
+    std::map<TransactionIndex, const std::uint64_t*> addresses_;
 };
 
 TEST(DenseMap, FindsNothingWhenEmpty) {

@@ -78,7 +78,7 @@ private:
         PaymentBatch batch{archive_.parameters(), archive_.supply_max()};
         for (std::size_t i = 0; i < checks.size(); ++i)
             batch.add(i, *checks[i].payment, checks[i].spent);
-        for (const auto& [place, fee] : batch.verify(verifier_)) checks[place].fee = fee;
+        for (const auto& [position, fee] : batch.verify(verifier_)) checks[position].fee = fee;
     }
 
     DirectVerifier verifier_;

@@ -164,9 +164,9 @@ TEST(Bech32m, InsertedLettersAreDetected) {
         Bytes data(20);
         for (Byte& byte : data) byte = static_cast<Byte>(random.below(256));
         const std::string original = bech32m_encode("bzt", data);
-        for (std::size_t place = 4; place <= original.size(); ++place) {
+        for (std::size_t position = 4; position <= original.size(); ++position) {
             std::string text = original;
-            text.insert(place, 1, 'q');
+            text.insert(position, 1, 'q');
             ASSERT_FALSE(bech32m_decode_groups(text).has_value()) << text;
         }
     }

@@ -128,7 +128,7 @@ TEST_P(EachKernel, ComparesAllBits) {
     }
 }
 
-TEST_P(EachKernel, FindsTheOnlySolutionAtEveryPlaceOfARange) {
+TEST_P(EachKernel, FindsTheOnlySolutionAtEveryPositionOfARange) {
     Random random{53};
     const auto header = random_array<80>(random);
     constexpr std::uint32_t first = 1'000'000;

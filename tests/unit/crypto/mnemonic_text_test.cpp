@@ -70,14 +70,14 @@ TEST(MnemonicText, AWrongWordKeepsItsNumber) {
 }
 
 TEST(MnemonicText, FourLettersOfAWordAreEnough) {
-    for (std::size_t place = 0; place < mnemonic_word_count; ++place) {
-        const std::string_view word = mnemonic_words()[place];
+    for (std::size_t index = 0; index < mnemonic_word_count; ++index) {
+        const std::string_view word = mnemonic_words()[index];
         for (std::size_t letters = 4; letters <= word.size(); ++letters)
-            EXPECT_EQ(mnemonic_word_place(word.substr(0, letters)), place) << word;
-        EXPECT_EQ(mnemonic_word_place(word), place) << word;
+            EXPECT_EQ(mnemonic_word_index(word.substr(0, letters)), index) << word;
+        EXPECT_EQ(mnemonic_word_index(word), index) << word;
     }
     for (const char* wrong : {"a", "ab", "aba", "abandons", "zooo", "qqqq", "\xc3\xa9tude"})
-        EXPECT_FALSE(mnemonic_word_place(wrong)) << wrong;
+        EXPECT_FALSE(mnemonic_word_index(wrong)) << wrong;
 }
 
 TEST(MnemonicText, PartOfAPhraseIsNoPhrase) {

@@ -252,7 +252,7 @@ TEST(SignatureEdgeCases, SmallMultiplesOfTheBasePointAreValidOnEveryPath) {
     expect_verdicts(signatures, expected);
 }
 
-// A hash decides k, so only equations can have extreme numbers in every place and still hold.
+// A hash decides k, so only equations can have extreme numbers in every position and still hold.
 
 signatures::Equation equation_with(const SlowPoint& a, const SlowPoint& r, const Number& s,
                                    const Number& k) {
@@ -305,19 +305,19 @@ TEST(SignatureEdgeCases, EquationsHoldForPointsWithEmptyAndFullLimbs) {
 }
 
 TEST(SignatureEdgeCases, EquationsHoldForExtremeDigits) {
-    const auto in_each_place = [](unsigned digit, unsigned bits) {
+    const auto in_each_position = [](unsigned digit, unsigned bits) {
         Number number = 0;
-        for (unsigned place = 0; place < 250; place += bits) number += Number{digit} << place;
+        for (unsigned position = 0; position < 250; position += bits) number += Number{digit} << position;
         return number;
     };
     const std::array<Number, 8> numbers{0,
                                         1,
                                         group_order - 1,
                                         (Number{1} << 252) - 1,
-                                        in_each_place(15, 5),
-                                        in_each_place(15, 5) + 1,  // each digit is -16
-                                        in_each_place(511, 10),
-                                        in_each_place(511, 10) + 1};
+                                        in_each_position(15, 5),
+                                        in_each_position(15, 5) + 1,  // each digit is -16
+                                        in_each_position(511, 10),
+                                        in_each_position(511, 10) + 1};
     // With A = B, the two products cancel where S = k.
     std::vector<SlowPoint> products;
     for (const Number& each : numbers) products.push_back(each * slow_base);

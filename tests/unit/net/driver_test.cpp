@@ -116,9 +116,9 @@ protected:
                    .height = Height{chain_length}});
         hear(Headers{.headers = headers_});
     }
-    void hear_block(std::size_t place) {
-        hear(encode_block_message(encoded(builder_[path_[place]].block)));
-        EXPECT_TRUE(until([&] { return height() == place + 1; }));
+    void hear_block(std::size_t index) {
+        hear(encode_block_message(encoded(builder_[path_[index]].block)));
+        EXPECT_TRUE(until([&] { return height() == index + 1; }));
     }
     bool until(const std::function<bool()>& is_so) { return test::run_until(loop_, is_so); }
 

@@ -187,12 +187,12 @@ TEST(OneBadPeer, FloodsWithConflicts) {
 std::vector<BlockHeader> bad_branch(Line& line, std::uint32_t length) {
     std::vector<BlockHeader> headers{line.tip_header()};
     for (std::uint32_t i = 1; i <= length; ++i) {
-        const BlockPlace place{.previous = block_hash(headers.back()),
+        const BlockPosition position{.previous = block_hash(headers.back()),
                                .height = Height{line.height().value + i},
                                .time = headers.back().time + 1,
                                .target = headers.back().target};
         headers.push_back(
-            make_block(place, line.payer(), {}, Amount{1}, line.parameters_used()).header);
+            make_block(position, line.payer(), {}, Amount{1}, line.parameters_used()).header);
     }
     headers.erase(headers.begin());
     return headers;

@@ -54,7 +54,7 @@ protected:
     }
 
     static Bytes message_of(const Block& block) { return encode_block_message(encoded(block)); }
-    Bytes message_of(std::size_t place) { return message_of(builder_[path_[place]].block); }
+    Bytes message_of(std::size_t position) { return message_of(builder_[path_[position]].block); }
     Bytes message_of(const Transaction& payment) {
         return encode_message(NewPayment{.payment = Boxed{payment}, .full_id = {}}, archive_);
     }
@@ -75,11 +75,11 @@ protected:
         heard_[peer].push_back(encode_message(message, archive_));
     }
     void take(const NewBlock& message) {
-        const auto place = std::ranges::find(path_, message.block->header,
+        const auto found = std::ranges::find(path_, message.block->header,
                                              [&](std::size_t number) -> const BlockHeader& {
                                                  return builder_[number].block.header;
                                              });
-        taken_.push_back("block " + std::to_string(place - path_.begin()));
+        taken_.push_back("block " + std::to_string(found - path_.begin()));
         found_.push_back(message.found);
         (void)archive_.add_block(*message.block, message.found.get());
     }
@@ -102,7 +102,7 @@ protected:
     Archive archive_{builder_.parameters(), verifier_};
     std::vector<std::size_t> path_;
     std::vector<BlockIndex> indices_;
-    std::size_t next_ = 0;  ///< place of the block that payments_to_come() returned
+    std::size_t next_ = 0;  ///< position of the block that payments_to_come() returned
     std::size_t payments_ = 0;
     std::vector<std::string> taken_;
     std::vector<PeerId> from_;
@@ -261,8 +261,8 @@ TEST_F(ReadAheadTest, KeepsTheOrderOfEachPeerInAnyMixture) {
     for (int i = 0; i < 2'000; ++i) {
         // While a block waits for threads, no payment is gathered. So blocks join in later.
         if (i == 1'000) {
-            for (std::size_t place = 0; place < path_.size(); ++place)
-                messages.push_back(message_of(place));
+            for (std::size_t position = 0; position < path_.size(); ++position)
+                messages.push_back(message_of(position));
         }
         const PeerId peer = random.chance(1, 2) ? alice : bob;
         const Bytes& message = messages[random.below(random.chance(1, 4) ? 2 : messages.size())];

@@ -86,9 +86,9 @@ protected:
     static void annotate_span(Annotated& out, Duration span, std::string_view name) {
         out.u64(static_cast<std::uint64_t>(span.microseconds), name);
     }
-    static void annotate(Annotated& out, const NetworkAddress& place, const std::string& prefix) {
-        out.raw(place.host.view(), prefix + "host");
-        out.u16(place.port, prefix + "port");
+    static void annotate(Annotated& out, const NetworkAddress& address, const std::string& prefix) {
+        out.raw(address.host.view(), prefix + "host");
+        out.u16(address.port, prefix + "port");
     }
     static void annotate(Annotated& out, const AddressBookLimits& book) {
         out.u32(book.new_buckets, "new buckets");

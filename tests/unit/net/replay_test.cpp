@@ -185,10 +185,10 @@ TEST_F(ReplayOfARecord, NamesAChangedEvent) {
     });
     ASSERT_GT(messages.size(), 10U);
     for (std::size_t i = 0; i < messages.size(); i += 5) {
-        const auto [number, place] = messages[i];
+        const auto [number, index] = messages[i];
         SCOPED_TRACE(number);
         std::vector<Frame> altered = frames;
-        altered[place].content[event_head_bytes + 5] = 0;  // not a kind of message
+        altered[index].content[event_head_bytes + 5] = 0;  // not a kind of message
         const auto report = replay_of(altered);
         ASSERT_TRUE(report);
         ASSERT_TRUE(report->divergence);
@@ -203,10 +203,10 @@ TEST_F(ReplayOfARecord, NamesTheEventAfterAMissingOne) {
     const auto finds =
         events_where(frames, [](const Frame& frame) { return frame.content.front() == 6; });
     ASSERT_FALSE(finds.empty());
-    const auto [number, place] = finds.front();
-    ASSERT_EQ(frames[place + 1].kind, FrameKind::signature);
-    frames.erase(frames.begin() + static_cast<std::ptrdiff_t>(place),
-                 frames.begin() + static_cast<std::ptrdiff_t>(place) + 3);
+    const auto [number, index] = finds.front();
+    ASSERT_EQ(frames[index + 1].kind, FrameKind::signature);
+    frames.erase(frames.begin() + static_cast<std::ptrdiff_t>(index),
+                 frames.begin() + static_cast<std::ptrdiff_t>(index) + 3);
     const auto report = replay_of(frames);
     ASSERT_TRUE(report);
     ASSERT_TRUE(report->divergence);
@@ -218,8 +218,8 @@ TEST_F(ReplayOfARecord, NamesAnEventWithMoreOrFewerSignatures) {
     const auto finds =
         events_where(frames, [](const Frame& frame) { return frame.content.front() == 6; });
     ASSERT_FALSE(finds.empty());
-    const auto [number, place] = finds.back();
-    const auto signature = frames.begin() + static_cast<std::ptrdiff_t>(place) + 1;
+    const auto [number, index] = finds.back();
+    const auto signature = frames.begin() + static_cast<std::ptrdiff_t>(index) + 1;
     std::vector<Frame> less{frames.begin(), signature};
     less.insert(less.end(), signature + 1, frames.end());
     std::vector<Frame> more{frames.begin(), signature + 1};
@@ -269,9 +269,9 @@ TEST_F(ReplayOfARecord, DetectsEveryChangedByte) {
     Random random{6};
     for (std::uint64_t i = 0; i < test::seeds_to_try(10); ++i) {
         Bytes altered = whole;
-        const std::size_t place = random.below(altered.size());
-        SCOPED_TRACE(place);
-        altered[place] ^= static_cast<Byte>(1 + random.below(255));
+        const std::size_t index = random.below(altered.size());
+        SCOPED_TRACE(index);
+        altered[index] ^= static_cast<Byte>(1 + random.below(255));
         write_bytes(other_file(), altered);
         const auto report = replayed(other_file());
         if (!report) continue;

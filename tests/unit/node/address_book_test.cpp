@@ -73,8 +73,8 @@ public:
         for (const auto& [address, entry] : naive.entries) {
             const KnownAddress* known = book.find(address);
             ASSERT_NE(known, nullptr) << to_text(address);
-            const auto places = known->places();
-            ASSERT_EQ((std::set<std::uint32_t>{places.begin(), places.end()}), entry.places);
+            const auto slots = known->places();
+            ASSERT_EQ((std::set<std::uint32_t>{slots.begin(), slots.end()}), entry.slots);
             ASSERT_EQ(known->tried, entry.tried);
             ASSERT_EQ(known->source, entry.known.source);
             ASSERT_EQ(known->heard_at, entry.known.heard_at);
@@ -168,25 +168,25 @@ TEST_F(Book, OneGroupFillsNoMoreThanItsTriedBuckets) {
     book.check_invariants();
 }
 
-TEST_F(Book, AnAddressHasFewPlacesHoweverManySourcesItHas) {
+TEST_F(Book, AnAddressHasFewSlotsHoweverManySourcesItHas) {
     const NetworkAddress address = address_in(1, 1);
     for (std::uint32_t group = 2; group < 4'000; ++group) {
         now = now + seconds(10'000);
         book.add({.address = address, .heard_at = seconds_of(now)}, address_in(group, 1),
                  seconds(7'200), now, random);
     }
-    EXPECT_EQ(book.find(address)->places().size(), new_places_max);
+    EXPECT_EQ(book.find(address)->places().size(), new_slots_max);
     EXPECT_EQ(book.size(), 1U);
 }
 
-TEST_F(Book, PlacesDependOnTheSecret) {
+TEST_F(Book, SlotsDependOnTheSecret) {
     std::size_t same = 0;
     const AddressBuckets ours{secret_of(1), {}};
     const AddressBuckets others{secret_of(2), {}};
     for (std::uint32_t i = 0; i < 200; ++i) {
         const NetworkAddress address = address_in(i, i);
-        same += ours.new_place(address, address) == others.new_place(address, address) ? 1U : 0U;
-        same += ours.tried_place(address) == others.tried_place(address) ? 1U : 0U;
+        same += ours.new_slot(address, address) == others.new_slot(address, address) ? 1U : 0U;
+        same += ours.tried_slot(address) == others.tried_slot(address) ? 1U : 0U;
     }
     EXPECT_LE(same, 5U);
 }
@@ -196,7 +196,7 @@ TEST_F(Book, PrivateAddressesAreIgnoredOnTheInternet) {
     EXPECT_EQ(book.size(), 0U);
 }
 
-TEST_F(Book, ATriedAddressKeepsItsPlaceUntilADialFails) {
+TEST_F(Book, ATriedAddressKeepsItsSlotUntilADialFails) {
     AddressBook tiny{secret_of(5),
                      {.new_buckets = 64,
                       .tried_buckets = 1,

@@ -140,7 +140,7 @@ TEST_F(Exchange, AcceptsALongAnswerToARequest) {
     dialling.run_for(seconds(1));
     dialling.says(*listener, dialling.hello());
     dialling.says(*listener, Addresses{.addresses = many(1'000)});
-    EXPECT_GT(dialling[0].addresses().size(), 700U) << "all except those that share a place";
+    EXPECT_GT(dialling[0].addresses().size(), 700U) << "all except those that share a slot";
     EXPECT_LE(dialling[0].addresses().new_table().size(), 1'001U);
 }
 

@@ -125,7 +125,7 @@ TEST_F(CompactBlocks, IgnoreAnUnknownShortId) {
     EXPECT_EQ(part.missing().size(), payments.size());
 }
 
-TEST_F(CompactBlocks, LeaveAnAmbiguousPlaceEmpty) {
+TEST_F(CompactBlocks, LeaveAnAmbiguousSlotEmpty) {
     PartialBlock part = partial();
     for (std::size_t number = 0; number < payments.size(); ++number) offer(part, number);
     offer(part, 2);
@@ -138,7 +138,7 @@ TEST_F(CompactBlocks, LeaveAnAmbiguousPlaceEmpty) {
     EXPECT_TRUE(archive.add_body(block, part.parts()));
 }
 
-TEST_F(CompactBlocks, LeavePlacesWithEqualIdsEmpty) {
+TEST_F(CompactBlocks, LeaveSlotsWithEqualIdsEmpty) {
     message.short_ids[6] = message.short_ids[1];
     PartialBlock part = partial();
     for (std::size_t number = 0; number < payments.size(); ++number) offer(part, number);

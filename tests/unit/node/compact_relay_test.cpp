@@ -100,7 +100,7 @@ TEST_F(CompactRelay, DoesNotPreferPeersThatSentOldBlocks) {
     EXPECT_EQ(second->heard<SendCompact>().back(), SendCompact{.unasked = true});
 }
 
-TEST_F(CompactRelay, APeerThatLeavesFreesItsPlaceAmongTheSenders) {
+TEST_F(CompactRelay, APeerThatLeavesFreesItsSlotAmongTheSenders) {
     const auto first = sender();
     const auto second = sender();
     const auto leaving = sender();

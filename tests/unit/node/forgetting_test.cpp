@@ -192,7 +192,7 @@ TEST(Forgetting, KeepsAllFactsThatAreReferredToByIndex) {
     for (std::uint32_t i = 1'001; i <= 1'005; ++i)
         EXPECT_TRUE(held.holds(TransactionIndex{i})) << i;
     EXPECT_FALSE(held.holds(TransactionIndex{1'006}));
-    EXPECT_FALSE(held.holds(no_transaction)) << "empty places of a partial block";
+    EXPECT_FALSE(held.holds(no_transaction)) << "empty slots of a partial block";
     for (std::size_t i = 0; i < given.creates.size(); ++i)
         EXPECT_TRUE(held.holds(given.creates[i]) ||
                     given.transaction.outputs[i].owner != TestNetwork::person(0).owner);

@@ -41,7 +41,7 @@ public:
         : world_(world),
           chain_(std::move(chain)),
           peer(world.stranger(0, Height{static_cast<std::uint32_t>(chain_.size())})) {
-        for (std::size_t i = 0; i < chain_.size(); ++i) places_[block_hash(chain_[i])] = i + 1;
+        for (std::size_t i = 0; i < chain_.size(); ++i) positions_[block_hash(chain_[i])] = i + 1;
     }
 
     /// Answers until there is no further request, or `most` times. Returns the number of answers.
@@ -66,28 +66,28 @@ private:
         std::optional<std::size_t> last;
         for (const Bytes& bytes : world_.heard(0, peer)) {
             if (static_cast<MessageKind>(bytes[0]) == MessageKind::get_headers)
-                last = place_of(bytes);
+                last = position_of(bytes);
         }
         return last;
     }
-    [[nodiscard]] std::size_t place_of(const Bytes& question) const {
+    [[nodiscard]] std::size_t position_of(const Bytes& question) const {
         Decoder in{ByteView{question}.subspan(1)};
         for (std::size_t left = in.size("count", 32); left > 0; --left) {
-            const auto found = places_.find(in.fixed<BlockHash>("block"));
-            if (found != places_.end()) return found->second;
+            const auto found = positions_.find(in.fixed<BlockHash>("block"));
+            if (found != positions_.end()) return found->second;
         }
         return 0;
     }
-    [[nodiscard]] Chain batch_after(std::size_t place) const {
-        const std::size_t count = std::min(chain_.size() - place, headers_per_message_max);
-        const auto begin = chain_.begin() + static_cast<std::ptrdiff_t>(place);
+    [[nodiscard]] Chain batch_after(std::size_t position) const {
+        const std::size_t count = std::min(chain_.size() - position, headers_per_message_max);
+        const auto begin = chain_.begin() + static_cast<std::ptrdiff_t>(position);
         Chain batch{begin, begin + static_cast<std::ptrdiff_t>(count)};
         return changes(std::move(batch));
     }
 
     ByteWorld& world_;
     Chain chain_;
-    std::map<BlockHash, std::size_t> places_;
+    std::map<BlockHash, std::size_t> positions_;
 
 public:
     PeerId peer;

@@ -9,12 +9,12 @@
 
 namespace bezant::test {
 
-/// An address book without tables: finds the address in a place by a search through all entries.
+/// An address book without tables: finds the address in a slot by a search through all entries.
 class NaiveAddressBook {
 public:
     struct Entry {
         KnownAddress known;
-        std::set<std::uint32_t> places;
+        std::set<std::uint32_t> slots;
         bool tried = false;
     };
 
@@ -36,20 +36,20 @@ public:
             if (moment > entry.known.heard_at + (recent ? 3'600 : 86'400))
                 entry.known.heard_at = moment;
             if (entry.tried || heard.heard_at <= entry.known.heard_at) return false;
-            if (entry.places.size() == 8) return false;
-            if (random.below(std::uint64_t{1} << entry.places.size()) != 0) return false;
+            if (entry.slots.size() == 8) return false;
+            if (random.below(std::uint64_t{1} << entry.slots.size()) != 0) return false;
         }
-        const std::uint32_t place = buckets_.new_place(heard.address, source);
-        if (entry.places.contains(place)) return false;
-        if (Entry* holder = holder_of_new(place)) {
+        const std::uint32_t slot = buckets_.new_slot(heard.address, source);
+        if (entry.slots.contains(slot)) return false;
+        if (Entry* holder = holder_of_new(slot)) {
             const bool gives_way = is_terrible(holder->known, now) ||
-                                   (holder->places.size() > 1 && entry.places.empty());
-            if (gives_way) holder->places.erase(place);
-            if (gives_way) entry.places.insert(place);
+                                   (holder->slots.size() > 1 && entry.slots.empty());
+            if (gives_way) holder->slots.erase(slot);
+            if (gives_way) entry.slots.insert(slot);
             forget_homeless();
             return gives_way;
         }
-        entry.places.insert(place);
+        entry.slots.insert(slot);
         return true;
     }
 
@@ -69,7 +69,7 @@ public:
         found->second.known.succeeded_at = found->second.known.tried_at = now;
         found->second.known.failures = 0;
         if (found->second.tried) return;
-        if (holder_of_tried(buckets_.tried_place(address)) == nullptr) return make_tried(address);
+        if (holder_of_tried(buckets_.tried_slot(address)) == nullptr) return make_tried(address);
         if (std::ranges::find(waiting, address) == waiting.end() &&
             waiting.size() < limits_.collisions_max)
             waiting.push_back(address);
@@ -79,7 +79,7 @@ public:
         std::vector<NetworkAddress> still;
         for (const NetworkAddress& address : waiting) {
             if (!entries.contains(address) || entries[address].tried) continue;
-            const Entry* holder = holder_of_tried(buckets_.tried_place(address));
+            const Entry* holder = holder_of_tried(buckets_.tried_slot(address));
             if (holder != nullptr) {
                 const std::int64_t hours_4 = 14'400;
                 const std::int64_t answered = std::int64_t{now} - holder->known.succeeded_at;
@@ -102,32 +102,32 @@ public:
     std::vector<NetworkAddress> waiting;
 
 private:
-    Entry* holder_of_new(std::uint32_t place) {
+    Entry* holder_of_new(std::uint32_t slot) {
         for (auto& [address, entry] : entries) {
-            if (entry.places.contains(place)) return &entry;
+            if (entry.slots.contains(slot)) return &entry;
         }
         return nullptr;
     }
-    Entry* holder_of_tried(std::uint32_t place) {
+    Entry* holder_of_tried(std::uint32_t slot) {
         for (auto& [address, entry] : entries) {
-            if (entry.tried && buckets_.tried_place(address) == place) return &entry;
+            if (entry.tried && buckets_.tried_slot(address) == slot) return &entry;
         }
         return nullptr;
     }
     void forget_homeless() {
         std::erase_if(entries, [](const auto& named) {
-            return named.second.places.empty() && !named.second.tried;
+            return named.second.slots.empty() && !named.second.tried;
         });
     }
     void make_tried(const NetworkAddress& address) {
-        entries[address].places.clear();
-        if (Entry* holder = holder_of_tried(buckets_.tried_place(address))) {
+        entries[address].slots.clear();
+        if (Entry* holder = holder_of_tried(buckets_.tried_slot(address))) {
             const auto named = std::ranges::find_if(
                 entries, [&](const auto& each) { return &each.second == holder; });
-            const std::uint32_t place = buckets_.new_place(named->first, holder->known.source);
-            if (Entry* displaced = holder_of_new(place)) displaced->places.erase(place);
+            const std::uint32_t slot = buckets_.new_slot(named->first, holder->known.source);
+            if (Entry* displaced = holder_of_new(slot)) displaced->slots.erase(slot);
             holder->tried = false;
-            holder->places.insert(place);
+            holder->slots.insert(slot);
         }
         entries[address].tried = true;
         forget_homeless();

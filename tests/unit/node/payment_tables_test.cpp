@@ -39,13 +39,13 @@ public:
         for (Held& held : plain_)
             if (expected.size() < count_max && held.known_by.insert(slot).second)
                 expected.push_back(held.payment);
-        ASSERT_EQ(fast_.take_unknown(slot, places_[slot], count_max, [](auto) { return true; }),
+        ASSERT_EQ(fast_.take_unknown(slot, positions_[slot], count_max, [](auto) { return true; }),
                   expected);
     }
 
     void reconnect(std::uint32_t slot) {
         fast_.forget_slot(slot);
-        places_.erase(slot);
+        positions_.erase(slot);
         for (Held& held : plain_) held.known_by.erase(slot);
     }
 
@@ -61,7 +61,7 @@ private:
     }
 
     PaymentRelay fast_;
-    std::map<std::uint32_t, std::uint64_t> places_;
+    std::map<std::uint32_t, std::uint64_t> positions_;
     std::vector<Held> plain_;
 };
 

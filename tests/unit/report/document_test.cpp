@@ -62,8 +62,8 @@ TEST(Chart, DrawsNothingOutsideThePicture) {
         const std::string svg = report::svg_element(random_chart(random));
         ASSERT_EQ(svg.find("nan"), std::string::npos) << "seed " << seed;
         ASSERT_EQ(svg.find("inf"), std::string::npos) << "seed " << seed;
-        const std::regex place{R"re((?:cx="|[MLH ])(-?[0-9.]+)[ "](?:cy=")?(-?[0-9.]+)?)re"};
-        for (std::sregex_iterator found{svg.begin(), svg.end(), place}, end; found != end;
+        const std::regex position{R"re((?:cx="|[MLH ])(-?[0-9.]+)[ "](?:cy=")?(-?[0-9.]+)?)re"};
+        for (std::sregex_iterator found{svg.begin(), svg.end(), position}, end; found != end;
              ++found) {
             const double x = std::stod((*found)[1]);
             ASSERT_GE(x, 0) << "seed " << seed << ": " << found->str();

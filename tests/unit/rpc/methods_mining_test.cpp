@@ -204,9 +204,9 @@ TEST_F(MiningMethods, GetBlockTemplateListsDependenciesOfPayments) {
         const json::array depends = list[i].as_object().at("depends").as_array();
         if (depends.empty()) continue;
         ++resting;
-        const auto place = static_cast<std::size_t>(depends.at(0).as_int64());
-        EXPECT_LE(place, i);
-        EXPECT_EQ(list[place - 1].as_object().at("txid").as_string(),
+        const auto position = static_cast<std::size_t>(depends.at(0).as_int64());
+        EXPECT_LE(position, i);
+        EXPECT_EQ(list[position - 1].as_object().at("txid").as_string(),
                   rpc::shown_hash(transaction_id(parent)));
     }
     EXPECT_EQ(resting, 1U);

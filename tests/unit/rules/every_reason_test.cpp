@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Each rule is named, with its place, when a block breaks it.
+// Each rule is named, with its location, when a block breaks it.
 #include <gtest/gtest.h>
 
 #include <set>
@@ -15,7 +15,7 @@ TEST(EveryReason, TheUnchangedBlockIsValid) {
     ASSERT_TRUE(effect) << to_text(effect.error());
 }
 
-TEST(EveryReason, IsNamedWithItsPlace) {
+TEST(EveryReason, IsNamedWithItsLocation) {
     for (const Breach& breach : all_breaches()) {
         SCOPED_TRACE(to_text(breach.reason));
         Scene scene;

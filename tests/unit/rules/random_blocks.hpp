@@ -39,8 +39,8 @@ public:
         for (std::uint64_t left = random_.below(6); left > 0; --left)
             payments.push_back(payment(now, fees));
         std::erase_if(payments, [](const Transaction& made) { return made.inputs.empty(); });
-        const BlockPlace place{previous_, next(height_), time_ + 1, parameters_.target_limit};
-        Block block = make_block(place, people_[0], std::move(payments), fees, parameters_);
+        const BlockPosition position{previous_, next(height_), time_ + 1, parameters_.target_limit};
+        Block block = make_block(position, people_[0], std::move(payments), fees, parameters_);
         vary_claim(block);
         seal(block, people_[0], parameters_);
         return block;

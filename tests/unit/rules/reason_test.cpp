@@ -67,7 +67,7 @@ TEST(Reason, IsExplainedInTheDocumentInTheOrderOfTheChecks) {
     EXPECT_EQ(shown, names) << "docs/rules.md has a row for each reason, in this order";
 }
 
-TEST(Rejection, NamesReasonPlaceGotAndExpected) {
+TEST(Rejection, NamesReasonLocationGotAndExpected) {
     Rejection rejection{Reason::coin_already_spent, "a spent coin", "an unspent one", {}, {}};
     EXPECT_EQ(to_text(rejection), "coin_already_spent: got a spent coin, expected an unspent one");
     rejection.transaction = 3;

@@ -47,7 +47,7 @@ Rivals find_rivals(const AttackRun& run) {
     return rivals;
 }
 
-/// Runs a double spend at random places, in the classroom's network or a random one.
+/// Runs a double spend at random positions, in the classroom's network or a random one.
 AttackRun double_spend(std::uint64_t seed) {
     Random random = Random{seed}.stream("places");
     const Graph graph = random.chance(1, 2)

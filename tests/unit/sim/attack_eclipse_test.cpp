@@ -121,11 +121,11 @@ TEST(EclipseModel, ReachesAsManyBucketsAsTheRealHashesDo) {
             AddressSecret secret;
             secret.bytes[0] = static_cast<Byte>(i);
             secret.bytes[1] = static_cast<Byte>(i >> 8U);
-            const AddressBuckets places{secret, limits};
+            const AddressBuckets hashing{secret, limits};
             std::set<std::uint32_t> reached;
             for (const NetworkAddress& address : attackers)
                 for (const NetworkAddress& source : attackers)
-                    reached.insert(places.new_place(address, source) / limits.bucket_places);
+                    reached.insert(hashing.new_slot(address, source) / limits.bucket_places);
             buckets += reached.size();
         }
         const double mean = static_cast<double>(buckets) / secrets;

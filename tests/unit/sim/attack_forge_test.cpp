@@ -14,7 +14,7 @@ namespace {
 using test::AttackRun;
 using testing::HasSubstr;
 
-/// Runs a forger at a random place of the classroom's network or of a random one.
+/// Runs a forger at a random position of the classroom's network or of a random one.
 AttackRun forge(std::uint64_t seed, bool encode_messages = false) {
     Random random = Random{seed}.stream("places");
     const Graph graph = random.chance(1, 2)

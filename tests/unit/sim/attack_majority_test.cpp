@@ -34,7 +34,7 @@ Scenario theory(std::uint64_t seed, PartsPerMillion share, std::uint32_t confirm
     return scenario;
 }
 
-TEST(MajorityAttack, SucceedsWithMostOfTheHashRateFromAnyPlace) {
+TEST(MajorityAttack, SucceedsWithMostOfTheHashRateFromAnyPosition) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(30); ++seed) {
         Random random = Random{seed}.stream("places");
         const auto attacker = static_cast<ParticipantId>(random.below(10));

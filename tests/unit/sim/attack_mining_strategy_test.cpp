@@ -139,7 +139,7 @@ public:
             for (std::uint32_t ours = 0; ours < size; ++ours)
                 for (std::uint32_t theirs = 0; theirs < size; ++theirs)
                     for (std::uint32_t fork = 0; fork < 3; ++fork) {
-                        const std::size_t at = place(ours, theirs, fork);
+                        const std::size_t at = index_of(ours, theirs, fork);
                         next[at] = best(ours, theirs, fork, share);
                         least = std::min(least, next[at] - values_[at]);
                     }
@@ -155,11 +155,11 @@ private:
     static constexpr std::uint32_t size = length_max + 1;
     static constexpr std::uint32_t own = 0, of_others = 1, tie = 2;  // RaceFork
 
-    static std::size_t place(std::uint32_t ours, std::uint32_t theirs, std::uint32_t fork) {
+    static std::size_t index_of(std::uint32_t ours, std::uint32_t theirs, std::uint32_t fork) {
         return (ours * size + theirs) * 3 + fork;
     }
     [[nodiscard]] double at(std::uint32_t ours, std::uint32_t theirs, std::uint32_t fork) const {
-        return values_[place(ours, theirs, fork)];
+        return values_[index_of(ours, theirs, fork)];
     }
     [[nodiscard]] double best(std::uint32_t ours, std::uint32_t theirs, std::uint32_t fork,
                               double share) const {

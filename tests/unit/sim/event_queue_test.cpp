@@ -187,13 +187,13 @@ TEST(EventQueue, KeepsAPayloadInPlaceWhileOthersAreAdded) {
     Queue queue;
     queue.push(order_at(1)) = 42;
     const auto popped = queue.pop();
-    const std::uint64_t* place = &queue.payload(popped.slot);
+    const std::uint64_t* address = &queue.payload(popped.slot);
     for (std::uint32_t i = 0; i < 5'000; ++i) queue.push(order_at(2, {}, 0, 0, i)) = i;
-    EXPECT_EQ(&queue.payload(popped.slot), place);
-    EXPECT_EQ(*place, 42U);
+    EXPECT_EQ(&queue.payload(popped.slot), address);
+    EXPECT_EQ(*address, 42U);
 }
 
-TEST(EventQueueDeathTest, AbortsOnEqualPlaces) {
+TEST(EventQueueDeathTest, AbortsOnEqualPositions) {
     Queue queue;
     queue.push(order_at(1)) = 1;
     queue.push(order_at(1)) = 2;

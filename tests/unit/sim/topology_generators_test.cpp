@@ -293,7 +293,7 @@ TEST(WattsStrogatz, RewiringShortensDistances) {
     Random random{17};
     const auto before = diameter(*watts_strogatz(500, 6, percent(0), random));
     const auto after = diameter(*watts_strogatz(500, 6, percent(20), random));
-    EXPECT_EQ(before, 84U);  // 250 places by 3 a hop
+    EXPECT_EQ(before, 84U);  // 250 positions by 3 a hop
     EXPECT_LT(*after, 12U);
 }
 

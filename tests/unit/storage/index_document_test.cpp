@@ -33,11 +33,11 @@ protected:
     Annotated expected;
 };
 
-TEST_F(IndexDocument, Place) {
+TEST_F(IndexDocument, Location) {
     expected.u32(1, "height");
     expected.u32(1, "position");
     ASSERT_EQ(block.ids.at(1), transaction_id(ledger.payment));
-    expect_example("index_place", TransactionPlace{Height{1}, 1}, decode_transaction_place);
+    expect_example("index_location", TransactionLocation{Height{1}, 1}, decode_transaction_location);
 }
 
 TEST_F(IndexDocument, Entry) {
@@ -77,13 +77,13 @@ TEST(IndexRecords, KeysOfAnAddressSortByTime) {
     EXPECT_LT(key(9, UINT32_MAX), history_end(owner, Height{10}));
     EXPECT_LT(history_end(owner, Height{10}), key(10, 0));
     EXPECT_LT(key(UINT32_MAX, UINT32_MAX), end_of(history_prefix(owner)));
-    EXPECT_EQ(place_from_key(key(1, 256)), (TransactionPlace{Height{1}, 256}));
+    EXPECT_EQ(location_from_key(key(1, 256)), (TransactionLocation{Height{1}, 256}));
     const OutPoint outpoint{.transaction = {}, .index = 256};
     const Bytes coin = address_coin_key(owner, Height{3}, outpoint);
     EXPECT_EQ(coin_from_key(coin), std::pair(Height{3}, outpoint));
     EXPECT_GT(coin, end_of(history_prefix(owner)));
     EXPECT_LT(coin, end_of(coins_prefix(owner)));
-    EXPECT_FALSE(place_from_key(coin));
+    EXPECT_FALSE(location_from_key(coin));
     EXPECT_FALSE(coin_from_key(key(1, 256)));
 }
 

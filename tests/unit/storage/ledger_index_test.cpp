@@ -207,24 +207,24 @@ TEST_F(LedgerIndexPages, HistoryComesNewestFirst) {
         ASSERT_GT(lines.size(), 3U);
         EXPECT_EQ(reader.history(owner, SIZE_MAX), lines);
         std::vector<HistoryLine> read;
-        std::optional<TransactionPlace> before;
+        std::optional<TransactionLocation> before;
         for (;;) {
             const auto page = reader.history(owner, 2, before);
             if (page.empty()) break;
             EXPECT_LE(page.size(), 2U);
             read.insert(read.end(), page.begin(), page.end());
-            before = page.back().place;
+            before = page.back().location;
         }
         EXPECT_EQ(read, lines);
         EXPECT_TRUE(reader.history(owner, 0).empty());
         EXPECT_EQ(reader.last(owner), lines.front().entry);
-        EXPECT_EQ(reader.entry(owner, lines[1].place), lines[1].entry);
+        EXPECT_EQ(reader.entry(owner, lines[1].location), lines[1].entry);
         EXPECT_FALSE(reader.entry(owner, {Height{99}, 0}));
         for (const HistoryLine& line : lines) {
             const auto older = std::ranges::find_if(lines, [&](const HistoryLine& each) {
-                return each.place.height < line.place.height;
+                return each.location.height < line.location.height;
             });
-            EXPECT_EQ(reader.last_below(owner, line.place.height),
+            EXPECT_EQ(reader.last_below(owner, line.location.height),
                       older == lines.end() ? AddressEntry{} : older->entry);
         }
     }

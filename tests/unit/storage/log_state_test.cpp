@@ -133,11 +133,11 @@ TEST_F(Log, IsDamagedIfAnyByteIsChanged) {
     const Bytes sound = read(log());
     for (std::size_t turn = 0; turn < turns(); ++turn) {
         Bytes changed = sound;
-        const std::size_t place = turn % 2 == 0
+        const std::size_t position = turn % 2 == 0
                                       ? random.below(after_last)
                                       : before_last + random.below(after_last - before_last);
-        changed[place] ^= static_cast<Byte>(1U << random.below(8));
-        EXPECT_EQ(state_of(changed), LogState::damaged) << "byte " << place;
+        changed[position] ^= static_cast<Byte>(1U << random.below(8));
+        EXPECT_EQ(state_of(changed), LogState::damaged) << "byte " << position;
     }
 }
 

@@ -12,7 +12,7 @@ namespace bezant::storage {
 
 /// The index of a chain, computed from its blocks in the plain way.
 struct NaiveIndex {
-    std::map<TransactionId, TransactionPlace> transactions;
+    std::map<TransactionId, TransactionLocation> transactions;
     std::map<PublicKeyHash, std::vector<HistoryLine>> history;  ///< newest first
     std::map<PublicKeyHash, std::vector<SpentCoin>> coins;      ///< highest block first
 
@@ -66,15 +66,15 @@ inline NaiveIndex stored_index(const Database& database) {
     database.scan(Family::transaction_index, [&](ByteView key, ByteView value) {
         if (key.size() != TransactionId::size_bytes) return true;
         index.transactions[TransactionId::from(key.first<32>())] =
-            whole(value, decode_transaction_place).value();
+            whole(value, decode_transaction_location).value();
         return true;
     });
     database.scan(Family::address_index, [&](ByteView key, ByteView value) {
         const auto owner = PublicKeyHash::from(key.first<32>());
-        if (const auto place = place_from_key(key)) {
+        if (const auto location = location_from_key(key)) {
             const auto entry = whole(value, decode_address_entry).value();
             auto& lines = index.history[owner];
-            lines.insert(lines.begin(), {*place, entry});
+            lines.insert(lines.begin(), {*location, entry});
         } else {
             const auto [height, outpoint] = coin_from_key(key).value();
             const auto coin = whole(value, decode_address_coin).value();

@@ -201,11 +201,11 @@ TEST_F(StoreVerification, FindsEveryErrorInAnIndex) {
             if (key.size() == index_tip_key().size()) continue;
             remove(family, key);
             EXPECT_EQ(failed_check(), check) << number << " is missing";
-            for (const std::size_t place : {std::size_t{0}, value.size() / 2, value.size() - 1}) {
+            for (const std::size_t position : {std::size_t{0}, value.size() / 2, value.size() - 1}) {
                 Bytes altered = value;
-                altered[place] ^= 1;
+                altered[position] ^= 1;
                 put(family, key, altered);
-                EXPECT_EQ(failed_check(), check) << number << " is altered at " << place;
+                EXPECT_EQ(failed_check(), check) << number << " is altered at " << position;
             }
             put(family, key, value);
         }

@@ -130,15 +130,15 @@ TEST_F(SweepResults, AreTheSameInEveryFormat) {
         EXPECT_EQ(cell.at("keys").at("network.hashes_per_block"),
                   number == 0 ? 10'000 : 86'400'000);
         for (const auto& [measure, estimate] : cell.at("measures").as_object()) {
-            const std::pair place{number, std::string{measure}};
-            EXPECT_EQ(numbers_of(estimate), means.at(place)) << place.second;
+            const std::pair key{number, std::string{measure}};
+            EXPECT_EQ(numbers_of(estimate), means.at(key)) << key.second;
             const json::value& difference = estimate.at("difference");
             EXPECT_EQ(difference.is_null(), number == 0);
             if (number != 0) {
                 EXPECT_EQ(difference.at("baseline"), 0);
-                EXPECT_EQ(numbers_of(difference), differences.at(place)) << place.second;
+                EXPECT_EQ(numbers_of(difference), differences.at(key)) << key.second;
             }
-            for (const double value : means.at(place))
+            for (const double value : means.at(key))
                 EXPECT_THAT(text, HasSubstr(fmt::format(" {:.5g}", value)));
         }
     }

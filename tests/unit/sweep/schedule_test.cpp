@@ -61,10 +61,10 @@ std::set<Job> counted_runs(const Plan& plan, std::size_t workers, Random random,
             running.push_back(*job);
         }
         if (running.empty()) break;
-        const auto place =
+        const auto chosen =
             running.begin() + static_cast<std::ptrdiff_t>(random.below(running.size()));
-        const Job job = *place;
-        running.erase(place);
+        const Job job = *chosen;
+        running.erase(chosen);
         finish(job);
     }
     EXPECT_TRUE(schedule.is_complete());

@@ -348,9 +348,9 @@ TEST(BranchAndBound, ObeysItsMaximumCount) {
 TEST(BranchAndBound, DoesNotTryEqualValuesTwice) {
     std::vector<std::uint64_t> values(24, 10);
     values.insert(values.end(), 9, 9);
-    const auto places = least_sum_within(values, {121, 121, 252});
-    ASSERT_TRUE(places);
-    EXPECT_EQ(places->size(), 13U);
+    const auto positions = least_sum_within(values, {121, 121, 252});
+    ASSERT_TRUE(positions);
+    EXPECT_EQ(positions->size(), 13U);
 }
 
 }  // namespace

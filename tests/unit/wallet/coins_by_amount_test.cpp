@@ -44,9 +44,9 @@ void expect_same(const CoinsByAmount& coins, const NaiveCoins& naive) {
     ASSERT_EQ(coins.size(), naive.list().size());
     ASSERT_TRUE(std::ranges::equal(coins, naive.list(), {}, &SpentCoin::coin, &SpentCoin::coin));
     Amount sum;
-    for (std::size_t place = 0; place < naive.list().size(); ++place) {
-        EXPECT_EQ(coins[place].coin, naive.list()[place].coin);
-        sum.value += naive.list()[place].output.amount.value;
+    for (std::size_t position = 0; position < naive.list().size(); ++position) {
+        EXPECT_EQ(coins[position].coin, naive.list()[position].coin);
+        sum.value += naive.list()[position].output.amount.value;
     }
     EXPECT_EQ(coins.sum(), sum);
 }

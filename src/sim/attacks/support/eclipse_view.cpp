@@ -27,11 +27,11 @@ double share_of_draws(const AddressBook& book, const std::set<NetworkAddress>& a
 /// Only the network groups of address and sender count.
 std::set<std::uint32_t> buckets_of_sender(const AddressBook& book, const AddressBookLimits& limits,
                                           const std::vector<NetworkAddress>& of_groups) {
-    const AddressBuckets places{book.secret(), limits};
+    const AddressBuckets hashing{book.secret(), limits};
     std::set<std::uint32_t> buckets;
     for (const NetworkAddress& address : of_groups)
         for (const NetworkAddress& source : of_groups)
-            buckets.insert(places.new_place(address, source) / limits.bucket_places);
+            buckets.insert(hashing.new_slot(address, source) / limits.bucket_places);
     return buckets;
 }
 

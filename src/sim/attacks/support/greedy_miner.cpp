@@ -64,8 +64,8 @@ Block GreedyMiner::greedy_block(Time now) {
 
 void GreedyMiner::found(std::uint64_t job, std::uint32_t nonce, Time now,
                         bezant::Effects& effects) {
-    const auto place = std::ranges::find(jobs_, job, &Job::number);
-    Block block = std::move(place->block);
+    const auto solved = std::ranges::find(jobs_, job, &Job::number);
+    Block block = std::move(solved->block);
     jobs_.clear();
     block.header.nonce = nonce;
     publish(block, effects);

@@ -13,7 +13,7 @@ namespace {
 /// than it accepts between two pokes.
 constexpr std::size_t sent_at_once = addresses_passed_on_max + 1;
 
-NetworkAddress alias(const NetworkAddress& home, std::uint32_t group, std::uint32_t place) {
+NetworkAddress alias(const NetworkAddress& home, std::uint32_t group, std::uint32_t index) {
     constexpr std::uint32_t first_network = 128;
     constexpr std::uint32_t byte_values = 256;
     Host host = home.host;
@@ -21,8 +21,8 @@ NetworkAddress alias(const NetworkAddress& home, std::uint32_t group, std::uint3
         host = ipv4_host(static_cast<Byte>(first_network + group / byte_values),
                          static_cast<Byte>(group % byte_values), 0, 0);
     }
-    host.bytes[Host::size_bytes - 2] = static_cast<Byte>(place / byte_values);
-    host.bytes[Host::size_bytes - 1] = static_cast<Byte>(place % byte_values);
+    host.bytes[Host::size_bytes - 2] = static_cast<Byte>(index / byte_values);
+    host.bytes[Host::size_bytes - 1] = static_cast<Byte>(index % byte_values);
     return {.host = host, .port = home.port};
 }
 
@@ -33,7 +33,7 @@ ParticipantOptions welcoming(ParticipantOptions options) {
 
 }  // namespace
 
-// The first place in a group belongs to the home address.
+// The first index in a group belongs to the home address.
 std::vector<NetworkAddress> aliases_of(const NetworkAddress& home, std::uint32_t count,
                                        std::uint32_t groups) {
     std::vector<NetworkAddress> aliases;

@@ -5,7 +5,7 @@
 
 namespace bezant::sim {
 
-std::size_t RaceTable::place(const RaceState& state) const {
+std::size_t RaceTable::index_of(const RaceState& state) const {
     const std::size_t row = state.theirs * row_size();
     const auto fork = static_cast<std::size_t>(state.fork);
     if (state.ours > state.theirs) return row + fork;
@@ -17,7 +17,7 @@ RaceAction RaceTable::choose(const RaceState& state) const {
     const auto& [ours, theirs, fork] = state;
     const bool is_safe = ours > theirs + 1;
     const bool is_listed = theirs <= limits_.theirs_max && theirs <= ours + limits_.behind_max;
-    if (!is_safe && is_listed) return actions_[place(state)];
+    if (!is_safe && is_listed) return actions_[index_of(state)];
     if (!is_safe && ours != theirs) return ours > theirs ? RaceAction::overtake : RaceAction::adopt;
     return fork == RaceFork::relevant ? RaceAction::match : RaceAction::wait;
 }

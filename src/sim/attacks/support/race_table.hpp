@@ -29,14 +29,14 @@ public:
 
     /// Changes a decision. The state must be within the limits, and the miner at most one block
     /// ahead.
-    void set(const RaceState& state, RaceAction action) { actions_[place(state)] = action; }
+    void set(const RaceState& state, RaceAction action) { actions_[index_of(state)] = action; }
 
 private:
     static constexpr std::size_t forks = 3;
 
     /// One block ahead, and in a tie, the fork counts too.
     [[nodiscard]] std::size_t row_size() const { return 2 * forks + limits_.behind_max; }
-    [[nodiscard]] std::size_t place(const RaceState& state) const;
+    [[nodiscard]] std::size_t index_of(const RaceState& state) const;
 
     RaceLimits limits_;
     std::vector<RaceAction> actions_;

@@ -12,15 +12,15 @@
 
 namespace bezant::sim {
 
-/// What the engine keeps for each participant and seldom reads.
-struct PlaceStorage {
+/// The parts of a machine that the engine seldom reads.
+struct MachineStorage {
     Inbox inbox;
     SimulatedDisk disk;
     Time peers_stored_at;  ///< when it last wrote its address book
 };
 
-/// What the engine keeps for each participant. It fills one cache line, which every event reads.
-struct alignas(cache_line_bytes) Place {
+/// The simulated computer of a participant. It fills one cache line, which every event reads.
+struct alignas(cache_line_bytes) Machine {
     std::unique_ptr<Actor> actor;             ///< null while the participant does not run
     const ParticipantState* state = nullptr;  ///< null unless the actor is an HonestActor
     Time busy_until;
@@ -29,8 +29,8 @@ struct alignas(cache_line_bytes) Place {
     /// The sequence of its last event before this start. Timers up to it are dropped.
     std::uint32_t sequence_at_start = 0;
     bool has_waiting_events = false;  ///< in its inbox
-    std::unique_ptr<PlaceStorage> storage = std::make_unique<PlaceStorage>();
+    std::unique_ptr<MachineStorage> storage = std::make_unique<MachineStorage>();
 };
-static_assert(sizeof(Place) == cache_line_bytes);
+static_assert(sizeof(Machine) == cache_line_bytes);
 
 }  // namespace bezant::sim
