@@ -1,31 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "crypto/pbkdf2.hpp"
 
+#include <openssl/kdf.h>
+#include <openssl/params.h>
+
 #include <array>
+#include <memory>
+#include <string>
 
 #include "base/check.hpp"
-#include "crypto/hash.hpp"
 
 namespace bezant {
 
-namespace {
-
-constexpr std::array<Byte, 4> first_block{0, 0, 0, 1};
-
-}  // namespace
-
 SecretBytes<64> pbkdf2_hmac_sha512(ByteView password, ByteView salt, std::uint32_t rounds) {
     CHECK(rounds > 0, "a key takes at least one round");
-    SecretBuffer message = secret_copy(salt);
-    message.insert(message.end(), first_block.begin(), first_block.end());
-    Hash512 code = hmac_sha512(password, message);
-    SecretBytes<64> sum{code.bytes};
-    for (std::uint32_t round = 1; round < rounds; ++round) {
-        code = hmac_sha512(password, code.view());
-        for (std::size_t i = 0; i < code.bytes.size(); ++i) sum.writable()[i] ^= code.bytes[i];
-    }
-    wipe(code.bytes);
-    return sum;
+    const std::unique_ptr<EVP_KDF, decltype(&EVP_KDF_free)> kdf{
+        EVP_KDF_fetch(nullptr, "PBKDF2", nullptr), EVP_KDF_free};
+    const std::unique_ptr<EVP_KDF_CTX, decltype(&EVP_KDF_CTX_free)> context{
+        EVP_KDF_CTX_new(kdf.get()), EVP_KDF_CTX_free};
+    // OpenSSL takes non-const parameters.
+    SecretBuffer password_copy = secret_copy(password);
+    SecretBuffer salt_copy = secret_copy(salt);
+    std::string digest = "SHA512";
+    const std::array inputs{OSSL_PARAM_construct_octet_string("pass", password_copy.data(), password.size()),
+OSSL_PARAM_construct_octet_string("salt", salt_copy.data(), salt.size()),
+                            OSSL_PARAM_construct_uint32("iter", &rounds),
+                            OSSL_PARAM_construct_utf8_string("digest", digest.data(), 0),
+                            OSSL_PARAM_construct_end()};
+    // The salt of BIP 39 holds the passphrase. OpenSSL 3.0 wipes its copy of a salt when another
+    // replaces it, but not when it frees it; so PKCS5_PBKDF2_HMAC would leave it in memory.
+    const std::array public_salt{OSSL_PARAM_construct_octet_string("salt", digest.data(), digest.size()), OSSL_PARAM_construct_end()};
+    SecretBytes<64> key;
+    const auto out = key.writable();
+    const bool good = context != nullptr &&
+                      EVP_KDF_derive(context.get(), out.data(), out.size(), inputs.data()) == 1 &&
+                      EVP_KDF_CTX_set_params(context.get(), public_salt.data()) == 1;
+    CHECK(good, "OpenSSL derives keys with PBKDF2");
+    return key;
 }
 
 }  // namespace bezant
