@@ -25,9 +25,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const std::string lower = in_lower_case(text);
     CHECK(bezant::bech32m_encode_groups(parts->prefix, parts->groups) == lower,
           "decoded text encodes to itself");
-    if (const auto bytes = bezant::bech32m_decode(parts->prefix, text)) {
-        CHECK(bezant::bech32m_encode(parts->prefix, *bytes) == lower,
-              "bytes have one text under a prefix");
-    }
     return 0;
 }

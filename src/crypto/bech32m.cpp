@@ -6,7 +6,6 @@
 #include <cstdint>
 
 #include "base/check.hpp"
-#include "crypto/bit_groups.hpp"
 
 namespace bezant {
 
@@ -90,10 +89,6 @@ std::string_view to_text(Bech32mError error) {
             return "it contains a character that cannot occur in the data";
         case Bech32mError::wrong_checksum:
             return "its checksum is wrong: check it for typing errors";
-        case Bech32mError::unexpected_prefix:
-            return "it has another prefix than expected";
-        case Bech32mError::invalid_padding:
-            return "its data is not a whole number of bytes";
     }
     CHECK(false, "every error has a text");
 }
@@ -114,10 +109,6 @@ std::string bech32m_encode_groups(std::string_view prefix, ByteView groups) {
     return text;
 }
 
-std::string bech32m_encode(std::string_view prefix, ByteView data) {
-    return bech32m_encode_groups(prefix, to_five_bit_groups(data));
-}
-
 Result<Bech32mParts, Bech32mError> bech32m_decode_groups(std::string_view text) {
     const auto lower = normalised(text);
     if (!lower) return unexpected(lower.error());
@@ -134,15 +125,6 @@ Result<Bech32mParts, Bech32mError> bech32m_decode_groups(std::string_view text) 
         return unexpected(Bech32mError::wrong_checksum);
     groups->erase(groups->end() - static_cast<std::ptrdiff_t>(checksum_length), groups->end());
     return Bech32mParts{std::string{prefix}, *std::move(groups)};
-}
-
-Result<Bytes, Bech32mError> bech32m_decode(std::string_view prefix, std::string_view text) {
-    const auto parts = bech32m_decode_groups(text);
-    if (!parts) return unexpected(parts.error());
-    if (parts->prefix != prefix) return unexpected(Bech32mError::unexpected_prefix);
-    auto data = from_five_bit_groups(parts->groups);
-    if (!data) return unexpected(Bech32mError::invalid_padding);
-    return *std::move(data);
 }
 
 }  // namespace bezant

@@ -27,8 +27,6 @@ enum class Bech32mError : Byte {
     too_short,          ///< fewer than six characters after the last digit 1
     invalid_data,       ///< one of the characters 1, b, i, o, or punctuation after the separator
     wrong_checksum,     ///< mistyped, or Bech32 (BIP 173) instead of Bech32m
-    unexpected_prefix,  ///< valid, but with another prefix
-    invalid_padding,    ///< not a whole number of bytes with at most four zero bits after them
 };
 
 /// Describes the error in plain English, without a full stop.
@@ -44,15 +42,7 @@ struct Bech32mParts {
 /// in lower case, each group below 32, and the text at most 90 characters long.
 [[nodiscard]] std::string bech32m_encode_groups(std::string_view prefix, ByteView groups);
 
-/// Writes bytes as text, under the same conditions. With a prefix of p characters there is room for
-/// (83 - p) * 5 / 8 bytes.
-[[nodiscard]] std::string bech32m_encode(std::string_view prefix, ByteView data);
-
 /// Reads a text with any prefix.
 [[nodiscard]] Result<Bech32mParts, Bech32mError> bech32m_decode_groups(std::string_view text);
-
-/// Reads the bytes of a text that has this prefix, given in lower case.
-[[nodiscard]] Result<Bytes, Bech32mError> bech32m_decode(std::string_view prefix,
-                                                         std::string_view text);
 
 }  // namespace bezant

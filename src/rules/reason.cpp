@@ -126,12 +126,6 @@ std::string_view to_text(Reason reason) { return text_of(reason).name; }
 
 std::string_view explanation(Reason reason) { return text_of(reason).explanation; }
 
-std::optional<Reason> reason_from_text(std::string_view text) {
-    const auto* found = std::ranges::find(reason_texts, text, &ReasonText::name);
-    if (found == reason_texts.end()) return std::nullopt;
-    return found->reason;
-}
-
 std::string to_text(const Rejection& rejection) {
     std::string where;
     if (rejection.transaction) where = "transaction " + std::to_string(*rejection.transaction);

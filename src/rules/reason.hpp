@@ -58,7 +58,6 @@ inline constexpr std::size_t reason_count =
 [[nodiscard]] std::string_view to_text(Reason reason);
 /// One sentence that says what the rule is and which attack it stops.
 [[nodiscard]] std::string_view explanation(Reason reason);
-[[nodiscard]] std::optional<Reason> reason_from_text(std::string_view text);
 
 /// Why a block or transaction is refused: the first broken rule, its location, and what was found.
 struct Rejection {

@@ -23,8 +23,6 @@ struct ParticipantState;
 /// no jobs: the block is made at the moment at which it is granted.
 class Miner {
 public:
-    [[nodiscard]] bool is_on() const { return on_; }
-
     void switch_to(Turn& turn, bool on);
     /// Replaces the current job after the tip has moved.
     void replace_job(Turn& turn);

@@ -8,12 +8,17 @@
 #include <string>
 
 #include "base/random.hpp"
+#include "crypto/bit_groups.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant {
 namespace {
 
 constexpr std::string_view alphabet = "qpzry9x8gf2tvdw0s3jn54khce6mua7l";
+
+std::string bech32m_of(ByteView data) {
+    return bech32m_encode_groups("bzt", to_five_bit_groups(data));
+}
 
 std::string lower_case(std::string_view text) {
     std::string lower{text};
@@ -89,8 +94,7 @@ TEST(Bech32m, InvalidTextsOfBip350AreRefused) {
 }
 
 TEST(Bech32m, ChecksAreMadeInTheirOrder) {
-    const std::string sound = bech32m_encode("bzt", Bytes{1, 2, 3});
-    const auto error_of = [](std::string_view text) { return bech32m_decode("bzt", text).error(); };
+    const auto error_of = [](std::string_view text) { return bech32m_decode_groups(text).error(); };
     EXPECT_EQ(error_of(std::string(91, ' ')), Bech32mError::too_long);
     EXPECT_EQ(error_of("A b"), Bech32mError::invalid_character);
     EXPECT_EQ(error_of("Ab"), Bech32mError::mixed_case);
@@ -99,9 +103,6 @@ TEST(Bech32m, ChecksAreMadeInTheirOrder) {
     EXPECT_EQ(error_of("a1bbb"), Bech32mError::too_short);
     EXPECT_EQ(error_of("a1bbbbbb"), Bech32mError::invalid_data);
     EXPECT_EQ(error_of("a1qqqqqq"), Bech32mError::wrong_checksum);
-    EXPECT_EQ(error_of(bech32m_encode_groups("tbzt", Bytes{31})), Bech32mError::unexpected_prefix);
-    EXPECT_EQ(error_of(bech32m_encode_groups("bzt", Bytes{31})), Bech32mError::invalid_padding);
-    EXPECT_EQ(bech32m_decode("bzt", sound), (Bytes{1, 2, 3}));
 }
 
 // Bech32 (BIP 173) differs from Bech32m only in a constant.
@@ -112,23 +113,23 @@ TEST(Bech32m, TextsOfBech32AreRefused) {
 }
 
 TEST(Bech32m, UpperCaseIsTheSameText) {
-    const std::string text = bech32m_encode("bzt", Bytes(32, 7));
-    EXPECT_EQ(bech32m_decode("bzt", upper_case(text)), Bytes(32, 7));
+    const std::string text = bech32m_of(Bytes(32, 7));
+    EXPECT_EQ(bech32m_decode_groups(upper_case(text))->groups, to_five_bit_groups(Bytes(32, 7)));
 }
 
 TEST(Bech32m, BytesRoundTripUpToTheMaximumLength) {
     EXPECT_TRUE(rc::check([](Bytes data) {
         if (data.size() > 50) data.resize(50);
-        return bech32m_decode("bzt", bech32m_encode("bzt", data)) == data;
+        return from_five_bit_groups(bech32m_decode_groups(bech32m_of(data))->groups) == data;
     }));
-    EXPECT_EQ(bech32m_encode("bzt", Bytes(50, 0)).size(), bech32m_length_max);
-    EXPECT_DEATH((void)bech32m_encode("bzt", Bytes(51, 0)), "90 characters");
+    EXPECT_EQ(bech32m_of(Bytes(50, 0)).size(), bech32m_length_max);
+    EXPECT_DEATH((void)bech32m_of(Bytes(51, 0)), "90 characters");
 }
 
 TEST(Bech32m, InvalidPrefixesAreNotWritten) {
-    EXPECT_DEATH((void)bech32m_encode("", Bytes{1}), "prefix");
-    EXPECT_DEATH((void)bech32m_encode("BZT", Bytes{1}), "prefix");
-    EXPECT_DEATH((void)bech32m_encode("b t", Bytes{1}), "prefix");
+    EXPECT_DEATH((void)bech32m_encode_groups("", Bytes{1}), "prefix");
+    EXPECT_DEATH((void)bech32m_encode_groups("BZT", Bytes{1}), "prefix");
+    EXPECT_DEATH((void)bech32m_encode_groups("b t", Bytes{1}), "prefix");
 }
 
 // The code guarantees that one to four substitutions in the data part are always detected (BIP 173,
@@ -138,22 +139,22 @@ TEST(Bech32m, UpToFourSubstitutionsAreDetected) {
     for (std::uint64_t round = 0; round < test::seeds_to_try(20'000); ++round) {
         Bytes data(32);
         for (Byte& byte : data) byte = static_cast<Byte>(random.below(256));
-        std::string text = bech32m_encode("bzt", data);
+        std::string text = bech32m_of(data);
         const std::string original = text;
         const auto substitutions = 1 + random.below(4);
         for (std::uint64_t i = 0; i < substitutions; ++i)
             text[4 + random.below(text.size() - 4)] = alphabet[random.below(alphabet.size())];
         if (text == original) continue;
-        ASSERT_EQ(bech32m_decode("bzt", text).error(), Bech32mError::wrong_checksum);
+        ASSERT_EQ(bech32m_decode_groups(text).error(), Bech32mError::wrong_checksum);
     }
 }
 
 TEST(Bech32m, SwappedAdjacentLettersAreDetected) {
-    const std::string original = bech32m_encode("bzt", Bytes{0, 68, 50, 20, 199, 66, 84, 182});
+    const std::string original = bech32m_of(Bytes{0, 68, 50, 20, 199, 66, 84, 182});
     for (std::size_t i = 4; i + 1 < original.size(); ++i) {
         std::string text = original;
         std::swap(text[i], text[i + 1]);
-        EXPECT_EQ(bech32m_decode("bzt", text).has_value(), text == original);
+        EXPECT_EQ(bech32m_decode_groups(text).has_value(), text == original);
     }
 }
 
@@ -163,7 +164,7 @@ TEST(Bech32m, InsertedLettersAreDetected) {
     for (std::uint64_t round = 0; round < test::seeds_to_try(300); ++round) {
         Bytes data(20);
         for (Byte& byte : data) byte = static_cast<Byte>(random.below(256));
-        const std::string original = bech32m_encode("bzt", data);
+        const std::string original = bech32m_of(data);
         for (std::size_t position = 4; position <= original.size(); ++position) {
             std::string text = original;
             text.insert(position, 1, 'q');

@@ -19,12 +19,11 @@ std::vector<Reason> all_reasons() {
     return reasons;
 }
 
-TEST(Reason, HasAUniqueNameThatCanBeReadBack) {
+TEST(Reason, HasAUniqueName) {
     std::set<std::string_view> names;
     for (const Reason reason : all_reasons()) {
         const std::string_view name = to_text(reason);
         EXPECT_TRUE(names.insert(name).second) << name;
-        EXPECT_EQ(reason_from_text(name), reason);
         EXPECT_TRUE(std::ranges::all_of(name, [](char letter) {
             return std::islower(letter) != 0 || letter == '_';
         })) << name;
@@ -32,11 +31,6 @@ TEST(Reason, HasAUniqueNameThatCanBeReadBack) {
     EXPECT_EQ(to_text(Reason::malformed_block), "malformed_block");
     EXPECT_EQ(to_text(Reason::coin_already_spent), "coin_already_spent");
     EXPECT_EQ(to_text(Reason::coinbase_overclaims), "coinbase_overclaims");
-}
-
-TEST(Reason, IsReadFromExactNamesOnly) {
-    for (const auto* text : {"", "coin", "coin_already_spent ", "Coin_already_spent"})
-        EXPECT_EQ(reason_from_text(text), std::nullopt) << text;
 }
 
 TEST(Reason, IsExplainedInOneSentenceThatNamesTheDanger) {
