@@ -15,8 +15,6 @@ namespace bezant::apps {
 
 namespace {
 
-using net::StartError;
-
 /// The value as it would be written on the command line; nothing if it is a table, list or date.
 std::optional<std::string> word_of(const toml::node& node) {
     if (const auto text = node.value_exact<std::string>()) return text;
@@ -45,9 +43,9 @@ class ConfigFile {
 public:
     ConfigFile(CLI::App& app, std::string path) : app_(app), path_(std::move(path)) {}
 
-    Result<void, StartError> read() {
+    Result<void> read() {
         const auto text = read_text(path_, sim::toml_bytes_max);
-        if (!text) return unexpected{StartError{.what = text.error().what, .advice = {}}};
+        if (!text) return unexpected{input_error(text.error().what)};
         const auto table = sim::parse_toml(*text);
         if (!table) return fault(table.error().line, table.error().what, table.error().advice);
         // All lines of the example are comments, so this is no error.
@@ -56,14 +54,14 @@ public:
     }
 
 private:
-    Result<void, StartError> apply(const toml::table& table) {
+    Result<void> apply(const toml::table& table) {
         for (const auto& [key, node] : table) {
             if (auto set = apply(std::string{key.str()}, node); !set) return set;
         }
         return {};
     }
 
-    Result<void, StartError> apply(const std::string& key, const toml::node& node) {
+    Result<void> apply(const std::string& key, const toml::node& node) {
         const std::size_t line = node.source().begin.line;
         CLI::Option* const option = app_.get_option_no_throw("--" + key);
         if (option == nullptr || !may_be_in_config(option)) {
@@ -86,10 +84,10 @@ private:
         return {};
     }
 
-    unexpected<StartError> fault(std::size_t line, const std::string& what,
+    unexpected<Error> fault(std::size_t line, const std::string& what,
                                  std::string advice) const {
-        return unexpected{StartError{.what = fmt::format("{}, line {}: {}", path_, line, what),
-                                     .advice = std::move(advice)}};
+        return unexpected{input_error(fmt::format("{}, line {}: {}", path_, line, what),
+                                     std::move(advice))};
     }
 
     CLI::App& app_;
@@ -102,7 +100,7 @@ bool may_be_in_config(const CLI::Option* option) {
     return !option->check_lname("help") && !option->check_lname("config");
 }
 
-Result<void, StartError> read_config_file(CLI::App& app, const std::string& path) {
+Result<void> read_config_file(CLI::App& app, const std::string& path) {
     return ConfigFile{app, path}.read();
 }
 

@@ -5,7 +5,6 @@
 #include <string>
 
 #include "base/result.hpp"
-#include "net/start_error.hpp"
 
 namespace bezant::apps {
 
@@ -15,7 +14,7 @@ namespace bezant::apps {
 /// Sets the options of a command from a TOML file. Each key is the name of a flag without dashes; a
 /// flag that may be repeated takes a list. Options that were given on the command line keep their
 /// values. An error names the line of the file.
-[[nodiscard]] Result<void, net::StartError> read_config_file(CLI::App& app,
+[[nodiscard]] Result<void> read_config_file(CLI::App& app,
                                                              const std::string& path);
 
 }  // namespace bezant::apps

@@ -28,13 +28,12 @@ bool forbid() {
 
 }  // namespace
 
-Outcome<void> forbid_core_files() {
+Result<void> forbid_core_files() {
     if (forbid()) return {};
     return unexpected{
-        Failure{.code = ExitCode::environment,
-                .what = fmt::format("cannot turn off core files, which would contain secrets: {}",
+        environment_error(fmt::format("cannot turn off core files, which would contain secrets: {}",
                                     std::strerror(errno)),
-                .advice = "check whether a sandbox blocks setrlimit or prctl"}};
+                "check whether a sandbox blocks setrlimit or prctl")};
 }
 
 }  // namespace bezant::apps

@@ -1,24 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <string>
 #include <string_view>
 
 #include "apps/exit_code.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 
 namespace bezant::apps {
-
-/// Why a command failed: the exit code, what went wrong, and what the user can do about it.
-struct Failure {
-    ExitCode code{};
-    std::string what;
-    std::string advice;
-};
-
-template <class Value>
-using Outcome = Result<Value, Failure>;
 
 /// Prints "bezant: error: WHAT" to standard error and, unless it is empty, the advice on a line of
 /// its own.
@@ -31,19 +19,32 @@ void print_warning(std::string_view what);
 /// std::set_new_handler can use it.
 [[noreturn]] void exit_without_memory(const char* advice);
 
-/// Prints the failure to standard error and returns its exit code.
-[[nodiscard]] inline ExitCode print_failure(const Failure& failure) {
-    print_error(failure.what, failure.advice);
-    return failure.code;
+[[nodiscard]] constexpr ExitCode exit_code_of(ErrorKind kind) {
+    switch (kind) {
+        case ErrorKind::check:
+            return ExitCode::check_failed;
+        case ErrorKind::usage:
+            return ExitCode::usage;
+        case ErrorKind::input:
+        case ErrorKind::forbidden:
+        case ErrorKind::too_large:
+            return ExitCode::input;
+        case ErrorKind::environment:
+        case ErrorKind::interrupted:
+        case ErrorKind::missing:
+            break;
+    }
+    return ExitCode::environment;
 }
 
-/// A problem with a file or a scenario, as the failure of a command.
-[[nodiscard]] inline Failure input_failure(const Problem& problem) {
-    return {.code = ExitCode::input, .what = problem.what, .advice = problem.advice};
+/// Prints the failure to standard error and returns its exit code.
+[[nodiscard]] inline ExitCode print_failure(const Error& failure) {
+    print_error(failure.message(), failure.advice);
+    return exit_code_of(failure.kind);
 }
 
 /// The exit code of an outcome. A failure is printed.
-[[nodiscard]] inline ExitCode exit_code_of(const Outcome<void>& outcome) {
+[[nodiscard]] inline ExitCode exit_code_of(const Result<void>& outcome) {
     return outcome ? ExitCode::good : print_failure(outcome.error());
 }
 

@@ -13,24 +13,24 @@ namespace bezant::apps {
 
 namespace {
 
-FileError system_error(const std::filesystem::path& path, std::string_view doing) {
+Error system_error(const std::filesystem::path& path, std::string_view doing) {
     const int code = errno;
     return {.what = fmt::format("cannot {} {}: {}", doing, path.string(), std::strerror(code)),
-            .is_missing = code == ENOENT || code == ENOTDIR};
+            .kind = code == ENOENT || code == ENOTDIR ? ErrorKind::missing : ErrorKind::environment};
 }
 
 }  // namespace
 
-Problem file_problem(const FileError& error, std::string advice) {
-    if (error.is_forbidden)
+Error file_problem(const Error& error, std::string advice) {
+    if (error.kind == ErrorKind::forbidden)
         advice = "name the file on the command line, or in the scenario file that is named there";
-    return {error.what, std::move(advice)};
+    return input_error(error.what, std::move(advice));
 }
 
-Result<InputFile, FileError> InputFile::open(const std::filesystem::path& path) {
+Result<InputFile> InputFile::open(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) {
-        return unexpected(FileError{fmt::format("cannot read {}: it is a folder", path.string())});
+        return unexpected(environment_error(fmt::format("cannot read {}: it is a folder", path.string())));
     }
     InputFile file{path};
     errno = 0;
@@ -54,12 +54,12 @@ std::optional<std::uint64_t> InputFile::size() const {
     return error ? std::nullopt : std::optional{bytes};
 }
 
-FileError oversized_file(const std::filesystem::path& path, std::size_t bytes_max) {
+Error oversized_file(const std::filesystem::path& path, std::size_t bytes_max) {
     return {.what = fmt::format("{} is larger than {} bytes", path.string(), bytes_max),
-            .too_large = true};
+            .kind = ErrorKind::too_large};
 }
 
-Result<Bytes, FileError> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
+Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
     auto file = InputFile::open(path);
     if (!file) return unexpected(file.error());
     if (file->size().value_or(0) > bytes_max) return unexpected(oversized_file(path, bytes_max));
@@ -74,24 +74,24 @@ Result<Bytes, FileError> read_file(const std::filesystem::path& path, std::size_
     return bytes;
 }
 
-Result<std::string, FileError> read_text(const std::filesystem::path& path, std::size_t bytes_max) {
+Result<std::string> read_text(const std::filesystem::path& path, std::size_t bytes_max) {
     return read_text(read_file, path, bytes_max);
 }
 
-Result<std::string, FileError> read_text(const FileReader& files, const std::filesystem::path& path,
+Result<std::string> read_text(const FileReader& files, const std::filesystem::path& path,
                                          std::size_t bytes_max) {
     const auto bytes = files(path, bytes_max);
     if (!bytes) return unexpected(bytes.error());
     std::string text = text_in_utf8({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
     if (const auto line = first_line_not_in_utf8(text)) {
         return unexpected(
-            FileError{fmt::format("{}:{}: this text is neither UTF-8 nor UTF-16; save it as UTF-8",
-                                  path.string(), *line)});
+            environment_error(fmt::format("{}:{}: this text is neither UTF-8 nor UTF-16; save it as UTF-8",
+                                  path.string(), *line)));
     }
     return text;
 }
 
-Result<void, FileError> write_file(const std::filesystem::path& path, ByteView bytes) {
+Result<void> write_file(const std::filesystem::path& path, ByteView bytes) {
     std::filesystem::path fresh = path;
     fresh += ".new";
     errno = 0;
@@ -104,7 +104,7 @@ Result<void, FileError> write_file(const std::filesystem::path& path, ByteView b
     std::filesystem::rename(fresh, path, error);
     if (error) {
         return unexpected(
-            FileError{fmt::format("cannot write {}: {}", path.string(), error.message()), false});
+            environment_error(fmt::format("cannot write {}: {}", path.string(), error.message())));
     }
     return {};
 }

@@ -12,27 +12,18 @@
 #include <utility>
 
 #include "base/bytes.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "ledger/ledger_file.hpp"
 
 namespace bezant::apps {
 
-/// Why a file could not be read or written. `what` names the file.
-struct FileError {
-    std::string what;
-    bool too_large = false;
-    bool is_missing = false;
-    bool is_forbidden = false;  ///< the reader does not give it, whether or not it exists
-};
+/// The error of a file that a scenario names, with this advice or that for a forbidden file.
+[[nodiscard]] Error file_problem(const Error& error, std::string advice);
 
-/// The error with this advice, or with that for a forbidden file.
-[[nodiscard]] Problem file_problem(const FileError& error, std::string advice);
-
-/// A file that is read piece by piece.
+/// A file that is read piece by piece. The errors of this header name the file.
 class InputFile {
 public:
-    [[nodiscard]] static Result<InputFile, FileError> open(const std::filesystem::path& path);
+    [[nodiscard]] static Result<InputFile> open(const std::filesystem::path& path);
 
     /// Fills the buffer with the next bytes, and returns their number. It is less only at the end,
     /// or after an error.
@@ -46,7 +37,7 @@ public:
     }
     [[nodiscard]] std::uint64_t bytes_read() const { return bytes_read_; }
     /// Why a read has failed, if one has.
-    [[nodiscard]] const std::optional<FileError>& error() const { return error_; }
+    [[nodiscard]] const std::optional<Error>& error() const { return error_; }
 
 private:
     explicit InputFile(std::filesystem::path path) : path_(std::move(path)) {}
@@ -54,31 +45,31 @@ private:
     std::filesystem::path path_;
     std::ifstream stream_;
     std::uint64_t bytes_read_ = 0;
-    std::optional<FileError> error_;
+    std::optional<Error> error_;
 };
 
-/// Reads a whole file. A file of more than `bytes_max` bytes is an error with `too_large` set.
-[[nodiscard]] Result<Bytes, FileError> read_file(const std::filesystem::path& path,
+/// Reads a whole file. A file of more than `bytes_max` bytes is an error of the kind `too_large`.
+[[nodiscard]] Result<Bytes> read_file(const std::filesystem::path& path,
                                                  std::size_t bytes_max);
 
 /// Gives the bytes of a file, as read_file does.
 using FileReader =
-    std::function<Result<Bytes, FileError>(const std::filesystem::path&, std::size_t bytes_max)>;
+    std::function<Result<Bytes>(const std::filesystem::path&, std::size_t bytes_max)>;
 
 /// Reads a text in UTF-8 or UTF-16, and returns it in UTF-8 without a byte order mark. The error of
 /// a text in another encoding names its first such line.
-[[nodiscard]] Result<std::string, FileError> read_text(const std::filesystem::path& path,
+[[nodiscard]] Result<std::string> read_text(const std::filesystem::path& path,
                                                        std::size_t bytes_max);
 
 /// The same through this reader.
-[[nodiscard]] Result<std::string, FileError> read_text(const FileReader& files,
+[[nodiscard]] Result<std::string> read_text(const FileReader& files,
                                                        const std::filesystem::path& path,
                                                        std::size_t bytes_max);
 
 /// The error of a file that has more than `bytes_max` bytes.
-[[nodiscard]] FileError oversized_file(const std::filesystem::path& path, std::size_t bytes_max);
+[[nodiscard]] Error oversized_file(const std::filesystem::path& path, std::size_t bytes_max);
 
 /// Writes a file atomically: the bytes go to a new file, PATH.new, which then replaces the old one.
-[[nodiscard]] Result<void, FileError> write_file(const std::filesystem::path& path, ByteView bytes);
+[[nodiscard]] Result<void> write_file(const std::filesystem::path& path, ByteView bytes);
 
 }  // namespace bezant::apps

@@ -10,13 +10,13 @@ namespace bezant::apps {
 
 namespace {
 
-Result<Bytes, FileError> kept_file(const std::map<std::filesystem::path, Bytes>& files,
+Result<Bytes> kept_file(const std::map<std::filesystem::path, Bytes>& files,
                                    const std::filesystem::path& path, std::size_t bytes_max) {
     const auto found = files.find(path);
     if (found == files.end()) {
         return unexpected(
-            FileError{.what = fmt::format("the page may not read the file '{}'", path.string()),
-                      .is_forbidden = true});
+            Error{.what = fmt::format("the page may not read the file '{}'", path.string()),
+                      .kind = ErrorKind::forbidden});
     }
     if (found->second.size() > bytes_max) return unexpected(oversized_file(path, bytes_max));
     return found->second;

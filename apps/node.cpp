@@ -34,11 +34,6 @@ namespace bezant::apps {
 
 namespace {
 
-ExitCode failed(const net::StartError& error) {
-    print_error(error.what, error.advice);
-    return error.fault == net::StartFault::input ? ExitCode::input : ExitCode::environment;
-}
-
 /// Stops the node at the first signal. A second signal ends the process at once.
 void stop_on_signal(boost::asio::signal_set& signals, net::Node& node) {
     signals.async_wait([&](const boost::system::error_code& cancelled, int) {
@@ -53,15 +48,15 @@ class InputEnd {
 public:
     InputEnd(boost::asio::io_context& loop, net::Node& node) : input_(loop), node_(node) {}
 
-    [[nodiscard]] Result<void, net::StartError> watch() {
+    [[nodiscard]] Result<void> watch() {
         boost::system::error_code error;
         input_.assign(::dup(STDIN_FILENO), error);
         if (!error) input_.native_non_blocking(true, error);
         if (error) {
-            return unexpected{net::StartError{
-                .what = fmt::format("--until-input-ends: cannot wait for standard input: {}",
+            return unexpected{environment_error(
+                fmt::format("--until-input-ends: cannot wait for standard input: {}",
                                     error.message()),
-                .advice = "connect standard input to a pipe"}};
+                "connect standard input to a pipe")};
         }
         read();
         return {};
@@ -98,14 +93,14 @@ struct RpcService {
 };
 
 /// Starts the server for mining programs, and logs where it listens. Null without options.
-Result<std::unique_ptr<mining::StratumServer>, net::StartError> start_stratum(
+Result<std::unique_ptr<mining::StratumServer>> start_stratum(
     boost::asio::io_context& loop, net::Node& node,
     const std::optional<mining::StratumServerOptions>& options, const net::Log& log) {
     if (!options) return nullptr;
     auto server = mining::StratumServer::start(loop, node, *options);
     if (!server) {
-        return unexpected{net::StartError{
-            .what = server.error(), .advice = "choose another address with --stratum-listen"}};
+        return unexpected{environment_error(
+            server.error().what, "choose another address with --stratum-listen")};
     }
     for (const NetworkAddress& address : (*server)->addresses())
         log.of(net::LogCategory::mining).info("stratum at {}", to_text(address));
@@ -114,7 +109,7 @@ Result<std::unique_ptr<mining::StratumServer>, net::StartError> start_stratum(
 
 /// Starts the server for calls and for the page, and logs where a browser finds the page. Null
 /// without options. The cookie is made here.
-Result<std::unique_ptr<RpcService>, net::StartError> start_rpc(
+Result<std::unique_ptr<RpcService>> start_rpc(
     boost::asio::io_context& loop, net::Node& node,
     const std::optional<rpc::HttpServerOptions>& options, rpc::AccessRules access,
     const net::Log& log) {
@@ -123,12 +118,12 @@ Result<std::unique_ptr<RpcService>, net::StartError> start_rpc(
     std::array<Byte, 32> secret{};
     net::fill_with_entropy(secret);
     auto cookie = rpc::Cookie::write(folder, secret);
-    if (!cookie) return unexpected{net::StartError{.what = cookie.error(), .advice = {}}};
+    if (!cookie) return unexpected{environment_error(cookie.error().what)};
     access.cookie = cookie->text();
     auto server = rpc::serve_node(loop, node, access, *options);
     if (!server) {
-        return unexpected{net::StartError{.what = server.error(),
-                                          .advice = "choose another address with --rpc-listen"}};
+        return unexpected{environment_error(server.error().what,
+                                          "choose another address with --rpc-listen")};
     }
     auto address = rpc::AddressFile::write(folder, (*server)->addresses().front());
     if (!address) return unexpected{address.error()};
@@ -140,7 +135,7 @@ Result<std::unique_ptr<RpcService>, net::StartError> start_rpc(
 
 /// Reads the wallet of --wallet. It receives the rewards of mining unless --payout names an
 /// address.
-Outcome<void> add_wallet(const NodeFlags& flags, net::NodeOptions& options) {
+Result<void> add_wallet(const NodeFlags& flags, net::NodeOptions& options) {
     if (flags.wallet_file.empty()) return {};
     auto file = read_wallet(flags.wallet_file);
     if (!file) return unexpected{file.error()};
@@ -166,10 +161,8 @@ void return_memory_regularly(boost::asio::steady_timer& timer) {
 ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
     if (!flags.config_file.empty()) {
-        if (const auto read = read_config_file(app, flags.config_file); !read) {
-            print_error(read.error().what, read.error().advice);
-            return ExitCode::input;
-        }
+        if (const auto read = read_config_file(app, flags.config_file); !read)
+            return print_failure(read.error());
     }
     if (!flags.core_files) {
         if (const auto forbidden = forbid_core_files(); !forbidden)
@@ -185,7 +178,7 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     if (!stratum) return print_failure(stratum.error());
     if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
     const auto log = net::Log::open(log_level(flags), log_file(flags));
-    if (!log) return failed(log.error());
+    if (!log) return print_failure(log.error());
     // Declared before the node, so that pending handlers are destroyed after it.
     boost::asio::io_context loop{1};
     // From here on signals are queued until the loop runs.
@@ -193,21 +186,21 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     boost::asio::signal_set reopen_signals{loop, SIGHUP};
     const auto node =
         net::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
-    if (!node) return failed(node.error());
+    if (!node) return print_failure(node.error());
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || stratum->has_value();
     if (mines && !options->participant.payout) miner_key_warning.warn_of_missing_payout();
     const auto stratum_server = start_stratum(loop, **node, *stratum, **log);
-    if (!stratum_server) return failed(stratum_server.error());
+    if (!stratum_server) return print_failure(stratum_server.error());
     if (*rpc && *stratum_server) (*rpc)->workers = &(*stratum_server)->workers();
     const auto service = start_rpc(
         loop, **node, *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, **log);
-    if (!service) return failed(service.error());
+    if (!service) return print_failure(service.error());
     stop_on_signal(stop_signals, **node);
     InputEnd input_end{loop, **node};
     if (flags.until_input_ends) {
-        if (const auto watched = input_end.watch(); !watched) return failed(watched.error());
+        if (const auto watched = input_end.watch(); !watched) return print_failure(watched.error());
     }
     reopen_log_on_signal(reopen_signals, **log);
     keep_freed_memory_for(std::chrono::milliseconds{25});

@@ -14,10 +14,9 @@ std::int64_t count_in(const json::value& object, std::string_view name) {
     return count != nullptr ? *count : 0;
 }
 
-unexpected<Failure> not_understood(std::string_view method) {
-    return unexpected{Failure{.code = ExitCode::environment,
-                              .what = fmt::format("cannot understand the answer to {}", method),
-                              .advice = "check that node and program have the same version"}};
+unexpected<Error> not_understood(std::string_view method) {
+    return unexpected{environment_error(fmt::format("cannot understand the answer to {}", method),
+                              "check that node and program have the same version")};
 }
 
 }  // namespace bezant::apps

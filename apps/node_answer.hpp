@@ -16,6 +16,6 @@ namespace bezant::apps {
 [[nodiscard]] std::int64_t count_in(const json::value& object, std::string_view name);
 
 /// The failure for an answer that lacks what this version of the program expects.
-[[nodiscard]] unexpected<Failure> not_understood(std::string_view method);
+[[nodiscard]] unexpected<Error> not_understood(std::string_view method);
 
 }  // namespace bezant::apps

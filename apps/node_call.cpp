@@ -40,39 +40,38 @@ rpc::CallTarget target_of(const NodeLocation& location, const std::string& cooki
     return target;
 }
 
-/// The exit code for an error that a node answers with.
-ExitCode exit_code_of(rpc::ErrorCode code) {
+/// The kind of an error that a node answers with.
+ErrorKind kind_of(rpc::ErrorCode code) {
     using enum rpc::ErrorCode;
     switch (code) {
         case verify_error:
         case verify_rejected:
         case already_in_chain:
-            return ExitCode::check_failed;
+            return ErrorKind::check;
         case method_not_found:
         case invalid_params:
         case type_error:
-            return ExitCode::usage;
+            return ErrorKind::usage;
         case internal_error:
-            return ExitCode::environment;
+            return ErrorKind::environment;
         default:
-            return ExitCode::input;
+            return ErrorKind::input;
     }
 }
 
-unexpected<Failure> environment(std::string what, std::string advice) {
-    return unexpected{Failure{
-        .code = ExitCode::environment, .what = std::move(what), .advice = std::move(advice)}};
+unexpected<Error> environment(std::string what, std::string advice) {
+    return unexpected{environment_error(std::move(what), std::move(advice))};
 }
 
-Outcome<rpc::HttpClient> connect(const NodeLocation& location) {
+Result<rpc::HttpClient> connect(const NodeLocation& location) {
     const auto cookie = rpc::read_cookie(data_folder(location));
     if (!cookie) {
-        return environment(cookie.error(),
+        return environment(cookie.error().what,
                            "check that the node is running, and name its folder with --data");
     }
     auto node = rpc::HttpClient::connect(target_of(location, *cookie), answer_wait_max);
     if (node) return *std::move(node);
-    return environment(node.error(),
+    return environment(node.error().what,
                        "check that the node is running, and name its port with --port");
 }
 
@@ -96,7 +95,7 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
         ->check(CLI::Range(0, 3'600));
 }
 
-Outcome<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
+Result<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
     auto node = connect(location);
     while (!node && std::chrono::steady_clock::now() < end) {
@@ -106,10 +105,10 @@ Outcome<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
     return node;
 }
 
-Outcome<std::string> send_request(rpc::HttpClient& node, const std::string& request) {
+Result<std::string> send_request(rpc::HttpClient& node, const std::string& request) {
     const auto reply = node.post(request);
     if (!reply) {
-        return environment(reply.error(),
+        return environment(reply.error().what,
                            "the node may have carried out the call: check before you repeat it");
     }
     if (reply->status == 401)
@@ -122,18 +121,17 @@ Outcome<std::string> send_request(rpc::HttpClient& node, const std::string& requ
             "name the node's address with --host and --port");
     if (!reply->warning.empty()) print_warning(reply->warning);
     if (!answer->error) return std::move(answer->text);
-    return unexpected{Failure{.code = exit_code_of(answer->error->code),
-                              .what = fmt::format("{} ({})", answer->error->message,
+    return unexpected{Error{.what = fmt::format("{} ({})", answer->error->message,
                                                   static_cast<int>(answer->error->code)),
-                              .advice = {}}};
+                              .kind = kind_of(answer->error->code)}};
 }
 
-Outcome<std::string> call(rpc::HttpClient& node, std::string_view method,
+Result<std::string> call(rpc::HttpClient& node, std::string_view method,
                           std::span<const std::string> words) {
     return send_request(node, rpc::request_of_words(method, words));
 }
 
-Outcome<std::string> call_named(rpc::HttpClient& node, std::string_view method,
+Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
                                 std::span<const std::string> words) {
     const auto request = rpc::request_of_named_words(method, words);
     CHECK(request, "each word is of the form NAME=VALUE");

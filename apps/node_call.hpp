@@ -24,18 +24,18 @@ void add_node_location(CLI::App& app, NodeLocation& location);
 
 /// Connects to a running node. With --wait, it tries again until the node answers or the time is
 /// up.
-[[nodiscard]] Outcome<rpc::HttpClient> connect_to_node(const NodeLocation& location);
+[[nodiscard]] Result<rpc::HttpClient> connect_to_node(const NodeLocation& location);
 
 /// Sends a JSON-RPC request and returns the result as text: a string without its quotes, anything
 /// else as JSON over several lines. An error of the node becomes a failure with a fitting exit
 /// code.
-[[nodiscard]] Outcome<std::string> send_request(rpc::HttpClient& node, const std::string& request);
+[[nodiscard]] Result<std::string> send_request(rpc::HttpClient& node, const std::string& request);
 
 /// Calls a method with arguments written as on a command line.
-[[nodiscard]] Outcome<std::string> call(rpc::HttpClient& node, std::string_view method,
+[[nodiscard]] Result<std::string> call(rpc::HttpClient& node, std::string_view method,
                                         std::span<const std::string> words = {});
 /// Calls a method with arguments of the form NAME=VALUE.
-[[nodiscard]] Outcome<std::string> call_named(rpc::HttpClient& node, std::string_view method,
+[[nodiscard]] Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
                                               std::span<const std::string> words);
 
 }  // namespace bezant::apps

@@ -32,14 +32,13 @@ std::optional<std::uint16_t> port_in(std::string_view digits) {
 }
 
 /// Resolves "HOST:PORT" by the operating system.
-Outcome<NetworkAddress> look_up(const std::string& text) {
+Result<NetworkAddress> look_up(const std::string& text) {
     const std::size_t colon = text.rfind(':');
     const auto port = colon == text.npos ? std::nullopt : port_in(text.substr(colon + 1));
     if (!port || colon == 0) {
         return unexpected{
-            Failure{.code = ExitCode::usage,
-                    .what = fmt::format("{} is not an address", text),
-                    .advice = "write it as 192.0.2.1:7333, [2001:db8::1]:7333 or name:7333"}};
+            usage_error(fmt::format("{} is not an address", text),
+                    "write it as 192.0.2.1:7333, [2001:db8::1]:7333 or name:7333")};
     }
     boost::asio::io_context loop;
     tcp::resolver resolver{loop};
@@ -51,17 +50,16 @@ Outcome<NetworkAddress> look_up(const std::string& text) {
         return address;
     }
     return unexpected{
-        Failure{.code = ExitCode::environment,
-                .what = fmt::format("cannot find the address of {}: {}", text, failure.message()),
-                .advice = "check the name and DNS, or write an IP address, as in 192.0.2.1:7333"}};
+        environment_error(fmt::format("cannot find the address of {}: {}", text, failure.message()),
+                "check the name and DNS, or write an IP address, as in 192.0.2.1:7333")};
 }
 
-Outcome<NetworkAddress> address(const std::string& text) {
+Result<NetworkAddress> address(const std::string& text) {
     if (const auto parsed = network_address_from_text(text)) return *parsed;
     return look_up(text);
 }
 
-Outcome<std::vector<NetworkAddress>> addresses(const std::vector<std::string>& texts) {
+Result<std::vector<NetworkAddress>> addresses(const std::vector<std::string>& texts) {
     std::vector<NetworkAddress> result;
     for (const std::string& text : texts) {
         const auto parsed = address(text);
@@ -71,16 +69,14 @@ Outcome<std::vector<NetworkAddress>> addresses(const std::vector<std::string>& t
     return result;
 }
 
-Outcome<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
+Result<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
     std::vector<PublicKey> result;
     for (const std::string& text : texts) {
         const auto key = fixed_from_hex<PublicKey>(text);
         if (!key) {
-            return unexpected{Failure{
-                .code = ExitCode::usage,
-                .what = fmt::format("{} is not the key of a node", text),
-                .advice =
-                    "write the 64 hexadecimal digits that the other node logs when it starts"}};
+            return unexpected{usage_error(
+                fmt::format("{} is not the key of a node", text),
+                "write the 64 hexadecimal digits that the other node logs when it starts")};
         }
         result.push_back(*key);
     }
@@ -89,7 +85,7 @@ Outcome<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
 
 /// Addresses to listen at without encryption. One that other machines can reach is refused unless
 /// `allow_remote` is set by `flag`.
-Outcome<std::vector<NetworkAddress>> addresses_in_clear(const std::vector<std::string>& texts,
+Result<std::vector<NetworkAddress>> addresses_in_clear(const std::vector<std::string>& texts,
                                                         bool allow_remote, const char* flag) {
     auto listen = addresses(texts);
     if (!listen || allow_remote) return listen;
@@ -98,9 +94,8 @@ Outcome<std::vector<NetworkAddress>> addresses_in_clear(const std::vector<std::s
     });
     if (remote == listen->end()) return listen;
     return unexpected{
-        Failure{.code = ExitCode::usage,
-                .what = fmt::format("remote access is not enabled for {}", to_text(*remote)),
-                .advice = fmt::format("add {}, or listen at 127.0.0.1", flag)}};
+        usage_error(fmt::format("remote access is not enabled for {}", to_text(*remote)),
+                fmt::format("add {}, or listen at 127.0.0.1", flag))};
 }
 
 /// Where a node listens by default: on a public network for all machines, otherwise for this one.
@@ -129,19 +124,18 @@ std::string no_such_network(const std::string& name) {
         name);
 }
 
-Outcome<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
+Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
     if (flags.payout.empty()) return {};
     const auto owner = owner_of_address(flags.payout, options.parameters.address_prefix);
     if (!owner) {
-        return unexpected{Failure{.code = ExitCode::usage,
-                                  .what = fmt::format("--payout: {}", owner.error().text),
-                                  .advice = "write an address of this network"}};
+        return unexpected{usage_error(fmt::format("--payout: {}", owner.error().text),
+                                  "write an address of this network")};
     }
     options.participant.payout = *owner;
     return {};
 }
 
-Outcome<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
+Result<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
     const auto listen = addresses(flags.listen);
     if (!listen) return unexpected{listen.error()};
     options.listen_at = *listen;
@@ -286,7 +280,7 @@ void add_log_flags(CLI::App& app, NodeFlags& flags) {
 
 }  // namespace
 
-Outcome<NodeOptions> node_options(const NodeFlags& flags) {
+Result<NodeOptions> node_options(const NodeFlags& flags) {
     NodeOptions options;
     auto parameters = network_named(flags.network);
     if (!parameters) return unexpected{parameters.error()};
@@ -311,7 +305,7 @@ Outcome<NodeOptions> node_options(const NodeFlags& flags) {
     return options;
 }
 
-Outcome<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flags,
+Result<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flags,
                                                            const Parameters& parameters) {
     if (flags.no_rpc) return std::nullopt;
     rpc::HttpServerOptions options;
@@ -328,30 +322,28 @@ Outcome<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flag
     return options;
 }
 
-Outcome<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags) {
+Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags) {
     std::vector<rpc::RpcUser> users;
     for (const std::string& text : flags.rpc_users) {
         const auto user = rpc::rpc_user_from_text(text);
         if (!user) {
             return unexpected{
-                Failure{.code = ExitCode::usage,
-                        .what = "--rpc-user: expected the form NAME:SALT$HASH",
-                        .advice = "'bezant rpc --make-user NAME' prints it; on a command line, "
-                                  "write it in single quotes"}};
+                usage_error("--rpc-user: expected the form NAME:SALT$HASH",
+                        "'bezant rpc --make-user NAME' prints it; on a command line, "
+                                  "write it in single quotes")};
         }
         users.push_back(*user);
     }
     return users;
 }
 
-Outcome<Parameters> network_named(const std::string& name) {
+Result<Parameters> network_named(const std::string& name) {
     if (auto built_in = built_in_parameters(name)) return *std::move(built_in);
     const auto refused = [&](const std::string& why) {
         return unexpected{
-            Failure{.code = ExitCode::usage,
-                    .what = fmt::format("--network {}: {}", name, why),
-                    .advice = "write main, test, local, classroom, or the name of a ledger file "
-                              "(.bzt)"}};
+            usage_error(fmt::format("--network {}: {}", name, why),
+                    "write main, test, local, classroom, or the name of a ledger file "
+                              "(.bzt)")};
     };
     auto file = InputFile::open(name);
     if (!file) return refused(file.error().what);
@@ -367,7 +359,7 @@ Outcome<Parameters> network_named(const std::string& name) {
     return ledger->parameters();
 }
 
-Outcome<std::optional<mining::StratumServerOptions>> stratum_options(const NodeFlags& flags,
+Result<std::optional<mining::StratumServerOptions>> stratum_options(const NodeFlags& flags,
                                                                      const Parameters& parameters) {
     if (!flags.stratum && flags.stratum_listen.empty()) return std::nullopt;
     mining::StratumServerOptions options;

@@ -54,18 +54,18 @@ void add_node_flags(CLI::App& app, NodeFlags& flags);
 
 /// The parameters of the network that --network names: a built-in one, or that of a ledger file.
 /// The file is read to its end and must be whole.
-[[nodiscard]] Outcome<Parameters> network_named(const std::string& name);
+[[nodiscard]] Result<Parameters> network_named(const std::string& name);
 
 /// Converts the flags to the options of a node. Resolves host names: if one is not found, the exit
 /// code is `environment`, because it may be found later.
-[[nodiscard]] Outcome<net::NodeOptions> node_options(const NodeFlags& flags);
+[[nodiscard]] Result<net::NodeOptions> node_options(const NodeFlags& flags);
 /// The options of the server that answers calls; nothing with --no-rpc.
-[[nodiscard]] Outcome<std::optional<rpc::HttpServerOptions>> rpc_options(
+[[nodiscard]] Result<std::optional<rpc::HttpServerOptions>> rpc_options(
     const NodeFlags& flags, const Parameters& parameters);
 /// Who may call with a password. An error does not quote what was given, which may be a password.
-[[nodiscard]] Outcome<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags);
+[[nodiscard]] Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags);
 /// The options of the server for mining programs; nothing unless a flag asks for it.
-[[nodiscard]] Outcome<std::optional<mining::StratumServerOptions>> stratum_options(
+[[nodiscard]] Result<std::optional<mining::StratumServerOptions>> stratum_options(
     const NodeFlags& flags, const Parameters& parameters);
 [[nodiscard]] net::LogLevel log_level(const NodeFlags& flags);
 [[nodiscard]] std::optional<std::filesystem::path> log_file(const NodeFlags& flags);

@@ -26,7 +26,7 @@ std::vector<std::string> lines_of(std::string_view text) {
 
 }  // namespace
 
-Result<std::vector<std::string>, Problem> participant_names(const sim::ParticipantNames& names,
+Result<std::vector<std::string>> participant_names(const sim::ParticipantNames& names,
                                                             const std::filesystem::path& folder,
                                                             const FileReader& files) {
     std::vector<std::string> found = names.list;
@@ -40,9 +40,9 @@ Result<std::vector<std::string>, Problem> participant_names(const sim::Participa
     }
     for (std::size_t i = 0; i < found.size(); ++i) {
         if (sim::can_be_label(found[i]) || (found[i].empty() && !names.file.empty())) continue;
-        return unexpected(Problem{
+        return unexpected(input_error(
             fmt::format("{}:{}: {} cannot be a name", where, i + 1, sim::quoted(found[i])),
-            fmt::format("use 1 to {} bytes without control characters", sim::label_bytes_max)});
+            fmt::format("use 1 to {} bytes without control characters", sim::label_bytes_max)));
     }
     std::erase(found, "");
     std::vector<std::string> numbers;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "apps/files.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "sim/scenario.hpp"
 
@@ -17,7 +16,7 @@ inline constexpr std::size_t names_bytes_max = 100'000'000;
 /// Returns the names that a scenario gives its participants, or none. A file has one a line, in
 /// UTF-8 or UTF-16; empty lines do not count. Names that several have are followed by their
 /// numbers. The error names the line that cannot be a name.
-[[nodiscard]] Result<std::vector<std::string>, Problem> participant_names(
+[[nodiscard]] Result<std::vector<std::string>> participant_names(
     const sim::ParticipantNames& names, const std::filesystem::path& folder,
     const FileReader& files);
 

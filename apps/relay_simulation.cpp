@@ -62,14 +62,14 @@ std::string blocks_csv(const sim::RelayWorld& world) {
     return text;
 }
 
-Result<void, FileError> write_output(const std::filesystem::path& folder,
+Result<void> write_output(const std::filesystem::path& folder,
                                      const sim::RelayWorld& world, const sim::Topology& topology,
                                      const std::string& json) {
     std::error_code error;
     std::filesystem::create_directories(folder, error);
     if (error) {
-        return unexpected(FileError{
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())});
+        return unexpected(environment_error(
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
     }
     if (auto done = write_file(folder / "blocks.csv", as_bytes(blocks_csv(world))); !done)
         return done;
@@ -86,7 +86,7 @@ ExitCode failed(const sim::RunFailure& failure) {
     return ExitCode::check_failed;
 }
 
-Outcome<void> write_figures(const RelayOptions& options, const sim::RelayWorld& world,
+Result<void> write_figures(const RelayOptions& options, const sim::RelayWorld& world,
                             const sim::RelaySummary& summary) {
     if (options.figures.is_empty()) return {};
     const auto charts = report::charts_of(world, summary);

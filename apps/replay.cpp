@@ -145,7 +145,7 @@ ExitCode replay_record(const ReplayFlags& flags) {
     progress.finish();
     if (!report) {
         print_error(fmt::format("{}: {}", flags.file, report.error().what), report.error().advice);
-        return report.error().is_of_record ? ExitCode::input : ExitCode::environment;
+        return exit_code_of(report.error().kind);
     }
     if (flags.json)
         print_json(*report);

@@ -56,8 +56,7 @@ ExitCode call_method(CallOptions options) {
     auto request = options.named ? rpc::request_of_named_words(options.method, options.words)
                                  : rpc::request_of_words(options.method, options.words);
     if (!request) {
-        print_error(request.error());
-        return ExitCode::usage;
+        return print_failure(request.error());
     }
     if (const auto forbidden = forbid_core_files(); !forbidden)
         return print_failure(forbidden.error());

@@ -17,11 +17,11 @@ namespace bezant::apps {
 
 namespace {
 
-Failure unwritable(std::string what) {
-    return {ExitCode::environment, std::move(what), "choose a file in a folder that you can write"};
+Error unwritable(std::string what) {
+    return environment_error(std::move(what), "choose a file in a folder that you can write");
 }
 
-Outcome<void> check_writable(const std::filesystem::path& path) {
+Result<void> check_writable(const std::filesystem::path& path) {
     const bool was_there = std::filesystem::exists(path);
     if (!std::ofstream{path, std::ios::app})
         return unexpected(unwritable(fmt::format("cannot write {}", path.string())));
@@ -33,11 +33,11 @@ std::string chart_name(const std::string& plot) {
     return std::filesystem::path{plot}.stem().string();
 }
 
-Failure no_such_chart(const std::string& plot, std::span<const std::string_view> names) {
+Error no_such_chart(const std::string& plot, std::span<const std::string_view> names) {
     std::string advice = names.empty() ? "there is none" : "name the file as one of:";
     for (const std::string_view name : names) advice += fmt::format(" {}.svg", name);
-    return {ExitCode::usage, fmt::format("--plot {}: there is no such chart", plot),
-            std::move(advice)};
+    return usage_error(fmt::format("--plot {}: there is no such chart", plot),
+            std::move(advice));
 }
 
 }  // namespace
@@ -58,17 +58,17 @@ void add_figure_flags(CLI::App& app, FigureChoice& choice) {
         ->check(needs_name);
 }
 
-Outcome<void> check_figures(const FigureChoice& choice, std::span<const std::string_view> names) {
+Result<void> check_figures(const FigureChoice& choice, std::span<const std::string_view> names) {
     for (const std::string& plot : choice.plots) {
         const bool is_known =
             names.empty() || std::ranges::find(names, chart_name(plot)) != names.end();
         if (!is_known) return unexpected(no_such_chart(plot, names));
         if (auto good = check_writable(plot); !good) return good;
     }
-    return choice.report.empty() ? Outcome<void>{} : check_writable(choice.report);
+    return choice.report.empty() ? Result<void>{} : check_writable(choice.report);
 }
 
-Outcome<void> write_plots(const FigureChoice& choice, std::span<const report::Chart> charts) {
+Result<void> write_plots(const FigureChoice& choice, std::span<const report::Chart> charts) {
     for (const std::string& plot : choice.plots) {
         const auto chart = std::ranges::find(charts, chart_name(plot), &report::Chart::name);
         if (chart == charts.end()) {
@@ -82,7 +82,7 @@ Outcome<void> write_plots(const FigureChoice& choice, std::span<const report::Ch
     return {};
 }
 
-Outcome<void> write_report(const FigureChoice& choice, std::string_view page) {
+Result<void> write_report(const FigureChoice& choice, std::string_view page) {
     if (choice.report.empty()) return {};
     if (auto done = write_file(choice.report, as_bytes(page)); !done)
         return unexpected(unwritable(done.error().what));

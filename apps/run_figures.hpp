@@ -27,15 +27,15 @@ void add_figure_flags(CLI::App& app, FigureChoice& choice);
 
 /// Whether there are such charts, and whether the files can be written: to be asked before a long
 /// run begins. Without names, any chart may turn out to be there.
-[[nodiscard]] Outcome<void> check_figures(const FigureChoice& choice,
+[[nodiscard]] Result<void> check_figures(const FigureChoice& choice,
                                           std::span<const std::string_view> names = {});
 
 /// Writes the charts that were asked for; the error says which charts there are.
-[[nodiscard]] Outcome<void> write_plots(const FigureChoice& choice,
+[[nodiscard]] Result<void> write_plots(const FigureChoice& choice,
                                         std::span<const report::Chart> charts);
 
 /// Writes the report, an HTML page.
-[[nodiscard]] Outcome<void> write_report(const FigureChoice& choice, std::string_view page);
+[[nodiscard]] Result<void> write_report(const FigureChoice& choice, std::string_view page);
 
 /// What a report says of how its run can be repeated.
 [[nodiscard]] report::RunSource source_of(const ScenarioChoice& choice,

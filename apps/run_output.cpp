@@ -18,28 +18,28 @@ constexpr std::string_view events_name = "events.jsonl";
 RunOutput::RunOutput(std::filesystem::path folder, std::ofstream events)
     : folder_(std::move(folder)), events_(std::move(events)) {}
 
-Result<RunOutput, FileError> RunOutput::open(const std::filesystem::path& folder) {
+Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
     std::error_code error;
     std::filesystem::create_directories(folder, error);
     if (error) {
-        return unexpected(FileError{
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())});
+        return unexpected(environment_error(
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
     }
     std::ofstream events{folder / events_name, std::ios::trunc};
     if (!events) {
-        return unexpected(FileError{fmt::format("cannot write to the folder {}", folder.string())});
+        return unexpected(environment_error(fmt::format("cannot write to the folder {}", folder.string())));
     }
     return RunOutput{folder, std::move(events)};
 }
 
 void RunOutput::add_event(std::string_view line) { events_ << line; }
 
-Result<void, FileError> RunOutput::finish(const sim::World& world, sim::Topology network,
+Result<void> RunOutput::finish(const sim::World& world, sim::Topology network,
                                           const std::string& summary) {
     events_.close();
     if (!events_) {
         return unexpected(
-            FileError{fmt::format("cannot write {}", (folder_ / events_name).string())});
+            environment_error(fmt::format("cannot write {}", (folder_ / events_name).string())));
     }
     if (auto done = write_ledger(world); !done) return done;
     network.graph = world.graph();
@@ -52,7 +52,7 @@ Result<void, FileError> RunOutput::finish(const sim::World& world, sim::Topology
     return write_file(folder_ / "summary.json", as_bytes(summary + "\n"));
 }
 
-Result<void, FileError> RunOutput::write_ledger(const sim::World& world) const {
+Result<void> RunOutput::write_ledger(const sim::World& world) const {
     const Archive& archive = world.archive();
     const std::uint32_t height = archive.blocks()[world.common_tip()].height.value;
     Bytes bytes;

@@ -19,19 +19,19 @@ namespace bezant::apps {
 class RunOutput {
 public:
     /// Creates the folder if it does not exist, and opens events.jsonl.
-    [[nodiscard]] static Result<RunOutput, FileError> open(const std::filesystem::path& folder);
+    [[nodiscard]] static Result<RunOutput> open(const std::filesystem::path& folder);
 
     /// Appends a line to events.jsonl. Errors are reported by `finish`.
     void add_event(std::string_view line);
     /// Closes events.jsonl, and writes the best chain as a ledger file, the summary, and the
     /// network that the run was given, with the latencies and bandwidths that it drew.
-    [[nodiscard]] Result<void, FileError> finish(const sim::World& world, sim::Topology network,
+    [[nodiscard]] Result<void> finish(const sim::World& world, sim::Topology network,
                                                  const std::string& summary);
 
 private:
     RunOutput(std::filesystem::path folder, std::ofstream events);
 
-    [[nodiscard]] Result<void, FileError> write_ledger(const sim::World& world) const;
+    [[nodiscard]] Result<void> write_ledger(const sim::World& world) const;
 
     std::filesystem::path folder_;
     std::ofstream events_;

@@ -27,15 +27,11 @@ constexpr std::string_view stand_in_topology = "barabasi-albert:2";
 
 std::string text_of(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
 
-Problem as_problem(const sim::ScenarioError& error) {
-    return {fmt::format("{}: {}", error.where, error.what), error.advice};
-}
-
 bool is_scenario(const sim::BuiltInFile& file) {
     return file.name.ends_with(".toml") && file.text.find("[workload]") != file.text.npos;
 }
 
-Problem no_such_scenario(const std::string& name) {
+Error no_such_scenario(const std::string& name) {
     std::vector<std::string> names;
     for (const sim::BuiltInFile& file : sim::built_in_files()) {
         if (is_scenario(file)) names.emplace_back(file.name.substr(0, file.name.size() - 5));
@@ -46,7 +42,7 @@ Problem no_such_scenario(const std::string& name) {
     if (const auto near = nearest(name, candidates)) {
         advice = fmt::format("did you mean {}?", *near);
     }
-    return {fmt::format("there is no scenario or file '{}'", name), advice};
+    return input_error(fmt::format("there is no scenario or file '{}'", name), advice);
 }
 
 struct Source {
@@ -57,18 +53,18 @@ struct Source {
     bool is_built_in = false;
 };
 
-Result<Source, Problem> read_source(const std::string& name, const FileReader& files) {
+Result<Source> read_source(const std::string& name, const FileReader& files) {
     if (const auto text = sim::built_in_file(name + ".toml")) {
         return Source{files, std::string{*text}, {}, name + ".toml", true};
     }
     auto text = read_text(files, name, sim::toml_bytes_max);
     if (text)
         return Source{files, *std::move(text), std::filesystem::path{name}.parent_path(), name};
-    if (text.error().is_missing) return unexpected(no_such_scenario(name));
-    if (text.error().is_forbidden)
-        return unexpected(Problem{fmt::format("there is no scenario '{}'", name),
-                                  "choose one that is built in, or the command line's"});
-    return unexpected(Problem{text.error().what, "name a scenario: a TOML file"});
+    if (text.error().kind == ErrorKind::missing) return unexpected(no_such_scenario(name));
+    if (text.error().kind == ErrorKind::forbidden)
+        return unexpected(input_error(fmt::format("there is no scenario '{}'", name),
+                                  "choose one that is built in, or the command line's"));
+    return unexpected(input_error(text.error().what, "name a scenario: a TOML file"));
 }
 
 /// A key of the scenario that the command line sets.
@@ -80,7 +76,7 @@ struct Setting {
 using Settings = std::vector<Setting>;
 
 /// All keys that the command line sets. Later ones override earlier ones.
-Result<Settings, Problem> settings_of(const ScenarioChoice& choice) {
+Result<Settings> settings_of(const ScenarioChoice& choice) {
     Settings settings;
     const auto flag = [&](std::string_view name, std::string_view key, const auto& value) {
         if (value)
@@ -94,19 +90,19 @@ Result<Settings, Problem> settings_of(const ScenarioChoice& choice) {
     for (const std::string& setting : choice.settings) {
         const std::size_t sign = setting.find('=');
         if (sign == std::string::npos) {
-            return unexpected(Problem{fmt::format("--set {}: this is not KEY=VALUE", setting),
-                                      "write for example --set link.loss=0.01"});
+            return unexpected(input_error(fmt::format("--set {}: this is not KEY=VALUE", setting),
+                                      "write for example --set link.loss=0.01"));
         }
         settings.push_back({setting.substr(0, sign), setting.substr(sign + 1), "--set " + setting});
     }
     return settings;
 }
 
-Result<void, Problem> apply(sim::Scenario& scenario, const Settings& settings) {
+Result<void> apply(sim::Scenario& scenario, const Settings& settings) {
     for (const Setting& setting : settings) {
         const auto done =
             sim::set_scenario_key(scenario, setting.key, setting.value, setting.written);
-        if (!done) return unexpected(as_problem(done.error()));
+        if (!done) return unexpected(done.error());
     }
     return {};
 }
@@ -125,10 +121,10 @@ std::string location_of(std::string_view key, const Source& source, const Settin
 }
 
 /// Names the flag or the line of the file that set the wrong key.
-Problem as_problem(const sim::ScenarioError& error, const Source& source,
+Error located(const Error& error, const Source& source,
                    const Settings& settings) {
-    return {fmt::format("{}: {}: {}", location_of(error.key, source, settings), error.key, error.what),
-            error.advice};
+    return input_error(fmt::format("{}: {}: {}", location_of(error.key, source, settings), error.key, error.what),
+            error.advice);
 }
 
 /// Returns the settings that change nothing. Those of built-in scenarios are there for users who
@@ -167,16 +163,16 @@ void choose_topology(sim::Scenario& scenario, const ScenarioChoice& choice, bool
 
 /// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
 /// kind of file, for errors.
-Result<std::string, Problem> named_text(const FileReader& files, const std::string& name,
+Result<std::string> named_text(const FileReader& files, const std::string& name,
                                         const std::filesystem::path& folder,
                                         const std::string& what, std::size_t bytes_max) {
     const auto path = folder / name;
     const auto bytes = files(path, bytes_max);
     if (bytes) return text_of(*bytes);
-    const FileError& error = bytes.error();
+    const Error& error = bytes.error();
     const auto built_in = sim::built_in_file(name);
-    if (built_in && (error.is_missing || error.is_forbidden)) return std::string{*built_in};
-    if (!error.is_missing)
+    if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden)) return std::string{*built_in};
+    if (error.kind != ErrorKind::missing)
         return unexpected(file_problem(error, fmt::format("name a {} file", what)));
     std::string advice = "give the name of a file";
     if (what == "network") {
@@ -184,34 +180,34 @@ Result<std::string, Problem> named_text(const FileReader& files, const std::stri
         for (const auto& help : sim::generator_help()) advice += fmt::format(" {}", help.example);
     }
     return unexpected(
-        Problem{fmt::format("there is no {} file '{}'", what, path.string()), advice});
+        input_error(fmt::format("there is no {} file '{}'", what, path.string()), advice));
 }
 
 bool needs_regions(const sim::Scenario& scenario) {
     return scenario.model == sim::Model::relay || scenario.topology.generator == "geographic";
 }
 
-Result<sim::RegionModel, Problem> read_regions(const sim::Scenario& scenario, const Source& source,
+Result<sim::RegionModel> read_regions(const sim::Scenario& scenario, const Source& source,
                                                Sha256& texts) {
     const std::string& name = scenario.topology.regions;
     const auto text = named_text(source.files, name, source.folder, "regions", sim::toml_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read = sim::regions_from_toml(*text);
-    if (!read) return unexpected(Problem{sim::describe(read.error(), name), {}});
+    if (!read) return unexpected(input_error(sim::describe(read.error(), name)));
     return *std::move(read);
 }
 
-Result<sim::Topology, Problem> generated(const sim::Scenario& scenario,
+Result<sim::Topology> generated(const sim::Scenario& scenario,
                                          const std::optional<sim::RegionModel>& regions) {
     Random random = Random{scenario.seed}.stream("topology");
     auto made = sim::topology_from_spec(scenario.topology.generator, scenario.participants, random,
                                         regions ? &*regions : nullptr);
-    if (!made) return unexpected(Problem{sim::describe(made.error(), "topology"), {}});
+    if (!made) return unexpected(input_error(sim::describe(made.error(), "topology")));
     return *std::move(made);
 }
 
-Result<sim::Topology, Problem> from_file(const sim::Scenario& scenario, const Source& source,
+Result<sim::Topology> from_file(const sim::Scenario& scenario, const Source& source,
                                          bool named_by_flag, Sha256& texts) {
     const std::string& name = scenario.topology.file;
     const auto text =
@@ -222,7 +218,7 @@ Result<sim::Topology, Problem> from_file(const sim::Scenario& scenario, const So
     auto read =
         sim::topology_from_text(*text, {.latency = scenario.topology.latency_attribute,
                                         .bandwidth = scenario.topology.bandwidth_attribute});
-    if (!read) return unexpected(Problem{sim::describe(read.error(), name), {}});
+    if (!read) return unexpected(input_error(sim::describe(read.error(), name)));
     return *std::move(read);
 }
 
@@ -237,26 +233,25 @@ bool follows_network(const sim::Scenario& scenario, const ScenarioChoice& choice
 }
 
 /// Checks that a network's participants are in regions of the model, if they are in regions.
-Result<void, Problem> check_regions(const LoadedScenario& loaded) {
+Result<void> check_regions(const LoadedScenario& loaded) {
     const auto& regions = loaded.topology.regions;
     const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
     const auto beyond =
         std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
     if (beyond == regions.end()) return {};
     return unexpected(
-        Problem{fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
+        input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
                             loaded.scenario.topology.file, *beyond,
                             loaded.scenario.topology.regions, count - 1),
-                "set topology.regions to the file with which the network was made"});
+                "set topology.regions to the file with which the network was made"));
 }
 
 /// Checks that the scenario fits its network.
-Result<void, sim::ScenarioError> check_network(const sim::Scenario& scenario,
+Result<void> check_network(const sim::Scenario& scenario,
                                                const sim::Topology& topology) {
     const std::uint32_t nodes = topology.graph.node_count();
     if (nodes != scenario.participants) {
-        return unexpected(sim::ScenarioError{
-            .where = {},
+        return unexpected(Error{
             .what = fmt::format("the network has {} participants, the scenario {}", nodes,
                                 scenario.participants),
             .advice = "change --participants or --topology",
@@ -267,8 +262,7 @@ Result<void, sim::ScenarioError> check_network(const sim::Scenario& scenario,
         if (!fault.neighbour || fault.participants.empty()) continue;
         const auto [one, other] = std::pair{fault.participants.front(), *fault.neighbour};
         if (one >= nodes || other >= nodes || topology.graph.has_edge(one, other)) continue;
-        return unexpected(sim::ScenarioError{
-            .where = {},
+        return unexpected(Error{
             .what = fmt::format("there is no link between participants {} and {}", one, other),
             .advice = "name two participants that are linked",
             .key = fmt::format("fault[{}].neighbour", i)});
@@ -301,7 +295,7 @@ std::vector<std::string> doubts_about(const sim::Scenario& scenario, const Sourc
 
 /// Reads the participants' names. Their number is that of the participants, unless a flag, the
 /// scenario or its own network gives one. Returns whether it changed that number.
-Result<bool, Problem> take_names(LoadedScenario& loaded, const Source& source,
+Result<bool> take_names(LoadedScenario& loaded, const Source& source,
                                  const Settings& settings, std::vector<std::string>& names) {
     sim::Scenario& scenario = loaded.scenario;
     const bool is_by_flag = flag_of("names", settings) != nullptr;
@@ -320,11 +314,10 @@ Result<bool, Problem> take_names(LoadedScenario& loaded, const Source& source,
 }
 
 /// Gives the participants their names.
-Result<void, sim::ScenarioError> label(LoadedScenario& loaded, std::vector<std::string> names) {
+Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
     if (names.empty()) return {};
     if (names.size() < loaded.scenario.participants) {
-        return unexpected(sim::ScenarioError{
-            .where = {},
+        return unexpected(Error{
             .what = fmt::format("{} for {} participants", sim::counted(names.size(), "name"),
                                 loaded.scenario.participants),
             .advice = "write one for each participant",
@@ -355,12 +348,12 @@ std::string warning_of_ignored(const LoadedScenario& loaded) {
 
 }  // namespace
 
-Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice,
+Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
                                               const LoaderAccess& access) {
     const auto source = read_source(choice.scenario, access.files);
     if (!source) return unexpected(source.error());
     const auto read = sim::scenario_from_toml(source->text, source->name);
-    if (!read) return unexpected(as_problem(read.error()));
+    if (!read) return unexpected(read.error());
     const auto settings = settings_of(choice);
     if (!settings) return unexpected(settings.error());
     Sha256 texts;
@@ -373,8 +366,8 @@ Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice,
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
     choose_topology(scenario, choice, choice.participants || *changes_number, loaded.remarks);
-    const auto wrong = [&](const sim::ScenarioError& error) {
-        return unexpected(as_problem(error, *source, *settings));
+    const auto wrong = [&](const Error& error) {
+        return unexpected(located(error, *source, *settings));
     };
     if (auto sound = sim::check_topology_settings(scenario); !sound) return wrong(sound.error());
     if (needs_regions(scenario)) {

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "apps/files.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
 #include "sim/scenario.hpp"
@@ -52,16 +51,16 @@ struct LoadedScenario {
 struct LoaderAccess {
     FileReader files;
     /// May refuse a scenario before its network is generated. May be empty.
-    std::function<Result<void, Problem>(const sim::Scenario&)> admit;
+    std::function<Result<void>(const sim::Scenario&)> admit;
 };
 
 /// Reads the scenario and its network, from files or built-in texts, and applies the changes of the
 /// choice. A problem names the flag, or the file and line, that is wrong.
-[[nodiscard]] Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice,
+[[nodiscard]] Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
                                                             const LoaderAccess& access);
 
 /// The same for a choice of the user's own, which may name any file.
-[[nodiscard]] inline Result<LoadedScenario, Problem> load_scenario(const ScenarioChoice& choice) {
+[[nodiscard]] inline Result<LoadedScenario> load_scenario(const ScenarioChoice& choice) {
     return load_scenario(choice, {.files = read_file, .admit = {}});
 }
 

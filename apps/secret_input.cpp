@@ -90,7 +90,7 @@ std::optional<SecretBuffer> read_typed_line(int terminal) {
 Descriptor open_terminal() { return Descriptor{::open("/dev/tty", O_RDWR | O_CLOEXEC)}; }
 
 /// Reads the bytes of the first line of a file, with its end.
-Outcome<SecretBuffer> read_first_line(const std::string& path) {
+Result<SecretBuffer> read_first_line(const std::string& path) {
     errno = 0;
     const Descriptor file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
     SecretBuffer line;
@@ -100,9 +100,8 @@ Outcome<SecretBuffer> read_first_line(const std::string& path) {
         line.push_back(*byte);
     }
     if (file.is_open() && errno == 0) return line;
-    return unexpected{Failure{ExitCode::environment,
-                              fmt::format("cannot read {}: {}", path, std::strerror(errno)),
-                              "name a file whose first line is the secret"}};
+    return unexpected{environment_error(fmt::format("cannot read {}: {}", path, std::strerror(errno)),
+                              "name a file whose first line is the secret")};
 }
 
 /// Removes the end of the first line and everything after it.
@@ -112,14 +111,14 @@ SecretBuffer without_end(SecretBuffer line) {
     return line;
 }
 
-unexpected<Failure> no_terminal() {
-    return unexpected{Failure{ExitCode::usage, "there is no terminal to ask for the password",
-                              "name a file that holds it with --password-file"}};
+unexpected<Error> no_terminal() {
+    return unexpected{usage_error("there is no terminal to ask for the password",
+                              "name a file that holds it with --password-file")};
 }
 
 }  // namespace
 
-Outcome<SecretBuffer> ask_secretly(std::string_view question) {
+Result<SecretBuffer> ask_secretly(std::string_view question) {
     const Descriptor terminal = open_terminal();
     if (!terminal.is_open()) return no_terminal();
     const QuietTerminal quiet{terminal.number()};
@@ -127,31 +126,31 @@ Outcome<SecretBuffer> ask_secretly(std::string_view question) {
     write_text(terminal.number(), question);
     auto line = read_typed_line(terminal.number());
     write_text(terminal.number(), "\n");
-    if (!line) return unexpected{Failure{ExitCode::usage, "cancelled", "nothing was changed"}};
+    if (!line) return unexpected{usage_error("cancelled", "nothing was changed")};
     return std::move(*line);
 }
 
-Outcome<SecretBuffer> read_secret_file(const std::string& path) {
+Result<SecretBuffer> read_secret_file(const std::string& path) {
     const auto line = read_first_line(path);
     if (!line) return line;
     return without_end(in_utf8(*line));
 }
 
-Outcome<SecretBuffer> read_secret_input() {
+Result<SecretBuffer> read_secret_input() {
     const bool is_typed = ::isatty(STDIN_FILENO) == 1;
     SecretBuffer text;
     while (const auto byte = read_byte(STDIN_FILENO)) {
         if (is_typed && *byte == '\n') break;
         if (text.size() == secret_bytes_max) {
-            return unexpected{Failure{ExitCode::input, "the input is too long for a wallet's words",
-                                      "enter the words of one wallet"}};
+            return unexpected{input_error("the input is too long for a wallet's words",
+                                      "enter the words of one wallet")};
         }
         text.push_back(*byte);
     }
     return in_utf8(text);
 }
 
-Outcome<std::vector<SecretBuffer>> passwords_from(const std::string& file) {
+Result<std::vector<SecretBuffer>> passwords_from(const std::string& file) {
     auto line = file.empty() ? ask_secretly("Password: ") : read_first_line(file);
     if (!line) return unexpected{line.error()};
     if (file.empty()) return std::vector<SecretBuffer>{*std::move(line)};
@@ -160,19 +159,19 @@ Outcome<std::vector<SecretBuffer>> passwords_from(const std::string& file) {
     return passwords;
 }
 
-Outcome<SecretBuffer> new_password_from(const std::string& file) {
+Result<SecretBuffer> new_password_from(const std::string& file) {
     auto password = file.empty() ? ask_secretly("New password: ") : read_secret_file(file);
     if (!password) return password;
     if (password->empty()) {
-        return unexpected{Failure{ExitCode::input, "the password is empty",
+        return unexpected{input_error("the password is empty",
                                   "choose a strong one: it protects the money if the file is "
-                                  "stolen"}};
+                                  "stolen")};
     }
     if (!file.empty()) return password;
     const auto again = ask_secretly("Repeat the new password: ");
     if (!again) return again;
     if (*again != *password) {
-        return unexpected{Failure{ExitCode::input, "the two passwords differ", "try again"}};
+        return unexpected{input_error("the two passwords differ", "try again")};
     }
     return password;
 }

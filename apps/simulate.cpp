@@ -118,7 +118,7 @@ public:
     }
 
 private:
-    Result<void, FileError> open_output() {
+    Result<void> open_output() {
         if (options_.out.empty()) return {};
         auto opened = RunOutput::open(options_.out);
         if (!opened) return unexpected(opened.error());
@@ -150,7 +150,7 @@ private:
         std::cout.flush();
     }
 
-    Outcome<void> write_figures(const sim::Summary& summary) {
+    Result<void> write_figures(const sim::Summary& summary) {
         const auto charts = report::charts_of(world_, summary, *payments_);
         if (auto done = write_plots(options_.figures, charts); !done) return done;
         return write_report(
@@ -158,7 +158,7 @@ private:
             report::run_document(summary, people_, charts, source_of(options_.choice, loaded_)));
     }
 
-    static ExitCode failed(const FileError& error) {
+    static ExitCode failed(const Error& error) {
         print_error(error.what, "choose another folder with --out");
         return ExitCode::environment;
     }
@@ -199,7 +199,7 @@ ExitCode simulate(const Options& options) {
     if (options.view.on) return view_simulation(options.choice, options.view);
     use_memory_freely();
     auto loaded = load_scenario(options.choice);
-    if (!loaded) return print_failure(input_failure(loaded.error()));
+    if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : warnings_of(*loaded)) print_warning(warning);
     if (loaded->scenario.model == sim::Model::relay) {
         return simulate_relay(*loaded, {.out = options.out,

@@ -62,19 +62,19 @@ ScenarioChoice flags_of(const view::Choice& choice) {
 }
 
 /// Loads a choice as the page writes it.
-Result<view::RunSetup, Problem> load(const view::Choice& choice, const LoaderAccess& access) {
+Result<view::RunSetup> load(const view::Choice& choice, const LoaderAccess& access) {
     const ScenarioChoice flags = flags_of(choice);
     auto loaded = load_scenario(flags, access);
     if (!loaded) return unexpected(loaded.error());
     sim::Scenario& scenario = loaded->scenario;
     if (scenario.model == sim::Model::relay)
-        return unexpected(Problem{"participants that only relay blocks cannot be shown",
-                                  "choose a scenario whose model is \"ledger\""});
+        return unexpected(input_error("participants that only relay blocks cannot be shown",
+                                  "choose a scenario whose model is \"ledger\""));
     scenario.faults.insert(scenario.faults.end(), choice.faults.begin(), choice.faults.end());
     scenario.actions.insert(scenario.actions.end(), choice.actions.begin(), choice.actions.end());
     if (auto sound = sim::check_scenario(scenario); !sound)
-        return unexpected(Problem{fmt::format("{}: {}", sound.error().key, sound.error().what),
-                                  sound.error().advice});
+        return unexpected(input_error(fmt::format("{}: {}", sound.error().key, sound.error().what),
+                                  sound.error().advice));
     report::RunSource source = source_of(flags, *loaded);
     // What visitors do is only in the scenario file, which the report contains.
     if (!choice.faults.empty() || !choice.actions.empty())
@@ -91,7 +91,7 @@ view::SimulationSite::Loader loader_of_requests(KeptFiles files, const view::Run
                               .admit = [limits](const sim::Scenario& scenario) {
                                   return limits.check(scenario.participants, 0);
                               }};
-    return [access, limits](const view::Choice& choice) -> Result<view::RunSetup, Problem> {
+    return [access, limits](const view::Choice& choice) -> Result<view::RunSetup> {
         auto setup = load(choice, access);
         if (!setup) return setup;
         const auto within = limits.check(setup->graph.node_count(), setup->graph.edges().size());
@@ -101,7 +101,7 @@ view::SimulationSite::Loader loader_of_requests(KeptFiles files, const view::Run
 }
 
 /// Checks the command line's choice, and returns a loader that has its files.
-Result<view::SimulationSite::Loader, Problem> loader_after(const view::Choice& first) {
+Result<view::SimulationSite::Loader> loader_after(const view::Choice& first) {
     KeptFiles files;
     const auto setup = load(first, {.files = files.collecting_reader(), .admit = {}});
     if (!setup) return unexpected(setup.error());
@@ -114,7 +114,7 @@ Result<view::SimulationSite::Loader, Problem> loader_after(const view::Choice& f
 ExitCode view_simulation(const ScenarioChoice& choice, const ViewOptions& options) {
     const view::Choice first = first_choice(choice);
     auto loader = loader_after(first);
-    if (!loader) return print_failure(input_failure(loader.error()));
+    if (!loader) return print_failure(loader.error());
     auto site = std::make_unique<view::SimulationSite>(first, *std::move(loader));
     const auto served = serve_page(std::move(site), options);
     return served ? ExitCode::good : print_failure(served.error());

@@ -67,13 +67,12 @@ private:
 };
 
 /// Connects with the other processes of this sweep. Null if this is the only one.
-Outcome<Port> connect_to_processes() {
+Result<Port> connect_to_processes() {
     if (!sweep::is_started_by_mpirun()) return Port{};
     auto port = sweep::open_message_port();
     if (port) return *std::move(port);
-    return unexpected(Failure{ExitCode::environment,
-                              fmt::format("cannot run in several processes: {}", port.error()),
-                              "install libopenmpi-dev and build again, or start one process"});
+    return unexpected(environment_error(fmt::format("cannot run in several processes: {}", port.error().what),
+                              "install libopenmpi-dev and build again, or start one process"));
 }
 
 std::string folder_of(const SweepOptions& options) {
@@ -81,13 +80,7 @@ std::string folder_of(const SweepOptions& options) {
     return plan_name(options.choice.file) + ".sweep";
 }
 
-Failure as_failure(const sweep::SweepFailure& failure) {
-    const bool is_input = failure.fault == sweep::SweepFault::input;
-    return {is_input ? ExitCode::input : ExitCode::environment, failure.failure.what,
-            failure.failure.advice};
-}
-
-Outcome<void> write_figures(const SweepOptions& options, const sweep::Plan& plan,
+Result<void> write_figures(const SweepOptions& options, const sweep::Plan& plan,
                             const sweep::SweepResult& result, const sweep::SweepSource& source) {
     if (options.figures.is_empty()) return {};
     const auto charts = sweep::charts_of(plan, result.results);
@@ -126,18 +119,18 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
 }
 
 /// What all processes but the first do: they run jobs for it and print nothing.
-ExitCode assist_first(sweep::MessagePort& port, const Outcome<sweep::Task>& task) {
+ExitCode assist_first(sweep::MessagePort& port, const Result<sweep::Task>& task) {
     if (task) {
         sweep::help_first_process(*task, port);
     } else {
-        sweep::decline_to_help(port, task.error().what);
+        sweep::decline_to_help(port, task.error().message());
     }
     return ExitCode::good;
 }
 
 ExitCode show_sweep(const SweepOptions& options) {
     const auto stored = sweep::read_results(options.show);
-    if (!stored) return print_failure(as_failure(stored.error()));
+    if (!stored) return print_failure(stored.error());
     return present(options, stored->plan, stored->result, stored->source);
 }
 
@@ -172,7 +165,7 @@ ExitCode run_sweep(const SweepOptions& options) {
         return print_failure(good.error());
     }
     const auto result = sweep::carry_out(*task, port->get());
-    if (!result) return print_failure(as_failure(result.error()));
+    if (!result) return print_failure(result.error());
     if (result->version != task->version) {
         print_warning(
             fmt::format("nothing was run: {} holds the finished runs of Bezant {}, and this is {}; "

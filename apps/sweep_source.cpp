@@ -21,11 +21,7 @@ namespace {
 
 constexpr std::string_view plan_ending = ".sweep.toml";
 
-Failure as_failure(const sim::ScenarioError& error) {
-    return input_failure({fmt::format("{}: {}", error.where, error.what), error.advice});
-}
-
-Failure no_such_plan(const std::string& name) {
+Error no_such_plan(const std::string& name) {
     const auto plans = built_in_plans();
     std::vector<std::string_view> candidates;
     std::string advice = "built-in plans:";
@@ -35,7 +31,7 @@ Failure no_such_plan(const std::string& name) {
     }
     if (const auto near = nearest(name, candidates))
         advice = fmt::format("did you mean {}?", *near);
-    return input_failure({fmt::format("there is no plan or file '{}'", name), advice});
+    return input_error(fmt::format("there is no plan or file '{}'", name), advice);
 }
 
 struct PlanText {
@@ -44,19 +40,19 @@ struct PlanText {
     std::filesystem::path folder;
 };
 
-Outcome<PlanText> read_plan(const std::string& name) {
+Result<PlanText> read_plan(const std::string& name) {
     const std::string built_in = name + std::string{plan_ending};
     if (const auto text = sim::built_in_file(built_in))
         return PlanText{std::string{*text}, built_in, {}};
     if (!std::filesystem::exists(name)) return unexpected(no_such_plan(name));
     if (std::filesystem::is_directory(name)) {
         return unexpected(
-            input_failure({fmt::format("{} is a folder, not a plan", name),
+            input_error(fmt::format("{} is a folder, not a plan", name),
                            fmt::format("'bezant sweep --show {}' prints the results that it holds",
-                                       shell_word(name))}));
+                                       shell_word(name))));
     }
     auto text = read_text(name, sim::toml_bytes_max);
-    if (!text) return unexpected(input_failure({text.error().what, "name a plan: a TOML file"}));
+    if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }
 
@@ -69,14 +65,14 @@ std::string scenario_of(const sweep::Plan& plan, const std::filesystem::path& fo
 /// A function that loads the scenario of one run, with the settings of its cell.
 sweep::Preparation preparation(const std::filesystem::path& folder) {
     return [folder](const sweep::Plan& plan, std::uint32_t cell,
-                    std::int64_t seed) -> Result<sweep::PreparedRun, sweep::Failure> {
+                    std::int64_t seed) -> Result<sweep::PreparedRun> {
         ScenarioChoice choice;
         choice.scenario = scenario_of(plan, folder);
         choice.seed = std::to_string(seed);
         for (const auto& [key, value] : plan.settings_of(cell))
             choice.settings.push_back(fmt::format("{}={}", key, value));
         auto loaded = load_scenario(choice);
-        if (!loaded) return unexpected(sweep::Failure{loaded.error().what, loaded.error().advice});
+        if (!loaded) return unexpected(loaded.error());
         std::vector<sim::IdleKey> idle;
         for (const IdleSetting& setting : loaded->idle) idle.push_back(setting.what);
         return sweep::PreparedRun{std::move(loaded->scenario), std::move(loaded->topology),
@@ -111,12 +107,12 @@ std::string plan_name(const std::string& file) {
     return name.string();
 }
 
-Outcome<sweep::Task> load_sweep(const SweepChoice& choice) {
+Result<sweep::Task> load_sweep(const SweepChoice& choice) {
     const auto source = read_plan(choice.file);
     if (!source) return unexpected(source.error());
     auto plan = sweep::plan_from_toml(source->text, source->name,
                                       {.seeds = choice.seeds, .settings = choice.settings});
-    if (!plan) return unexpected(as_failure(plan.error()));
+    if (!plan) return unexpected(plan.error());
     if (const auto table = sim::table_from_toml(source->text, {}); table && table->empty()) {
         print_warning(fmt::format("{} is empty: this runs the scenario {} {} times", source->name,
                                   plan->scenario, plan->seeds));

@@ -29,6 +29,6 @@ struct PlanHelp {
 [[nodiscard]] std::string plan_name(const std::string& file);
 
 /// Reads the plan, applies the changes of the command line, and returns a task that can run it.
-[[nodiscard]] Outcome<sweep::Task> load_sweep(const SweepChoice& choice);
+[[nodiscard]] Result<sweep::Task> load_sweep(const SweepChoice& choice);
 
 }  // namespace bezant::apps

@@ -67,7 +67,7 @@ std::optional<std::string> why_unsuitable(const sim::Scenario& scenario) {
 /// `keep` was called.
 class NodesFolder {
 public:
-    static Outcome<NodesFolder> make(const std::string& named) {
+    static Result<NodesFolder> make(const std::string& named) {
         if (!named.empty()) return at(named);
         std::string pattern = std::filesystem::temp_directory_path() / "bezant-XXXXXX";
         if (mkdtemp(pattern.data()) == nullptr) return unexpected{cannot_make(pattern)};
@@ -88,17 +88,16 @@ private:
     NodesFolder(std::filesystem::path path, bool is_temporary)
         : path_(std::move(path)), is_temporary_(is_temporary) {}
 
-    static Failure cannot_make(const std::string& path) {
-        return {ExitCode::environment, fmt::format("cannot make the folder {}", path),
-                "choose another one with --data"};
+    static Error cannot_make(const std::string& path) {
+        return environment_error(fmt::format("cannot make the folder {}", path),
+                "choose another one with --data");
     }
 
-    static Outcome<NodesFolder> at(const std::filesystem::path& path) {
+    static Result<NodesFolder> at(const std::filesystem::path& path) {
         std::error_code error;
         if (std::filesystem::exists(path, error) && !std::filesystem::is_empty(path, error)) {
-            return unexpected{Failure{ExitCode::input,
-                                      fmt::format("{} is not an empty folder", path.string()),
-                                      "name an empty or a new folder with --data"}};
+            return unexpected{input_error(fmt::format("{} is not an empty folder", path.string()),
+                                      "name an empty or a new folder with --data")};
         }
         if (auto made = net::make_private_folder(path); !made)
             return unexpected{cannot_make(path.string())};
@@ -170,7 +169,7 @@ private:
     };
 
     /// Shows the nodes on the page, if that is wanted.
-    Outcome<Page> show(fleet::Fleet& fleet, const report::People& people) {
+    Result<Page> show(fleet::Fleet& fleet, const report::People& people) {
         if (!flags_.view.on) return Page{};
         auto nodes = std::make_unique<live::VisitedFleet>(fleet, loaded_.topology.graph, people);
         auto thread = PageThread::start(nodes->make_site(), flags_.view);
@@ -178,7 +177,7 @@ private:
         return Page{.nodes = std::move(nodes), .thread = *std::move(thread)};
     }
 
-    Result<sim::Summary, fleet::Failure> carry_out(fleet::Fleet& fleet,
+    Result<sim::Summary> carry_out(fleet::Fleet& fleet,
                                                    const report::People& people,
                                                    live::VisitedFleet* visited) {
         if (flags_.json) return fleet::run_rounds(fleet, loaded_.topology.graph, {});
@@ -225,11 +224,11 @@ private:
         if (visited != nullptr) visited->recorder().rounds_over(fleet.elapsed());
         const auto over = fleet::mine_on_demand(
             fleet, [visited] { return visited == nullptr ? 0 : visited->pay(); });
-        if (over.kind != fleet::Failure::Kind::interrupted) print_error(over.what);
+        if (over.kind != ErrorKind::interrupted) print_error(over.what);
     }
 
-    ExitCode failed(const fleet::Failure& failure) {
-        using enum fleet::Failure::Kind;
+    ExitCode failed(const Error& failure) {
+        using enum ErrorKind;
         std::cout.flush();
         if (failure.kind == interrupted && flags_.view.on) return ExitCode::good;
         if (failure.kind == interrupted) {
@@ -252,7 +251,7 @@ ExitCode up(const UpFlags& flags) {
     ScenarioChoice choice = flags.choice;
     choice.runner = sim::Runner::real_nodes;
     auto loaded = load_scenario(choice);
-    if (!loaded) return print_failure(input_failure(loaded.error()));
+    if (!loaded) return print_failure(loaded.error());
     const std::string& name = loaded->scenario.name;
     if (const auto why = why_unsuitable(loaded->scenario)) {
         print_error(fmt::format("real nodes cannot run the scenario {}: {}", name, *why),

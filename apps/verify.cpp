@@ -76,7 +76,7 @@ std::pair<Account, double> timed(Check&& check) {
 }
 
 ExitCode verify_file(const std::string& path) {
-    const auto unreadable = [](const FileError& error) {
+    const auto unreadable = [](const Error& error) {
         print_error(error.what, "name a ledger file, as 'bezant simulate --out FOLDER' writes it");
         return ExitCode::environment;
     };
@@ -100,22 +100,13 @@ ExitCode verify_file(const std::string& path) {
     return print_fault(path, fault, fault.block ? ExitCode::check_failed : ExitCode::input);
 }
 
-/// Prints why a store cannot be opened. A folder without a store gives the same exit code as a
-/// missing file.
-ExitCode refuse(const storage::OpenError& error) {
-    print_error(error.text);
-    const bool is_there = error.fault != storage::OpenFault::not_a_store;
-    return is_there && !storage::is_temporary(error.fault) ? ExitCode::input
-                                                           : ExitCode::environment;
-}
-
 /// Checks the store in a node's data folder, or in the folder itself.
 ExitCode verify_folder(const std::filesystem::path& path) {
     const std::filesystem::path inner = path / "store";
     const std::string folder = storage::is_database(inner.string()) ? inner : path;
     const auto ledger = storage::StoredLedger::open_to_read(folder);
-    if (!ledger) return refuse(ledger.error());
-    if (const auto read = (*ledger)->database().read_all(); !read) return refuse(read.error());
+    if (!ledger) return print_failure(ledger.error());
+    if (const auto read = (*ledger)->database().read_all(); !read) return print_failure(read.error());
     const auto [account, seconds] = timed([&](SignatureVerifier& signatures) {
         return storage::verify_store(**ledger, signatures, show_progress);
     });

@@ -49,14 +49,14 @@ std::uint16_t port_for(boost::asio::io_context& loop, const ViewOptions& options
 }
 
 /// Serves the page while the loop runs, prints its address and opens it.
-Outcome<std::unique_ptr<server::HttpServer>> start_server(boost::asio::io_context& loop,
+Result<std::unique_ptr<server::HttpServer>> start_server(boost::asio::io_context& loop,
                                                           std::unique_ptr<server::HttpService> site,
                                                           const ViewOptions& options) {
     auto server = server::HttpServer::start(loop, std::move(site),
                                             {.addresses = {loopback(port_for(loop, options))}});
     if (!server)
         return unexpected(
-            Failure{ExitCode::environment, server.error(), "choose another port with --view-port"});
+            environment_error(server.error().what, "choose another port with --view-port"));
     const std::string address =
         fmt::format("http://127.0.0.1:{}/", (*server)->addresses().front().port);
     fmt::print("Bezant shows the network at {}\nPress Ctrl+C to end.\n", address);
@@ -75,7 +75,7 @@ void add_view_flags(CLI::App& app, ViewOptions& options) {
         ->option_text("PORT");
 }
 
-Outcome<void> serve_page(std::unique_ptr<server::HttpService> site, const ViewOptions& options) {
+Result<void> serve_page(std::unique_ptr<server::HttpService> site, const ViewOptions& options) {
     boost::asio::io_context loop;
     boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
     const auto server = start_server(loop, std::move(site), options);
@@ -85,7 +85,7 @@ Outcome<void> serve_page(std::unique_ptr<server::HttpService> site, const ViewOp
     return {};
 }
 
-Outcome<std::unique_ptr<PageThread>> PageThread::start(std::unique_ptr<server::HttpService> site,
+Result<std::unique_ptr<PageThread>> PageThread::start(std::unique_ptr<server::HttpService> site,
                                                        const ViewOptions& options) {
     std::unique_ptr<PageThread> page{new PageThread};
     auto server = start_server(page->loop_, std::move(site), options);

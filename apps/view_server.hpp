@@ -25,14 +25,14 @@ void add_view_flags(CLI::App& app, ViewOptions& options);
 
 /// Serves the page on this machine, prints its address and opens it in a browser, if there is one.
 /// Returns when the user ends the program.
-[[nodiscard]] Outcome<void> serve_page(std::unique_ptr<server::HttpService> site,
+[[nodiscard]] Result<void> serve_page(std::unique_ptr<server::HttpService> site,
                                        const ViewOptions& options);
 
 /// Serves the page on a thread of its own, for as long as this object exists.
 class PageThread {
 public:
     /// Also prints the page's address and opens it in a browser, if there is one.
-    [[nodiscard]] static Outcome<std::unique_ptr<PageThread>> start(
+    [[nodiscard]] static Result<std::unique_ptr<PageThread>> start(
         std::unique_ptr<server::HttpService> site, const ViewOptions& options);
     PageThread(const PageThread&) = delete;
     PageThread& operator=(const PageThread&) = delete;

@@ -23,7 +23,7 @@ constexpr int rounds = 3;
 constexpr double share_min = 0.9;
 
 /// A run of thirty participants that mine and pay; it takes some hundredths of a second.
-Result<PreparedRun, Failure> equal_run(const Plan& /*plan*/, std::uint32_t /*cell*/,
+Result<PreparedRun> equal_run(const Plan& /*plan*/, std::uint32_t /*cell*/,
                                        std::int64_t seed) {
     PreparedRun run;
     run.scenario.participants = 30;

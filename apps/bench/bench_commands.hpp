@@ -10,7 +10,7 @@
 namespace bezant::apps {
 
 /// The results of a benchmark: the list that `--json` prints.
-using Figures = Outcome<boost::json::array>;
+using Figures = Result<boost::json::array>;
 
 template <class Value>
 boost::json::value value_or_null(const std::optional<Value>& value) {

@@ -79,7 +79,7 @@ ScenarioChoice choice_of(const GrowthCase& growth_case, std::uint64_t size) {
     return choice;
 }
 
-Outcome<Growth> measure_pair(const GrowthCase& growth_case) {
+Result<Growth> measure_pair(const GrowthCase& growth_case) {
     const std::string name{growth_case.name};
     auto small = run_measured(name, choice_of(growth_case, growth_case.size));
     if (!small) return unexpected{small.error()};
@@ -89,7 +89,7 @@ Outcome<Growth> measure_pair(const GrowthCase& growth_case) {
 }
 
 /// Returns the pair of runs with the median factor, since a small run is easily disturbed.
-Outcome<Growth> measure_growth(const GrowthCase& growth_case) {
+Result<Growth> measure_growth(const GrowthCase& growth_case) {
     constexpr std::size_t pairs = 5;
     std::vector<Growth> measured;
     while (measured.size() < pairs) {

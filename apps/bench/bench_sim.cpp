@@ -47,14 +47,14 @@ struct References {
     std::optional<Rival> rival;
 };
 
-Outcome<Measured> run_case(const BenchCase& bench_case, const BenchOptions& options) {
+Result<Measured> run_case(const BenchCase& bench_case, const BenchOptions& options) {
     return run_measured(std::string{bench_case.name},
                         choice_of(bench_case, options.participants, options.blocks));
 }
 
 /// Returns none for a run of another size than its case has. A limit that follows from the first
 /// case takes a run of that case.
-Outcome<References> references_of(const BenchCase& bench_case, const BenchOptions& options,
+Result<References> references_of(const BenchCase& bench_case, const BenchOptions& options,
                                   const Measured& measured) {
     if (options.participants.value_or(bench_case.participants) != bench_case.participants ||
         options.blocks.value_or(bench_case.blocks) != bench_case.blocks)

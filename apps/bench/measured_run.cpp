@@ -69,13 +69,11 @@ void copy_results(Measured& measured, const Summary& summary) {
     measured.digest = summary.digest;
 }
 
-Failure failure_of_run(const sim::RunFailure& failure) {
-    return {.code = ExitCode::check_failed,
-            .what = fmt::format("{}: {}", failure.check, failure.detail),
-            .advice = {}};
+Error failure_of_run(const sim::RunFailure& failure) {
+    return check_error(fmt::format("{}: {}", failure.check, failure.detail));
 }
 
-Outcome<Measured> run_relay(const LoadedScenario& loaded, Stopwatch& watch) {
+Result<Measured> run_relay(const LoadedScenario& loaded, Stopwatch& watch) {
     sim::RelayWorld world{loaded.scenario, loaded.topology, loaded.regions.value()};
     watch.end_setup();
     const auto summary = world.run();
@@ -88,7 +86,7 @@ Outcome<Measured> run_relay(const LoadedScenario& loaded, Stopwatch& watch) {
     return measured;
 }
 
-Outcome<Measured> run_ledger(const LoadedScenario& loaded, Stopwatch& watch) {
+Result<Measured> run_ledger(const LoadedScenario& loaded, Stopwatch& watch) {
     const auto verifier = make_signature_workers();
     sim::World world{loaded.scenario, loaded.topology.graph,
                      sim::make_attack(loaded.scenario.attack), verifier.get()};
@@ -104,29 +102,27 @@ Outcome<Measured> run_ledger(const LoadedScenario& loaded, Stopwatch& watch) {
     return measured;
 }
 
-Outcome<Measured> run_in_this_process(const ScenarioChoice& choice) {
+Result<Measured> run_in_this_process(const ScenarioChoice& choice) {
     Stopwatch watch;
     const auto loaded = load_scenario(choice);
-    if (!loaded) return unexpected{input_failure(loaded.error())};
+    if (!loaded) return unexpected{loaded.error()};
     return loaded->scenario.model == sim::Model::relay ? run_relay(*loaded, watch)
                                                        : run_ledger(*loaded, watch);
 }
 
 /// The message of the child process: the figures or a failure, as JSON.
-std::string encode_outcome(const std::string& name, Outcome<Measured> outcome) {
+std::string encode_outcome(const std::string& name, Result<Measured> outcome) {
     if (outcome) {
         outcome->name = name;
         return json_text(to_json(*outcome));
     }
-    return json_text(json::object{{"code", static_cast<int>(outcome.error().code)},
-                                        {"what", outcome.error().what},
+    return json_text(json::object{{"kind", static_cast<int>(outcome.error().kind)},
+                                        {"what", outcome.error().message()},
                                         {"advice", outcome.error().advice}});
 }
 
-Failure failure_of_system(std::string_view what) {
-    return {.code = ExitCode::environment,
-            .what = fmt::format("{}: {}", what, std::strerror(errno)),
-            .advice = {}};
+Error failure_of_system(std::string_view what) {
+    return environment_error(fmt::format("{}: {}", what, std::strerror(errno)));
 }
 
 void write_all(int descriptor, std::string_view text) {
@@ -160,18 +156,17 @@ std::string text(const json::object& object, std::string_view key) {
     return std::string{object.at(key).as_string()};
 }
 
-Outcome<Measured> decode_outcome(const std::string& message) {
+Result<Measured> decode_outcome(const std::string& message) {
     const json::value value = json_or_null(message);
     if (!value.is_object()) {
-        return unexpected{Failure{.code = ExitCode::environment,
-                                  .what = "the measured process ended early",
-                                  .advice = "check that there is enough free memory"}};
+        return unexpected{environment_error("the measured process ended early",
+                                  "check that there is enough free memory")};
     }
     const json::object& object = value.as_object();
-    if (object.contains("code")) {
-        return unexpected{Failure{.code = static_cast<ExitCode>(count(object, "code")),
-                                  .what = text(object, "what"),
-                                  .advice = text(object, "advice")}};
+    if (object.contains("kind")) {
+        return unexpected{Error{.what = text(object, "what"),
+                                  .advice = text(object, "advice"),
+.kind = static_cast<ErrorKind>(count(object, "kind"))}};
     }
     const json::object& propagation = object.at("propagation").as_object();
     return Measured{.name = text(object, "name"),
@@ -212,7 +207,7 @@ json::object to_json(const Measured& measured) {
             {"digest", measured.digest}};
 }
 
-Outcome<Measured> run_measured(const std::string& name, const ScenarioChoice& choice) {
+Result<Measured> run_measured(const std::string& name, const ScenarioChoice& choice) {
     std::array<int, 2> ends{};
     if (::pipe(ends.data()) != 0) return unexpected{failure_of_system("cannot make a pipe")};
     const Descriptor reading{ends[0]};

@@ -35,6 +35,6 @@ struct Measured {
 [[nodiscard]] boost::json::object to_json(const Measured& measured);
 
 /// Runs a scenario in a child process, so that its peak memory is measured separately.
-[[nodiscard]] Outcome<Measured> run_measured(const std::string& name, const ScenarioChoice& choice);
+[[nodiscard]] Result<Measured> run_measured(const std::string& name, const ScenarioChoice& choice);
 
 }  // namespace bezant::apps

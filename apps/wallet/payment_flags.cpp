@@ -9,10 +9,9 @@ namespace bezant::apps {
 
 namespace {
 
-unexpected<Failure> no_amount(std::string_view text, std::string advice) {
-    return unexpected{Failure{.code = ExitCode::usage,
-                              .what = fmt::format("'{}' is not an amount that can be paid", text),
-                              .advice = std::move(advice)}};
+unexpected<Error> no_amount(std::string_view text, std::string advice) {
+    return unexpected{usage_error(fmt::format("'{}' is not an amount that can be paid", text),
+                              std::move(advice))};
 }
 
 bool is_amount(std::string_view text) {
@@ -37,7 +36,7 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
     add_node_location(app, flags.location);
 }
 
-Outcome<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
+Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
     if (flags.amount != "all" && !is_amount(flags.amount)) {
         return no_amount(flags.amount,
                          "write a number with at most eight decimals, such as 1.5, or 'all'");
@@ -50,7 +49,7 @@ Outcome<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
                                     "max_fee=" + flags.max_fee};
 }
 
-Outcome<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
+Result<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
     const json::value object = json_or_null(answer);
     const auto amount = amount_in(object, "amount");
     const auto fee = amount_in(object, "fee");

@@ -23,7 +23,7 @@ struct PaymentFlags {
 void add_payment_flags(CLI::App& app, PaymentFlags& flags);
 
 /// Converts the flags to arguments of the node's payment methods, each in the form NAME=VALUE.
-[[nodiscard]] Outcome<std::vector<std::string>> arguments_of(const PaymentFlags& flags);
+[[nodiscard]] Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags);
 
 struct PaymentCost {
     Amount amount;
@@ -31,6 +31,6 @@ struct PaymentCost {
 };
 
 /// Reads amount and fee from a node's answer to `method`.
-[[nodiscard]] Outcome<PaymentCost> cost_in(std::string_view answer, std::string_view method);
+[[nodiscard]] Result<PaymentCost> cost_in(std::string_view answer, std::string_view method);
 
 }  // namespace bezant::apps

@@ -18,14 +18,13 @@ constexpr std::size_t small_file_bytes_max = std::size_t{256} << 20U;
 
 }  // namespace
 
-Outcome<Bytes> read_small_file(const std::string& path, std::string_view advice) {
+Result<Bytes> read_small_file(const std::string& path, std::string_view advice) {
     auto bytes = read_file(path, small_file_bytes_max);
-    if (bytes) return std::move(*bytes);
-    const ExitCode code = bytes.error().too_large ? ExitCode::input : ExitCode::environment;
-    return unexpected{Failure{code, bytes.error().what, std::string{advice}}};
+    if (!bytes) bytes.error().advice = advice;
+    return bytes;
 }
 
-Outcome<void> write_durably(const std::filesystem::path& path, ByteView bytes,
+Result<void> write_durably(const std::filesystem::path& path, ByteView bytes,
                             net::Existing existing) {
     const auto written = net::write_private_file(path, bytes, existing);
     if (written) return {};
@@ -33,35 +32,34 @@ Outcome<void> write_durably(const std::filesystem::path& path, ByteView bytes,
     const bool name_is_taken =
         existing == net::Existing::keep &&
         std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
-    return unexpected{Failure{.code = name_is_taken ? ExitCode::input : ExitCode::environment,
-                              .what = written.error().what,
-                              .advice = written.error().advice}};
+    return unexpected{Error{.what = written.error().what,
+                            .advice = written.error().advice,
+                            .kind = name_is_taken ? ErrorKind::input : ErrorKind::environment}};
 }
 
-Outcome<wallet::WalletFile> read_wallet(const std::string& path) {
+Result<wallet::WalletFile> read_wallet(const std::string& path) {
     const auto bytes =
         read_small_file(path, "name a wallet file, as 'bezant wallet create' writes it");
     if (!bytes) return unexpected{bytes.error()};
     auto file = wallet::wallet_file_from_bytes(*bytes);
     if (file) return std::move(*file);
     return unexpected{
-        Failure{ExitCode::input,
-                fmt::format("{} is not a whole wallet file: {}", path, to_text(file.error())),
+        input_error(fmt::format("{} is not a whole wallet file: {}", path, to_text(file.error())),
                 "it may be another kind of file, or damaged; 'bezant wallet restore' restores the "
-                "wallet from its words"}};
+                "wallet from its words")};
 }
 
-Outcome<void> write_wallet(const std::string& path, const wallet::WalletFile& file,
+Result<void> write_wallet(const std::string& path, const wallet::WalletFile& file,
                            net::Existing existing) {
     if (existing == net::Existing::keep) return write_durably(path, encoded(file), existing);
     return write_durably(net::resolve_links(path), encoded(file), existing);
 }
 
-Outcome<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
+Result<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
                                         const std::string& password_file) {
     if (!file.secret) {
-        return unexpected{Failure{ExitCode::input, "this is a watch-only wallet: it has no secret",
-                                  "name the wallet file that it was exported from"}};
+        return unexpected{input_error("this is a watch-only wallet: it has no secret",
+                                  "name the wallet file that it was exported from")};
     }
     const auto passwords = passwords_from(password_file);
     if (!passwords) return unexpected{passwords.error()};
@@ -69,17 +67,16 @@ Outcome<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
     if (!secret && passwords->size() > 1)
         secret = wallet::open_secret(file, as_text(passwords->back()));
     if (!secret) {
-        const bool no_memory = secret.error() == wallet::SecretError::out_of_memory;
-        return unexpected{Failure{
-            no_memory ? ExitCode::environment : ExitCode::input,
-            std::string{wallet::to_text(secret.error())},
-            no_memory ? "close other programs and try again" : "nothing was signed or written"}};
+        const std::string what{wallet::to_text(secret.error())};
+        return unexpected{secret.error() == wallet::SecretError::out_of_memory
+                              ? environment_error(what, "close other programs and try again")
+                              : input_error(what, "nothing was signed or written")};
     }
     wallet::Keyring keyring = file.keyring();
     if (const auto unlocked = keyring.unlock(secret->seed()); !unlocked) {
         return unexpected{
-            Failure{ExitCode::input, std::string{wallet::to_text(unlocked.error())},
-                    "restore the wallet from its words with 'bezant wallet restore'"}};
+            input_error(std::string{wallet::to_text(unlocked.error())},
+                    "restore the wallet from its words with 'bezant wallet restore'")};
     }
     return keyring;
 }

@@ -12,20 +12,20 @@
 
 namespace bezant::apps {
 
-[[nodiscard]] Outcome<wallet::WalletFile> read_wallet(const std::string& path);
+[[nodiscard]] Result<wallet::WalletFile> read_wallet(const std::string& path);
 /// Writes a wallet file. If it replaces a symbolic link's target, the link stays.
-[[nodiscard]] Outcome<void> write_wallet(const std::string& path, const wallet::WalletFile& file,
+[[nodiscard]] Result<void> write_wallet(const std::string& path, const wallet::WalletFile& file,
                                          net::Existing existing);
 
 /// Unlocks the keys of a wallet file, and derives those that are missing. The password comes from
 /// the first line of `password_file` or, if that is empty, from the terminal.
-[[nodiscard]] Outcome<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
+[[nodiscard]] Result<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
                                                       const std::string& password_file);
 
 /// Reads any file of at most 256 MiB. `advice` says what kind of file to name if that fails.
-[[nodiscard]] Outcome<Bytes> read_small_file(const std::string& path, std::string_view advice);
+[[nodiscard]] Result<Bytes> read_small_file(const std::string& path, std::string_view advice);
 /// Writes a file that only this user may read, and syncs it to the disk.
-[[nodiscard]] Outcome<void> write_durably(const std::filesystem::path& path, ByteView bytes,
+[[nodiscard]] Result<void> write_durably(const std::filesystem::path& path, ByteView bytes,
                                           net::Existing existing);
 
 }  // namespace bezant::apps

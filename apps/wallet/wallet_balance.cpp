@@ -27,7 +27,7 @@ constexpr std::array<Balance, 4> balances{{
     {"immature", "mined, not yet spendable"},
 }};
 
-Outcome<void> show_balance(const NodeLocation& location) {
+Result<void> show_balance(const NodeLocation& location) {
     auto node = connect_to_node(location);
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "getbalances");

@@ -38,7 +38,7 @@ std::optional<std::string> sum_text(const json::value& item) {
     return fmt::format("{}{}", gained ? '+' : '-', to_text(sum));
 }
 
-Outcome<void> show_item(const json::value& item) {
+Result<void> show_item(const json::value& item) {
     const auto sum = sum_text(item);
     if (!sum) return not_understood("listtransactions");
     const std::string category = text_in(item, "category");
@@ -50,7 +50,7 @@ Outcome<void> show_item(const json::value& item) {
     return {};
 }
 
-Outcome<void> show_history(const NodeLocation& location, std::uint32_t count) {
+Result<void> show_history(const NodeLocation& location, std::uint32_t count) {
     auto node = connect_to_node(location);
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "listtransactions", std::array{std::to_string(count)});

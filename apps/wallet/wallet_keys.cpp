@@ -19,7 +19,7 @@ std::string address_at(const wallet::Keyring& keyring, const wallet::KeyPath& pa
     return address_of(public_key_hash(keyring.public_key(path)), network.address_prefix);
 }
 
-Outcome<void> show(const std::string& path) {
+Result<void> show(const std::string& path) {
     const auto file = read_wallet(path);
     if (!file) return unexpected{file.error()};
     const auto line = [](std::string_view label, const std::string& text) {
@@ -39,7 +39,7 @@ Outcome<void> show(const std::string& path) {
     return {};
 }
 
-Outcome<void> list_addresses(const std::string& path) {
+Result<void> list_addresses(const std::string& path) {
     const auto file = read_wallet(path);
     if (!file) return unexpected{file.error()};
     const WalletNetwork network = network_of(*file);
@@ -51,17 +51,17 @@ Outcome<void> list_addresses(const std::string& path) {
     return {};
 }
 
-Outcome<void> issue_address(const std::string& path) {
+Result<void> issue_address(const std::string& path) {
     // A node that uses the wallet may give out an address at the same time.
     const auto lock = net::FileLock::to_change(path);
     if (!lock)
-        return unexpected{Failure{ExitCode::environment, lock.error().what, lock.error().advice}};
+        return unexpected{environment_error(lock.error().what, lock.error().advice)};
     auto file = read_wallet(path);
     if (!file) return unexpected{file.error()};
     const auto issued = wallet::issue_address(*file);
     if (!issued) {
-        return unexpected{Failure{ExitCode::input, std::string{wallet::to_text(issued.error())},
-                                  "'bezant wallet address FILE --list' lists those given out"}};
+        return unexpected{input_error(std::string{wallet::to_text(issued.error())},
+                                  "'bezant wallet address FILE --list' lists those given out")};
     }
     // The address is printed only after the file notes it, so that it is never given out twice.
     if (auto written = write_wallet(path, *file, net::Existing::replace); !written) return written;
@@ -69,7 +69,7 @@ Outcome<void> issue_address(const std::string& path) {
     return {};
 }
 
-Outcome<void> export_watch_only(const std::string& path, const std::string& out) {
+Result<void> export_watch_only(const std::string& path, const std::string& out) {
     const auto file = read_wallet(path);
     if (!file) return unexpected{file.error()};
     auto written = write_wallet(out, wallet::watch_only(*file), net::Existing::keep);

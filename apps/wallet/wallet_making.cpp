@@ -34,22 +34,21 @@ constexpr std::size_t many_words = 24;
 constexpr std::size_t bytes_of_few_words = 16;
 constexpr std::size_t bytes_of_many_words = 32;
 
-Outcome<SecretBuffer> passphrase_from(const std::string& file) {
+Result<SecretBuffer> passphrase_from(const std::string& file) {
     if (file.empty()) return SecretBuffer{};
     auto passphrase = read_secret_file(file);
     if (!passphrase) return passphrase;
     if (!is_mnemonic_passphrase(as_text(*passphrase)) ||
         passphrase->size() > wallet::passphrase_bytes_max) {
-        return unexpected{Failure{ExitCode::input,
-                                  "the passphrase is longer than 128 characters, or has others "
+        return unexpected{input_error("the passphrase is longer than 128 characters, or has others "
                                   "than printable ASCII",
-                                  "choose another one"}};
+                                  "choose another one")};
     }
     return passphrase;
 }
 
 /// Writes a wallet file for the secret, encrypted by a new password.
-Outcome<void> make(const MakingFlags& flags, const wallet::WalletSecret& secret,
+Result<void> make(const MakingFlags& flags, const wallet::WalletSecret& secret,
                    const WalletNetwork& network) {
     const auto password = new_password_from(flags.password_file);
     if (!password) return unexpected{password.error()};
@@ -62,8 +61,8 @@ Outcome<void> make(const MakingFlags& flags, const wallet::WalletSecret& secret,
     const auto file =
         wallet::make_wallet_file(network.genesis, keyring, secret, as_text(*password), lock);
     if (!file) {
-        return unexpected{Failure{ExitCode::environment, std::string{wallet::to_text(file.error())},
-                                  "close other programs and try again"}};
+        return unexpected{environment_error(std::string{wallet::to_text(file.error())},
+                                  "close other programs and try again")};
     }
     if (auto written = write_wallet(flags.path, *file, net::Existing::keep); !written)
         return written;
@@ -79,7 +78,7 @@ void show_words(const SecretBuffer& entropy) {
     fmt::print("\n\n");
 }
 
-Outcome<void> create(const MakingFlags& flags) {
+Result<void> create(const MakingFlags& flags) {
     const auto network = network_of(flags.network);
     if (!network) return unexpected{network.error()};
     auto passphrase = passphrase_from(flags.passphrase_file);
@@ -94,15 +93,14 @@ Outcome<void> create(const MakingFlags& flags) {
 }
 
 /// Names the wrong word only if it was typed: words from a file must not end up in error logs.
-Failure bad_words(const MnemonicError& error, bool typed) {
+Error bad_words(const MnemonicError& error, bool typed) {
     if (typed || error.reason != MnemonicReason::unknown_word)
-        return {ExitCode::input, error.text, "compare the words with your notes"};
-    return {ExitCode::input,
-            fmt::format("word {} is not in the word list of BIP 39", error.word_number),
-            "type the words on a terminal to see the nearest word of the list"};
+        return input_error(error.text, "compare the words with your notes");
+    return input_error(fmt::format("word {} is not in the word list of BIP 39", error.word_number),
+            "type the words on a terminal to see the nearest word of the list");
 }
 
-Outcome<void> restore(const MakingFlags& flags) {
+Result<void> restore(const MakingFlags& flags) {
     const auto network = network_of(flags.network);
     if (!network) return unexpected{network.error()};
     const bool typed = ::isatty(STDIN_FILENO) == 1;

@@ -33,13 +33,13 @@ void add_network_flags(CLI::App& app, NetworkFlags& flags) {
         ->option_text("HASH");
 }
 
-Outcome<WalletNetwork> network_of(const NetworkFlags& flags) {
+Result<WalletNetwork> network_of(const NetworkFlags& flags) {
     WalletNetwork network = built_in(flags.name.c_str());
     if (flags.genesis.empty()) return network;
     const auto genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis);
     if (!genesis) {
-        return unexpected{Failure{ExitCode::usage, "--genesis: this is not the hash of a block",
-                                  "write 64 hexadecimal digits, as 'bezant verify' prints them"}};
+        return unexpected{usage_error("--genesis: this is not the hash of a block",
+                                  "write 64 hexadecimal digits, as 'bezant verify' prints them")};
     }
     network.genesis = *genesis;
     if (network.genesis != built_in(flags.name.c_str()).genesis)

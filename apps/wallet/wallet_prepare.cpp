@@ -18,7 +18,7 @@ struct PrepareOptions {
     std::string out;
 };
 
-Outcome<void> prepare(const PrepareOptions& options) {
+Result<void> prepare(const PrepareOptions& options) {
     const auto arguments = arguments_of(options.payment);
     if (!arguments) return unexpected{arguments.error()};
     auto node = connect_to_node(options.payment.location);

@@ -27,7 +27,7 @@ struct SendOptions {
 using Arguments = std::vector<std::string>;
 
 /// Prints amount and fee of the payment, before the password is asked for.
-Outcome<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
+Result<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
                         const std::string& address) {
     const auto answer = call_named(node, "quotepayment", arguments);
     if (!answer) return unexpected{answer.error()};
@@ -39,15 +39,14 @@ Outcome<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
 }
 
 /// The passwords to try on the node's wallet; none if it is unlocked.
-Outcome<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
+Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
     const auto info = call(node, "getwalletinfo");
     if (!info) return unexpected{info.error()};
     const json::value state = json_or_null(*info);
     if (member_of(state, "private_keys_enabled") != json::value(true)) {
-        return unexpected{Failure{.code = ExitCode::input,
-                                  .what = "the node has a watch-only wallet, which cannot pay",
-                                  .advice = "write the payment with 'bezant wallet prepare', and "
-                                            "sign it on the machine that has the keys"}};
+        return unexpected{input_error("the node has a watch-only wallet, which cannot pay",
+                                  "write the payment with 'bezant wallet prepare', and "
+                                            "sign it on the machine that has the keys")};
     }
     if (member_of(state, "unlocked_until") != json::value(0)) return {};
     return passwords_from(file);
@@ -55,7 +54,7 @@ Outcome<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const st
 
 /// Pays with the first password that unlocks the wallet. The node unlocks it for this payment only,
 /// even if other callers lock or unlock it at the same time.
-Outcome<std::string> pay(rpc::HttpClient& node, Arguments& arguments,
+Result<std::string> pay(rpc::HttpClient& node, Arguments& arguments,
                          std::span<const SecretBuffer> passwords) {
     if (passwords.empty()) return call_named(node, "sendtoaddress", arguments);
     const SecretBuffer& password = passwords.front();
@@ -64,20 +63,20 @@ Outcome<std::string> pay(rpc::HttpClient& node, Arguments& arguments,
     std::string& word = arguments.back();
     wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
     arguments.pop_back();
-    const bool was_refused = !answer && answer.error().code != ExitCode::environment;
+    const bool was_refused = !answer && answer.error().kind != ErrorKind::environment;
     if (!was_refused || passwords.size() == 1) return answer;
     return pay(node, arguments, passwords.subspan(1));
 }
 
 /// If the node did not answer, it may have paid: adds the advice how to repeat the payment safely.
-Failure with_key(Failure failure, const std::string& key) {
-    if (failure.code != ExitCode::environment) return failure;
+Error with_key(Error failure, const std::string& key) {
+    if (failure.kind != ErrorKind::environment) return failure;
     failure.advice = fmt::format(
         "the payment may have been made. To repeat it safely, add --idempotency-key {}", key);
     return failure;
 }
 
-Outcome<void> send(const SendOptions& options) {
+Result<void> send(const SendOptions& options) {
     auto arguments = arguments_of(options.payment);
     if (!arguments) return unexpected{arguments.error()};
     auto node = connect_to_node(options.payment.location);

@@ -29,7 +29,7 @@ struct SigningFlags {
     NetworkFlags network;
 };
 
-Outcome<wallet::UnsignedPayment> read_payment(const std::string& path) {
+Result<wallet::UnsignedPayment> read_payment(const std::string& path) {
     const auto bytes = read_small_file(path, "name a payment of 'bezant wallet prepare'");
     if (!bytes) return unexpected{bytes.error()};
     auto payment = wallet::unsigned_payment_from_bytes(*bytes);
@@ -39,9 +39,8 @@ Outcome<wallet::UnsignedPayment> read_payment(const std::string& path) {
     }
     if (payment) return std::move(*payment);
     return unexpected{
-        Failure{ExitCode::input,
-                fmt::format("{} is not a whole payment: {}", path, to_text(payment.error())),
-                "it may be another kind of file, or damaged by a copy"}};
+        input_error(fmt::format("{} is not a whole payment: {}", path, to_text(payment.error())),
+                "it may be another kind of file, or damaged by a copy")};
 }
 
 void show_payment(const wallet::UnsignedPayment& payment, const wallet::WalletFile& file) {
@@ -58,12 +57,12 @@ void show_payment(const wallet::UnsignedPayment& payment, const wallet::WalletFi
     fmt::print("  {:<9}{:>18} BZT\n", "fee", fee ? to_text(*fee) : "negative");
 }
 
-Outcome<void> refuse_unsigned() {
-    return unexpected{Failure{ExitCode::usage, "not signed, because you did not confirm it",
-                              "answer y, or add --yes to sign without a question"}};
+Result<void> refuse_unsigned() {
+    return unexpected{usage_error("not signed, because you did not confirm it",
+                              "answer y, or add --yes to sign without a question")};
 }
 
-Outcome<void> write_signed(const std::string& out, wallet::UnsignedPayment payment,
+Result<void> write_signed(const std::string& out, wallet::UnsignedPayment payment,
                            const wallet::SignedPayment& done) {
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
@@ -81,7 +80,7 @@ Outcome<void> write_signed(const std::string& out, wallet::UnsignedPayment payme
     return {};
 }
 
-Outcome<void> sign(const SigningFlags& flags) {
+Result<void> sign(const SigningFlags& flags) {
     const auto file = read_wallet(flags.path);
     if (!file) return unexpected{file.error()};
     auto payment = read_payment(flags.payment);
@@ -92,27 +91,27 @@ Outcome<void> sign(const SigningFlags& flags) {
     if (!keyring) return unexpected{keyring.error()};
     const auto done = wallet::sign(*payment, *keyring, file->genesis);
     if (!done) {
-        return unexpected{Failure{ExitCode::input, std::string{wallet::to_text(done.error())},
-                                  "ask for a new payment where this one was prepared"}};
+        return unexpected{input_error(std::string{wallet::to_text(done.error())},
+                                  "ask for a new payment where this one was prepared")};
     }
     return write_signed(flags.out, std::move(*payment), *done);
 }
 
-Outcome<PublicKeyHash> owner_from(const std::string& address, std::string_view prefix) {
+Result<PublicKeyHash> owner_from(const std::string& address, std::string_view prefix) {
     const auto owner = owner_of_address(address, prefix);
     if (owner) return *owner;
-    return unexpected{Failure{ExitCode::input, owner.error().text, "copy the whole address"}};
+    return unexpected{input_error(owner.error().text, "copy the whole address")};
 }
 
-Outcome<void> sign_text(const SigningFlags& flags) {
+Result<void> sign_text(const SigningFlags& flags) {
     const auto file = read_wallet(flags.path);
     if (!file) return unexpected{file.error()};
     const auto owner = owner_from(flags.address, network_of(*file).address_prefix);
     if (!owner) return unexpected{owner.error()};
     const auto path = file->keyring().path_of(*owner);
     if (!path) {
-        return unexpected{Failure{ExitCode::input, "the address does not belong to this wallet",
-                                  "'bezant wallet address FILE --list' lists its addresses"}};
+        return unexpected{input_error("the address does not belong to this wallet",
+                                  "'bezant wallet address FILE --list' lists its addresses")};
     }
     const auto keyring = unlock_keyring(*file, flags.password_file);
     if (!keyring) return unexpected{keyring.error()};
@@ -122,7 +121,7 @@ Outcome<void> sign_text(const SigningFlags& flags) {
 }
 
 /// The networks to check the signature for: the one that was named, or all that fit the address.
-Outcome<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
+Result<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
     if (flags.network.name.empty())
         return networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
     auto network = network_of(flags.network);
@@ -130,7 +129,7 @@ Outcome<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
     return std::vector{std::move(*network)};
 }
 
-Outcome<void> verify_text(const SigningFlags& flags) {
+Result<void> verify_text(const SigningFlags& flags) {
     const auto networks = networks_for(flags);
     if (!networks) return unexpected{networks.error()};
     const std::string prefix = networks->empty() ? "bzt" : networks->front().address_prefix;
@@ -138,8 +137,8 @@ Outcome<void> verify_text(const SigningFlags& flags) {
     if (!owner) return unexpected{owner.error()};
     const auto proof = wallet::message_proof_from_text(flags.signature);
     if (!proof) {
-        return unexpected{Failure{ExitCode::input, "the signature is not 192 hexadecimal digits",
-                                  "copy the whole signature"}};
+        return unexpected{input_error("the signature is not 192 hexadecimal digits",
+                                  "copy the whole signature")};
     }
     for (const WalletNetwork& network : *networks) {
         if (!wallet::is_signed_by(*owner, flags.text, network.genesis, *proof)) continue;
@@ -147,10 +146,9 @@ Outcome<void> verify_text(const SigningFlags& flags) {
                    network.name);
         return {};
     }
-    return unexpected{Failure{ExitCode::check_failed,
-                              "the owner of this address did not sign this text",
+    return unexpected{check_error("the owner of this address did not sign this text",
                               "if it was signed for another network, name that with --network or "
-                              "--genesis"}};
+                              "--genesis")};
 }
 
 void add_wallet_flags(CLI::App& app, SigningFlags& flags) {

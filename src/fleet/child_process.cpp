@@ -56,10 +56,10 @@ private:
 
 }  // namespace
 
-Result<ChildProcess, std::string> ChildProcess::start(const std::vector<std::string>& words,
+Result<ChildProcess> ChildProcess::start(const std::vector<std::string>& words,
                                                       const std::filesystem::path& output) {
     const auto failed = [&](int error) {
-        return unexpected{fmt::format("cannot start {}: {}", words.front(), std::strerror(error))};
+        return unexpected{environment_error(fmt::format("cannot start {}: {}", words.front(), std::strerror(error)))};
     };
     std::array<int, 2> ends{};
     if (pipe2(ends.data(), O_CLOEXEC) != 0) return failed(errno);

@@ -19,7 +19,7 @@ class ChildProcess {
 public:
     /// Starts a program, whose path is the first word. Its output goes to a file. An error is a
     /// sentence.
-    [[nodiscard]] static Result<ChildProcess, std::string> start(
+    [[nodiscard]] static Result<ChildProcess> start(
         const std::vector<std::string>& words, const std::filesystem::path& output);
     ChildProcess(ChildProcess&& other) noexcept;
     ChildProcess& operator=(ChildProcess&&) = delete;

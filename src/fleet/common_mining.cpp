@@ -17,7 +17,7 @@ using sim::ParticipantId;
 /// How long a tie may last after mining was stopped; then mining resumes.
 constexpr Duration quiet_wait_max = seconds(2);
 
-Result<void, Failure> set_mining(Fleet& fleet, bool on) {
+Result<void> set_mining(Fleet& fleet, bool on) {
     const auto rates = sim::hash_rates(fleet.world().scenario());
     for (ParticipantId who = 0; who < rates.size(); ++who) {
         if (rates[who].per_million_seconds == 0) continue;
@@ -29,7 +29,7 @@ Result<void, Failure> set_mining(Fleet& fleet, bool on) {
 
 /// Returns whether all nodes have the same tip, by their events and by their own answers. No node
 /// may be mining.
-Result<bool, Failure> is_quiet(Fleet& fleet) {
+Result<bool> is_quiet(Fleet& fleet) {
     const ObservedFleet& world = fleet.world();
     if (world.agreement().tips() != 1) return false;
     const BlockNode& tip = world.archive().blocks()[world.common_tip()];
@@ -44,8 +44,8 @@ Result<bool, Failure> is_quiet(Fleet& fleet) {
 
 /// Waits until all nodes are on the same block. Returns false if they are in a tie, which only
 /// another block can end.
-Result<bool, Failure> wait_for_quiet(Fleet& fleet) {
-    std::optional<Failure> failure;
+Result<bool> wait_for_quiet(Fleet& fleet) {
+    std::optional<Error> failure;
     const auto quiet = fleet.wait_until(
         [&] {
             const auto so = is_quiet(fleet);
@@ -55,14 +55,14 @@ Result<bool, Failure> wait_for_quiet(Fleet& fleet) {
         "all are on one block", quiet_wait_max);
     if (failure) return unexpected{*failure};
     if (quiet) return true;
-    if (quiet.error().kind != Failure::Kind::check || fleet.world().agreement().tips() == 1)
+    if (quiet.error().kind != ErrorKind::check || fleet.world().agreement().tips() == 1)
         return unexpected{quiet.error()};
     return false;
 }
 
 }  // namespace
 
-Result<void, Failure> mine_above(Fleet& fleet, Height height,
+Result<void> mine_above(Fleet& fleet, Height height,
                                  const std::function<bool()>& is_enough) {
     const auto agree = [&] { return is_enough() && fleet.world().all_agree_above(height); };
     while (true) {

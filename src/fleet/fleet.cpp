@@ -28,10 +28,6 @@ constexpr Duration end_wait_max = seconds(10);
 constexpr std::chrono::milliseconds look_interval{10};
 constexpr double microhertz = 1e-6;
 
-Failure environment(const std::string& what) {
-    return {.kind = Failure::Kind::environment, .what = what};
-}
-
 std::chrono::microseconds as_chrono(Duration span) {
     return std::chrono::microseconds{span.microseconds};
 }
@@ -47,11 +43,11 @@ std::optional<std::int64_t> port_in(std::string_view network_info) {
 
 }  // namespace
 
-Result<std::unique_ptr<Fleet>, Failure> Fleet::start(const sim::Scenario& scenario,
+Result<std::unique_ptr<Fleet>> Fleet::start(const sim::Scenario& scenario,
                                                      const sim::Graph& graph,
                                                      const FleetOptions& options) {
     auto preparation = prepare(scenario, options.names, options.folder, options.others);
-    if (!preparation) return unexpected{environment(preparation.error())};
+    if (!preparation) return unexpected{preparation.error()};
     std::unique_ptr<Fleet> fleet{new Fleet{scenario, *std::move(preparation)}};
     if (auto launched = fleet->launch(options); !launched) return unexpected{launched.error()};
     if (auto connected = fleet->connect(graph); !connected) return unexpected{connected.error()};
@@ -66,13 +62,13 @@ Fleet::Fleet(const sim::Scenario& scenario, Preparation preparation)
     signals_.add(SIGTERM);
     signals_.async_wait([this](const boost::system::error_code& cancelled, int) {
         if (!cancelled)
-            failure_ = Failure{.kind = Failure::Kind::interrupted, .what = "interrupted"};
+            failure_ = Error{.what = "interrupted", .kind = ErrorKind::interrupted};
     });
 }
 
 Fleet::~Fleet() { stop(); }
 
-Result<void, Failure> Fleet::launch(const FleetOptions& options) {
+Result<void> Fleet::launch(const FleetOptions& options) {
     const auto rates = sim::hash_rates(world_.scenario());
     for (ParticipantId who = 0; who < world_.size(); ++who) {
         const Member& member = preparation_.members[who];
@@ -83,13 +79,13 @@ Result<void, Failure> Fleet::launch(const FleetOptions& options) {
              .wallet = member.wallet,
              .hashes_per_second =
                  static_cast<double>(rates[who].per_million_seconds) * microhertz});
-        if (!node) return unexpected{environment(node.error())};
+        if (!node) return unexpected{node.error()};
         nodes_.push_back(*std::move(node));
     }
     for (ParticipantId who = 0; who < world_.size(); ++who) {
         const auto answers = [&] {
             const auto so = nodes_[who].answers();
-            if (!so) failure_ = environment(so.error());
+            if (!so) failure_ = so.error();
             return so && *so;
         };
         if (auto ready = wait_until(answers, "all nodes answer", start_wait_max); !ready)
@@ -100,20 +96,20 @@ Result<void, Failure> Fleet::launch(const FleetOptions& options) {
     return {};
 }
 
-Result<void, Failure> Fleet::listen(ParticipantId who) {
+Result<void> Fleet::listen(ParticipantId who) {
     auto stream = rpc::EventClient::connect(
         loop_.get_executor(), nodes_[who].answers_at(),
         {.told = [this, who](std::string_view event) { on_event(who, event); },
          .ended =
              [this](const std::string& why) {
-                 if (!is_ending_ && !failure_) failure_ = environment(why);
+                 if (!is_ending_ && !failure_) failure_ = environment_error(why);
              }});
-    if (!stream) return unexpected{environment(stream.error())};
+    if (!stream) return unexpected{stream.error()};
     streams_.push_back(*std::move(stream));
     return {};
 }
 
-Result<void, Failure> Fleet::connect(const sim::Graph& graph) {
+Result<void> Fleet::connect(const sim::Graph& graph) {
     std::vector<std::string> addresses;
     for (ParticipantId who = 0; who < world_.size(); ++who) {
         const auto info = call(who, "getnetworkinfo");
@@ -128,7 +124,7 @@ Result<void, Failure> Fleet::connect(const sim::Graph& graph) {
     return wait_for_links(graph);
 }
 
-Result<void, Failure> Fleet::wait_for_links(const sim::Graph& graph) {
+Result<void> Fleet::wait_for_links(const sim::Graph& graph) {
     for (ParticipantId who = 0; who < world_.size(); ++who) {
         const auto is_linked = [&] {
             const auto count = call(who, "getconnectioncount");
@@ -141,14 +137,14 @@ Result<void, Failure> Fleet::wait_for_links(const sim::Graph& graph) {
     return {};
 }
 
-Result<std::string, Failure> Fleet::call(ParticipantId who, std::string_view method,
+Result<std::string> Fleet::call(ParticipantId who, std::string_view method,
                                          std::span<const std::string> words) {
     auto answer = nodes_[who].call(method, words);
-    if (!answer) return unexpected{environment(answer.error())};
+    if (!answer) return unexpected{answer.error()};
     return *std::move(answer);
 }
 
-Result<void, Failure> Fleet::call_all(std::string_view method, std::span<const std::string> words) {
+Result<void> Fleet::call_all(std::string_view method, std::span<const std::string> words) {
     for (ParticipantId who = 0; who < world_.size(); ++who) {
         if (auto called = call(who, method, words); !called) return unexpected{called.error()};
     }
@@ -160,29 +156,29 @@ void Fleet::on_event(ParticipantId who, std::string_view event) {
     if (!reported || failure_) return;
     const auto processed = world_.process(
         who, *reported, [this, who](const BlockHash& hash) { return fetch(who, hash); });
-    if (!processed) failure_ = Failure{.kind = Failure::Kind::check, .what = processed.error()};
+    if (!processed) failure_ = check_error(processed.error().what);
     if (processed && watcher_) watcher_(who, *reported);
 }
 
-Result<Block, std::string> Fleet::fetch(ParticipantId who, const BlockHash& hash) {
+Result<Block> Fleet::fetch(ParticipantId who, const BlockHash& hash) {
     const std::string shown = to_hex_reversed(hash.view());
     const auto answer = nodes_[who].call("getblock", std::array{shown, std::string{"0"}});
     if (!answer) return unexpected{answer.error()};
     if (const auto bytes = from_hex(*answer)) {
         if (auto block = block_from_bytes(*bytes)) return *std::move(block);
     }
-    return unexpected{fmt::format("participant {} did not return block {}", who, shown)};
+    return unexpected{check_error(fmt::format("participant {} did not return block {}", who, shown))};
 }
 
-std::optional<Failure> Fleet::first_failure() {
+std::optional<Error> Fleet::first_failure() {
     if (failure_) return failure_;
     for (NodeProcess& node : nodes_) {
-        if (auto ended = node.end()) return environment(*ended);
+        if (auto ended = node.end()) return environment_error(*ended);
     }
     return std::nullopt;
 }
 
-Result<void, Failure> Fleet::wait_until(const std::function<bool()>& is_so, std::string_view what,
+Result<void> Fleet::wait_until(const std::function<bool()>& is_so, std::string_view what,
                                         std::optional<Duration> wait_max) {
     const auto begun = std::chrono::steady_clock::now();
     while (true) {
@@ -190,14 +186,13 @@ Result<void, Failure> Fleet::wait_until(const std::function<bool()>& is_so, std:
         if (auto failure = first_failure()) return unexpected{*failure};
         if (so) return {};
         if (wait_max && std::chrono::steady_clock::now() - begun > as_chrono(*wait_max)) {
-            return unexpected{Failure{.kind = Failure::Kind::check,
-                                      .what = fmt::format("timed out waiting until {}", what)}};
+            return unexpected{check_error(fmt::format("timed out waiting until {}", what))};
         }
         loop_.run_one_for(look_interval);
     }
 }
 
-Result<void, Failure> Fleet::pause(Duration length) {
+Result<void> Fleet::pause(Duration length) {
     const auto end = std::chrono::steady_clock::now() + as_chrono(length);
     return wait_until([end] { return std::chrono::steady_clock::now() >= end; }, "time passes",
                       std::nullopt);

@@ -13,7 +13,7 @@
 #include <utility>
 #include <vector>
 
-#include "fleet/failure.hpp"
+#include "base/result.hpp"
 #include "fleet/node_process.hpp"
 #include "fleet/observed_fleet.hpp"
 #include "fleet/preparation.hpp"
@@ -38,7 +38,7 @@ class Fleet {
 public:
     /// Starts the nodes, and returns when all of them answer calls and are connected. The graph
     /// must be connected and have as many nodes as the scenario has participants.
-    [[nodiscard]] static Result<std::unique_ptr<Fleet>, Failure> start(
+    [[nodiscard]] static Result<std::unique_ptr<Fleet>> start(
         const sim::Scenario& scenario, const sim::Graph& graph, const FleetOptions& options);
     /// Kills the nodes that have not ended.
     ~Fleet();
@@ -50,10 +50,10 @@ public:
     [[nodiscard]] NodeProcess& node(sim::ParticipantId who) { return nodes_[who]; }
 
     /// Calls a method of one node; see NodeProcess::call.
-    [[nodiscard]] Result<std::string, Failure> call(sim::ParticipantId who, std::string_view method,
+    [[nodiscard]] Result<std::string> call(sim::ParticipantId who, std::string_view method,
                                                     std::span<const std::string> words = {});
     /// Calls a method of every node.
-    [[nodiscard]] Result<void, Failure> call_all(std::string_view method,
+    [[nodiscard]] Result<void> call_all(std::string_view method,
                                                  std::span<const std::string> words = {});
 
     /// Sets the function that is called with each event of a node, after `world` has taken it in.
@@ -66,10 +66,10 @@ public:
 
     /// Processes the nodes' events until `is_so` returns true. Fails if a node fails, the user
     /// stops the fleet, or `wait_max` is exceeded. `what` names the condition in errors.
-    [[nodiscard]] Result<void, Failure> wait_until(const std::function<bool()>& is_so,
+    [[nodiscard]] Result<void> wait_until(const std::function<bool()>& is_so,
                                                    std::string_view what,
                                                    std::optional<Duration> wait_max);
-    [[nodiscard]] Result<void, Failure> pause(Duration length);
+    [[nodiscard]] Result<void> pause(Duration length);
 
     /// Time since the nodes started.
     [[nodiscard]] Duration elapsed() const;
@@ -81,13 +81,13 @@ public:
 private:
     Fleet(const sim::Scenario& scenario, Preparation preparation);
 
-    [[nodiscard]] Result<void, Failure> launch(const FleetOptions& options);
-    [[nodiscard]] Result<void, Failure> listen(sim::ParticipantId who);
-    [[nodiscard]] Result<void, Failure> connect(const sim::Graph& graph);
-    [[nodiscard]] Result<void, Failure> wait_for_links(const sim::Graph& graph);
+    [[nodiscard]] Result<void> launch(const FleetOptions& options);
+    [[nodiscard]] Result<void> listen(sim::ParticipantId who);
+    [[nodiscard]] Result<void> connect(const sim::Graph& graph);
+    [[nodiscard]] Result<void> wait_for_links(const sim::Graph& graph);
     void on_event(sim::ParticipantId who, std::string_view event);
-    [[nodiscard]] Result<Block, std::string> fetch(sim::ParticipantId who, const BlockHash& hash);
-    [[nodiscard]] std::optional<Failure> first_failure();
+    [[nodiscard]] Result<Block> fetch(sim::ParticipantId who, const BlockHash& hash);
+    [[nodiscard]] std::optional<Error> first_failure();
 
     boost::asio::io_context loop_{1};
     boost::asio::signal_set signals_{loop_};
@@ -97,7 +97,7 @@ private:
     std::vector<NodeProcess> nodes_;
     std::vector<std::unique_ptr<rpc::EventClient>> streams_;
     std::function<void(sim::ParticipantId, const ReportedEvent&)> watcher_;
-    std::optional<Failure> failure_;
+    std::optional<Error> failure_;
     bool is_ending_ = false;
 };
 

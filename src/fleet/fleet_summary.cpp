@@ -27,14 +27,14 @@ std::vector<Amount> counted_balances(const ObservedFleet& world, const sim::Ledg
     return balances;
 }
 
-Result<Summary::Ledger, Failure> ledger_of(Fleet& fleet) {
+Result<Summary::Ledger> ledger_of(Fleet& fleet) {
     const ObservedFleet& world = fleet.world();
     const Archive& archive = world.archive();
     const BlockIndex tip = world.common_tip();
     DirectVerifier signatures;
     sim::LedgerAudit audit{archive, signatures};
     if (const auto failure = audit.move_to(tip)) {
-        return unexpected{Failure{.kind = Failure::Kind::check, .what = failure->detail}};
+        return unexpected{check_error(failure->detail)};
     }
     Summary::Ledger ledger;
     ledger.allocated = scheduled_supply(Height{0}, archive.parameters());
@@ -63,7 +63,7 @@ std::uint64_t confirmed_payments(const ObservedFleet& world) {
     return count;
 }
 
-Result<Summary, Failure> summarise(Fleet& fleet, std::uint64_t payments) {
+Result<Summary> summarise(Fleet& fleet, std::uint64_t payments) {
     const ObservedFleet& world = fleet.world();
     Summary summary;
     summary.scenario = world.scenario().name;

@@ -11,6 +11,6 @@ namespace bezant::fleet {
 
 /// Summarises the state of a fleet that is idle, after this number of payments. Fields that only a
 /// simulation has (digest, events, messages) stay empty.
-[[nodiscard]] Result<sim::Summary, Failure> summarise(Fleet& fleet, std::uint64_t payments);
+[[nodiscard]] Result<sim::Summary> summarise(Fleet& fleet, std::uint64_t payments);
 
 }  // namespace bezant::fleet

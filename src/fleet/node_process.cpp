@@ -35,7 +35,7 @@ std::string last_line_of(const std::filesystem::path& path) {
 
 }  // namespace
 
-Result<NodeProcess, std::string> NodeProcess::start(const NodeLaunch& launch) {
+Result<NodeProcess> NodeProcess::start(const NodeLaunch& launch) {
     std::vector<std::string> words{launch.program,
                                    "node",
                                    "--network",
@@ -62,9 +62,9 @@ Result<NodeProcess, std::string> NodeProcess::start(const NodeLaunch& launch) {
     return NodeProcess{*std::move(process), launch.folder};
 }
 
-Result<bool, std::string> NodeProcess::answers() {
+Result<bool> NodeProcess::answers() {
     if (client_) return true;
-    if (const auto ended = end()) return unexpected{*ended};
+    if (const auto ended = end()) return unexpected{environment_error(*ended)};
     const auto address = rpc::AddressFile::read(folder_);
     const auto cookie = rpc::read_cookie(folder_);
     if (!address || !cookie) return false;
@@ -74,7 +74,7 @@ Result<bool, std::string> NodeProcess::answers() {
     return client_.has_value();
 }
 
-Result<rpc::CallReply, std::string> NodeProcess::post(const std::string& request) {
+Result<rpc::CallReply> NodeProcess::post(const std::string& request) {
     const auto now = std::chrono::steady_clock::now();
     const bool may_be_closed = now - std::exchange(called_at_, now) > idle_max;
     if (!client_ || may_be_closed) {
@@ -87,20 +87,20 @@ Result<rpc::CallReply, std::string> NodeProcess::post(const std::string& request
     return reply;
 }
 
-Result<std::string, std::string> NodeProcess::call(std::string_view method,
+Result<std::string> NodeProcess::call(std::string_view method,
                                                    std::span<const std::string> words) {
     const auto reply = post(rpc::request_of_words(method, words));
     if (!reply) {
-        if (const auto ended = end()) return unexpected{*ended};
+        if (const auto ended = end()) return unexpected{environment_error(*ended)};
         return unexpected{reply.error()};
     }
     const auto answer = rpc::readable(reply->body);
     const std::string node = folder_.filename().string();
     if (!answer) {
-        return unexpected{fmt::format("{}: {} got HTTP status {}", node, method, reply->status)};
+        return unexpected{environment_error(fmt::format("{}: {} got HTTP status {}", node, method, reply->status))};
     }
     if (answer->error) {
-        return unexpected{fmt::format("{}: {}: {}", node, method, answer->error->message)};
+        return unexpected{environment_error(fmt::format("{}: {}: {}", node, method, answer->error->message))};
     }
     return answer->text;
 }

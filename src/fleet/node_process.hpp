@@ -29,15 +29,15 @@ class NodeProcess {
 public:
     /// Starts the process, and returns before the node answers. All errors of this class are
     /// sentences that name the node.
-    [[nodiscard]] static Result<NodeProcess, std::string> start(const NodeLaunch& launch);
+    [[nodiscard]] static Result<NodeProcess> start(const NodeLaunch& launch);
 
     /// Returns whether the node answers calls yet. Until then, call nothing but this and the
     /// methods that end it.
-    [[nodiscard]] Result<bool, std::string> answers();
+    [[nodiscard]] Result<bool> answers();
 
     /// Calls a method of the node and returns its result: a string as it is, anything else as JSON.
     /// `words` are parsed as by `bezant rpc`.
-    [[nodiscard]] Result<std::string, std::string> call(std::string_view method,
+    [[nodiscard]] Result<std::string> call(std::string_view method,
                                                         std::span<const std::string> words = {});
 
     [[nodiscard]] pid_t process_id() const { return process_.id(); }
@@ -55,7 +55,7 @@ private:
     NodeProcess(ChildProcess process, std::filesystem::path folder)
         : process_(std::move(process)), folder_(std::move(folder)) {}
 
-    [[nodiscard]] Result<rpc::CallReply, std::string> post(const std::string& request);
+    [[nodiscard]] Result<rpc::CallReply> post(const std::string& request);
 
     ChildProcess process_;
     std::filesystem::path folder_;

@@ -35,7 +35,7 @@ ObservedFleet::ObservedFleet(sim::Scenario scenario, const Preparation& preparat
     }
 }
 
-Result<void, std::string> ObservedFleet::process(ParticipantId who, const ReportedEvent& event,
+Result<void> ObservedFleet::process(ParticipantId who, const ReportedEvent& event,
                                                  const Fetch& fetch) {
     ++events_;
     if (event.kind == Kind::payment_accepted) {
@@ -43,8 +43,8 @@ Result<void, std::string> ObservedFleet::process(ParticipantId who, const Report
         return {};
     }
     if (event.kind == Kind::block_refused) {
-        return unexpected{fmt::format("participant {} refused block {}: {}", who,
-                                      shown(event.block), event.reason)};
+        return unexpected{check_error(fmt::format("participant {} refused block {}: {}", who,
+                                      shown(event.block), event.reason))};
     }
     const auto block = learn(event.block, fetch);
     if (!block) return unexpected{block.error()};
@@ -56,7 +56,7 @@ Result<void, std::string> ObservedFleet::process(ParticipantId who, const Report
     return {};
 }
 
-Result<BlockIndex, std::string> ObservedFleet::learn(const BlockHash& hash, const Fetch& fetch) {
+Result<BlockIndex> ObservedFleet::learn(const BlockHash& hash, const Fetch& fetch) {
     std::vector<Block> unknown;
     for (BlockHash next = hash; !archive_.blocks().find(next);
          next = unknown.back().header.previous) {
@@ -70,10 +70,10 @@ Result<BlockIndex, std::string> ObservedFleet::learn(const BlockHash& hash, cons
     return *archive_.blocks().find(hash);
 }
 
-Result<void, std::string> ObservedFleet::add(const Block& block) {
+Result<void> ObservedFleet::add(const Block& block) {
     const auto wrong = [&](const Rejection& why) {
-        return unexpected{fmt::format("block {} breaks a rule: {}", shown(block_hash(block.header)),
-                                      to_text(why))};
+        return unexpected{check_error(fmt::format("block {} breaks a rule: {}", shown(block_hash(block.header)),
+                                      to_text(why)))};
     };
     const auto index = archive_.add_block(block);
     if (!index) return wrong(index.error());

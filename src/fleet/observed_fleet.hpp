@@ -23,12 +23,12 @@ namespace bezant::fleet {
 class ObservedFleet final : public sim::ObservedWorld {
 public:
     /// Fetches a block from the node that reported it. An error is a sentence.
-    using Fetch = std::function<Result<Block, std::string>(const BlockHash&)>;
+    using Fetch = std::function<Result<Block>(const BlockHash&)>;
 
     ObservedFleet(sim::Scenario scenario, const Preparation& preparation, Time started_at);
 
     /// Processes an event that a node reports. An error is a sentence that says what is wrong.
-    [[nodiscard]] Result<void, std::string> process(sim::ParticipantId who,
+    [[nodiscard]] Result<void> process(sim::ParticipantId who,
                                                     const ReportedEvent& event, const Fetch& fetch);
 
     /// Adds a payment that waits for a block, without checking it.
@@ -72,8 +72,8 @@ private:
         BlockIndex block;
     };
 
-    [[nodiscard]] Result<BlockIndex, std::string> learn(const BlockHash& hash, const Fetch& fetch);
-    [[nodiscard]] Result<void, std::string> add(const Block& block);
+    [[nodiscard]] Result<BlockIndex> learn(const BlockHash& hash, const Fetch& fetch);
+    [[nodiscard]] Result<void> add(const Block& block);
     void learn_owners(TransactionIndex payment);
     void notify_of(const Step& step, const std::vector<sim::Observer*>& observers);
     void forward(const Step& step, const Notice& notice,

@@ -43,33 +43,33 @@ PublicKeyHash first_owner(const wallet::Keyring& keyring) {
         keyring.public_key({.branch = wallet::KeyBranch::receiving, .index = 0}));
 }
 
-Result<Member, std::string> make_member(const std::filesystem::path& folder,
+Result<Member> make_member(const std::filesystem::path& folder,
                                         const wallet::Keyring& keyring) {
-    if (auto made = net::make_private_folder(folder); !made) return unexpected{made.error().what};
+    if (auto made = net::make_private_folder(folder); !made) return unexpected{made.error()};
     const auto miner = net::load_or_make_key(folder / "miner.key");
-    if (!miner) return unexpected{miner.error().what};
+    if (!miner) return unexpected{miner.error()};
     return Member{.folder = folder,
                   .wallet = folder / "wallet.bzw",
                   .miner = public_key_hash(SigningKey::from_seed(*miner).public_key()),
                   .owner = first_owner(keyring)};
 }
 
-Result<void, std::string> write(const std::filesystem::path& path, const Bytes& bytes) {
+Result<void> write(const std::filesystem::path& path, const Bytes& bytes) {
     if (auto written = net::write_private_file(path, bytes, net::Existing::keep); !written)
-        return unexpected{written.error().what};
+        return unexpected{written.error()};
     return {};
 }
 
-Result<void, std::string> write_wallet(const std::filesystem::path& path, const NewWallet& wallet,
+Result<void> write_wallet(const std::filesystem::path& path, const NewWallet& wallet,
                                        const BlockHash& genesis) {
     const auto file = wallet::make_wallet_file(genesis, wallet.keyring, wallet.secret,
                                                wallet_password, quick_lock());
-    if (!file) return unexpected{std::string{wallet::to_text(file.error())}};
+    if (!file) return unexpected{environment_error(std::string{wallet::to_text(file.error())})};
     return write(path, encoded(*file));
 }
 
 /// Writes a ledger file with only the genesis block.
-Result<void, std::string> write_network(const std::filesystem::path& path,
+Result<void> write_network(const std::filesystem::path& path,
                                         const Parameters& parameters) {
     Bytes bytes;
     LedgerWriter writer{
@@ -80,7 +80,7 @@ Result<void, std::string> write_network(const std::filesystem::path& path,
 
 }  // namespace
 
-Result<Preparation, std::string> prepare(const sim::Scenario& scenario,
+Result<Preparation> prepare(const sim::Scenario& scenario,
                                          std::span<const std::string> names,
                                          const std::filesystem::path& folder,
                                          std::span<const Output> others) {

@@ -36,7 +36,7 @@ struct Preparation {
 /// Creates a folder with a wallet and a miner's key for each participant, and a network whose
 /// genesis block gives each participant the coins that the scenario says, and these coins to
 /// `others`. `names` are the names of the folders. An error is a sentence.
-[[nodiscard]] Result<Preparation, std::string> prepare(const sim::Scenario& scenario,
+[[nodiscard]] Result<Preparation> prepare(const sim::Scenario& scenario,
                                                        std::span<const std::string> names,
                                                        const std::filesystem::path& folder,
                                                        std::span<const Output> others = {});

@@ -32,7 +32,7 @@ public:
           planner_(graph, world_.scenario().workload,
                    Random{world_.scenario().seed}.stream("payments")) {}
 
-    Result<sim::Summary, Failure> run() {
+    Result<sim::Summary> run() {
         if (auto unlocked = unlock_wallets(fleet_); !unlocked) return unexpected{unlocked.error()};
         const std::uint32_t rounds = world_.scenario().workload.rounds;
         for (std::uint32_t round = 1; round <= rounds; ++round) {
@@ -42,7 +42,7 @@ public:
     }
 
 private:
-    Result<void, Failure> run_round(std::uint32_t round) {
+    Result<void> run_round(std::uint32_t round) {
         world_.set_elapsed(fleet_.elapsed());
         for (sim::Observer* const observer : observers_) observer->round_started(world_, round);
         const Height before = world_.archive().blocks()[world_.common_tip()].height;
@@ -56,7 +56,7 @@ private:
     }
 
     /// Makes all payments of the round, each at its time, and waits until all nodes have them.
-    Result<void, Failure> pay() {
+    Result<void> pay() {
         auto planned = plan();
         if (!planned) return unexpected{planned.error()};
         std::ranges::stable_sort(*planned, {}, &sim::RoundPayment::delay);
@@ -78,7 +78,7 @@ private:
         return fleet_.wait_until(have_spread, "every node has every payment", spread_wait_max);
     }
 
-    Result<std::vector<sim::RoundPayment>, Failure> plan() {
+    Result<std::vector<sim::RoundPayment>> plan() {
         std::vector<ParticipantId> all(world_.size());
         std::iota(all.begin(), all.end(), ParticipantId{0});
         std::vector<Amount> spendable;
@@ -108,13 +108,13 @@ private:
 
 }  // namespace
 
-Result<sim::Summary, Failure> run_rounds(Fleet& fleet, const sim::Graph& graph,
+Result<sim::Summary> run_rounds(Fleet& fleet, const sim::Graph& graph,
                                          const std::vector<sim::Observer*>& observers,
                                          const OtherPayments& pay_others) {
     return Rounds{fleet, graph, observers, pay_others}.run();
 }
 
-Failure mine_on_demand(Fleet& fleet, const OtherPayments& pay_others) {
+Error mine_on_demand(Fleet& fleet, const OtherPayments& pay_others) {
     ObservedFleet& world = fleet.world();
     std::uint64_t payments = confirmed_payments(world);
     const auto is_all_confirmed = [&] {

@@ -24,13 +24,13 @@ using OtherPayments = std::function<std::uint64_t()>;
 ///
 /// At the end, all payments are recomputed in a plain table, and the balances of the wallets must
 /// agree with it.
-[[nodiscard]] Result<sim::Summary, Failure> run_rounds(Fleet& fleet, const sim::Graph& graph,
+[[nodiscard]] Result<sim::Summary> run_rounds(Fleet& fleet, const sim::Graph& graph,
                                                        const std::vector<sim::Observer*>& observers,
                                                        const OtherPayments& pay_others = {});
 
 /// Keeps the nodes running after the rounds, in which all payments were confirmed. Whenever
 /// `pay_others` has paid, all mine until these payments are confirmed, too. Returns when a node
 /// fails or the user stops the fleet.
-[[nodiscard]] Failure mine_on_demand(Fleet& fleet, const OtherPayments& pay_others);
+[[nodiscard]] Error mine_on_demand(Fleet& fleet, const OtherPayments& pay_others);
 
 }  // namespace bezant::fleet

@@ -18,7 +18,7 @@ constexpr std::string_view for_ever = "100000000";  // seconds
 constexpr std::uint64_t payment_bytes_typical = 4 + 1 + 132 + 1 + 2 * 40 + 4;
 
 /// Adds up these members of `mine` in a reply to getbalances, exactly.
-Result<Amount, Failure> sum_of(Fleet& fleet, sim::ParticipantId who,
+Result<Amount> sum_of(Fleet& fleet, sim::ParticipantId who,
                                std::span<const std::string_view> members) {
     const auto balances = fleet.call(who, "getbalances");
     if (!balances) return unexpected{balances.error()};
@@ -29,8 +29,7 @@ Result<Amount, Failure> sum_of(Fleet& fleet, sim::ParticipantId who,
         const auto more = amount ? checked_add(sum, *amount) : std::nullopt;
         if (!more) {
             return unexpected{
-                Failure{.kind = Failure::Kind::check,
-                        .what = fmt::format("participant {} did not return its balance", who)}};
+                check_error(fmt::format("participant {} did not return its balance", who))};
         }
         sum = *more;
     }
@@ -39,20 +38,20 @@ Result<Amount, Failure> sum_of(Fleet& fleet, sim::ParticipantId who,
 
 }  // namespace
 
-Result<void, Failure> unlock_wallets(Fleet& fleet) {
+Result<void> unlock_wallets(Fleet& fleet) {
     return fleet.call_all("walletpassphrase",
                           std::array{std::string{wallet_password}, std::string{for_ever}});
 }
 
-Result<Amount, Failure> spendable_of(Fleet& fleet, sim::ParticipantId who) {
+Result<Amount> spendable_of(Fleet& fleet, sim::ParticipantId who) {
     return sum_of(fleet, who, std::array<std::string_view, 1>{"trusted"});
 }
 
-Result<Amount, Failure> balance_of(Fleet& fleet, sim::ParticipantId who) {
+Result<Amount> balance_of(Fleet& fleet, sim::ParticipantId who) {
     return sum_of(fleet, who, std::array<std::string_view, 2>{"trusted", "immature"});
 }
 
-Result<std::string, Failure> send(Fleet& fleet, const sim::RoundPayment& payment) {
+Result<std::string> send(Fleet& fleet, const sim::RoundPayment& payment) {
     const Preparation& preparation = fleet.preparation();
     const std::uint64_t rate =
         std::max<std::uint64_t>(1, payment.sum.fee.value / payment_bytes_typical);

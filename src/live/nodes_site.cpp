@@ -17,14 +17,14 @@ namespace {
 
 constexpr std::uint64_t only_run = 1;
 
-Result<void, Problem> check_payment(const sim::Action& action, std::uint32_t participants) {
+Result<void> check_payment(const sim::Action& action, std::uint32_t participants) {
     if (action.kind != sim::ActionKind::pay)
-        return unexpected(Problem{"real nodes mine by themselves", "pay, and they will"});
+        return unexpected(input_error("real nodes mine by themselves", "pay, and they will"));
     if (action.participant >= participants || action.payee >= participants)
-        return unexpected(Problem{"there is no such participant",
-                                  fmt::format("choose one from 0 to {}", participants - 1)});
+        return unexpected(input_error("there is no such participant",
+                                  fmt::format("choose one from 0 to {}", participants - 1)));
     if (action.amount == Amount{})
-        return unexpected(Problem{"the amount is zero", "pay more than nothing"});
+        return unexpected(input_error("the amount is zero", "pay more than nothing"));
     return {};
 }
 
@@ -38,7 +38,7 @@ boost::asio::awaitable<server::HttpResponse> NodesSite::answer(const server::Req
                                                                std::string_view body) {
     if (head.method == "GET") co_return read(head.target);
     if (view::path_of(head.target) == "/api/run") co_return act(body);
-    co_return view::failure_response(404, {"real nodes cannot do that", "use a simulation"});
+    co_return view::failure_response(404, input_error("real nodes cannot do that", "use a simulation"));
 }
 
 server::HttpResponse NodesSite::read(std::string_view target) const {
@@ -50,9 +50,9 @@ server::HttpResponse NodesSite::read(std::string_view target) const {
         return view::json_response(view::start_in_json(choice, view::WorldKind::nodes));
     }
     if (path != "/api/run")
-        return view::failure_response(404, {"there is nothing at this path", "open /"});
+        return view::failure_response(404, input_error("there is nothing at this path", "open /"));
     if (view::number_of(target, "run") != 1)
-        return view::failure_response(404, {"real nodes have only run 1", "reload the page"});
+        return view::failure_response(404, input_error("real nodes have only run 1", "reload the page"));
     return view::json_response(nodes_.recording->part(view::seen_in(target)));
 }
 
@@ -61,7 +61,7 @@ server::HttpResponse NodesSite::act(std::string_view text) const {
     if (!choice) return view::failure_response(400, choice.error());
     if (!choice->faults.empty())
         return view::failure_response(
-            400, {"real nodes cannot be crashed or cut off from here", "use a simulation"});
+            400, input_error("real nodes cannot be crashed or cut off from here", "use a simulation"));
     for (const sim::Action& action : choice->actions)
         if (auto sound = check_payment(action, nodes_.participants); !sound)
             return view::failure_response(400, sound.error());

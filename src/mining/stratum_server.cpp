@@ -35,7 +35,7 @@ struct StratumServer::State final : std::enable_shared_from_this<State>, net::No
         context.fixed_difficulty = options.difficulty;
     }
 
-    Result<void, std::string> listen(const NetworkAddress& address);
+    Result<void> listen(const NetworkAddress& address);
     void run();
     void stop();
 
@@ -62,7 +62,7 @@ struct StratumServer::State final : std::enable_shared_from_this<State>, net::No
     bool stopped = false;
 };
 
-Result<void, std::string> StratumServer::State::listen(const NetworkAddress& address) {
+Result<void> StratumServer::State::listen(const NetworkAddress& address) {
     auto acceptor = server::listen_in_clear(loop, address, options.allow_remote);
     if (!acceptor) return unexpected{acceptor.error()};
     acceptors.push_back(*std::move(acceptor));
@@ -145,7 +145,7 @@ std::uint16_t default_stratum_port(const Parameters& parameters) {
     return static_cast<std::uint16_t>(net::default_port(parameters) - 2);
 }
 
-Result<std::unique_ptr<StratumServer>, std::string> StratumServer::start(
+Result<std::unique_ptr<StratumServer>> StratumServer::start(
     asio::io_context& loop, net::RunningNode& node, const StratumServerOptions& options) {
     auto state = std::make_shared<State>(loop, node, options);
     for (const NetworkAddress& address : options.addresses) {

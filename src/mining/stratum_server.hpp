@@ -42,7 +42,7 @@ class StratumServer {
 public:
     /// Starts to listen. Programs are served while the loop runs. The node must outlive the server,
     /// and the loop must outlive both. An error is a sentence that names the address.
-    [[nodiscard]] static Result<std::unique_ptr<StratumServer>, std::string> start(
+    [[nodiscard]] static Result<std::unique_ptr<StratumServer>> start(
         boost::asio::io_context& loop, net::RunningNode& node, const StratumServerOptions& options);
     StratumServer(const StratumServer&) = delete;
     StratumServer& operator=(const StratumServer&) = delete;

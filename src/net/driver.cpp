@@ -47,11 +47,11 @@ RememberedPeers remembered_peers(const storage::Database& database,
 
 }  // namespace
 
-Result<std::unique_ptr<Driver>, StartError> Driver::open(
+Result<std::unique_ptr<Driver>> Driver::open(
     const boost::asio::any_io_executor& executor, const Parameters& parameters,
     const SigningKey& miner_key, DriverOptions options) {
     auto ledger = storage::StoredLedger::open(options.store_folder, parameters, options.database);
-    if (!ledger) return unexpected{start_error(ledger.error())};
+    if (!ledger) return unexpected{ledger.error()};
     std::unique_ptr<Driver> driver{new Driver{executor, parameters, std::move(options)}};
     if (auto alive = driver->open_participant(*std::move(ledger), miner_key); !alive)
         return unexpected{alive.error()};
@@ -71,7 +71,7 @@ Driver::Driver(const boost::asio::any_io_executor& executor, const Parameters& p
 
 Driver::~Driver() { miner_.set_threads(0); }
 
-Result<void, StartError> Driver::open_participant(std::unique_ptr<storage::StoredLedger> ledger,
+Result<void> Driver::open_participant(std::unique_ptr<storage::StoredLedger> ledger,
                                                   const SigningKey& miner_key) {
     ParticipantStart start{.signer = std::make_unique<SigningKey>(miner_key),
                            .options = options_.participant,

@@ -17,7 +17,6 @@
 #include "net/read_ahead.hpp"
 #include "net/record/recorder.hpp"
 #include "net/running_node.hpp"
-#include "net/start_error.hpp"
 #include "net/stored_participant.hpp"
 #include "net/timer_queue.hpp"
 #include "workers/checking_pool.hpp"
@@ -49,7 +48,7 @@ class Driver final : public PeerEvents, private Effects {
 public:
     /// Opens the store and loads the participant. The time it takes grows with the number of
     /// blocks.
-    [[nodiscard]] static Result<std::unique_ptr<Driver>, StartError> open(
+    [[nodiscard]] static Result<std::unique_ptr<Driver>> open(
         const boost::asio::any_io_executor& executor, const Parameters& parameters,
         const SigningKey& miner_key, DriverOptions options);
     /// Waits until the mining threads have ended.
@@ -114,7 +113,7 @@ private:
     Driver(const boost::asio::any_io_executor& executor, const Parameters& parameters,
            DriverOptions options);
 
-    [[nodiscard]] Result<void, StartError> open_participant(
+    [[nodiscard]] Result<void> open_participant(
         std::unique_ptr<storage::StoredLedger> ledger, const SigningKey& miner_key);
     [[nodiscard]] ReadAhead::Hooks read_ahead_hooks();
     void take(PeerId peer, ByteView message);

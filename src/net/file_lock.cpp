@@ -22,8 +22,8 @@ namespace {
 constexpr int tries_max = 100;
 constexpr std::chrono::milliseconds between_tries{10};
 
-StartError taken_error(const std::filesystem::path& path, const char* by_whom) {
-    return {.what = path.string() + by_whom, .advice = "end that program, or choose another file"};
+Error taken_error(const std::filesystem::path& path, const char* by_whom) {
+    return environment_error(path.string() + by_whom, "end that program, or choose another file");
 }
 
 }  // namespace
@@ -68,17 +68,17 @@ Result<FileLock, int> FileLock::wait_for(const std::filesystem::path& path, int 
     }
 }
 
-Result<FileLock, StartError> FileLock::to_change(const std::filesystem::path& path) {
+Result<FileLock> FileLock::to_change(const std::filesystem::path& path) {
     auto lock = wait_for(path, 0);
     if (lock) return *std::move(lock);
     if (lock.error() == EWOULDBLOCK)
         return unexpected{taken_error(path, " is being changed by another program")};
     return unexpected{
-        StartError{.what = "cannot read " + path.string() + ": " + std::strerror(lock.error()),
-                   .advice = "check that the file exists and that you may read it"}};
+        environment_error("cannot read " + path.string() + ": " + std::strerror(lock.error()),
+                   "check that the file exists and that you may read it")};
 }
 
-Result<FileLock, StartError> FileLock::to_use(const std::filesystem::path& path) {
+Result<FileLock> FileLock::to_use(const std::filesystem::path& path) {
     std::filesystem::path beside = resolve_links(path);
     beside += ".lock";
     auto lock = wait_for(beside, O_CREAT);

@@ -4,7 +4,6 @@
 #include <filesystem>
 
 #include "base/result.hpp"
-#include "net/start_error.hpp"
 
 namespace bezant::net {
 
@@ -14,12 +13,12 @@ class FileLock {
 public:
     /// Locks a file in order to read it, change the content and replace it by write_private_file.
     /// Hold this lock only for a moment.
-    [[nodiscard]] static Result<FileLock, StartError> to_change(const std::filesystem::path& path);
+    [[nodiscard]] static Result<FileLock> to_change(const std::filesystem::path& path);
 
     /// Locks a file that this process goes on using while others may change its content. The lock
     /// is a file beside it, with `.lock` added to its name. In a folder that is not writable there
     /// is nothing to lock, since nobody can change the file either.
-    [[nodiscard]] static Result<FileLock, StartError> to_use(const std::filesystem::path& path);
+    [[nodiscard]] static Result<FileLock> to_use(const std::filesystem::path& path);
 
     FileLock(FileLock&& other) noexcept;
     FileLock& operator=(FileLock&&) = delete;

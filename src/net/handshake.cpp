@@ -40,11 +40,11 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
     {
         const Deadline deadline{stream.next_layer(), limit};
         const auto [failure] = co_await stream.async_handshake(role, as_tuple(use_awaitable));
-        if (failure) co_return unexpected{failure.message()};
+        if (failure) co_return unexpected{environment_error(failure.message())};
     }
     const auto identity = peer_identity(stream);
-    if (!identity) co_return unexpected{"it does not speak Bezant's protocol"};
-    if (*identity == context.identity()) co_return unexpected{"it is this node"};
+    if (!identity) co_return unexpected{environment_error("it does not speak Bezant's protocol")};
+    if (*identity == context.identity()) co_return unexpected{environment_error("it is this node")};
     co_return OpenStream{.stream = std::move(stream), .identity = *identity};
 }
 
@@ -54,7 +54,7 @@ Task<Handshake> dial(TlsContext& context, tcp::endpoint endpoint, Duration conne
     {
         const Deadline deadline{socket, connect_limit};
         const auto [failure] = co_await socket.async_connect(endpoint, as_tuple(use_awaitable));
-        if (failure) co_return unexpected{failure.message()};
+        if (failure) co_return unexpected{environment_error(failure.message())};
     }
     co_return co_await shake_hands(context, std::move(socket), true, handshake_limit);
 }

@@ -17,7 +17,7 @@ struct OpenStream {
 
 /// An open stream, or why the handshake failed, for the log. The reason never contains text that
 /// the peer sent.
-using Handshake = Result<OpenStream, std::string>;
+using Handshake = Result<OpenStream>;
 
 /// Performs the handshake on a connected socket. `outbound` is true on the side that opened the
 /// connection. The context must outlive the stream.

@@ -42,7 +42,7 @@ std::optional<SecretSeed> seed_of(const SecretBuffer& text) {
 
 }  // namespace
 
-Result<SecretSeed, StartError> load_or_make_key(const std::filesystem::path& path) {
+Result<SecretSeed> load_or_make_key(const std::filesystem::path& path) {
     const auto text = read_private_file(path, file_bytes);
     if (!text) return unexpected{text.error()};
     if (!*text) {
@@ -52,10 +52,9 @@ Result<SecretSeed, StartError> load_or_make_key(const std::filesystem::path& pat
         return SecretSeed{seed};
     }
     if (auto seed = seed_of(**text)) return *std::move(seed);
-    return unexpected{StartError{
-        .what = path.string() + " is not a key file: it should be one line of 64 digits 0-9, a-f",
-        .advice = "restore the original file, or move this one away to get a new key",
-        .fault = StartFault::input}};
+    return unexpected{input_error(
+        path.string() + " is not a key file: it should be one line of 64 digits 0-9, a-f",
+        "restore the original file, or move this one away to get a new key")};
 }
 
 }  // namespace bezant::net

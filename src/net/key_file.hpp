@@ -5,12 +5,11 @@
 
 #include "base/result.hpp"
 #include "crypto/ed25519.hpp"
-#include "net/start_error.hpp"
 
 namespace bezant::net {
 
 /// Reads the seed of a key from its file (docs/formats.md, "Key file"). If the file does not exist,
 /// writes one with a new random seed; it is on the disk when this returns.
-[[nodiscard]] Result<SecretSeed, StartError> load_or_make_key(const std::filesystem::path& path);
+[[nodiscard]] Result<SecretSeed> load_or_make_key(const std::filesystem::path& path);
 
 }  // namespace bezant::net

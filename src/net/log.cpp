@@ -67,16 +67,16 @@ struct Log::Parts {
 Log::Log(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
 Log::~Log() = default;
 
-Result<std::unique_ptr<Log>, StartError> Log::open(
+Result<std::unique_ptr<Log>> Log::open(
     LogLevel level, const std::optional<std::filesystem::path>& file) {
     auto parts = std::make_unique<Parts>();
     parts->path = file;
     if (file) {
         LogFile opened = open_to_append(*file);
         if (!opened) {
-            return unexpected{StartError{
-                .what = "cannot write the log " + file->string() + ": " + std::strerror(errno),
-                .advice = "choose another file"}};
+            return unexpected{environment_error(
+                "cannot write the log " + file->string() + ": " + std::strerror(errno),
+                "choose another file")};
         }
         parts->sink->use(std::move(opened));
     }

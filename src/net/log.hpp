@@ -10,7 +10,6 @@
 #include <string_view>
 
 #include "base/result.hpp"
-#include "net/start_error.hpp"
 
 namespace bezant::net {
 
@@ -37,7 +36,7 @@ inline constexpr std::array<std::string_view, 5> log_level_names{"debug", "info"
 class Log {
 public:
     /// Opens a log on standard error or, if a file is given, at the end of that file.
-    [[nodiscard]] static Result<std::unique_ptr<Log>, StartError> open(
+    [[nodiscard]] static Result<std::unique_ptr<Log>> open(
         LogLevel level, const std::optional<std::filesystem::path>& file);
     ~Log();
 

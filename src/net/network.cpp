@@ -39,7 +39,7 @@ Network::Network(const any_io_executor& executor, TlsContext& tls, const Network
 
 Network::~Network() { close(); }
 
-Result<void, StartError> Network::listen(const std::vector<NetworkAddress>& addresses) {
+Result<void> Network::listen(const std::vector<NetworkAddress>& addresses) {
     for (const NetworkAddress& address : addresses) {
         if (auto listening = listen_at(address); !listening) {
             acceptors_.clear();
@@ -50,12 +50,12 @@ Result<void, StartError> Network::listen(const std::vector<NetworkAddress>& addr
     return {};
 }
 
-Result<void, StartError> Network::listen_at(const NetworkAddress& address) {
+Result<void> Network::listen_at(const NetworkAddress& address) {
     auto acceptor = open_acceptor(executor_, address, DualStack::off);
     if (!acceptor) {
-        return unexpected{StartError{
-            .what = std::move(acceptor.error()),
-            .advice = "another node may be running there: stop it, or choose another address"}};
+        return unexpected{environment_error(
+            acceptor.error().what,
+            "another node may be running there: stop it, or choose another address")};
     }
     acceptors_.push_back(std::make_shared<Acceptor>(*std::move(acceptor)));
     return {};
@@ -128,7 +128,7 @@ Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
     if (greeted)
         add(*std::move(greeted), from, false);
     else
-        hooks_.refused(from, greeted.error());
+        hooks_.refused(from, greeted.error().what);
 }
 
 void Network::dial(const NetworkAddress& address) {
@@ -151,7 +151,7 @@ Task<std::optional<PeerId>> Network::try_to_dial(NetworkAddress address) {
                                 limits_.handshake_time_max);
     if (!*open) co_return std::nullopt;
     if (dialled) co_return add(*std::move(dialled), address, true);
-    hooks_.refused(address, dialled.error());
+    hooks_.refused(address, dialled.error().what);
     co_return std::nullopt;
 }
 

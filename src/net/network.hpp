@@ -13,7 +13,6 @@
 #include "net/lifetime.hpp"
 #include "net/peer_ports.hpp"
 #include "net/redial.hpp"
-#include "net/start_error.hpp"
 #include "net/tls_context.hpp"
 
 namespace bezant::net {
@@ -46,7 +45,7 @@ public:
     ~Network() override;
 
     /// Listens at all of these addresses, or at none if one fails. Port 0 takes a free port.
-    [[nodiscard]] Result<void, StartError> listen(const std::vector<NetworkAddress>& addresses);
+    [[nodiscard]] Result<void> listen(const std::vector<NetworkAddress>& addresses);
     /// The addresses at which it listens, with the actual ports.
     [[nodiscard]] std::vector<NetworkAddress> listens_at() const;
     /// Closes all connections and stops listening.
@@ -84,7 +83,7 @@ private:
               });
     }
 
-    [[nodiscard]] Result<void, StartError> listen_at(const NetworkAddress& address);
+    [[nodiscard]] Result<void> listen_at(const NetworkAddress& address);
     Task<> accept_all(std::shared_ptr<Acceptor> acceptor);
     void admit(Socket socket, const NetworkAddress& from);
     [[nodiscard]] std::string_view reason_to_refuse_inbound(const NetworkAddress& from) const;

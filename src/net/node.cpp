@@ -68,7 +68,7 @@ std::uint16_t default_port(const Parameters& parameters) {
     return ports.front().second;
 }
 
-Result<std::unique_ptr<Node>, StartError> Node::start(const boost::asio::any_io_executor& executor,
+Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& executor,
                                                       const NodeOptions& options, const Log& log,
                                                       std::function<void()> stopped) {
     // Both folders are on the disk before anything is written into them.
@@ -107,7 +107,7 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
 
 Node::~Node() { close(); }
 
-Result<void, StartError> Node::begin(const NodeOptions& options) {
+Result<void> Node::begin(const NodeOptions& options) {
     if (auto listening = network_->listen(options.listen_at); !listening) return listening;
     about_.listens_at = network_->listens_at();
     log_.started(about_, participant().chain().height());

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "base/result.hpp"
 #include "net/ban_list.hpp"
 #include "net/driver.hpp"
 #include "net/log.hpp"
@@ -15,7 +16,6 @@
 #include "net/node_index.hpp"
 #include "net/node_log.hpp"
 #include "net/running_node.hpp"
-#include "net/start_error.hpp"
 #include "net/tls_context.hpp"
 #include "net/wallet/node_wallet.hpp"
 
@@ -52,7 +52,7 @@ class Node final : public RunningNode {
 public:
     /// Opens the data folder and starts to listen. Connections are opened once the event loop runs.
     /// `log` must outlive the node. `stopped` is called after everything has been closed.
-    [[nodiscard]] static Result<std::unique_ptr<Node>, StartError> start(
+    [[nodiscard]] static Result<std::unique_ptr<Node>> start(
         const boost::asio::any_io_executor& executor, const NodeOptions& options, const Log& log,
         std::function<void()> stopped);
     ~Node() override;
@@ -102,7 +102,7 @@ private:
     Node(const boost::asio::any_io_executor& executor, const NodeOptions& options, const Log& log,
          const SecretSeed& identity, std::unique_ptr<Driver> driver, std::function<void()> stopped);
 
-    [[nodiscard]] Result<void, StartError> begin(const NodeOptions& options);
+    [[nodiscard]] Result<void> begin(const NodeOptions& options);
     [[nodiscard]] Network::Hooks hooks();
     void punish(const PeerReport& peer, Misconduct why);
     void save_again_later();

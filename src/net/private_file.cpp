@@ -60,16 +60,15 @@ private:
     int descriptor_;
 };
 
-StartError system_error(const std::filesystem::path& path, const char* doing) {
-    return {
-        .what = std::string{"cannot "} + doing + " " + path.string() + ": " + std::strerror(errno),
-        .advice = "check the folder's owner and the disk, or choose another folder"};
+Error system_error(const std::filesystem::path& path, const char* doing) {
+    return environment_error(
+        std::string{"cannot "} + doing + " " + path.string() + ": " + std::strerror(errno),
+        "check the folder's owner and the disk, or choose another folder");
 }
 
-StartError taken_error(const std::filesystem::path& path) {
-    return {.what = path.string() + " exists and is not replaced",
-            .advice = "choose another name",
-            .fault = StartFault::input};
+Error taken_error(const std::filesystem::path& path) {
+    return input_error(path.string() + " exists and is not replaced",
+            "choose another name");
 }
 
 /// Renames a new file to its final name.
@@ -115,7 +114,7 @@ bool is_taken(const std::filesystem::path& path) {
     return faccessat(AT_FDCWD, path.c_str(), F_OK, AT_SYMLINK_NOFOLLOW) == 0;
 }
 
-Result<void, StartError> make_private_folder(const std::filesystem::path& folder) {
+Result<void> make_private_folder(const std::filesystem::path& folder) {
     std::error_code failure;
     const auto whole = std::filesystem::absolute(folder, failure).lexically_normal();
     // A process that was killed may have made it without flushing its name to the disk.
@@ -134,27 +133,25 @@ Result<void, StartError> make_private_folder(const std::filesystem::path& folder
     }
 }
 
-Result<std::optional<SecretBuffer>, StartError> read_private_file(const std::filesystem::path& path,
+Result<std::optional<SecretBuffer>> read_private_file(const std::filesystem::path& path,
                                                                   std::size_t bytes_max) {
     const File file{open_to_read(path)};
     if (!file.is_open() && errno == ENOENT) return std::nullopt;
     if (!file.is_open()) return unexpected{system_error(path, "read")};
     if (!file.is_private()) {
-        return unexpected{StartError{.what = path.string() + " can be read by other users",
-                                     .advice = "chmod 600 " + path.string(),
-                                     .fault = StartFault::input}};
+        return unexpected{input_error(path.string() + " can be read by other users",
+                                     "chmod 600 " + path.string())};
     }
     auto bytes = file.read_up_to(bytes_max + 1);
     if (!bytes) return unexpected{system_error(path, "read")};
     if (bytes->size() > bytes_max) {
-        return unexpected{StartError{.what = path.string() + " is larger than such a file can be",
-                                     .advice = "move it away, or restore the original file",
-                                     .fault = StartFault::input}};
+        return unexpected{input_error(path.string() + " is larger than such a file can be",
+                                     "move it away, or restore the original file")};
     }
     return bytes;
 }
 
-Result<void, StartError> write_private_file(const std::filesystem::path& path, ByteView bytes,
+Result<void> write_private_file(const std::filesystem::path& path, ByteView bytes,
                                             Existing existing) {
     // An early check. A file that appears after it is detected when renaming.
     if (existing == Existing::keep && is_taken(path)) return unexpected{taken_error(path)};
@@ -165,7 +162,7 @@ Result<void, StartError> write_private_file(const std::filesystem::path& path, B
         if (sync_folder(folder_of(path))) return {};
         return unexpected{system_error(path, "write")};
     }
-    const StartError error = errno == EEXIST ? taken_error(path) : system_error(path, "write");
+    const Error error = errno == EEXIST ? taken_error(path) : system_error(path, "write");
     (void)unlink(fresh.c_str());
     return unexpected{error};
 }
@@ -179,16 +176,16 @@ PrivateStream::PrivateStream(PrivateStream&&) noexcept = default;
 PrivateStream& PrivateStream::operator=(PrivateStream&&) noexcept = default;
 PrivateStream::~PrivateStream() = default;
 
-Result<PrivateStream, StartError> PrivateStream::make(const std::filesystem::path& path) {
+Result<PrivateStream> PrivateStream::make(const std::filesystem::path& path) {
     auto file = std::make_unique<Descriptor>(
         open(path.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_APPEND | O_CLOEXEC, S_IRUSR | S_IWUSR));
     if (file->is_open()) return PrivateStream{std::move(file)};
     return unexpected{errno == EEXIST ? taken_error(path) : system_error(path, "write")};
 }
 
-Result<void, std::string> PrivateStream::append(ByteView bytes) {
+Result<void> PrivateStream::append(ByteView bytes) {
     if (file_->write_all(bytes)) return {};
-    return unexpected{std::string{std::strerror(errno)}};
+    return unexpected{environment_error(std::strerror(errno))};
 }
 
 }  // namespace bezant::net

@@ -9,17 +9,16 @@
 #include "base/bytes.hpp"
 #include "base/result.hpp"
 #include "crypto/secret.hpp"
-#include "net/start_error.hpp"
 
 namespace bezant::net {
 
 /// Makes a folder that only this user can enter, with its parents, unless it exists. When this
 /// succeeds, the folder is on the disk.
-[[nodiscard]] Result<void, StartError> make_private_folder(const std::filesystem::path& folder);
+[[nodiscard]] Result<void> make_private_folder(const std::filesystem::path& folder);
 
 /// Reads a file of at most `bytes_max` bytes. Returns nothing if it does not exist. A file that
 /// other users can read is refused, because its secret may have leaked.
-[[nodiscard]] Result<std::optional<SecretBuffer>, StartError> read_private_file(
+[[nodiscard]] Result<std::optional<SecretBuffer>> read_private_file(
     const std::filesystem::path& path, std::size_t bytes_max);
 
 /// What to do if the file exists.
@@ -29,7 +28,7 @@ enum class Existing : std::uint8_t { replace, keep };
 /// otherwise the old file is unchanged. To achieve this, a new file is written beside it, flushed
 /// and renamed. With `Existing::keep`, an existing name is refused, even if it appears in the
 /// meantime.
-[[nodiscard]] Result<void, StartError> write_private_file(const std::filesystem::path& path,
+[[nodiscard]] Result<void> write_private_file(const std::filesystem::path& path,
                                                           ByteView bytes,
                                                           Existing existing = Existing::replace);
 
@@ -37,14 +36,14 @@ enum class Existing : std::uint8_t { replace, keep };
 class PrivateStream {
 public:
     /// A name that is taken is refused.
-    [[nodiscard]] static Result<PrivateStream, StartError> make(const std::filesystem::path& path);
+    [[nodiscard]] static Result<PrivateStream> make(const std::filesystem::path& path);
     PrivateStream(PrivateStream&&) noexcept;
     PrivateStream& operator=(PrivateStream&&) noexcept;
     ~PrivateStream();
 
     /// Appends bytes. When this succeeds, they survive the end of this process, but not a power
     /// failure. Otherwise some of them may have been written, and the error says why not all.
-    [[nodiscard]] Result<void, std::string> append(ByteView bytes);
+    [[nodiscard]] Result<void> append(ByteView bytes);
 
 private:
     class Descriptor;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.hpp"
+#include "base/result.hpp"
 #include "node/forwarding_effects.hpp"
 
 namespace bezant::net {
@@ -65,7 +66,7 @@ private:
 
 }  // namespace
 
-Result<std::unique_ptr<StoredParticipant>, StartError> StoredParticipant::open(
+Result<std::unique_ptr<StoredParticipant>> StoredParticipant::open(
     std::unique_ptr<storage::StoredLedger> ledger, const Parameters& parameters,
     ParticipantStart start) {
     std::unique_ptr<StoredParticipant> participant{
@@ -85,14 +86,12 @@ StoredParticipant::StoredParticipant(std::unique_ptr<storage::StoredLedger> ledg
                 .checks = start.checks}),
       storage_(*ledger_, archive_) {}
 
-Result<void, StartError> StoredParticipant::recall(ParticipantStart start) {
+Result<void> StoredParticipant::recall(ParticipantStart start) {
     const auto stored = storage_.load();
     if (!stored) {
-        const auto error =
-            storage::open_error(storage::OpenFault::damaged, ledger_->database().folder(),
+        return unexpected{storage::open_error(ErrorKind::input, ledger_->database().folder(),
                                 "lacks a block that later ones build on: move it away, and the "
-                                "node downloads the ledger again");
-        return unexpected{start_error(error)};
+                                "node downloads the ledger again")};
     }
     for (const BlockIndex block : *stored) stored_.insert(block.value);
     participant_.emplace(archive_, std::move(start.signer), start.options, Random{start.seed},

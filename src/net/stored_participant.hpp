@@ -9,7 +9,6 @@
 #include "base/result.hpp"
 #include "chain/archive.hpp"
 #include "chain/index_set.hpp"
-#include "net/start_error.hpp"
 #include "node/participant.hpp"
 #include "rules/signature_verifier.hpp"
 #include "storage/ledger_storage.hpp"
@@ -38,7 +37,7 @@ struct ParticipantStart {
 class StoredParticipant {
 public:
     /// Loads the stored ledger. Reads all headers, and no body or coin.
-    [[nodiscard]] static Result<std::unique_ptr<StoredParticipant>, StartError> open(
+    [[nodiscard]] static Result<std::unique_ptr<StoredParticipant>> open(
         std::unique_ptr<storage::StoredLedger> ledger, const Parameters& parameters,
         ParticipantStart start);
 
@@ -75,7 +74,7 @@ public:
 private:
     StoredParticipant(std::unique_ptr<storage::StoredLedger> ledger, const Parameters& parameters,
                       const ParticipantStart& start);
-    [[nodiscard]] Result<void, StartError> recall(ParticipantStart start);
+    [[nodiscard]] Result<void> recall(ParticipantStart start);
     [[nodiscard]] bool may_go_on_unsynced() const;
     [[nodiscard]] bool is_write_due() const;
     void begin_write();

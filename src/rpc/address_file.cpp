@@ -17,7 +17,7 @@ std::filesystem::path path_in(const std::filesystem::path& data_folder) {
 
 }  // namespace
 
-Result<AddressFile, net::StartError> AddressFile::write(const std::filesystem::path& data_folder,
+Result<AddressFile> AddressFile::write(const std::filesystem::path& data_folder,
                                                         const NetworkAddress& address) {
     const std::filesystem::path path = path_in(data_folder);
     if (auto written = net::write_private_file(path, as_bytes(to_text(address) + "\n")); !written)

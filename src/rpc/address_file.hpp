@@ -5,7 +5,6 @@
 #include <optional>
 
 #include "base/result.hpp"
-#include "net/start_error.hpp"
 #include "node/addresses/network_address.hpp"
 
 namespace bezant::rpc {
@@ -15,7 +14,7 @@ namespace bezant::rpc {
 class AddressFile {
 public:
     /// Writes the file. An error names it.
-    [[nodiscard]] static Result<AddressFile, net::StartError> write(
+    [[nodiscard]] static Result<AddressFile> write(
         const std::filesystem::path& data_folder, const NetworkAddress& address);
     /// Reads the address. Returns nothing if the file is missing or malformed, as when no node is
     /// running.

@@ -79,13 +79,13 @@ std::string request_of_words(std::string_view method, std::span<const std::strin
     return request_text(method, std::move(arguments));
 }
 
-Result<std::string, std::string> request_of_named_words(std::string_view method,
+Result<std::string> request_of_named_words(std::string_view method,
                                                         std::span<const std::string> words) {
     json::object arguments;
     for (const std::string& word : words) {
         const std::size_t equals = word.find('=');
         if (equals == word.npos || equals == 0)
-            return unexpected{fmt::format("'{}' is not of the form NAME=VALUE", word)};
+            return unexpected{usage_error(fmt::format("'{}' is not of the form NAME=VALUE", word))};
         const std::string name = word.substr(0, equals);
         arguments[name] =
             argument_of(word.substr(equals + 1), parameter_named(find_method(method), name));

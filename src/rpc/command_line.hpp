@@ -20,7 +20,7 @@ namespace bezant::rpc {
                                            std::span<const std::string> words);
 /// The request for a method with arguments of the form NAME=VALUE. An error is a sentence that
 /// names the wrong word.
-[[nodiscard]] Result<std::string, std::string> request_of_named_words(
+[[nodiscard]] Result<std::string> request_of_named_words(
     std::string_view method, std::span<const std::string> words);
 
 /// An answer, for people.

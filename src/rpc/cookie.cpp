@@ -21,12 +21,12 @@ std::filesystem::path cookie_path(const std::filesystem::path& data_folder) {
     return data_folder / ".cookie";
 }
 
-Result<Cookie, std::string> Cookie::write(const std::filesystem::path& data_folder,
+Result<Cookie> Cookie::write(const std::filesystem::path& data_folder,
                                           const std::array<Byte, 32>& secret) {
     const std::filesystem::path path = cookie_path(data_folder);
     std::string text = fmt::format("{}{}", user, to_hex(secret));
     if (auto written = net::write_private_file(path, as_bytes(text)); !written)
-        return unexpected{written.error().what};
+        return unexpected{written.error()};
     return Cookie{path, std::move(text)};
 }
 
@@ -41,14 +41,14 @@ Cookie::~Cookie() {
     if (!path_.empty()) std::filesystem::remove(path_, ignored);
 }
 
-Result<std::string, std::string> read_cookie(const std::filesystem::path& data_folder) {
+Result<std::string> read_cookie(const std::filesystem::path& data_folder) {
     const std::filesystem::path path = cookie_path(data_folder);
     const auto bytes = net::read_private_file(path, cookie_bytes);
-    if (!bytes) return unexpected{bytes.error().what};
-    if (!*bytes) return unexpected{fmt::format("cannot read {}: No such file", path.string())};
+    if (!bytes) return unexpected{bytes.error()};
+    if (!*bytes) return unexpected{environment_error(fmt::format("cannot read {}: No such file", path.string()))};
     const std::string_view text = as_text(**bytes);
     if (text.size() != cookie_bytes || !text.starts_with(user))
-        return unexpected{fmt::format("{} is not the cookie of a node", path.string())};
+        return unexpected{environment_error(fmt::format("{} is not the cookie of a node", path.string()))};
     return std::string{text};
 }
 

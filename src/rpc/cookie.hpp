@@ -19,7 +19,7 @@ class Cookie {
 public:
     /// Writes the file. `secret` must come from the system's random device. An error is a sentence
     /// that names the file.
-    [[nodiscard]] static Result<Cookie, std::string> write(const std::filesystem::path& data_folder,
+    [[nodiscard]] static Result<Cookie> write(const std::filesystem::path& data_folder,
                                                            const std::array<Byte, 32>& secret);
     Cookie(const Cookie&) = delete;
     Cookie& operator=(const Cookie&) = delete;
@@ -38,7 +38,7 @@ private:
 };
 
 /// Reads the cookie file in this data folder. An error is a sentence that names the file.
-[[nodiscard]] Result<std::string, std::string> read_cookie(
+[[nodiscard]] Result<std::string> read_cookie(
     const std::filesystem::path& data_folder);
 
 }  // namespace bezant::rpc

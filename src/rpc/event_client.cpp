@@ -29,7 +29,7 @@ struct EventClient::State : std::enable_shared_from_this<EventClient::State> {
     State(const asio::any_io_executor& executor, CallTarget called, Hooks told)
         : stream(executor), target(std::move(called)), hooks(std::move(told)) {}
 
-    [[nodiscard]] Result<void, std::string> open();
+    [[nodiscard]] Result<void> open();
     void read();
     void handle_read(const beast::error_code& error);
 
@@ -40,7 +40,7 @@ struct EventClient::State : std::enable_shared_from_this<EventClient::State> {
     bool is_over = false;
 };
 
-Result<void, std::string> EventClient::State::open() {
+Result<void> EventClient::State::open() {
     beast::error_code error;
     Tcp::resolver resolver{stream.get_executor()};
     const auto found = resolver.resolve(target.host, std::to_string(target.port), error);
@@ -51,8 +51,8 @@ Result<void, std::string> EventClient::State::open() {
     }));
     if (!error) stream.handshake(host_and_port(target), "/events", error);
     if (!error) return {};
-    return unexpected{fmt::format("cannot receive events from the node at {}: {}", host_and_port(target),
-                                  error.message())};
+    return unexpected{environment_error(fmt::format("cannot receive events from the node at {}: {}", host_and_port(target),
+                                  error.message()))};
 }
 
 void EventClient::State::read() {
@@ -76,7 +76,7 @@ void EventClient::State::handle_read(const beast::error_code& error) {
     hooks.told(event);
 }
 
-Result<std::unique_ptr<EventClient>, std::string> EventClient::connect(
+Result<std::unique_ptr<EventClient>> EventClient::connect(
     const asio::any_io_executor& executor, const CallTarget& target, Hooks hooks) {
     auto state = std::make_shared<State>(executor, target, std::move(hooks));
     if (auto opened = state->open(); !opened) return unexpected{opened.error()};

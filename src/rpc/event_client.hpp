@@ -25,7 +25,7 @@ public:
     /// Connects, and blocks until the node has accepted. All events after that are reported by
     /// hooks, which are called from the executor's loop. That loop must run on one thread. An error
     /// is a sentence that names the node.
-    [[nodiscard]] static Result<std::unique_ptr<EventClient>, std::string> connect(
+    [[nodiscard]] static Result<std::unique_ptr<EventClient>> connect(
         const boost::asio::any_io_executor& executor, const CallTarget& target, Hooks hooks);
     EventClient(const EventClient&) = delete;
     EventClient& operator=(const EventClient&) = delete;

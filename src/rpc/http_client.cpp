@@ -56,7 +56,7 @@ struct HttpClient::State {
     std::string authorization;
 };
 
-Result<HttpClient, std::string> HttpClient::connect(const CallTarget& target, Duration wait_max) {
+Result<HttpClient> HttpClient::connect(const CallTarget& target, Duration wait_max) {
     auto state = std::make_unique<State>(target, wait_max);
     beast::error_code error;
     Tcp::resolver resolver{state->loop};
@@ -65,14 +65,13 @@ Result<HttpClient, std::string> HttpClient::connect(const CallTarget& target, Du
         error = state->run([&](auto done) { state->stream.async_connect(found, std::move(done)); });
     }
     if (error) {
-        return unexpected{
-            fmt::format("cannot reach a node at {}: {}", host_and_port(target), error.message())};
+        return unexpected{environment_error(fmt::format("cannot reach a node at {}: {}", host_and_port(target), error.message()))};
     }
     state->stream.socket().set_option(Tcp::no_delay(true), error);
     return HttpClient{std::move(state)};
 }
 
-Result<CallReply, std::string> HttpClient::post(std::string_view body) {
+Result<CallReply> HttpClient::post(std::string_view body) {
     http::request<http::string_body> request{http::verb::post, "/", 11};
     request.set(http::field::host, host_and_port(state_->target));
     request.set(http::field::authorization, state_->authorization);
@@ -89,8 +88,8 @@ Result<CallReply, std::string> HttpClient::post(std::string_view body) {
         });
     }
     if (error) {
-        return unexpected{fmt::format("the node at {} does not answer: {}",
-                                      host_and_port(state_->target), error.message())};
+        return unexpected{environment_error(fmt::format("the node at {} does not answer: {}",
+                                      host_and_port(state_->target), error.message()))};
     }
     return CallReply{.status = parser.get().result_int(),
                      .body = std::move(parser.get().body()),

@@ -33,7 +33,7 @@ class HttpClient {
 public:
     /// Connects. No operation waits for longer than `wait_max`. An error is a sentence that names
     /// the node.
-    [[nodiscard]] static Result<HttpClient, std::string> connect(const CallTarget& target,
+    [[nodiscard]] static Result<HttpClient> connect(const CallTarget& target,
                                                                  Duration wait_max);
     HttpClient(HttpClient&&) noexcept;
     HttpClient& operator=(HttpClient&&) noexcept;
@@ -41,7 +41,7 @@ public:
 
     /// Sends a request with this body and returns the answer. An error is a sentence that names the
     /// node.
-    [[nodiscard]] Result<CallReply, std::string> post(std::string_view body);
+    [[nodiscard]] Result<CallReply> post(std::string_view body);
 
 private:
     struct State;

@@ -5,7 +5,7 @@
 
 namespace bezant::rpc {
 
-Result<std::unique_ptr<server::HttpServer>, std::string> serve_node(
+Result<std::unique_ptr<server::HttpServer>> serve_node(
     boost::asio::io_context& loop, net::RunningNode& node, const AccessRules& access,
     const HttpServerOptions& options) {
     CHECK(!access.cookie.empty(), "a server has a cookie");

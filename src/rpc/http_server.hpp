@@ -24,7 +24,7 @@ struct HttpServerOptions : server::HttpServerOptions {
 /// Starts to answer HTTP requests to a node, on the event loop of the node's thread. The node must
 /// outlive the server, and the loop must outlive both. An error is a sentence that names the
 /// address.
-[[nodiscard]] Result<std::unique_ptr<server::HttpServer>, std::string> serve_node(
+[[nodiscard]] Result<std::unique_ptr<server::HttpServer>> serve_node(
     boost::asio::io_context& loop, net::RunningNode& node, const AccessRules& access,
     const HttpServerOptions& options);
 

@@ -105,7 +105,7 @@ struct HttpServer::State : std::enable_shared_from_this<State> {
     State(asio::io_context& io, std::unique_ptr<HttpService> served, HttpServerOptions chosen)
         : loop(io), service(std::move(served)), options(std::move(chosen)) {}
 
-    Result<void, std::string> listen(const NetworkAddress& address);
+    Result<void> listen(const NetworkAddress& address);
     void run();
     void stop();
 
@@ -261,7 +261,7 @@ private:
     beast::flat_buffer buffer_{server_.options.head_bytes_max + read_ahead_bytes};
 };
 
-Result<void, std::string> HttpServer::State::listen(const NetworkAddress& address) {
+Result<void> HttpServer::State::listen(const NetworkAddress& address) {
     auto acceptor = listen_in_clear(loop, address, options.allow_remote);
     if (!acceptor) return unexpected{acceptor.error()};
     acceptors.push_back(*std::move(acceptor));
@@ -325,7 +325,7 @@ asio::awaitable<void> HttpServer::State::serve(Tcp::socket socket) {
     co_await session.run();
 }
 
-Result<std::unique_ptr<HttpServer>, std::string> HttpServer::start(
+Result<std::unique_ptr<HttpServer>> HttpServer::start(
     asio::io_context& loop, std::unique_ptr<HttpService> service,
     const HttpServerOptions& options) {
     auto state = std::make_shared<State>(loop, std::move(service), options);

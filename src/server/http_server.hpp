@@ -42,7 +42,7 @@ class HttpServer {
 public:
     /// Starts to listen. Requests are answered while the loop runs, which must outlive the server.
     /// An error is a sentence that names the address.
-    [[nodiscard]] static Result<std::unique_ptr<HttpServer>, std::string> start(
+    [[nodiscard]] static Result<std::unique_ptr<HttpServer>> start(
         boost::asio::io_context& loop, std::unique_ptr<HttpService> service,
         const HttpServerOptions& options);
     HttpServer(const HttpServer&) = delete;

@@ -21,13 +21,13 @@ enum class DualStack : std::uint8_t {
 
 /// Opens a socket that listens at this address. Port 0 takes a free port. The error names the
 /// address.
-[[nodiscard]] Result<boost::asio::ip::tcp::acceptor, std::string> open_acceptor(
+[[nodiscard]] Result<boost::asio::ip::tcp::acceptor> open_acceptor(
     const boost::asio::any_io_executor& executor, const NetworkAddress& address,
     DualStack dual_stack);
 
 /// Opens a listening socket for a service without encryption. An address that other machines can
 /// reach is refused unless `allow_remote` is set. `[::]` alone serves IPv4 and IPv6.
-[[nodiscard]] Result<std::unique_ptr<boost::asio::ip::tcp::acceptor>, std::string> listen_in_clear(
+[[nodiscard]] Result<std::unique_ptr<boost::asio::ip::tcp::acceptor>> listen_in_clear(
     boost::asio::io_context& loop, const NetworkAddress& address, bool allow_remote);
 
 }  // namespace bezant::server

@@ -27,7 +27,7 @@ class Reader {
 public:
     Reader(Scenario& scenario, std::string_view source) : scenario_(scenario), source_(source) {}
 
-    Result<void, ScenarioError> read(const toml::table& table, std::string_view prefix = {}) {
+    Result<void> read(const toml::table& table, std::string_view prefix = {}) {
         for (const auto& [key, node] : table) {
             if (auto done = read_one(join(prefix, key.str()), node); !done) return done;
         }
@@ -35,7 +35,7 @@ public:
     }
 
 private:
-    Result<void, ScenarioError> read_one(const std::string& path, const toml::node& node) {
+    Result<void> read_one(const std::string& path, const toml::node& node) {
         if (path == "fault") return read_tables(node, path, fault_key_entries(), scenario_.faults);
         if (path == "action")
             return read_tables(node, path, action_key_entries(), scenario_.actions);
@@ -52,7 +52,7 @@ private:
     }
 
     template <class Item>
-    Result<void, ScenarioError> read_tables(const toml::node& node, const std::string& name,
+    Result<void> read_tables(const toml::node& node, const std::string& name,
                                             const std::vector<TableKeyEntry<Item>>& entries,
                                             std::vector<Item>& list) {
         const auto wrong = [&](const toml::node& where) {
@@ -71,7 +71,7 @@ private:
     }
 
     template <class Item>
-    Result<void, ScenarioError> read_table(const toml::table& table, const std::string& name,
+    Result<void> read_table(const toml::table& table, const std::string& name,
                                            const std::vector<TableKeyEntry<Item>>& entries,
                                            Item& item) {
         for (const std::string_view needed : {"kind", "at"}) {
@@ -88,14 +88,14 @@ private:
         return {};
     }
 
-    Result<void, ScenarioError> take(const Result<void, std::string>& outcome,
+    Result<void> take(const Result<void>& outcome,
                                      std::string_view path, const toml::node& node) const {
         if (outcome) return {};
         return error(node, fmt::format("'{}' has a value that it cannot have", path),
-                     outcome.error());
+                     outcome.error().advice);
     }
 
-    Result<void, ScenarioError> unknown(std::string_view path, const toml::node& node) const {
+    Result<void> unknown(std::string_view path, const toml::node& node) const {
         std::vector<std::string> names;
         for (const KeyEntry& entry : key_entries()) names.emplace_back(entry.path);
         for (const auto& entry : fault_key_entries()) names.push_back(join("fault", entry.path));
@@ -107,12 +107,11 @@ private:
                           : "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'");
     }
 
-    [[nodiscard]] std::unexpected<ScenarioError> error(const toml::node& node, std::string what,
+    [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,
                                                        std::string_view advice) const {
-        return unexpected(ScenarioError{.where = location_of(node, source_),
+        return unexpected(Error{.where = location_of(node, source_),
                                         .what = std::move(what),
-                                        .advice = std::string{advice},
-                                        .key = {}});
+                                        .advice = std::string{advice}});
     }
 
     Scenario& scenario_;
@@ -138,10 +137,6 @@ std::string tables_to_toml(std::string_view name, const std::vector<TableKeyEntr
 
 }  // namespace
 
-std::string to_text(const ScenarioError& error) {
-    return fmt::format("{}: {}; {}", error.where, error.what, error.advice);
-}
-
 std::span<const ScenarioKey> scenario_keys() {
     static const std::vector<ScenarioKey> keys = [] {
         std::vector<ScenarioKey> all;
@@ -153,7 +148,7 @@ std::span<const ScenarioKey> scenario_keys() {
     return keys;
 }
 
-Result<Scenario, ScenarioError> scenario_from_toml(std::string_view text, std::string_view source) {
+Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source) {
     const auto table = table_from_toml(text, source);
     if (!table) return unexpected(table.error());
     Scenario scenario;
@@ -182,7 +177,7 @@ std::string scenario_to_toml(Scenario scenario) {
     return text + tables_to_toml("action", action_key_entries(), scenario.actions);
 }
 
-Result<void, ScenarioError> set_scenario_key(Scenario& scenario, std::string_view key,
+Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
                                              std::string_view value, std::string_view source) {
     const std::string where =
         source.empty() ? fmt::format("--set {}={}", key, value) : std::string{source};
@@ -190,16 +185,14 @@ Result<void, ScenarioError> set_scenario_key(Scenario& scenario, std::string_vie
     // A shell may have removed the quotes.
     if (!table) table = parse_toml(fmt::format("{} = '''{}'''", key, value));
     if (!table) {
-        const TomlError& error = table.error();
-        return unexpected(error.is_beyond_limits
-                              ? ScenarioError{.where = sim::quoted(where),
+        const Error& error = table.error();
+        return unexpected(error.kind == ErrorKind::too_large
+                              ? Error{.where = sim::quoted(where),
                                               .what = error.what,
-                                              .advice = error.advice,
-                                              .key = {}}
-                              : ScenarioError{.where = where,
+                                              .advice = error.advice}
+                              : Error{.where = where,
                                               .what = "this is not KEY=VALUE",
-                                              .advice = "write for example --set link.loss=0.01",
-                                              .key = {}});
+                                              .advice = "write for example --set link.loss=0.01"});
     }
     auto done = Reader{scenario, where}.read(*table);
     if (!done) done.error().where = where;

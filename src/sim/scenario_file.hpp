@@ -12,14 +12,9 @@
 
 namespace bezant::sim {
 
-/// An error in a scenario: what is wrong, where, and what to do.
-struct ScenarioError {
-    std::string where;   ///< "classroom.toml:12", or "--set link.loss"
-    std::string what;    ///< "unknown key 'link.latencey_min'"
-    std::string advice;  ///< "did you mean 'link.latency_min'?"
-    std::string key;     ///< the wrong key, from check_scenario only: "fault[1].participants"
-};
-[[nodiscard]] std::string to_text(const ScenarioError& error);
+/// The released names of `Error` and its text.
+using ScenarioError = Error;
+using bezant::to_text;
 
 /// A key of a scenario, as docs/scenarios.md lists it.
 struct ScenarioKey {
@@ -34,7 +29,7 @@ struct ScenarioKey {
 
 /// Reads a scenario. `source` is its name in errors, such as the name of a file. Does not check
 /// whether the values fit each other; check_scenario does.
-[[nodiscard]] Result<Scenario, ScenarioError> scenario_from_toml(std::string_view text,
+[[nodiscard]] Result<Scenario> scenario_from_toml(std::string_view text,
                                                                  std::string_view source);
 
 /// Returns whether this key of a scenario was given a value, or has one that is not its default.
@@ -46,7 +41,7 @@ struct ScenarioKey {
 
 /// Changes one key of a scenario, as `--set KEY=VALUE` does. The value is written as in TOML, but
 /// quotes may be left out. `source` is its name in errors; without one that is "--set KEY=VALUE".
-[[nodiscard]] Result<void, ScenarioError> set_scenario_key(Scenario& scenario, std::string_view key,
+[[nodiscard]] Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
                                                            std::string_view value,
                                                            std::string_view source = {});
 
@@ -58,10 +53,10 @@ struct ScenarioKey {
 
 /// Checks what concerns more than one key: that the victim exists, that a maximum is not below its
 /// minimum, that shares add up to 1, and so on.
-[[nodiscard]] Result<void, ScenarioError> check_scenario(const Scenario& scenario);
+[[nodiscard]] Result<void> check_scenario(const Scenario& scenario);
 
 /// Checks only what must be right before a network is made or read.
-[[nodiscard]] Result<void, ScenarioError> check_topology_settings(const Scenario& scenario);
+[[nodiscard]] Result<void> check_topology_settings(const Scenario& scenario);
 
 /// A file that is built into the program: "classroom.toml", "ten_participants.edges".
 struct BuiltInFile {

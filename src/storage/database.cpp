@@ -17,6 +17,7 @@
 
 #include "base/check.hpp"
 #include "base/hex.hpp"
+#include "base/result.hpp"
 #include "storage/blob_check.hpp"
 #include "storage/folder_state.hpp"
 #include "storage/rocksdb_options.hpp"
@@ -42,40 +43,40 @@ ByteView view(const rocksdb::Slice& slice) {
 /// Stops RocksDB from counting its steps on this thread. Nothing reads the counters.
 void disable_counters() { rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable); }
 
-OpenError damaged(const std::string& folder, const std::string& what) {
+Error damaged(const std::string& folder, const std::string& what) {
     return open_error(
-        OpenFault::damaged, folder,
+        ErrorKind::input, folder,
         "is damaged (" + what + "): " + (what.ends_with("is missing") ? "put it back, or " : "") +
             "move the folder away and let the node download the ledger again; wallet keys "
             "are in other files and are not affected");
 }
 
 /// Explains what a system error means for a store, and what to do.
-OpenError system_fault(int error, const std::string& folder) {
+Error system_fault(int error, const std::string& folder) {
     const std::string said = std::string{" ("} + std::strerror(error) + "): ";
     switch (error) {
         case EWOULDBLOCK:
             return open_error(
-                OpenFault::in_use, folder,
+                ErrorKind::environment, folder,
                 "is in use by another process: stop that process, or choose another folder");
         case ENOSPC:
         case EDQUOT:
-            return open_error(OpenFault::unreachable, folder,
+            return open_error(ErrorKind::environment, folder,
                               "cannot be written" + said +
                                   "free some disk space and start again; nothing is lost");
         case EMFILE:
         case ENFILE:
-            return open_error(OpenFault::unreachable, folder,
+            return open_error(ErrorKind::environment, folder,
                               "cannot be read" + said + "allow more open files (ulimit -n 1024)");
         default:
             return open_error(
-                OpenFault::unreachable, folder,
+                ErrorKind::environment, folder,
                 "cannot be used" + said + "check the disk and the folder's permissions");
     }
 }
 
 /// RocksDB's status is only a hint: it may report a file that cannot be opened as corruption.
-OpenError explain(const rocksdb::Status& status, const StoreFiles& files,
+Error explain(const rocksdb::Status& status, const StoreFiles& files,
                   const std::string& folder) {
     if (const int error = files.first_error()) return system_fault(error, folder);
     if (const auto damage = files.first_damage()) return damaged(folder, *damage);
@@ -85,10 +86,10 @@ OpenError explain(const rocksdb::Status& status, const StoreFiles& files,
 
 /// Reports the error to the operator and ends the program. The exit code says whether the error may
 /// pass without a change by the operator.
-[[noreturn]] void end_program(const DatabaseOptions& options, const OpenError& error) {
-    if (options.failed) options.failed(error.text);
-    std::fprintf(stderr, "bezant: error: %s\n", error.text.c_str());
-    std::_Exit(is_temporary(error.fault) ? environment_exit_code : input_exit_code);
+[[noreturn]] void end_program(const DatabaseOptions& options, const Error& error) {
+    if (options.failed) options.failed(error.what);
+    std::fprintf(stderr, "bezant: error: %s\n", error.what.c_str());
+    std::_Exit(error.kind == ErrorKind::environment ? environment_exit_code : input_exit_code);
 }
 
 }  // namespace
@@ -136,7 +137,7 @@ struct Database::Handle {
             std::exchange(families[static_cast<std::size_t>(family)], nullptr));
     }
 
-    [[nodiscard]] std::optional<OpenError> open() {
+    [[nodiscard]] std::optional<Error> open() {
         if (const int error = files->lock(options.access)) return system_fault(error, folder);
         const FolderState state = state_of_folder(folder);
         if (state.damage) return damaged(folder, *state.damage);
@@ -151,7 +152,7 @@ struct Database::Handle {
         files->end_recovery();
         if (status.ok()) return accept();
         if (status.IsNotSupported()) {
-            return open_error(OpenFault::newer_format, folder,
+            return open_error(ErrorKind::input, folder,
                               "was written by a later version of Bezant: update Bezant, or "
                               "choose another folder");
         }
@@ -199,13 +200,13 @@ struct Database::Handle {
         return rocksdb::Status::Corruption("a table cannot be opened");
     }
 
-    [[nodiscard]] OpenError fault(const rocksdb::Status& status) const {
+    [[nodiscard]] Error fault(const rocksdb::Status& status) const {
         return explain(status, *files, folder);
     }
 
 private:
     /// Checks what RocksDB does not check when it opens a store.
-    [[nodiscard]] std::optional<OpenError> accept() {
+    [[nodiscard]] std::optional<Error> accept() {
         if (const auto damage = blob_damage(*database, folder)) return damaged(folder, *damage);
         is_writable = options.access == Access::write;
         if (is_writable) mark_open(folder);
@@ -292,7 +293,7 @@ Database::~Database() = default;
 Database::Database(Database&&) noexcept = default;
 Database& Database::operator=(Database&&) noexcept = default;
 
-Result<Database, OpenError> Database::open(const std::string& folder, DatabaseOptions options) {
+Result<Database> Database::open(const std::string& folder, DatabaseOptions options) {
     if (options.access == Access::write) {
         if (auto fault = make_folder(folder)) return unexpected{std::move(*fault)};
     }
@@ -325,7 +326,7 @@ void Database::scan(Family family,
     if (!status.ok()) end_program(handle_->options, handle_->fault(status));
 }
 
-Result<void, OpenError> Database::read_all() const {
+Result<void> Database::read_all() const {
     rocksdb::Status status = handle_->database->VerifyChecksum();
     for (std::size_t i = 0; i < family_count; ++i) {
         if (!status.ok()) return unexpected{handle_->fault(status)};
@@ -352,14 +353,14 @@ void Database::scan_back(Family family, ByteView prefix, ByteView end,
     if (!status.ok()) end_program(handle_->options, handle_->fault(status));
 }
 
-Result<void, OpenError> Database::copy_to(const std::string& folder,
+Result<void> Database::copy_to(const std::string& folder,
                                           std::span<const Family> left_out) const {
     rocksdb::Checkpoint* made = nullptr;
     rocksdb::Status status = rocksdb::Checkpoint::Create(handle_->database.get(), &made);
     const std::unique_ptr<rocksdb::Checkpoint> checkpoint{made};
     if (status.ok()) status = checkpoint->CreateCheckpoint(folder);
     if (!status.ok()) {
-        return unexpected{open_error(OpenFault::unreachable, folder,
+        return unexpected{open_error(ErrorKind::environment, folder,
                                      "cannot be made (" + status.ToString() +
                                          "): check the disk and the folder's permissions")};
     }

@@ -12,7 +12,6 @@
 #include "base/bytes.hpp"
 #include "base/result.hpp"
 #include "chain/storage.hpp"
-#include "storage/open_error.hpp"
 
 namespace bezant::storage {
 
@@ -75,7 +74,7 @@ public:
     };
 
     /// Opens the database in this folder. With write access it is created if it does not exist.
-    [[nodiscard]] static Result<Database, OpenError> open(const std::string& folder,
+    [[nodiscard]] static Result<Database> open(const std::string& folder,
                                                           DatabaseOptions options = {});
     /// With write access, moves the latest writes from the log into tables.
     ~Database();
@@ -101,12 +100,12 @@ public:
 
     /// Reads every record of every family and the tables' indices. Returns an error for the first
     /// that cannot be read.
-    [[nodiscard]] Result<void, OpenError> read_all() const;
+    [[nodiscard]] Result<void> read_all() const;
 
     /// Copies the database, without the families in `left_out`, into a new folder, which must not
     /// exist. On the same file system the copy shares files by hard links, so it is cheap at first;
     /// later it keeps the space of files that this database no longer needs.
-    [[nodiscard]] Result<void, OpenError> copy_to(const std::string& folder,
+    [[nodiscard]] Result<void> copy_to(const std::string& folder,
                                                   std::span<const Family> left_out) const;
 
     /// Makes the changes of a batch. On success they survive a loss of power, if `synced` is set.

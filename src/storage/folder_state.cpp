@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/error.hpp"
 #include "storage/log_state.hpp"
 #include "storage/store_marks.hpp"
 
@@ -129,19 +130,19 @@ bool is_database(const std::string& folder) {
                files, [](const path& file) { return is_log(file) || file.extension() == ".sst"; });
 }
 
-std::optional<OpenError> make_folder(const std::string& folder) {
+std::optional<Error> make_folder(const std::string& folder) {
     std::error_code failure;
     std::filesystem::create_directories(folder, failure);
     if (!failure) (void)std::filesystem::is_empty(folder, failure);
     if (failure) {
-        return open_error(OpenFault::unreachable, folder,
+        return open_error(ErrorKind::environment, folder,
                           "cannot be created or read (" + failure.message() +
                               "): choose a folder that this user can write to");
     }
     // A store with only these files was never finished, so nothing can be lost.
     if (is_database(folder) || std::ranges::all_of(files_in(folder), is_of_beginning))
         return std::nullopt;
-    return open_error(OpenFault::not_a_store, folder,
+    return open_error(ErrorKind::input, folder,
                       "is a folder with other files in it: choose an empty or a new folder");
 }
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "storage/open_error.hpp"
+#include "base/error.hpp"
 
 namespace bezant::storage {
 
@@ -17,7 +17,7 @@ namespace bezant::storage {
 [[nodiscard]] bool is_database(const std::string& folder);
 
 /// Creates the folder of a store if it does not exist. Refuses a folder that contains other things.
-[[nodiscard]] std::optional<OpenError> make_folder(const std::string& folder);
+[[nodiscard]] std::optional<Error> make_folder(const std::string& folder);
 
 /// What is wrong with each log that is missing or has lost data, by its file's name. Such a log is
 /// harmless if tables contain its data, which only RocksDB knows (StoreFiles::begin_recovery).

@@ -2,6 +2,7 @@
 #include "storage/stored_ledger.hpp"
 
 #include "base/hex.hpp"
+#include "base/result.hpp"
 #include "chain/tip_coins.hpp"
 #include "ledger/parameters_codec.hpp"
 #include "storage/folder_state.hpp"
@@ -23,7 +24,7 @@ ByteView meta_parameters() { return as_bytes("parameters"); }
 ByteView meta_tip() { return as_bytes("tip"); }
 ByteView meta_addresses() { return as_bytes("addresses"); }
 
-Result<std::unique_ptr<StoredLedger>, OpenError> StoredLedger::open(const std::string& folder,
+Result<std::unique_ptr<StoredLedger>> StoredLedger::open(const std::string& folder,
                                                                     const Parameters& parameters,
                                                                     DatabaseOptions options) {
     auto database = Database::open(folder, std::move(options));
@@ -34,9 +35,9 @@ Result<std::unique_ptr<StoredLedger>, OpenError> StoredLedger::open(const std::s
     return ledger;
 }
 
-Result<std::unique_ptr<StoredLedger>, OpenError> StoredLedger::open_to_read(
+Result<std::unique_ptr<StoredLedger>> StoredLedger::open_to_read(
     const std::string& folder, DatabaseOptions options) {
-    const OpenError none = open_error(OpenFault::not_a_store, folder,
+    const Error none = open_error(ErrorKind::missing, folder,
                                       "does not exist: give the folder with a node's data");
     if (!is_database(folder)) return unexpected{none};
     options.access = Access::read;
@@ -50,23 +51,23 @@ Result<std::unique_ptr<StoredLedger>, OpenError> StoredLedger::open_to_read(
 
 bool StoredLedger::is_new() const { return !database_.get(Family::meta, meta_format()); }
 
-std::optional<OpenError> StoredLedger::format_fault() const {
+std::optional<Error> StoredLedger::format_fault() const {
     if (*database_.get(Family::meta, meta_format()) == format_bytes()) return std::nullopt;
-    return open_error(OpenFault::newer_format, database_.folder(),
+    return open_error(ErrorKind::input, database_.folder(),
                       "has a format that this version of Bezant does not know: update Bezant, "
                       "or choose another folder");
 }
 
-std::optional<OpenError> StoredLedger::network_fault(const Parameters& parameters) const {
+std::optional<Error> StoredLedger::network_fault(const Parameters& parameters) const {
     if (auto fault = format_fault()) return fault;
     if (database_.get(Family::meta, meta_parameters()) == encoded(parameters)) return std::nullopt;
-    return open_error(OpenFault::other_network, database_.folder(),
+    return open_error(ErrorKind::input, database_.folder(),
                       "is of another network than \"" + parameters.name + "\" with genesis block " +
                           to_hex_reversed(parameters.genesis_hash.view()) +
                           ": choose that network, or another folder");
 }
 
-std::optional<OpenError> StoredLedger::create(const Parameters& parameters) {
+std::optional<Error> StoredLedger::create(const Parameters& parameters) {
     const BlockHash& genesis = parameters.genesis_hash;
     Database::Batch batch{database_};
     batch.put(Family::blocks, genesis.view(), encoded(parameters.genesis));
@@ -77,7 +78,7 @@ std::optional<OpenError> StoredLedger::create(const Parameters& parameters) {
     batch.put(Family::meta, meta_parameters(), encoded(parameters));
     batch.put(Family::meta, meta_format(), format_bytes());
     if (database_.write(std::move(batch))) return std::nullopt;
-    return open_error(OpenFault::unreachable, database_.folder(),
+    return open_error(ErrorKind::environment, database_.folder(),
                       "cannot be written: check the free space on the disk");
 }
 

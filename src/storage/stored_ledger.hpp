@@ -18,12 +18,12 @@ class StoredLedger final : public StoredFacts {
 public:
     /// Opens the store in this folder, or creates one. An existing store must belong to this
     /// network and have a known format.
-    [[nodiscard]] static Result<std::unique_ptr<StoredLedger>, OpenError> open(
+    [[nodiscard]] static Result<std::unique_ptr<StoredLedger>> open(
         const std::string& folder, const Parameters& parameters, DatabaseOptions options = {});
 
     /// Opens the store in this folder for reading, whatever its network. Nothing in the folder is
     /// changed, so it may be read-only.
-    [[nodiscard]] static Result<std::unique_ptr<StoredLedger>, OpenError> open_to_read(
+    [[nodiscard]] static Result<std::unique_ptr<StoredLedger>> open_to_read(
         const std::string& folder, DatabaseOptions options = {});
 
     [[nodiscard]] std::optional<Coin> coin(const OutPoint& outpoint) const override;
@@ -51,9 +51,9 @@ private:
     explicit StoredLedger(Database database) : database_(std::move(database)) {}
 
     [[nodiscard]] bool is_new() const;
-    [[nodiscard]] std::optional<OpenError> format_fault() const;
-    [[nodiscard]] std::optional<OpenError> network_fault(const Parameters& parameters) const;
-    [[nodiscard]] std::optional<OpenError> create(const Parameters& parameters);
+    [[nodiscard]] std::optional<Error> format_fault() const;
+    [[nodiscard]] std::optional<Error> network_fault(const Parameters& parameters) const;
+    [[nodiscard]] std::optional<Error> create(const Parameters& parameters);
     template <class Record>
     [[nodiscard]] std::optional<Record> read(Family family, ByteView key,
                                              Record (*decode)(Decoder&)) const;

@@ -19,10 +19,10 @@ Database::Database(const std::string& path, int flags) : state_(std::make_shared
         note_failure(*state_);
 }
 
-Result<Database, std::string> Database::open(const std::string& path) {
+Result<Database> Database::open(const std::string& path) {
     Database database{path, SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE};
     database.run("PRAGMA locking_mode = EXCLUSIVE; BEGIN EXCLUSIVE; COMMIT;");
-    if (database.failed()) return unexpected(database.error());
+    if (database.failed()) return unexpected(environment_error(database.error()));
     return database;
 }
 

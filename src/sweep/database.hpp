@@ -22,7 +22,7 @@ class Database {
 public:
     /// Opens the file, or creates it, and locks it against all other processes. The error gives the
     /// reason without the file's name.
-    [[nodiscard]] static Result<Database, std::string> open(const std::string& path);
+    [[nodiscard]] static Result<Database> open(const std::string& path);
     /// Opens a file that exists, and may be write-protected. `error` says if that has failed.
     [[nodiscard]] static Database open_to_read(const std::string& path);
 

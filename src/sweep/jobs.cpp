@@ -11,7 +11,7 @@ RunResult run_job(Job job, const Plan& plan, const Preparation& prepare) {
     const auto run = prepare(plan, job.cell, plan.seed_of(job.number));
     if (run) return result_of(*run);
     RunResult result;
-    result.error = run.error().what;
+    result.error = run.error().message();
     return result;
 }
 

@@ -34,19 +34,19 @@ bool is_started_by_mpirun() {
     return false;
 }
 
-Result<std::unique_ptr<MessagePort>, std::string> open_message_port() {
+Result<std::unique_ptr<MessagePort>> open_message_port() {
     for (const std::filesystem::path& path : library_paths()) {
         std::error_code ignored;
         if (!std::filesystem::exists(path, ignored)) continue;
         // The symbols must be global, because parts of Open MPI that are loaded later need them.
         void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
         void* symbol = library == nullptr ? nullptr : dlsym(library, open_message_port_name);
-        if (symbol == nullptr) return unexpected(std::string{dlerror()});
+        if (symbol == nullptr) return unexpected(environment_error(dlerror()));
         auto port = std::unique_ptr<MessagePort>{reinterpret_cast<OpenMessagePort*>(symbol)()};
         if (port) return port;
-        return unexpected(std::string{"this MPI does not support calls from several threads"});
+        return unexpected(environment_error("this MPI does not support calls from several threads"));
     }
-    return unexpected(std::string{"this program was built without MPI"});
+    return unexpected(environment_error("this program was built without MPI"));
 }
 
 }  // namespace bezant::sweep

@@ -48,6 +48,6 @@ inline constexpr const char* open_message_port_name = "bezant_open_message_port"
 
 /// Opens the port to those processes. The library for MPI is loaded only here, because it would
 /// slow down each start of the program. An error if the program was built without MPI.
-[[nodiscard]] Result<std::unique_ptr<MessagePort>, std::string> open_message_port();
+[[nodiscard]] Result<std::unique_ptr<MessagePort>> open_message_port();
 
 }  // namespace bezant::sweep

@@ -15,7 +15,6 @@ namespace bezant::sweep {
 
 namespace {
 
-using sim::ScenarioError;
 
 /// One key of the plan: checks its values, and makes errors that name its location.
 class Item {
@@ -24,19 +23,18 @@ public:
 
     [[nodiscard]] const toml::node& node() const { return *item_.node; }
 
-    [[nodiscard]] std::unexpected<ScenarioError> error(std::string what, std::string advice) const {
-        return unexpected(ScenarioError{.where = sim::location_of(node(), source_),
+    [[nodiscard]] std::unexpected<Error> error(std::string what, std::string advice) const {
+        return unexpected(Error{.where = sim::location_of(node(), source_),
                                         .what = std::move(what),
-                                        .advice = std::move(advice),
-                                        .key = {}});
+                                        .advice = std::move(advice)});
     }
-    [[nodiscard]] std::unexpected<ScenarioError> bad_value(std::string advice) const {
+    [[nodiscard]] std::unexpected<Error> bad_value(std::string advice) const {
         return error(fmt::format("'{}' has a value that it cannot have", item_.key),
                      std::move(advice));
     }
 
     /// Checks that the scenario has this key and accepts this value.
-    [[nodiscard]] Result<void, ScenarioError> accepts(const std::string& written) const {
+    [[nodiscard]] Result<void> accepts(const std::string& written) const {
         if (item_.key == "seed") {
             return error("'seed' cannot be set in a plan: all cells have the same seeds",
                          "set their number with 'seeds', and the first one with 'first_seed'");
@@ -54,7 +52,7 @@ public:
     }
 
     /// How to compute values between two others; an error if the key's type has none.
-    [[nodiscard]] Result<Quantity, ScenarioError> quantity() const {
+    [[nodiscard]] Result<Quantity> quantity() const {
         if (auto known = exists(); !known) return unexpected(known.error());
         auto quantity = quantity_of(type());
         if (quantity) return *std::move(quantity);
@@ -66,7 +64,7 @@ public:
 
 private:
     /// Checks that the key exists. For an unknown key, setting any value gives the error.
-    [[nodiscard]] Result<void, ScenarioError> exists() const {
+    [[nodiscard]] Result<void> exists() const {
         if (!type().empty() && item_.key != "seed") return {};
         return accepts("0");
     }
@@ -81,26 +79,26 @@ std::string toml_of(const toml::node& node) {
     return text.str();
 }
 
-Result<KeyValue, ScenarioError> value_of(const Item& item, const toml::node& node) {
+Result<KeyValue> value_of(const Item& item, const toml::node& node) {
     const std::string written = toml_of(node);
     if (auto good = item.accepts(written); !good) return unexpected(good.error());
     const auto quantity = quantity_of(item.type());
     if (quantity) {
         const auto units = quantity->read(node);
-        if (!units) return item.bad_value(units.error());
+        if (!units) return item.bad_value(units.error().advice);
         return KeyValue{quantity->write(*units), quantity->store(*units)};
     }
     return KeyValue{written, node.value<std::string>().value_or(written)};
 }
 
-Result<KeyValue, ScenarioError> value_of(const Item& item, const Quantity& quantity,
+Result<KeyValue> value_of(const Item& item, const Quantity& quantity,
                                          std::int64_t units) {
     std::string written = quantity.write(units);
     if (auto good = item.accepts(written); !good) return unexpected(good.error());
     return KeyValue{std::move(written), quantity.store(units)};
 }
 
-Result<std::vector<KeyValue>, ScenarioError> values_of_list(const Item& item,
+Result<std::vector<KeyValue>> values_of_list(const Item& item,
                                                             const toml::array& list) {
     std::vector<KeyValue> values;
     for (const toml::node& node : list) {
@@ -121,7 +119,7 @@ struct Range {
     std::int64_t step = 0;
 };
 
-Result<Range, ScenarioError> range_of(const Item& item, const Quantity& quantity,
+Result<Range> range_of(const Item& item, const Quantity& quantity,
                                       const toml::table& table) {
     const std::string advice = "write { from = LOWEST, to = HIGHEST, step = STEP }";
     Range range;
@@ -130,7 +128,7 @@ Result<Range, ScenarioError> range_of(const Item& item, const Quantity& quantity
         const toml::node* node = table.get(name);
         if (node == nullptr) return item.error(fmt::format("the range has no '{}'", name), advice);
         const auto units = quantity.read(*node);
-        if (!units) return item.bad_value(units.error());
+        if (!units) return item.bad_value(units.error().advice);
         *field = *units;
     }
     if (table.size() != 3) return item.error("the range has an unknown key", advice);
@@ -143,7 +141,7 @@ Result<Range, ScenarioError> range_of(const Item& item, const Quantity& quantity
     return range;
 }
 
-Result<std::vector<KeyValue>, ScenarioError> values_of_range(const Item& item,
+Result<std::vector<KeyValue>> values_of_range(const Item& item,
                                                              const toml::table& table) {
     const auto quantity = item.quantity();
     if (!quantity) return unexpected(quantity.error());
@@ -181,7 +179,7 @@ std::vector<KeyNode> keys_below(const toml::table& table) {
     return keys;
 }
 
-Result<Axis, ScenarioError> axis_of(const KeyNode& node, std::string_view source) {
+Result<Axis> axis_of(const KeyNode& node, std::string_view source) {
     const Item item{node, source};
     const toml::array* list = item.node().as_array();
     const toml::table* range = item.node().as_table();
@@ -195,12 +193,12 @@ Result<Axis, ScenarioError> axis_of(const KeyNode& node, std::string_view source
     return Axis{node.key, *std::move(values)};
 }
 
-Result<KeyValue, ScenarioError> cell_value_of(const KeyNode& node, std::string_view source) {
+Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source) {
     const Item item{node, source};
     return value_of(item, item.node());
 }
 
-Result<Axis, ScenarioError> stratified_axis_of(const KeyNode& node, std::uint32_t samples,
+Result<Axis> stratified_axis_of(const KeyNode& node, std::uint32_t samples,
                                                std::uint64_t seed, std::string_view source) {
     const Item item{node, source};
     const auto quantity = item.quantity();
@@ -210,7 +208,7 @@ Result<Axis, ScenarioError> stratified_axis_of(const KeyNode& node, std::uint32_
         return item.error(fmt::format("'{}' is not a range", node.key), "write [LOWEST, HIGHEST]");
     const auto low = quantity->read((*ends)[0]);
     const auto high = quantity->read((*ends)[1]);
-    if (!low || !high) return item.bad_value(low ? high.error() : low.error());
+    if (!low || !high) return item.bad_value(low ? high.error().advice : low.error().advice);
     if (*low > *high)
         return item.error("the range is not ascending", "write the lower value first");
     Axis axis{node.key, {}};
@@ -223,7 +221,7 @@ Result<Axis, ScenarioError> stratified_axis_of(const KeyNode& node, std::uint32_
     return axis;
 }
 
-Result<Setting, ScenarioError> setting_of(const KeyNode& node, std::string_view source) {
+Result<Setting> setting_of(const KeyNode& node, std::string_view source) {
     const Item item{node, source};
     std::string written = toml_of(item.node());
     if (auto good = item.accepts(written); !good) return unexpected(good.error());

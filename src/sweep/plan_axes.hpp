@@ -30,22 +30,22 @@ struct Axis {
 };
 
 /// Reads the values of a key from a list or a range.
-[[nodiscard]] Result<Axis, sim::ScenarioError> axis_of(const KeyNode& node,
+[[nodiscard]] Result<Axis> axis_of(const KeyNode& node,
                                                        std::string_view source);
 
 /// Reads a single value of a key, as it is written in a cell.
-[[nodiscard]] Result<KeyValue, sim::ScenarioError> cell_value_of(const KeyNode& node,
+[[nodiscard]] Result<KeyValue> cell_value_of(const KeyNode& node,
                                                                  std::string_view source);
 
 /// Draws the values of a key in the points of a Latin hypercube. The node gives the lowest and the
 /// highest value.
-[[nodiscard]] Result<Axis, sim::ScenarioError> stratified_axis_of(const KeyNode& node,
+[[nodiscard]] Result<Axis> stratified_axis_of(const KeyNode& node,
                                                                   std::uint32_t samples,
                                                                   std::uint64_t seed,
                                                                   std::string_view source);
 
 /// Reads a single value of a key, for all runs.
-[[nodiscard]] Result<Setting, sim::ScenarioError> setting_of(const KeyNode& node,
+[[nodiscard]] Result<Setting> setting_of(const KeyNode& node,
                                                              std::string_view source);
 
 }  // namespace bezant::sweep

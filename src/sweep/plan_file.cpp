@@ -20,8 +20,7 @@ namespace bezant::sweep {
 
 namespace {
 
-using sim::ScenarioError;
-using Outcome = Result<void, ScenarioError>;
+using Outcome = Result<void>;
 
 constexpr std::uint64_t seeds_max = 1'000'000;
 constexpr std::uint64_t first_seed_max = std::uint64_t{1} << 62U;
@@ -91,7 +90,7 @@ private:
 
     Outcome text(std::string_view key, const toml::node& node) {
         auto value = sim::text().read(node);
-        if (!value) return bad_value(key, node, value.error());
+        if (!value) return bad_value(key, node, value.error().advice);
         (key == "name"       ? plan_.name
          : key == "scenario" ? plan_.scenario
                              : plan_.description) = *std::move(value);
@@ -264,17 +263,17 @@ private:
         }
     }
 
-    Result<std::uint64_t, ScenarioError> whole(std::string_view key, const toml::node& node,
+    Result<std::uint64_t> whole(std::string_view key, const toml::node& node,
                                                std::uint64_t low, std::uint64_t high) const {
         const auto value = sim::whole_number(low, high).read(node);
-        if (!value) return bad_value(key, node, value.error());
+        if (!value) return bad_value(key, node, value.error().advice);
         return *value;
     }
 
-    Result<std::string, ScenarioError> measure_of(std::string_view key,
+    Result<std::string> measure_of(std::string_view key,
                                                   const toml::node& node) const {
         auto name = sim::text().read(node);
-        if (!name) return bad_value(key, node, name.error());
+        if (!name) return bad_value(key, node, name.error().advice);
         const report::MeasureName known = report::look_up_measure(*name);
         if (known.can_be) return *std::move(name);
         return error(node, fmt::format("there is no measure '{}'", *name),
@@ -362,24 +361,23 @@ private:
         return values;
     }
 
-    [[nodiscard]] std::unexpected<ScenarioError> bad_value(std::string_view key,
+    [[nodiscard]] std::unexpected<Error> bad_value(std::string_view key,
                                                            const toml::node& node,
                                                            std::string advice) const {
         return error(node, fmt::format("'{}' has a value that it cannot have", key),
                      std::move(advice));
     }
-    [[nodiscard]] std::unexpected<ScenarioError> error(const toml::node& node, std::string what,
+    [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,
                                                        std::string advice) const {
-        return unexpected(ScenarioError{.where = sim::location_of(node, source_),
+        return unexpected(Error{.where = sim::location_of(node, source_),
                                         .what = std::move(what),
-                                        .advice = std::move(advice),
-                                        .key = {}});
+                                        .advice = std::move(advice)});
     }
 
-    [[nodiscard]] static std::unexpected<ScenarioError> change_error(std::string where,
+    [[nodiscard]] static std::unexpected<Error> change_error(std::string where,
                                                                      std::string what,
                                                                      std::string advice) {
-        return unexpected(ScenarioError{std::move(where), std::move(what), std::move(advice), {}});
+        return unexpected(Error{.where = std::move(where), .what = std::move(what), .advice = std::move(advice)});
     }
 
     Plan& plan_;
@@ -393,7 +391,7 @@ private:
 
 }  // namespace
 
-Result<Plan, ScenarioError> plan_from_toml(std::string_view text, std::string_view source,
+Result<Plan> plan_from_toml(std::string_view text, std::string_view source,
                                            const PlanChanges& changes) {
     const auto table = sim::table_from_toml(text, source);
     if (!table) return unexpected(table.error());

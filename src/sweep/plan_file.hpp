@@ -21,7 +21,7 @@ struct PlanChanges {
 /// Reads a plan (docs/sweeps.md). `source` is the name of the text in errors, such as a file's
 /// name. Each key of the scenario is checked on its own; whether the scenario of a cell can run is
 /// not checked.
-[[nodiscard]] Result<Plan, sim::ScenarioError> plan_from_toml(std::string_view text,
+[[nodiscard]] Result<Plan> plan_from_toml(std::string_view text,
                                                               std::string_view source,
                                                               const PlanChanges& changes = {});
 

@@ -18,7 +18,7 @@ constexpr std::int64_t largest = std::numeric_limits<std::int64_t>::max();
 /// is 1.
 template <class T, class Number, class Value>
 Quantity quantity(const sim::ValueKind<T>& kind, Number number, Value value, double units_each) {
-    return {[kind, number](const toml::node& node) -> Result<std::int64_t, std::string> {
+    return {[kind, number](const toml::node& node) -> Result<std::int64_t> {
                 const auto read = kind.read(node);
                 if (!read) return unexpected(read.error());
                 return number(*read);

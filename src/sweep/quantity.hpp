@@ -17,7 +17,7 @@ namespace bezant::sweep {
 /// possible.
 struct Quantity {
     /// Reads a value, in smallest units. The error says what to write instead.
-    std::function<Result<std::int64_t, std::string>(const toml::node&)> read;
+    std::function<Result<std::int64_t>(const toml::node&)> read;
     std::function<std::string(std::int64_t)> write;  ///< the value in TOML
     /// The value as it is stored in results.
     std::function<std::variant<std::int64_t, double, std::string>(std::int64_t)> store;

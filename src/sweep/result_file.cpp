@@ -83,42 +83,41 @@ std::vector<KnownMeasure> measures_in(Database& database) {
 ResultFile::ResultFile(Database database, const Plan& plan)
     : database_(std::move(database)), plan_(&plan), stored_measures_(stored_measures(plan)) {}
 
-Result<ResultFile, FileFailure> ResultFile::open(const std::string& path, const Plan& plan,
+Result<ResultFile> ResultFile::open(const std::string& path, const Plan& plan,
                                                  const SweepIdentity& identity) {
     const auto unusable = [&](const std::string& why) {
-        return unexpected(FileFailure{FileFault::unusable,
-                                      {fmt::format("cannot use {}: {}", path, why),
+        return unexpected(environment_error(fmt::format("cannot use {}: {}", path, why),
                                        "if another sweep uses this folder, wait for its end; "
-                                       "otherwise choose another folder with --out"}});
+                                       "otherwise choose another folder with --out"));
     };
     auto opened = Database::open(path);
-    if (!opened) return unusable(opened.error());
+    if (!opened) return unusable(opened.error().what);
     ResultFile file{*std::move(opened), plan};
     auto count = file.database_.prepare("SELECT count(*) FROM sqlite_schema");
     const bool is_new = count.step() && count.integer(0) == 0;
     count.run();
     file.version_ = identity.version;
-    const auto fits = is_new ? Result<void, Problem>{} : file.check(path, identity);
+    const auto fits = is_new ? Result<void>{} : file.check(path, identity);
     if (!file.error().empty()) return unusable(file.error());
-    if (!fits) return unexpected(FileFailure{FileFault::another_plan, fits.error()});
+    if (!fits) return unexpected(fits.error());
     file.prepare_to_write(identity, is_new);
     if (!file.error().empty()) return unusable(file.error());
     return file;
 }
 
 /// Checks that the file holds the results of this sweep, and takes its version.
-Result<void, Problem> ResultFile::check(const std::string& path, const SweepIdentity& identity) {
+Result<void> ResultFile::check(const std::string& path, const SweepIdentity& identity) {
     const auto stored = read_stored_sweep(database_, path);
     if (!stored) return unexpected(stored.error());
     version_ = stored->version;
     const auto reasons = mismatches(*stored, *plan_, identity);
     if (reasons.empty()) return {};
-    return unexpected(Problem{
+    return unexpected(input_error(
         fmt::format("{} holds the results of another sweep:\n  {}", path,
                     fmt::join(reasons, "\n  ")),
         fmt::format(
             "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
-            std::filesystem::path{path}.parent_path().string())});
+            std::filesystem::path{path}.parent_path().string())));
 }
 
 void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {

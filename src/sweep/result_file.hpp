@@ -17,17 +17,6 @@
 
 namespace bezant::sweep {
 
-enum class FileFault : std::uint8_t {
-    unusable,      ///< the file cannot be read or written, or is in use
-    another_plan,  ///< the file has the results of another sweep
-};
-
-/// Why a result file cannot be opened.
-struct FileFailure {
-    FileFault fault{};
-    Failure failure;
-};
-
 /// Returns the measures that the runs of a result file have, by name.
 [[nodiscard]] std::vector<KnownMeasure> measures_in(Database& database);
 
@@ -37,7 +26,7 @@ class ResultFile {
 public:
     /// Creates the file, or opens it to continue the same sweep. A file that is refused is not
     /// changed. The plan must outlive this object.
-    [[nodiscard]] static Result<ResultFile, FileFailure> open(const std::string& path,
+    [[nodiscard]] static Result<ResultFile> open(const std::string& path,
                                                               const Plan& plan,
                                                               const SweepIdentity& identity);
 
@@ -67,7 +56,7 @@ public:
 private:
     ResultFile(Database database, const Plan& plan);
 
-    [[nodiscard]] Result<void, Problem> check(const std::string& path,
+    [[nodiscard]] Result<void> check(const std::string& path,
                                               const SweepIdentity& identity);
     void prepare_to_write(const SweepIdentity& identity, bool is_new);
     void create(const SweepIdentity& identity);

@@ -21,7 +21,7 @@ std::string field_of(const Statement& row, int column) {
 }
 
 /// Writes the rows of a query to a CSV file, below a line with the names of the columns.
-Result<void, std::string> write_csv(ResultFile& file, const std::string& path,
+Result<void> write_csv(ResultFile& file, const std::string& path,
                                     const std::vector<std::string>& columns,
                                     const std::string& query) {
     std::ofstream out{path, std::ios::binary | std::ios::trunc};
@@ -33,8 +33,8 @@ Result<void, std::string> write_csv(ResultFile& file, const std::string& path,
         out << csv_line(fields);
     }
     out.close();
-    if (!file.error().empty()) return unexpected(file.error());
-    if (!out) return unexpected(fmt::format("cannot write {}", path));
+    if (!file.error().empty()) return unexpected(environment_error(file.error()));
+    if (!out) return unexpected(environment_error(fmt::format("cannot write {}", path)));
     return {};
 }
 
@@ -82,7 +82,7 @@ std::vector<std::vector<Estimate>> estimates_in(Database& database, const Plan& 
 }
 
 /// Writes a table of estimates with the keys of their cells. `columns` come after the keys.
-Result<void, std::string> write_estimates(ResultFile& file, const Plan& plan,
+Result<void> write_estimates(ResultFile& file, const Plan& plan,
                                           const std::string& path, std::string_view table,
                                           const std::vector<std::string>& columns) {
     std::vector<std::string> head{"cell"};
@@ -115,7 +115,7 @@ Results results_of(Database& database, const Plan& plan,
     return results;
 }
 
-Result<void, std::string> write_tables(ResultFile& file, const Plan& plan,
+Result<void> write_tables(ResultFile& file, const Plan& plan,
                                        const std::string& folder) {
     std::vector<std::string> of_runs{"cell", "number", "seed"};
     of_runs.insert(of_runs.end(), plan.keys.begin(), plan.keys.end());

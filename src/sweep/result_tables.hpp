@@ -34,7 +34,7 @@ struct Results {
 
 /// Writes runs.csv, cells.csv and differences.csv (docs/sweeps.md) into this folder. An error names
 /// the file.
-[[nodiscard]] Result<void, std::string> write_tables(ResultFile& file, const Plan& plan,
+[[nodiscard]] Result<void> write_tables(ResultFile& file, const Plan& plan,
                                                      const std::string& folder);
 
 }  // namespace bezant::sweep

@@ -7,7 +7,6 @@
 #include <string>
 #include <vector>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
 #include "report/measures.hpp"
@@ -29,13 +28,10 @@ struct PreparedRun {
     std::vector<sim::IdleKey> idle{};  ///< keys that the user set and that change nothing
 };
 
-/// What `Problem` is called by callers outside this layer.
-using Failure = Problem;
-
 /// Reads the plan's scenario, applies the settings of a cell, and builds its network. Several
 /// threads call it concurrently. The caller of the sweep provides it, because this layer does not
 /// read files.
-using Preparation = std::function<Result<PreparedRun, Problem>(const Plan& plan, std::uint32_t cell,
+using Preparation = std::function<Result<PreparedRun>(const Plan& plan, std::uint32_t cell,
                                                                std::int64_t seed)>;
 
 /// The result of a run. It has either an error or a digest.

@@ -62,16 +62,16 @@ private:
     std::size_t workers_ = 0;  ///< workers that do not know yet that there are no more runs
 };
 
-std::optional<Problem> fault_of(int rank, const Hello& hello, const Hash256& plan_hash) {
+std::optional<Error> fault_of(int rank, const Hello& hello, const Hash256& plan_hash) {
     if (!hello.fault.empty())
-        return Problem{fmt::format("process {}: {}", rank, hello.fault),
-                       "the plan and all its files must exist on every machine"};
+        return environment_error(fmt::format("process {}: {}", rank, hello.fault),
+                       "the plan and all its files must exist on every machine");
     if (hello.plan_hash != plan_hash) {
-        return Problem{
+        return environment_error(
             fmt::format(
                 "process {} has read another plan or other files, or is another version of Bezant",
                 rank),
-            "they must be the same on every machine"};
+            "they must be the same on every machine");
     }
     return std::nullopt;
 }
@@ -115,8 +115,8 @@ private:
 
 }  // namespace
 
-Result<void, Problem> serve(MessagePort& port, Coordinator& coordinator, const Hash256& plan_hash) {
-    std::optional<Problem> fault;
+Result<void> serve(MessagePort& port, Coordinator& coordinator, const Hash256& plan_hash) {
+    std::optional<Error> fault;
     const auto on_hello = [&](int rank, const Hello& hello) {
         if (!fault) fault = fault_of(rank, hello, plan_hash);
         if (fault) coordinator.end();

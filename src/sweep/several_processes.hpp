@@ -13,7 +13,7 @@ namespace bezant::sweep {
 /// In the first process: gives runs to the other processes and passes their results to the
 /// coordinator, until there are no more runs. Threads of this process can work at the same time. If
 /// a process cannot take part, all end, and the error says which process it was and why.
-[[nodiscard]] Result<void, Problem> serve(MessagePort& port, Coordinator& coordinator,
+[[nodiscard]] Result<void> serve(MessagePort& port, Coordinator& coordinator,
                                           const Hash256& plan_hash);
 
 /// In the first process, if it cannot start the sweep: ends the others.

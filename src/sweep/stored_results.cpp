@@ -14,14 +14,13 @@ namespace {
 /// Far more than a run has. Results take memory for each measure of each cell.
 constexpr std::size_t stored_measures_max = 1'000;
 
-unexpected<SweepFailure> unreadable(const std::string& path, const Database& database) {
+unexpected<Error> unreadable(const std::string& path, const Database& database) {
     const std::string what = fmt::format("cannot read {}: {}", path, database.error());
     if (database.is_locked()) {
-        return unexpected(SweepFailure{
-            SweepFault::environment, {what, "a sweep is using it: wait for its end, or stop it"}});
+        return unexpected(environment_error(what, "a sweep is using it: wait for its end, or stop it"));
     }
     return unexpected(
-        SweepFailure{SweepFault::input, {what, "name the folder of a sweep's results"}});
+        input_error(what, "name the folder of a sweep's results"));
 }
 
 /// The measures of a finished sweep in the order of its plan, which the view `results` keeps.
@@ -63,7 +62,7 @@ void complete_tables(Database& database, const StoredSweep& stored,
     database.run("COMMIT");
 }
 
-Result<StoredResults, Problem> results_in(Database& database, const std::string& path) {
+Result<StoredResults> results_in(Database& database, const std::string& path) {
     auto stored = read_stored_sweep(database, path);
     if (!stored) return unexpected(stored.error());
     stored->plan.baselines = stored_baselines(database, *stored);
@@ -72,8 +71,8 @@ Result<StoredResults, Problem> results_in(Database& database, const std::string&
     if (measures.empty()) measures = measures_in(database);
     if (measures.size() > stored_measures_max) {
         return unexpected(
-            Problem{fmt::format("{} has more than {} measures", path, stored_measures_max),
-                    "name a file that 'bezant sweep' has written"});
+            input_error(fmt::format("{} has more than {} measures", path, stored_measures_max),
+                    "name a file that 'bezant sweep' has written"));
     }
     complete_tables(database, *stored, measures);
     return StoredResults{
@@ -87,20 +86,18 @@ Result<StoredResults, Problem> results_in(Database& database, const std::string&
 
 }  // namespace
 
-Result<StoredResults, SweepFailure> read_results(const std::string& location) {
+Result<StoredResults> read_results(const std::string& location) {
     std::error_code ignored;
     const bool is_folder = std::filesystem::is_directory(location, ignored);
     const std::string path =
         is_folder ? (std::filesystem::path{location} / "results.sqlite").string() : location;
     if (!std::filesystem::is_regular_file(path, ignored)) {
-        return unexpected(SweepFailure{
-            SweepFault::input,
-            {fmt::format("there is no file {}", path), "name the folder of a sweep's results"}});
+        return unexpected(input_error(fmt::format("there is no file {}", path), "name the folder of a sweep's results"));
     }
     Database database = Database::open_to_read(path);
     auto results = results_in(database, path);
     if (database.failed()) return unreadable(path, database);
-    if (!results) return unexpected(SweepFailure{SweepFault::input, results.error()});
+    if (!results) return unexpected(results.error());
     return *std::move(results);
 }
 

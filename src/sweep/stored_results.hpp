@@ -20,6 +20,6 @@ struct StoredResults {
 /// nothing, needs neither plan nor scenario, and does not change what is stored. A finished sweep
 /// has the means, intervals and differences of its file. An unfinished one has the means and
 /// intervals of the runs that it has, and no differences.
-[[nodiscard]] Result<StoredResults, SweepFailure> read_results(const std::string& location);
+[[nodiscard]] Result<StoredResults> read_results(const std::string& location);
 
 }  // namespace bezant::sweep

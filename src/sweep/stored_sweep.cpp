@@ -90,24 +90,24 @@ PlanFacts read_facts(Database& database) {
 }
 
 /// Reads everything but the table `sweep`. The error says what is damaged.
-Result<void, std::string> read_plan_tables(Database& database, StoredSweep& stored) {
+Result<void> read_plan_tables(Database& database, StoredSweep& stored) {
     for (const char* table : first_tables) {
         if (!has_table(database, table))
-            return unexpected(fmt::format("the table '{}' is missing", table));
+            return unexpected(input_error(fmt::format("the table '{}' is missing", table)));
     }
     Plan& plan = stored.plan;
     if (!read_cells(database, plan))
-        return unexpected(fmt::format("its cells are not 1 to {}, numbered from 0", cells_max));
+        return unexpected(input_error(fmt::format("its cells are not 1 to {}, numbered from 0", cells_max)));
     for (const char* table : tables_of_cells) {
         if (names_unknown_cell(database, table, "cell", plan))
-            return unexpected(fmt::format("the table '{}' names an unknown cell", table));
+            return unexpected(input_error(fmt::format("the table '{}' names an unknown cell", table)));
     }
     if (names_unknown_cell(database, "differences", "baseline", plan))
-        return unexpected("the table 'differences' names an unknown baseline");
+        return unexpected(input_error("the table 'differences' names an unknown baseline"));
     read_seeds(database, plan);
     stored.facts = read_facts(database);
     plan.description = stored.fact("description");
-    if (database.failed()) return unexpected(database.error());
+    if (database.failed()) return unexpected(input_error(database.error()));
     return {};
 }
 
@@ -125,22 +125,22 @@ bool has_table(Database& database, std::string_view name) {
         .step();
 }
 
-Result<StoredSweep, Problem> read_stored_sweep(Database& database, const std::string& path) {
+Result<StoredSweep> read_stored_sweep(Database& database, const std::string& path) {
     const auto damaged = [&](const std::string& why) {
         return unexpected(
-            Problem{fmt::format("{} is damaged: {}", path, why),
-                    "restore it from a copy, or run the sweep again in another folder"});
+            input_error(fmt::format("{} is damaged: {}", path, why),
+                    "restore it from a copy, or run the sweep again in another folder"));
     };
     if (!has_table(database, "sweep")) {
-        return unexpected(Problem{fmt::format("{} does not hold the results of a sweep", path),
-                                  "name another folder"});
+        return unexpected(input_error(fmt::format("{} does not hold the results of a sweep", path),
+                                  "name another folder"));
     }
     auto format = database.prepare("SELECT format FROM sweep");
     if (format.step() && format.integer(0) > result_format) {
         return unexpected(
-            Problem{fmt::format("{} has format {}, which this version of Bezant cannot read", path,
+            input_error(fmt::format("{} has format {}, which this version of Bezant cannot read", path,
                                 format.integer(0)),
-                    "update Bezant"});
+                    "update Bezant"));
     }
     auto row = database.prepare("SELECT name, scenario, version, plan_hash, finished FROM sweep");
     const auto hash = row.step() ? fixed_from_hex<Hash256>(row.text(3)) : std::nullopt;
@@ -151,7 +151,7 @@ Result<StoredSweep, Problem> read_stored_sweep(Database& database, const std::st
     stored.version = row.text(2);
     stored.plan_hash = *hash;
     stored.is_finished = row.integer(4) != 0;
-    if (const auto read = read_plan_tables(database, stored); !read) return damaged(read.error());
+    if (const auto read = read_plan_tables(database, stored); !read) return damaged(read.error().what);
     return stored;
 }
 

@@ -5,7 +5,6 @@
 #include <map>
 #include <string>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
 #include "sweep/database.hpp"
@@ -39,7 +38,7 @@ struct StoredSweep {
 
 /// Reads what the file at `path` says about its sweep, and checks that all its rows belong to one
 /// of its cells. If the database itself fails, its `error` has the reason.
-[[nodiscard]] Result<StoredSweep, Problem> read_stored_sweep(Database& database,
+[[nodiscard]] Result<StoredSweep> read_stored_sweep(Database& database,
                                                              const std::string& path);
 
 }  // namespace bezant::sweep

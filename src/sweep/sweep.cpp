@@ -14,7 +14,7 @@ namespace bezant::sweep {
 
 namespace {
 
-using SweepOutcome = Result<SweepResult, SweepFailure>;
+using SweepOutcome = Result<SweepResult>;
 
 std::string text_of(const Plan& plan, std::uint32_t cell) {
     std::string text = fmt::format("cell {}", cell);
@@ -39,11 +39,11 @@ void warn_of_idle_keys(const Task& task, const std::vector<IdleKeys>& idle) {
 
 /// Checks that the first run of each cell can be prepared. Returns for each cell a hash of the
 /// texts that it is read from.
-Result<std::vector<Hash256>, Problem> check_cells(const Task& task) {
+Result<std::vector<Hash256>> check_cells(const Task& task) {
     const Plan& plan = task.plan;
     std::vector<IdleKeys> idle(plan.cells.size());
     const auto prepared = parallel_map(
-        plan.cells.size(), task.threads, [&](std::size_t i) -> Result<Hash256, Problem> {
+        plan.cells.size(), task.threads, [&](std::size_t i) -> Result<Hash256> {
             const auto run = task.prepare(plan, static_cast<std::uint32_t>(i), plan.first_seed);
             if (!run) return unexpected(run.error());
             idle[i] = run->idle;
@@ -52,8 +52,8 @@ Result<std::vector<Hash256>, Problem> check_cells(const Task& task) {
     std::vector<Hash256> sources;
     for (std::uint32_t cell = 0; cell < prepared.size(); ++cell) {
         if (!prepared[cell]) {
-            const auto& [what, advice] = prepared[cell].error();
-            return unexpected(Problem{fmt::format("{}: {}", text_of(plan, cell), what), advice});
+            const Error& error = prepared[cell].error();
+            return unexpected(input_error(fmt::format("{}: {}", text_of(plan, cell), error.message()), error.advice));
         }
         sources.push_back(*prepared[cell]);
     }
@@ -71,7 +71,7 @@ Hash256 common_hash(const SweepIdentity& identity) {
 
 /// Does the runs on the threads of this process, while it also serves the other processes, if there
 /// are any.
-Result<void, Problem> work(const Task& task, const SweepIdentity& identity,
+Result<void> work(const Task& task, const SweepIdentity& identity,
                            Coordinator& coordinator, MessagePort* port) {
     if (port == nullptr) {
         run_jobs(coordinator, task.plan, task.prepare, task.threads);
@@ -81,23 +81,15 @@ Result<void, Problem> work(const Task& task, const SweepIdentity& identity,
     return serve(*port, coordinator, common_hash(identity));
 }
 
-SweepFailure environment_failure(std::string what, std::string advice) {
-    return {SweepFault::environment, {std::move(what), std::move(advice)}};
-}
-
-Result<ResultFile, SweepFailure> open_file(const Task& task, const SweepIdentity& identity) {
+Result<ResultFile> open_file(const Task& task, const SweepIdentity& identity) {
     std::error_code error;
     std::filesystem::create_directories(task.folder, error);
     if (error) {
-        return unexpected(environment_failure(
+        return unexpected(environment_error(
             fmt::format("cannot make the folder {}: {}", task.folder, error.message()),
             "choose another folder with --out"));
     }
-    auto file = ResultFile::open(task.folder + "/results.sqlite", task.plan, identity);
-    if (file) return *std::move(file);
-    const bool is_input = file.error().fault == FileFault::another_plan;
-    return unexpected(
-        SweepFailure{is_input ? SweepFault::input : SweepFault::environment, file.error().failure});
+    return ResultFile::open(task.folder + "/results.sqlite", task.plan, identity);
 }
 
 SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file) {
@@ -106,10 +98,10 @@ SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file
     if (file.error().empty())
         result.results = results_of(file.database(), task.plan, file.measures());
     const auto written = write_tables(file, task.plan, task.folder);
-    const std::string error = written ? file.error() : written.error();
+    const std::string error = written ? file.error() : written.error().what;
     if (!error.empty()) {
         return unexpected(
-            environment_failure(fmt::format("cannot write results to {}: {}", task.folder, error),
+            environment_error(fmt::format("cannot write results to {}: {}", task.folder, error),
                                 "finished runs are kept: run the same command again to continue"));
     }
     return result;
@@ -118,12 +110,12 @@ SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file
 }  // namespace
 
 SweepOutcome carry_out(const Task& task, MessagePort* port) {
-    const auto give_up = [&](SweepFailure failure) -> SweepOutcome {
+    const auto give_up = [&](Error failure) -> SweepOutcome {
         if (port != nullptr) dismiss_helpers(*port);
         return unexpected(std::move(failure));
     };
     const auto sources = check_cells(task);
-    if (!sources) return give_up({SweepFault::input, sources.error()});
+    if (!sources) return give_up(sources.error());
     const SweepIdentity identity = identity_of(task.plan, *sources, task.version, task.source);
     auto file = open_file(task, identity);
     if (!file) return give_up(file.error());
@@ -133,10 +125,10 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
     }
     Coordinator coordinator{task.plan, *sources, *file, task.report};
     if (const auto done = work(task, identity, coordinator, port); !done)
-        return unexpected(SweepFailure{SweepFault::environment, done.error()});
+        return unexpected(done.error());
     if (coordinator.has_seen_changes()) {
         return unexpected(
-            environment_failure("the scenario or its network was changed during the sweep",
+            environment_error("the scenario or its network was changed during the sweep",
                                 "restore the files to continue with the same command, or choose "
                                 "another folder with --out for the new ones"));
     }
@@ -145,7 +137,7 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
 
 void help_first_process(const Task& task, MessagePort& port) {
     const auto sources = check_cells(task);
-    if (!sources) return decline_to_help(port, sources.error().what);
+    if (!sources) return decline_to_help(port, sources.error().message());
     Hello hello;
     hello.plan_hash = common_hash(identity_of(task.plan, *sources, task.version, task.source));
     hello.workers = task.threads;

@@ -30,17 +30,6 @@ struct Task {
     SweepSource source{};  ///< is stored with the results
 };
 
-enum class SweepFault : std::uint8_t {
-    input,        ///< a cell cannot be run, or the folder has the results of another sweep
-    environment,  ///< something outside of the program failed, such as the disk
-};
-
-/// Why a sweep failed.
-struct SweepFailure {
-    SweepFault fault{};
-    Problem failure;
-};
-
 /// The result of a sweep.
 struct SweepResult {
     Hash256 plan_hash;
@@ -52,7 +41,7 @@ struct SweepResult {
 /// Does all runs that are missing in the result file, and writes the result files. It uses the
 /// threads of this process and, if `port` is not null, those of the other processes. This process
 /// must be the first. To a finished sweep of another version it adds no runs.
-[[nodiscard]] Result<SweepResult, SweepFailure> carry_out(const Task& task, MessagePort* port);
+[[nodiscard]] Result<SweepResult> carry_out(const Task& task, MessagePort* port);
 
 /// In the other processes: does runs for the first process until there are no more. The folder and
 /// the report of the task are not used.

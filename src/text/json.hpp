@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "base/amount.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "base/time.hpp"
 
@@ -60,7 +59,7 @@ private:
 };
 
 /// Reads a JSON text that is nested at most this deeply. The advice of an error is its reason.
-[[nodiscard]] Result<json::value, Problem> json_from_text(std::string_view text,
+[[nodiscard]] Result<json::value> json_from_text(std::string_view text,
                                                           std::size_t depth_max = 32);
 /// Reads a JSON text. Returns null if it is malformed.
 [[nodiscard]] json::value json_or_null(std::string_view text);

@@ -45,7 +45,7 @@ json::object in_json(const AlteredChain& chain, const std::vector<BlockIndex>& n
 
 }  // namespace
 
-Result<AlterationRequest, Problem> alteration_from_json(std::string_view text) {
+Result<AlterationRequest> alteration_from_json(std::string_view text) {
     const auto value = json_from_text(text);
     if (!value) return unexpected(value.error());
     JsonReader reader{*value, "the alteration"};
@@ -60,9 +60,9 @@ Result<AlterationRequest, Problem> alteration_from_json(std::string_view text) {
     return request;
 }
 
-Result<std::string, Problem> alter_in(const SimulatedRun& run, const AlterationRequest& request) {
+Result<std::string> alter_in(const SimulatedRun& run, const AlterationRequest& request) {
     const auto refused = [](std::string_view what, std::string_view advice) {
-        return unexpected(Problem{std::string{what}, std::string{advice}});
+        return unexpected(input_error(std::string{what}, std::string{advice}));
     };
     const Archive& archive = run.world().archive();
     const auto& blocks = run.recorder().blocks();

@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "view/alteration.hpp"
 #include "view/simulated_run.hpp"
@@ -21,10 +20,10 @@ struct AlterationRequest {
     Amount amount;
     Effort effort = Effort::payment;
 };
-[[nodiscard]] Result<AlterationRequest, Problem> alteration_from_json(std::string_view text);
+[[nodiscard]] Result<AlterationRequest> alteration_from_json(std::string_view text);
 
 /// Alters a block of a finished run, and returns the page's `Altered`.
-[[nodiscard]] Result<std::string, Problem> alter_in(const SimulatedRun& run,
+[[nodiscard]] Result<std::string> alter_in(const SimulatedRun& run,
                                                     const AlterationRequest& request);
 
 }  // namespace bezant::view

@@ -54,7 +54,7 @@ void read_fault(JsonReader& reader, sim::FaultKind kind, Duration at, Choice& ch
     choice.faults.push_back(std::move(fault));
 }
 
-Result<void, Problem> read_action(const boost::json::value& value, Choice& choice) {
+Result<void> read_action(const boost::json::value& value, Choice& choice) {
     JsonReader reader{value, "an action"};
     const std::string kind = reader.text("kind");
     const Duration at{std::llround(reader.seconds("at") * 1e6)};
@@ -85,7 +85,7 @@ Result<void, Problem> read_action(const boost::json::value& value, Choice& choic
 
 }  // namespace
 
-Result<Choice, Problem> choice_from_json(std::string_view text) {
+Result<Choice> choice_from_json(std::string_view text) {
     const auto value = json_from_text(text);
     if (!value) return unexpected(value.error());
     JsonReader reader{*value, "the choice"};

@@ -5,7 +5,6 @@
 #include <string_view>
 #include <vector>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "sim/scenario.hpp"
 
@@ -20,6 +19,6 @@ struct Choice {
 };
 
 /// Reads a choice. The problem names the member that is wrong.
-[[nodiscard]] Result<Choice, Problem> choice_from_json(std::string_view text);
+[[nodiscard]] Result<Choice> choice_from_json(std::string_view text);
 
 }  // namespace bezant::view

@@ -12,7 +12,7 @@ namespace bezant::view {
 JsonReader::JsonReader(const json::value& value, std::string name)
     : object_(value.if_object()), name_(std::move(name)) {
     if (object_ == nullptr)
-        outcome_ = unexpected(Problem{fmt::format("{} is not a JSON object", name_), {}});
+        outcome_ = unexpected(input_error(fmt::format("{} is not a JSON object", name_)));
 }
 
 const json::value* JsonReader::find(std::string_view member) const {
@@ -22,7 +22,7 @@ const json::value* JsonReader::find(std::string_view member) const {
 void JsonReader::fail(std::string_view member, std::string_view expected) {
     if (outcome_)
         outcome_ = unexpected(
-            Problem{fmt::format("{} has no valid '{}'", name_, member), std::string{expected}});
+            input_error(fmt::format("{} has no valid '{}'", name_, member), std::string{expected}));
 }
 
 std::string JsonReader::text(std::string_view member) {

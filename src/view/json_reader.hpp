@@ -5,7 +5,6 @@
 #include <string>
 #include <string_view>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "text/json.hpp"
 
@@ -29,14 +28,14 @@ public:
     [[nodiscard]] const boost::json::array& list(std::string_view member);
 
     void fail(std::string_view member, std::string_view expected);
-    [[nodiscard]] const Result<void, Problem>& outcome() const { return outcome_; }
+    [[nodiscard]] const Result<void>& outcome() const { return outcome_; }
 
 private:
     [[nodiscard]] const boost::json::value* find(std::string_view member) const;
 
     const boost::json::object* object_;
     std::string name_;
-    Result<void, Problem> outcome_;
+    Result<void> outcome_;
 };
 
 }  // namespace bezant::view

@@ -16,11 +16,11 @@ RunLimits RunLimits::admitting(const sim::Graph& graph) {
             .links_max = std::max(usual.links_max, graph.edges().size())};
 }
 
-Result<void, Problem> RunLimits::check(std::size_t participants, std::size_t links) const {
+Result<void> RunLimits::check(std::size_t participants, std::size_t links) const {
     const auto too_many = [](std::size_t count, std::size_t most, std::string_view what) {
-        return unexpected(Problem{fmt::format("this run has {} {}, and the page allows {}",
+        return unexpected(input_error(fmt::format("this run has {} {}, and the page allows {}",
                                               report::grouped(count), what, report::grouped(most)),
-                                  "choose fewer, or choose this network on the command line"});
+                                  "choose fewer, or choose this network on the command line"));
     };
     if (participants > participants_max)
         return too_many(participants, participants_max, "participants");

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "sim/topology/graph.hpp"
 
@@ -18,7 +17,7 @@ struct RunLimits {
     [[nodiscard]] static RunLimits admitting(const sim::Graph& graph);
 
     /// Refuses a network that is too large.
-    [[nodiscard]] Result<void, Problem> check(std::size_t participants, std::size_t links) const;
+    [[nodiscard]] Result<void> check(std::size_t participants, std::size_t links) const;
 };
 
 }  // namespace bezant::view

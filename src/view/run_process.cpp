@@ -43,8 +43,8 @@ constexpr std::chrono::milliseconds turn_interval{5};
 }
 
 Reply reply_without_process() {
-    return failure_reply(503, {fmt::format("the run cannot start: {}", std::strerror(errno)),
-                               "end other programs, and try again"});
+    return failure_reply(503, environment_error(fmt::format("the run cannot start: {}", std::strerror(errno)),
+                               "end other programs, and try again"));
 }
 
 }  // namespace
@@ -67,7 +67,7 @@ RunProcess::RunProcess(const RunOrder& order) : memory_bytes_max_(order.memory_b
 
 asio::awaitable<Reply> RunProcess::ask(std::string_view target, std::string_view body) {
     if (requests_ - replies_ >= waiting_requests_max) {
-        const Problem busy{"this run is busy with other requests", "try again later"};
+        const Error busy = environment_error("this run is busy with other requests", "try again later");
         co_return failure_reply(503, busy);
     }
     const std::size_t turn = requests_++;
@@ -113,7 +113,7 @@ asio::awaitable<std::optional<Reply>> RunProcess::exchange(std::string_view targ
 void RunProcess::cancel() {
     if (last_word_) return;
     (void)end_process();
-    last_word_ = failure_reply(410, {"this run was cancelled", "reload the page"});
+    last_word_ = failure_reply(410, input_error("this run was cancelled", "reload the page"));
 }
 
 int RunProcess::end_process() const {
@@ -128,12 +128,12 @@ int RunProcess::end_process() const {
 Reply RunProcess::reply_after_loss(int status) const {
     if (WIFEXITED(status) && WEXITSTATUS(status) == worker_out_of_memory) {
         return failure_reply(
-            400, {fmt::format("this run needs more than the {} MB of memory that the page allows",
+            400, input_error(fmt::format("this run needs more than the {} MB of memory that the page allows",
                               report::grouped(memory_bytes_max_ / 1'000'000)),
-                  "choose a smaller run, or simulate it without --view"});
+                  "choose a smaller run, or simulate it without --view"));
     }
-    return failure_reply(500, {"this run has ended unexpectedly",
-                               "the program's output in the terminal may say why"});
+    return failure_reply(500, environment_error("this run has ended unexpectedly",
+                               "the program's output in the terminal may say why"));
 }
 
 }  // namespace bezant::view

@@ -16,7 +16,7 @@ Reply figure_reply(const SimulatedRun& run, std::string_view target) {
     const auto chart =
         std::ranges::find(charts, parameter_of(target, "name"), &report::Chart::name);
     if (chart == charts.end())
-        return failure_reply(404, {"this run has no such figure", "choose another one"});
+        return failure_reply(404, input_error("this run has no such figure", "choose another one"));
     if (parameter_of(target, "as") == "csv")
         return {.form = Reply::Form::csv, .body = report::chart_csv(*chart)};
     return {.form = Reply::Form::svg, .body = report::svg_file(*chart)};
@@ -32,19 +32,19 @@ Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
 
 }  // namespace
 
-Reply failure_reply(unsigned status, const Problem& problem) {
-    return {.status = status, .body = json_text({{"what", problem.what}, {"advice", problem.advice}})};
+Reply failure_reply(unsigned status, const Error& problem) {
+    return {.status = status, .body = json_text({{"what", problem.message()}, {"advice", problem.advice}})};
 }
 
 Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {
     const std::string_view path = path_of(target);
     if (path == "/api/run") return {.body = run.recording().part(seen_in(target))};
     if (run.finished() == nullptr)
-        return failure_reply(409, {"this run is not over", "wait until it is"});
+        return failure_reply(409, input_error("this run is not over", "wait until it is"));
     if (path == "/api/figure") return figure_reply(run, target);
     if (path == "/api/report") return {.form = Reply::Form::report, .body = run.report()};
     if (path == "/api/alter") return alteration_reply(run, body);
-    return failure_reply(404, {"there is nothing at this path", "open /"});
+    return failure_reply(404, input_error("there is nothing at this path", "open /"));
 }
 
 }  // namespace bezant::view

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/problem.hpp"
+#include "base/error.hpp"
 #include "view/simulated_run.hpp"
 
 namespace bezant::view {
@@ -20,7 +20,7 @@ struct Reply {
 };
 
 /// A reply with a `Failure`.
-[[nodiscard]] Reply failure_reply(unsigned status, const Problem& problem);
+[[nodiscard]] Reply failure_reply(unsigned status, const Error& problem);
 
 /// Answers a request for a part, a figure, the report or an alteration; page/src/protocol.ts
 /// describes them. An alteration may take as long as mining a block did.

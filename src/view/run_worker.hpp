@@ -5,7 +5,6 @@
 #include <cstdint>
 #include <functional>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "view/run_reply.hpp"
 
@@ -29,7 +28,7 @@ struct ReplyHead {
 
 /// What a worker does.
 struct RunOrder {
-    std::function<Result<RunSetup, Problem>()> load;
+    std::function<Result<RunSetup>()> load;
     std::size_t memory_bytes_max = 0;  ///< resident
 };
 

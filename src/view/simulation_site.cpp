@@ -22,11 +22,11 @@ constexpr std::size_t runs_max = 8;
 constexpr std::size_t builds_max = 4;
 
 server::HttpResponse nothing_there() {
-    return failure_response(404, {"there is nothing at this path", "open /"});
+    return failure_response(404, input_error("there is nothing at this path", "open /"));
 }
 
 server::HttpResponse run_is_gone() {
-    return failure_response(404, {"this run is no longer kept", "reload the page"});
+    return failure_response(404, input_error("this run is no longer kept", "reload the page"));
 }
 
 server::HttpResponse response_of(Reply reply) {

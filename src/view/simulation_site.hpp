@@ -10,7 +10,6 @@
 #include <string>
 #include <string_view>
 
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "server/http_service.hpp"
 #include "view/choice.hpp"
@@ -27,7 +26,7 @@ inline constexpr std::size_t run_memory_bytes_max = 2'000'000'000;
 class SimulationSite final : public server::HttpService {
 public:
     /// Loads the scenario and network of a choice. It is called in the run's process.
-    using Loader = std::function<Result<RunSetup, Problem>(const Choice&)>;
+    using Loader = std::function<Result<RunSetup>(const Choice&)>;
 
     /// The page begins with `first`.
     SimulationSite(Choice first, Loader loader,

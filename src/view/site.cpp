@@ -31,7 +31,7 @@ server::HttpResponse run_response(std::uint64_t run) {
     return json_response(json_text(json::object{{"run", run}}));
 }
 
-server::HttpResponse failure_response(unsigned status, const Problem& problem) {
+server::HttpResponse failure_response(unsigned status, const Error& problem) {
     server::HttpResponse response = json_response(failure_reply(status, problem).body);
     response.status = status;
     return response;

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "base/problem.hpp"
+#include "base/error.hpp"
 #include "server/http_service.hpp"
 
 namespace bezant::view {
@@ -20,6 +20,6 @@ namespace bezant::view {
 /// A response with the number of a run that has started.
 [[nodiscard]] server::HttpResponse run_response(std::uint64_t run);
 /// A response with a `Failure`.
-[[nodiscard]] server::HttpResponse failure_response(unsigned status, const Problem& problem);
+[[nodiscard]] server::HttpResponse failure_response(unsigned status, const Error& problem);
 
 }  // namespace bezant::view

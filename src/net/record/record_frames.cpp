@@ -42,36 +42,36 @@ Bytes FrameChain::frame(FrameKind kind, ByteView content) {
     return bytes;
 }
 
-Result<RecordReader, Problem> RecordReader::open(std::istream& in, std::uint64_t bytes) {
+Result<RecordReader> RecordReader::open(std::istream& in, std::uint64_t bytes) {
     RecordReader reader{in, bytes};
     if (auto read = reader.read_head(); !read) return unexpected{read.error()};
     return reader;
 }
 
-Result<void, Problem> RecordReader::read_head() {
+Result<void> RecordReader::read_head() {
     Bytes head(std::min<std::uint64_t>(head_bytes, bytes_));
     if (!read(head)) head.clear();
     mixer_.bytes(ByteView{head});
     Decoder fields{head};
     if (fields.fixed<Magic>("magic") != magic) {
-        return unexpected{Problem{.what = "this is not a node's record",
-                                  .advice = "give a file that 'bezant node --record' wrote"}};
+        return unexpected{input_error("this is not a node's record",
+                                  "give a file that 'bezant node --record' wrote")};
     }
     const std::uint32_t version = fields.u32("format version");
     if (fields.failed() || version == 0) {
-        return unexpected{Problem{.what = "the record ends within its first bytes",
-                                  .advice = "it has nothing to replay"}};
+        return unexpected{input_error("the record ends within its first bytes",
+                                  "it has nothing to replay")};
     }
     if (version != format_version) {
         return unexpected{
-            Problem{.what = "the record has format " + std::to_string(version) +
+            input_error("the record has format " + std::to_string(version) +
                             ", which this version of Bezant cannot read",
-                    .advice = "replay it with the version that wrote it, or a later one"}};
+                    "replay it with the version that wrote it, or a later one")};
     }
     return {};
 }
 
-Result<std::optional<Frame>, Problem> RecordReader::next() {
+Result<std::optional<Frame>> RecordReader::next() {
     if (torn_ || left() == 0) return std::nullopt;
     torn_ = true;  // until the frame proves to be complete
     Bytes bytes(length_bytes);
@@ -86,8 +86,8 @@ Result<std::optional<Frame>, Problem> RecordReader::next() {
     mixer_.bytes(ByteView{bytes});
     if (check != mixer_.mix() || length == 0) {
         return unexpected{
-            Problem{.what = "the record is damaged" + at_byte(frame.offset - 1 - length_bytes),
-                    .advice = damaged_advice}};
+            input_error("the record is damaged" + at_byte(frame.offset - 1 - length_bytes),
+                    damaged_advice)};
     }
     frame.kind = static_cast<FrameKind>(bytes[length_bytes]);
     frame.content.assign(bytes.begin() + length_bytes + 1, bytes.end());
@@ -100,11 +100,11 @@ bool RecordReader::read(std::span<Byte> bytes) {
     return in_->gcount() == static_cast<std::streamsize>(bytes.size());
 }
 
-Problem fault_in(const Frame& frame, const DecodeError& error) {
-    return {.what = "the record's " + std::string{error.field} +
+Error fault_in(const Frame& frame, const DecodeError& error) {
+    return input_error("the record's " + std::string{error.field} +
                     at_byte(frame.offset + error.offset) + " is invalid (" +
                     std::string{to_text(error.reason)} + ")",
-            .advice = "replay it with the version of Bezant that wrote it"};
+            "replay it with the version of Bezant that wrote it");
 }
 
 }  // namespace bezant::net

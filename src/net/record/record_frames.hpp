@@ -7,7 +7,6 @@
 #include <string>
 
 #include "base/mixer.hpp"
-#include "base/problem.hpp"
 #include "base/result.hpp"
 #include "net/record/record_format.hpp"
 
@@ -36,12 +35,12 @@ class RecordReader {
 public:
     /// Opens a record. `in` must be at its beginning, have `bytes` bytes and outlive the reader.
     /// Fails if the file is not a record, or was written by a later version.
-    [[nodiscard]] static Result<RecordReader, Problem> open(std::istream& in, std::uint64_t bytes);
+    [[nodiscard]] static Result<RecordReader> open(std::istream& in, std::uint64_t bytes);
 
     /// Returns the next frame, or nothing at the end of the record. The end may be an incomplete
     /// frame (`is_torn`). A frame with a wrong checksum is an error, and no frame after it can be
     /// read.
-    [[nodiscard]] Result<std::optional<Frame>, Problem> next();
+    [[nodiscard]] Result<std::optional<Frame>> next();
 
     /// Returns whether the last frame is incomplete because the writer was killed or the disk was
     /// full.
@@ -52,7 +51,7 @@ public:
 
 private:
     RecordReader(std::istream& in, std::uint64_t bytes) : in_(&in), bytes_(bytes) {}
-    [[nodiscard]] Result<void, Problem> read_head();
+    [[nodiscard]] Result<void> read_head();
     [[nodiscard]] bool read(std::span<Byte> bytes);
     [[nodiscard]] std::uint64_t left() const { return bytes_ - offset_; }
 
@@ -64,6 +63,6 @@ private:
 };
 
 /// Describes an invalid field in a frame whose checksum is correct.
-[[nodiscard]] Problem fault_in(const Frame& frame, const DecodeError& error);
+[[nodiscard]] Error fault_in(const Frame& frame, const DecodeError& error);
 
 }  // namespace bezant::net

@@ -28,7 +28,7 @@ void remove_record(const std::filesystem::path& file) {
     std::filesystem::remove(file, ignored);
 }
 
-Result<void, StartError> copy_store(storage::StoredLedger& ledger,
+Result<void> copy_store(storage::StoredLedger& ledger,
                                     const std::filesystem::path& folder) {
     if (auto made = make_private_folder(folder); !made) return made;
     // Leaves out the wallet's records and bans, which are private, and indexes, which can be
@@ -37,7 +37,7 @@ Result<void, StartError> copy_store(storage::StoredLedger& ledger,
                                   storage::Family::transaction_index,
                                   storage::Family::address_index};
     const auto copied = ledger.database().copy_to(folder / "store", left_out);
-    if (!copied) return unexpected{start_error(copied.error())};
+    if (!copied) return unexpected{copied.error()};
     return {};
 }
 
@@ -65,7 +65,7 @@ private:
     Recorder& recorder_;
 };
 
-Result<std::unique_ptr<Recorder>, StartError> Recorder::begin(RecordOptions options,
+Result<std::unique_ptr<Recorder>> Recorder::begin(RecordOptions options,
                                                               const ParticipantStart& start,
                                                               const Parameters& parameters,
                                                               storage::StoredLedger& ledger,
@@ -172,7 +172,7 @@ void Recorder::put(ByteView bytes) {
     has_failed_ = true;
     if (options_.failed) {
         options_.failed("the record " + options_.file.string() + " cannot be continued (" +
-                        written.error() + ") and ends here; check the free space on the disk");
+                        written.error().what + ") and ends here; check the free space on the disk");
     }
 }
 

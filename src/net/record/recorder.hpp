@@ -34,7 +34,7 @@ class Recorder {
 public:
     /// Creates the file. If blocks are stored, copies the store to FILE.store beside it, without
     /// the wallet's records.
-    [[nodiscard]] static Result<std::unique_ptr<Recorder>, StartError> begin(
+    [[nodiscard]] static Result<std::unique_ptr<Recorder>> begin(
         RecordOptions options, const ParticipantStart& start, const Parameters& parameters,
         storage::StoredLedger& ledger, Time now);
 

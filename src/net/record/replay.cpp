@@ -35,14 +35,11 @@ private:
     std::set<PeerId>& connected_;
 };
 
-ReplayError error_of_record(const Problem& fault) {
-    return {.is_of_record = true, .what = fault.what, .advice = fault.advice};
-}
-Problem unexpected_frame(const Frame& frame) {
-    return {.what = "the record's frame at byte " + std::to_string(frame.offset - 1) +
+Error unexpected_frame(const Frame& frame) {
+    return input_error("the record's frame at byte " + std::to_string(frame.offset - 1) +
                     " is of kind " + std::to_string(static_cast<unsigned>(frame.kind)) +
                     ", which is not allowed here",
-            .advice = "replay it with the version of Bezant that wrote it"};
+            "replay it with the version of Bezant that wrote it");
 }
 
 /// The replay of one record.
@@ -51,11 +48,11 @@ public:
     Replay(const RecordReader& reader, ReplayFolder folder, ReplayWatcher& watcher)
         : reader_(reader), folder_(std::move(folder)), watcher_(watcher) {}
 
-    [[nodiscard]] Result<void, ReplayError> begin(const std::filesystem::path& file);
+    [[nodiscard]] Result<void> begin(const std::filesystem::path& file);
     [[nodiscard]] ReplayReport run(std::uint64_t events_max) &&;
 
 private:
-    [[nodiscard]] Result<void, ReplayError> open_participant(
+    [[nodiscard]] Result<void> open_participant(
         std::unique_ptr<storage::StoredLedger> ledger);
     void read_ahead();
     [[nodiscard]] std::optional<Frame> take();
@@ -80,27 +77,26 @@ private:
     std::optional<EffectsMix> digest_;
     std::optional<Frame> next_frame_;
     /// Why there is no next frame, unless the record ends here.
-    std::optional<Problem> next_fault_;
+    std::optional<Error> next_fault_;
     ReplayReport report_;
 };
 
-Result<void, ReplayError> Replay::begin(const std::filesystem::path& file) {
+Result<void> Replay::begin(const std::filesystem::path& file) {
     read_ahead();
     const auto first = take(FrameKind::start);
     if (!first) {
-        return unexpected{error_of_record(
-            next_fault_.value_or(Problem{.what = "the record ends before its first event",
-                                         .advice = "it has nothing to replay"}))};
+        return unexpected{next_fault_.value_or(input_error("the record ends before its first event",
+                                         "it has nothing to replay"))};
     }
     read_whole(*first, [&](Decoder& in) { report_.start = decode_record_start(in); });
-    if (report_.damage) return unexpected{error_of_record(*report_.damage)};
+    if (report_.damage) return unexpected{*report_.damage};
     report_.last_at = report_.start.at;
     auto ledger = open_recorded_store(file, report_.start, folder_);
     if (!ledger) return unexpected{ledger.error()};
     return open_participant(*std::move(ledger));
 }
 
-Result<void, ReplayError> Replay::open_participant(std::unique_ptr<storage::StoredLedger> ledger) {
+Result<void> Replay::open_participant(std::unique_ptr<storage::StoredLedger> ledger) {
     const RecordStart& start = report_.start;
     const ParticipantOptions& options = start.options;
     auto peers = decode_address_book(start.peers, options.address_book, options.address_realm);
@@ -112,7 +108,7 @@ Result<void, ReplayError> Replay::open_participant(std::unique_ptr<storage::Stor
                                  .seed = start.seed,
                                  .archive_secret = start.archive_secret,
                                  .peers = *std::move(peers)});
-    if (!participant) return unexpected{surroundings_error(participant.error())};
+    if (!participant) return unexpected{environment_error(participant.error().what)};
     participant_ = *std::move(participant);
     effects_.emplace(*participant_, connected_, watcher_);
     digest_.emplace(participant_->archive(), *effects_);
@@ -266,19 +262,18 @@ void Replay::compare_end(Decoder& in) {
 
 }  // namespace
 
-Result<ReplayReport, ReplayError> replay(const ReplayOptions& options, ReplayWatcher& watcher) {
+Result<ReplayReport> replay(const ReplayOptions& options, ReplayWatcher& watcher) {
     std::error_code failure;
     const std::uint64_t bytes = std::filesystem::file_size(options.file, failure);
     std::ifstream in{options.file, std::ios::binary};
     if (failure || !in) {
-        return unexpected{ReplayError{.is_of_record = false,
-                                      .what = "cannot read " + options.file.string(),
-                                      .advice = "give a file that 'bezant node --record' wrote"}};
+        return unexpected{environment_error("cannot read " + options.file.string(),
+                                      "give a file that 'bezant node --record' wrote")};
     }
     auto reader = RecordReader::open(in, bytes);
-    if (!reader) return unexpected{error_of_record(reader.error())};
+    if (!reader) return unexpected{reader.error()};
     auto folder = ReplayFolder::make();
-    if (!folder) return unexpected{surroundings_error(folder.error())};
+    if (!folder) return unexpected{folder.error()};
     Replay replay{*reader, *std::move(folder), watcher};
     if (auto begun = replay.begin(options.file); !begun) return unexpected{begun.error()};
     return std::move(replay).run(options.events_max);

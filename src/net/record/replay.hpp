@@ -7,9 +7,9 @@
 #include <string>
 #include <vector>
 
+#include "base/result.hpp"
 #include "net/record/event_codec.hpp"
 #include "net/record/record_frames.hpp"
-#include "net/start_error.hpp"
 #include "node/effects.hpp"
 
 namespace bezant::net {
@@ -68,25 +68,13 @@ struct ReplayReport {
     /// signature there.
     bool lacks_signature = false;
     std::optional<Divergence> divergence;
-    std::optional<Problem> damage;  ///< why the rest could not be read
+    std::optional<Error> damage;  ///< why the rest could not be read
 };
-
-/// Why a replay is impossible.
-struct ReplayError {
-    bool is_of_record = false;  ///< the record is at fault, not the machine on which it is replayed
-    std::string what;
-    std::string advice;
-};
-
-/// Converts an error of the machine on which a record is replayed.
-[[nodiscard]] inline ReplayError surroundings_error(const StartError& error) {
-    return {.is_of_record = false, .what = error.what, .advice = error.advice};
-}
 
 /// Replays a record: gives its events to a StoredParticipant, on a copy of the original store, and
 /// compares the effects of each event with the recorded digest. Stops at the first difference. Uses
 /// no network, clock, random device or thread; the disk is a temporary folder.
-[[nodiscard]] Result<ReplayReport, ReplayError> replay(const ReplayOptions& options,
+[[nodiscard]] Result<ReplayReport> replay(const ReplayOptions& options,
                                                        ReplayWatcher& watcher);
 
 }  // namespace bezant::net

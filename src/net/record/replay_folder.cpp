@@ -15,9 +15,9 @@ namespace {
 
 using std::filesystem::path;
 
-StartError folder_error(const std::error_code& failure) {
-    return {.what = "cannot make a folder where temporary files go: " + failure.message(),
-            .advice = "choose another folder for them with TMPDIR"};
+Error folder_error(const std::error_code& failure) {
+    return environment_error("cannot make a folder where temporary files go: " + failure.message(),
+            "choose another folder for them with TMPDIR");
 }
 
 /// RocksDB writes its tables and blobs only once.
@@ -34,15 +34,14 @@ void take_file(const path& from, const path& to, std::error_code& failure) {
     std::filesystem::copy_file(from, to, failure);
 }
 
-ReplayError store_error(std::string what) {
-    return {.is_of_record = true,
-            .what = std::move(what),
-            .advice = "copy the folder that was beside the record to this location"};
+Error store_error(std::string what) {
+    return input_error(std::move(what),
+            "copy the folder that was beside the record to this location");
 }
 
 }  // namespace
 
-Result<ReplayFolder, StartError> ReplayFolder::make() {
+Result<ReplayFolder> ReplayFolder::make() {
     std::error_code failure;
     const path parent = std::filesystem::temp_directory_path(failure);
     std::string name = (parent / "bezant-replay-XXXXXX").string();
@@ -59,7 +58,7 @@ ReplayFolder::~ReplayFolder() {
     if (!path_.empty()) std::filesystem::remove_all(path_, ignored);
 }
 
-Result<void, StartError> ReplayFolder::take_store(const path& original) const {
+Result<void> ReplayFolder::take_store(const path& original) const {
     std::error_code failure;
     std::filesystem::create_directory(store(), failure);
     for (auto file = std::filesystem::directory_iterator{original, failure};
@@ -69,12 +68,12 @@ Result<void, StartError> ReplayFolder::take_store(const path& original) const {
     }
     if (!failure) return {};
     return unexpected{
-        StartError{.what = "cannot copy the store " + original.string() + " to " +
+        environment_error("cannot copy the store " + original.string() + " to " +
                            store().string() + ": " + failure.message(),
-                   .advice = "check the free space there, or choose another folder with TMPDIR"}};
+                   "check the free space there, or choose another folder with TMPDIR")};
 }
 
-Result<std::unique_ptr<storage::StoredLedger>, ReplayError> open_recorded_store(
+Result<std::unique_ptr<storage::StoredLedger>> open_recorded_store(
     const path& record, const RecordStart& start, const ReplayFolder& folder) {
     const path original = recorded_store(record);
     if (start.store.blocks != 0) {
@@ -84,11 +83,11 @@ Result<std::unique_ptr<storage::StoredLedger>, ReplayError> open_recorded_store(
                             " stored blocks, but there is no store in " + original.string())};
         }
         if (auto taken = folder.take_store(original); !taken)
-            return unexpected{surroundings_error(taken.error())};
+            return unexpected{taken.error()};
     }
     auto ledger =
         storage::StoredLedger::open(folder.store().string(), start.parameters, {.synced = false});
-    if (!ledger) return unexpected{surroundings_error(start_error(ledger.error()))};
+    if (!ledger) return unexpected{environment_error(ledger.error().what)};
     if (mark_of(**ledger) != start.store) {
         return unexpected{store_error("the store in " + original.string() +
                                       " is not the one that the record began with")};

@@ -6,7 +6,6 @@
 
 #include "base/result.hpp"
 #include "net/record/replay.hpp"
-#include "net/start_error.hpp"
 #include "storage/stored_ledger.hpp"
 
 namespace bezant::net {
@@ -15,7 +14,7 @@ namespace bezant::net {
 /// destroyed.
 class ReplayFolder {
 public:
-    [[nodiscard]] static Result<ReplayFolder, StartError> make();
+    [[nodiscard]] static Result<ReplayFolder> make();
     ReplayFolder(ReplayFolder&& other) noexcept;
     ReplayFolder& operator=(ReplayFolder&& other) = delete;
     ~ReplayFolder();
@@ -25,7 +24,7 @@ public:
 
     /// Copies a store into this folder; the original is not changed. Files that never change are
     /// linked instead of copied if the file system allows it.
-    [[nodiscard]] Result<void, StartError> take_store(const std::filesystem::path& original) const;
+    [[nodiscard]] Result<void> take_store(const std::filesystem::path& original) const;
 
 private:
     explicit ReplayFolder(std::filesystem::path path) : path_(std::move(path)) {}
@@ -35,7 +34,7 @@ private:
 
 /// Opens the store with which a record began: an empty one, or a copy of the one that was kept
 /// beside the record.
-[[nodiscard]] Result<std::unique_ptr<storage::StoredLedger>, ReplayError> open_recorded_store(
+[[nodiscard]] Result<std::unique_ptr<storage::StoredLedger>> open_recorded_store(
     const std::filesystem::path& record, const RecordStart& start, const ReplayFolder& folder);
 
 }  // namespace bezant::net

@@ -76,17 +76,17 @@ void LiveWallet::merge_key_counts() {
     keyring_ = file_.keyring();
 }
 
-Result<SecretBytes<64>, std::string> unsealed_seed(const wallet::WalletFile& file,
+Result<SecretBytes<64>> unsealed_seed(const wallet::WalletFile& file,
                                                    std::string_view password) {
-    if (!file.secret) return unexpected{std::string{"this wallet only watches"}};
+    if (!file.secret) return unexpected{input_error("this wallet only watches")};
     const auto secret = wallet::open_secret(file, password);
-    if (!secret) return unexpected{std::string{to_text(secret.error())}};
+    if (!secret) return unexpected{input_error(std::string{to_text(secret.error())})};
     return secret->seed();
 }
 
-Result<void, std::string> LiveWallet::unlock(const SecretBytes<64>& seed, Time until) {
+Result<void> LiveWallet::unlock(const SecretBytes<64>& seed, Time until) {
     if (const auto unlocked = keyring_.unlock(seed); !unlocked)
-        return unexpected{std::string{to_text(unlocked.error())}};
+        return unexpected{input_error(std::string{to_text(unlocked.error())})};
     locks_at_ = until;
     update_watched_keys({});
     return {};

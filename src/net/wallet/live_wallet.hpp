@@ -37,7 +37,7 @@ enum class WalletFault : std::uint8_t {
 
 /// Decrypts the seed of a wallet file, or says why that fails. Takes about half a second, on any
 /// thread.
-[[nodiscard]] Result<SecretBytes<64>, std::string> unsealed_seed(const wallet::WalletFile& file,
+[[nodiscard]] Result<SecretBytes<64>> unsealed_seed(const wallet::WalletFile& file,
                                                                  std::string_view password);
 
 /// A warning that the owner must get at once.
@@ -180,7 +180,7 @@ public:
 
     /// Unlocks the wallet until this time, and derives missing keys. The seed comes from
     /// unsealed_seed.
-    [[nodiscard]] Result<void, std::string> unlock(const SecretBytes<64>& seed, Time until);
+    [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Time until);
     void lock();
     [[nodiscard]] bool is_unlocked() const { return keyring_.is_unlocked(); }
     /// When lock() must be called, or nothing while the wallet is locked.

@@ -8,7 +8,7 @@
 
 namespace bezant::net {
 
-Result<std::unique_ptr<NodeWallet>, StartError> NodeWallet::open(
+Result<std::unique_ptr<NodeWallet>> NodeWallet::open(
     const boost::asio::any_io_executor& executor, Driver& driver, WalletSource source,
     OnNotice on_notice, std::uint64_t seed) {
     auto file = SharedWalletFile::open(source.path, source.file.keys);
@@ -17,10 +17,9 @@ Result<std::unique_ptr<NodeWallet>, StartError> NodeWallet::open(
                                  {.birthday = {}, .on_notice = std::move(on_notice)});
     if (!live) {
         return unexpected{
-            StartError{.what = "the wallet " + source.path.string() +
+            input_error("the wallet " + source.path.string() +
                                " cannot be used: " + std::string{to_text(live.error())},
-                       .advice = "name a wallet of this network",
-                       .fault = StartFault::input}};
+                       "name a wallet of this network")};
     }
     std::unique_ptr<NodeWallet> wallet{
         new NodeWallet{executor, driver, *std::move(file), *std::move(live), seed}};
@@ -84,7 +83,7 @@ std::optional<Refusal> NodeWallet::submit(Transaction payment) {
     return PoolFull{};
 }
 
-Result<void, std::string> NodeWallet::unlock(const SecretBytes<64>& seed, Time now,
+Result<void> NodeWallet::unlock(const SecretBytes<64>& seed, Time now,
                                              Duration length) {
     if (auto unlocked = live_->unlock(seed, now + length); !unlocked) return unlocked;
     locking_.expires_after(real(length));
@@ -100,11 +99,11 @@ void NodeWallet::lock() {
     live_->lock();
 }
 
-Result<PublicKeyHash, std::string> NodeWallet::issue_address() {
+Result<PublicKeyHash> NodeWallet::issue_address() {
     auto draft = file_.draft(live_->keyring().keys());
     if (!draft) return unexpected{draft.error()};
     const auto owner = wallet::issue_address(draft->file);
-    if (!owner) return unexpected{std::string{to_text(owner.error())}};
+    if (!owner) return unexpected{input_error(std::string{to_text(owner.error())})};
     if (const auto written = file_.write(*draft); !written) return unexpected{written.error()};
     live_->note_issued(draft->file.keys);
     return *owner;

@@ -10,12 +10,12 @@
 #include <string>
 #include <variant>
 
+#include "base/result.hpp"
 #include "mempool/refusal.hpp"
 #include "net/driver.hpp"
 #include "net/entropy.hpp"
 #include "net/lifetime.hpp"
 #include "net/portioned_work.hpp"
-#include "net/start_error.hpp"
 #include "net/wallet/live_wallet.hpp"
 #include "net/wallet/shared_wallet_file.hpp"
 
@@ -39,7 +39,7 @@ public:
 
     /// Opens the wallet. The driver must outlive it and have started before the event loop runs.
     /// The seed determines the choice of coins.
-    [[nodiscard]] static Result<std::unique_ptr<NodeWallet>, StartError> open(
+    [[nodiscard]] static Result<std::unique_ptr<NodeWallet>> open(
         const boost::asio::any_io_executor& executor, Driver& driver, WalletSource source,
         OnNotice on_notice, std::uint64_t seed = fresh_number());
     ~NodeWallet() override;
@@ -47,13 +47,13 @@ public:
     [[nodiscard]] const LiveWallet& live() const { return *live_; }
 
     /// Unlocks the wallet for this time. The seed comes from unsealed_seed.
-    [[nodiscard]] Result<void, std::string> unlock(const SecretBytes<64>& seed, Time now,
+    [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Time now,
                                                    Duration length);
     void lock();
 
     /// Returns a new address that is given to one payer only. When this succeeds, the wallet's file
     /// records it.
-    [[nodiscard]] Result<PublicKeyHash, std::string> issue_address();
+    [[nodiscard]] Result<PublicKeyHash> issue_address();
     /// Returns the coins that `pay` or `prepare` would choose next for this order, if nothing
     /// changes before.
     [[nodiscard]] Result<wallet::CoinChoice, SendFault> quote(const SendOrder& order);

@@ -12,12 +12,12 @@ namespace bezant::net {
 
 namespace {
 
-Result<wallet::WalletFile, std::string> read_file(const std::filesystem::path& path) {
+Result<wallet::WalletFile> read_file(const std::filesystem::path& path) {
     std::ifstream in{path, std::ios::binary};
     const std::string text{std::istreambuf_iterator<char>{in}, {}};
     auto file = wallet::wallet_file_from_bytes(as_bytes(text));
     if (file) return *std::move(file);
-    return unexpected{path.string() + " is not a whole wallet file: " + to_text(file.error())};
+    return unexpected{input_error(path.string() + " is not a whole wallet file: " + to_text(file.error()))};
 }
 
 /// Adds the known keys to those of a file. Returns false if the file's keys are not an earlier
@@ -38,7 +38,7 @@ bool bring_up_to_date(wallet::AccountKeys& keys, const wallet::AccountKeys& know
 
 }  // namespace
 
-Result<SharedWalletFile, StartError> SharedWalletFile::open(const std::filesystem::path& path,
+Result<SharedWalletFile> SharedWalletFile::open(const std::filesystem::path& path,
                                                             const wallet::AccountKeys& keys) {
     auto use = FileLock::to_use(path);
     if (!use) return unexpected{use.error()};
@@ -51,22 +51,22 @@ SharedWalletFile::SharedWalletFile(FileLock use, std::filesystem::path path,
     remember(keys);
 }
 
-Result<SharedWalletFile::Draft, std::string> SharedWalletFile::draft(
+Result<SharedWalletFile::Draft> SharedWalletFile::draft(
     const wallet::AccountKeys& known) const {
     auto lock = FileLock::to_change(path_);
-    if (!lock) return unexpected{lock.error().what};
+    if (!lock) return unexpected{lock.error()};
     auto file = read_file(path_);
     if (!file) return unexpected{file.error()};
     Draft draft{.lock = *std::move(lock), .before = *file, .file = *std::move(file)};
     if (bring_up_to_date(draft.file.keys, known)) return draft;
-    return unexpected{path_.string() +
-                      " has other keys than when the node was started; restart the node"};
+    return unexpected{input_error(path_.string() +
+                      " has other keys than when the node was started; restart the node")};
 }
 
-Result<void, std::string> SharedWalletFile::write(const Draft& draft) {
+Result<void> SharedWalletFile::write(const Draft& draft) {
     if (draft.file != draft.before) {
         const auto written = write_private_file(resolve_links(path_), encoded(draft.file));
-        if (!written) return unexpected{written.error().what};
+        if (!written) return unexpected{written.error()};
     }
     remember(draft.file.keys);
     return {};

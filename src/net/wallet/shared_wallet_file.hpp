@@ -17,7 +17,7 @@ class SharedWalletFile {
 public:
     /// Opens a wallet file for this node. Fails if another node uses it. `keys` are those that were
     /// read from it.
-    [[nodiscard]] static Result<SharedWalletFile, StartError> open(
+    [[nodiscard]] static Result<SharedWalletFile> open(
         const std::filesystem::path& path, const wallet::AccountKeys& keys);
 
     /// The file's content for a change. No other process can change the file while this exists.
@@ -28,9 +28,9 @@ public:
     };
     /// Reads the file again and adds all known keys, with the higher of both counts. An error is a
     /// sentence.
-    [[nodiscard]] Result<Draft, std::string> draft(const wallet::AccountKeys& known) const;
+    [[nodiscard]] Result<Draft> draft(const wallet::AccountKeys& known) const;
     /// Writes the draft if it differs from the file. When this succeeds, it is on the disk.
-    [[nodiscard]] Result<void, std::string> write(const Draft& draft);
+    [[nodiscard]] Result<void> write(const Draft& draft);
 
     /// Returns whether the file has the key of every issued address.
     [[nodiscard]] bool has_issued_keys(const wallet::AccountKeys& known) const;

@@ -29,7 +29,7 @@ Answer get_new_address(const Call& call) {
                                 address_kind));
     }
     const auto owner = (*wallet)->issue_address();
-    if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, owner.error());
+    if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, owner.error().what);
     return json::value(shown_address(call, *owner));
 }
 

@@ -32,7 +32,7 @@ Answer pay_unlocked(const Call& call, net::NodeWallet& wallet, const net::SendOr
                     const SecretBytes<64>& seed) {
     if (wallet.live().is_unlocked()) return shown(call, pay(call, wallet, order));
     const auto unlocked = wallet.unlock(seed, call.node.now(), seconds(1));
-    if (!unlocked) return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error());
+    if (!unlocked) return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
     Answer answer = shown(call, pay(call, wallet, order));
     wallet.lock();
     return answer;
@@ -55,7 +55,7 @@ boost::asio::awaitable<Answer> send_to_address(const Call& call) {
     const auto seed =
         co_await call.watch.run_in_background([&] { return net::unsealed_seed(file, password); });
     if (!seed) co_return json::value(nullptr);
-    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error());
+    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
     co_return pay_unlocked(call, **wallet, *order, **seed);
 }
 

@@ -42,9 +42,9 @@ boost::asio::awaitable<Answer> wallet_passphrase(const Call& call) {
     const auto seed =
         co_await call.watch.run_in_background([&] { return net::unsealed_seed(file, password); });
     if (!seed) co_return json::value(nullptr);
-    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error());
+    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
     const auto unlocked = (*wallet)->unlock(**seed, call.node.now(), seconds(length));
-    if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error());
+    if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
     co_return json::value(nullptr);
 }
 

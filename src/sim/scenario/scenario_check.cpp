@@ -12,7 +12,7 @@ namespace bezant::sim {
 
 namespace {
 
-using Outcome = Result<void, ScenarioError>;
+using Outcome = Result<void>;
 
 /// Remembers the first check that fails, and ignores all later ones.
 class Checks {
@@ -21,7 +21,7 @@ public:
 
     void need(bool holds, std::string_view key, std::string what, std::string advice) {
         if (holds || !outcome_) return;
-        outcome_ = unexpected(ScenarioError{
+        outcome_ = unexpected(Error{
             .where = fmt::format("scenario {}, {}",
                                  scenario_.name.empty() ? "(no name)" : scenario_.name, key),
             .what = std::move(what),
@@ -192,7 +192,7 @@ void check_attack(Checks& checks, const Scenario& scenario) {
 
 }  // namespace
 
-Result<void, ScenarioError> check_topology_settings(const Scenario& scenario) {
+Result<void> check_topology_settings(const Scenario& scenario) {
     Checks checks{scenario};
     const std::string& generator = scenario.topology.generator;
     const std::string& file = scenario.topology.file;
@@ -202,7 +202,7 @@ Result<void, ScenarioError> check_topology_settings(const Scenario& scenario) {
     return checks.outcome();
 }
 
-Result<void, ScenarioError> check_scenario(const Scenario& scenario) {
+Result<void> check_scenario(const Scenario& scenario) {
     if (auto outcome = check_topology_settings(scenario); !outcome) return outcome;
     Checks checks{scenario};
     checks.need(scenario.link.latency_min <= scenario.link.latency_max, "link.latency_min",

@@ -61,7 +61,7 @@ KeyEntry entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of
             kind.type,
             meaning,
             default_text,
-            [kind, field_of](Scenario& scenario, const toml::node& node) -> Result<void, std::string> {
+            [kind, field_of](Scenario& scenario, const toml::node& node) -> Result<void> {
                 auto value = kind.read(node);
                 if (!value) return unexpected(value.error());
                 store(field_of(scenario), *std::move(value));
@@ -381,7 +381,7 @@ template <class Item, class T, class FieldOf>
 TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of,
                                 std::string_view meaning) {
     return {path, kind.type, meaning,
-            [kind, field_of](Item& item, const toml::node& node) -> Result<void, std::string> {
+            [kind, field_of](Item& item, const toml::node& node) -> Result<void> {
                 auto value = kind.read(node);
                 if (!value) return unexpected(value.error());
                 store(field_of(item), *std::move(value));
@@ -393,15 +393,15 @@ TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind,
 ValueKind<std::vector<std::uint32_t>> participant_list() {
     using List = std::vector<std::uint32_t>;
     return {"list of participants",
-            [](const toml::node& node) -> Result<List, std::string> {
+            [](const toml::node& node) -> Result<List> {
                 const std::string advice = "write a list of participants' numbers, such as [3, 4]";
                 const toml::array* array = node.as_array();
                 if (array == nullptr || array->size() > participant_count_max)
-                    return unexpected(advice);
+                    return wrong_value(advice);
                 List list;
                 for (const toml::node& item : *array) {
                     const auto number = whole_number(0, participant_count_max).read(item);
-                    if (!number) return unexpected(advice);
+                    if (!number) return wrong_value(advice);
                     list.push_back(static_cast<std::uint32_t>(*number));
                 }
                 return list;

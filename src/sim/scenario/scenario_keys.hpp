@@ -19,7 +19,7 @@ struct KeyEntry {
     std::string_view meaning;
     std::string default_text;
     /// Stores the value, or returns what to write instead.
-    std::function<Result<void, std::string>(Scenario&, const toml::node&)> read;
+    std::function<Result<void>(Scenario&, const toml::node&)> read;
     /// Returns the value as TOML, or an empty text if it is not set. Does not change the scenario.
     std::function<std::string(Scenario&)> write;
 };
@@ -33,7 +33,7 @@ struct TableKeyEntry {
     std::string_view path;
     std::string type;
     std::string_view meaning;
-    std::function<Result<void, std::string>(T&, const toml::node&)> read;
+    std::function<Result<void>(T&, const toml::node&)> read;
     std::function<std::string(T&)> write;
 };
 /// Returns all keys of a [[fault]] table.

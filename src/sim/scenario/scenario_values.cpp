@@ -144,23 +144,23 @@ std::string toml_string(const std::string& text) {
 
 ValueKind<std::uint64_t> whole_number(std::uint64_t low, std::uint64_t high) {
     return {"whole number",
-            [low, high](const toml::node& node) -> Result<std::uint64_t, std::string> {
+            [low, high](const toml::node& node) -> Result<std::uint64_t> {
                 const auto number = node.value_exact<std::int64_t>();
                 if (number && *number >= 0) {
                     const auto value = static_cast<std::uint64_t>(*number);
                     if (value >= low && value <= high) return value;
                 }
-                return unexpected(fmt::format("write a whole number from {} to {}", low, high));
+                return wrong_value(fmt::format("write a whole number from {} to {}", low, high));
             },
             [](const std::uint64_t& value) { return std::to_string(value); }};
 }
 
 ValueKind<Duration> duration(Duration low, Duration high) {
     return {"duration",
-            [low, high](const toml::node& node) -> Result<Duration, std::string> {
+            [low, high](const toml::node& node) -> Result<Duration> {
                 const auto span = duration_from(node);
                 if (span && *span >= low && *span <= high) return *span;
-                return unexpected(fmt::format(
+                return wrong_value(fmt::format(
                     "write a duration from {} to {}, with a unit of us, ms, s, min, h or d",
                     text_of(low), text_of(high)));
             },
@@ -170,10 +170,10 @@ ValueKind<Duration> duration(Duration low, Duration high) {
 ValueKind<Amount> amount() {
     return {
         "amount in BZT",
-        [](const toml::node& node) -> Result<Amount, std::string> {
+        [](const toml::node& node) -> Result<Amount> {
             const auto value = amount_from(node);
             if (value && *value <= bezants(bezants_max)) return *value;
-            return unexpected(fmt::format(
+            return wrong_value(fmt::format(
                 "write an amount of BZT from \"0.00\" to \"{}\", with at most eight decimals, such "
                 "as 0.25",
                 to_text(bezants(bezants_max))));
@@ -183,10 +183,10 @@ ValueKind<Amount> amount() {
 
 ValueKind<PartsPerMillion> share() {
     return {"share",
-            [](const toml::node& node) -> Result<PartsPerMillion, std::string> {
+            [](const toml::node& node) -> Result<PartsPerMillion> {
                 const auto value = share_from(node);
                 if (value) return *value;
-                return unexpected(std::string{"write a number from 0 to 1, such as 0.05"});
+                return wrong_value("write a number from 0 to 1, such as 0.05");
             },
             text_of_share};
 }
@@ -194,15 +194,15 @@ ValueKind<PartsPerMillion> share() {
 ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max) {
     using List = std::vector<PartsPerMillion>;
     return {"list of shares",
-            [count_max](const toml::node& node) -> Result<List, std::string> {
+            [count_max](const toml::node& node) -> Result<List> {
                 const std::string advice =
                     "write a list of numbers from 0 to 1, such as [0.6, 0.4]";
                 const toml::array* array = node.as_array();
-                if (array == nullptr || array->size() > count_max) return unexpected(advice);
+                if (array == nullptr || array->size() > count_max) return wrong_value(advice);
                 List list;
                 for (const toml::node& item : *array) {
                     const auto value = share_from(item);
-                    if (!value) return unexpected(advice);
+                    if (!value) return wrong_value(advice);
                     list.push_back(*value);
                 }
                 return list;
@@ -218,11 +218,11 @@ ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max) {
 
 ValueKind<HashRateLaw> hash_rate_law() {
     return {"hash rate law",
-            [](const toml::node& node) -> Result<HashRateLaw, std::string> {
+            [](const toml::node& node) -> Result<HashRateLaw> {
                 const auto law = hash_rate_law_from(node.value<std::string_view>().value_or(""));
                 if (law) return *law;
-                return unexpected(std::string{
-                    R"(write "equal", "normal:0.25" or "zipf:1", with a number from 0 to 10)"});
+                return wrong_value(
+                    R"(write "equal", "normal:0.25" or "zipf:1", with a number from 0 to 10)");
             },
             [](const HashRateLaw& law) {
                 using Kind = HashRateLaw::Kind;
@@ -234,7 +234,7 @@ ValueKind<HashRateLaw> hash_rate_law() {
 
 ValueKind<ParticipantNames> names_or_file() {
     return {"list of texts, or a file",
-            [](const toml::node& node) -> Result<ParticipantNames, std::string> {
+            [](const toml::node& node) -> Result<ParticipantNames> {
                 ParticipantNames names;
                 if (auto file = node.value_exact<std::string>()) {
                     names.file = *std::move(file);
@@ -246,8 +246,8 @@ ValueKind<ParticipantNames> names_or_file() {
                         names.list.push_back(*std::move(name));
                 }
                 if (array != nullptr && names.list.size() == array->size()) return names;
-                return unexpected(std::string{
-                    R"(write a list of names, such as ["Anna", "Ben"], or the name of a file)"});
+                return wrong_value(
+                    R"(write a list of names, such as ["Anna", "Ben"], or the name of a file)");
             },
             [](const ParticipantNames& names) {
                 if (!names.file.empty()) return toml_string(names.file);
@@ -260,18 +260,18 @@ ValueKind<ParticipantNames> names_or_file() {
 
 ValueKind<bool> yes_or_no() {
     return {"true or false",
-            [](const toml::node& node) -> Result<bool, std::string> {
+            [](const toml::node& node) -> Result<bool> {
                 if (const auto value = node.value_exact<bool>()) return *value;
-                return unexpected(std::string{"write true or false"});
+                return wrong_value("write true or false");
             },
             [](const bool& value) { return std::string{value ? "true" : "false"}; }};
 }
 
 ValueKind<std::string> text() {
     return {"text",
-            [](const toml::node& node) -> Result<std::string, std::string> {
+            [](const toml::node& node) -> Result<std::string> {
                 if (auto value = node.value_exact<std::string>()) return *std::move(value);
-                return unexpected(std::string{"write a text in quotes"});
+                return wrong_value("write a text in quotes");
             },
             toml_string};
 }

@@ -17,12 +17,17 @@
 
 namespace bezant::sim {
 
+/// The error of a value that a key cannot have. The advice says what is allowed.
+[[nodiscard]] inline unexpected<Error> wrong_value(std::string advice) {
+    return unexpected(input_error("this value is not allowed", std::move(advice)));
+}
+
 /// A kind of value that a key can have: how to read it from TOML, and how to write it. An error of
 /// `read` says what to write instead, such as "write true or false".
 template <class T>
 struct ValueKind {
     std::string type;  ///< its name in the documentation
-    std::function<Result<T, std::string>(const toml::node&)> read;
+    std::function<Result<T>(const toml::node&)> read;
     std::function<std::string(const T&)> write;
 };
 
@@ -70,12 +75,12 @@ ValueKind<Enum> one_of(const std::vector<std::pair<std::string_view, Enum>>& wor
         names.push_back(name);
     }
     return {type,
-            [words, names](const toml::node& node) -> Result<Enum, std::string> {
+            [words, names](const toml::node& node) -> Result<Enum> {
                 const auto written = node.value<std::string_view>().value_or("");
                 for (const auto& [name, value] : words) {
                     if (name == written) return value;
                 }
-                return unexpected(advise_choice(names, written));
+                return wrong_value(advise_choice(names, written));
             },
             [words](const Enum& value) {
                 for (const auto& [name, candidate] : words) {

@@ -57,14 +57,14 @@ private:
     bool is_in_value_ = false;
 };
 
-unexpected<TomlError> beyond_toml_limits(std::size_t line, std::string what) {
-    return unexpected(TomlError{.line = line,
-                                .what = std::move(what),
+unexpected<Error> beyond_toml_limits(std::size_t line, std::string what) {
+    return unexpected(Error{.what = std::move(what),
                                 .advice = "no setting needs that; check that it is the right text",
-                                .is_beyond_limits = true});
+                                .line = line,
+.kind = ErrorKind::too_large});
 }
 
-Result<void, TomlError> check_toml_limits(std::string_view text) {
+Result<void> check_toml_limits(std::string_view text) {
     if (text.size() > toml_bytes_max)
         return beyond_toml_limits(0, fmt::format("it is larger than {} bytes", toml_bytes_max));
     TomlShape shape;
@@ -87,15 +87,15 @@ Result<void, TomlError> check_toml_limits(std::string_view text) {
 
 }  // namespace
 
-Result<toml::table, TomlError> parse_toml(std::string_view text) {
+Result<toml::table> parse_toml(std::string_view text) {
     if (auto within = check_toml_limits(text); !within) return unexpected(within.error());
     try {
         return toml::parse(text);
     } catch (const toml::parse_error& error) {
         return unexpected(
-            TomlError{.line = error.source().begin.line,
-                      .what = fmt::format("this is not TOML: {}", error.description()),
-                      .advice = "https://toml.io describes the format"});
+            Error{.what = fmt::format("this is not TOML: {}", error.description()),
+                      .advice = "https://toml.io describes the format",
+.line = error.source().begin.line});
     }
 }
 

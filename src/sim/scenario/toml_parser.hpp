@@ -18,15 +18,8 @@ inline constexpr std::size_t toml_key_parts_max = 16;
 inline constexpr std::size_t toml_nesting_max = 16;       ///< of lists and inline tables
 inline constexpr std::size_t toml_key_dots_max = 10'000;  ///< in all keys together
 
-/// Why a text was not parsed.
-struct TomlError {
-    std::size_t line = 0;  ///< 0: the text as a whole
-    std::string what;
-    std::string advice;
-    bool is_beyond_limits = false;  ///< otherwise the syntax is wrong
-};
-
 /// Parses a text, unless it is beyond the limits. All TOML of the program goes through here.
-[[nodiscard]] Result<toml::table, TomlError> parse_toml(std::string_view text);
+/// An error has its `line`, and is of the kind `too_large` for a text beyond the limits.
+[[nodiscard]] Result<toml::table> parse_toml(std::string_view text);
 
 }  // namespace bezant::sim

@@ -17,13 +17,10 @@ std::string location_of_line(std::size_t line, std::string_view source) {
 
 }  // namespace
 
-Result<toml::table, ScenarioError> table_from_toml(std::string_view text, std::string_view source) {
+Result<toml::table> table_from_toml(std::string_view text, std::string_view source) {
     auto table = parse_toml(text);
-    if (table) return *std::move(table);
-    return unexpected(ScenarioError{.where = location_of_line(table.error().line, source),
-                                    .what = table.error().what,
-                                    .advice = table.error().advice,
-                                    .key = {}});
+    if (!table) table.error().where = location_of_line(table.error().line, source);
+    return table;
 }
 
 std::string location_of(const toml::node& node, std::string_view source) {

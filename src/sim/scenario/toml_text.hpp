@@ -12,7 +12,7 @@ namespace bezant::sim {
 
 /// Parses a text of at most one megabyte. `source` is its name in errors, such as the name of a
 /// file.
-[[nodiscard]] Result<toml::table, ScenarioError> table_from_toml(std::string_view text,
+[[nodiscard]] Result<toml::table> table_from_toml(std::string_view text,
                                                                  std::string_view source);
 
 /// Returns "FILE:LINE", or the source alone if the node does not come from a text.

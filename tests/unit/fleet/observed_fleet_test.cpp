@@ -53,12 +53,12 @@ protected:
         return make(preparation.parameters.genesis.header, Height{1}, miner);
     }
 
-    Result<void, std::string> tell(sim::ParticipantId who, Kind kind, const Block& block,
+    Result<void> tell(sim::ParticipantId who, Kind kind, const Block& block,
                                    Duration at) {
-        const auto fetch = [this](const BlockHash& hash) -> Result<Block, std::string> {
+        const auto fetch = [this](const BlockHash& hash) -> Result<Block> {
             ++fetched;
             const auto found = blocks.find(hash);
-            if (found == blocks.end()) return unexpected{std::string{"there is no such block"}};
+            if (found == blocks.end()) return unexpected{environment_error("there is no such block")};
             return found->second;
         };
         return world->process(who,
@@ -127,15 +127,15 @@ TEST_F(ObservedFleetTest, ValidatesEachBlockItself) {
     blocks[block_hash(block.header)] = block;
     const auto taken = tell(1, Kind::block_connected, block, {});
     ASSERT_FALSE(taken);
-    EXPECT_NE(taken.error().find("breaks a rule"), std::string::npos) << taken.error();
+    EXPECT_NE(taken.error().what.find("breaks a rule"), std::string::npos) << taken.error().what;
     EXPECT_EQ(world->tip_of(1), genesis_index);
 }
 
 TEST_F(ObservedFleetTest, FailsIfANodeRefusesABlock) {
     const auto taken = tell(1, Kind::block_refused, first_of(0), {});
     ASSERT_FALSE(taken);
-    EXPECT_NE(taken.error().find("participant 1 refused block"), std::string::npos);
-    EXPECT_NE(taken.error().find("it is wrong"), std::string::npos);
+    EXPECT_NE(taken.error().what.find("participant 1 refused block"), std::string::npos);
+    EXPECT_NE(taken.error().what.find("it is wrong"), std::string::npos);
 }
 
 TEST_F(ObservedFleetTest, AssignsChangeToItsPayer) {
@@ -153,8 +153,8 @@ TEST_F(ObservedFleetTest, AssignsChangeToItsPayer) {
 }
 
 TEST_F(ObservedFleetTest, CountsNodesThatHaveAPayment) {
-    const auto nothing = [](const BlockHash&) -> Result<Block, std::string> {
-        return unexpected{std::string{"no payment is fetched"}};
+    const auto nothing = [](const BlockHash&) -> Result<Block> {
+        return unexpected{environment_error("no payment is fetched")};
     };
     ReportedEvent event{
         .kind = Kind::payment_accepted, .at = begun, .block = {}, .payment = "x", .reason = {}};

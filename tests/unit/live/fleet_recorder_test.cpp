@@ -65,7 +65,7 @@ protected:
                                          .block = block_hash(block.header),
                                          .payment = {},
                                          .reason = {}};
-        const auto fetch = [&](const BlockHash&) -> Result<Block, std::string> { return block; };
+        const auto fetch = [&](const BlockHash&) -> Result<Block> { return block; };
         ASSERT_TRUE(world.process(who, event, fetch));
         recorder.block_reported(who, event);
     }

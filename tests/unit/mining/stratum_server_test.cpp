@@ -211,7 +211,7 @@ TEST_F(Stratum, ListensOnlyOnLoopbackByDefault) {
     const NetworkAddress everywhere{.host = ipv4_host(0, 0, 0, 0), .port = 0};
     const auto refused = StratumServer::start(loop, node, {.addresses = {everywhere}});
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error(), "remote access is not enabled for 0.0.0.0:0");
+    EXPECT_EQ(refused.error().what, "remote access is not enabled for 0.0.0.0:0");
     EXPECT_TRUE(
         StratumServer::start(loop, node, {.addresses = {everywhere}, .allow_remote = true}));
 }
@@ -220,7 +220,7 @@ TEST_F(Stratum, ErrorsNameAnAddressInUse) {
     start();
     const auto taken = StratumServer::start(loop, node, {.addresses = server->addresses()});
     ASSERT_FALSE(taken);
-    EXPECT_NE(taken.error().find("cannot listen at 127.0.0.1:"), std::string::npos);
+    EXPECT_NE(taken.error().what.find("cannot listen at 127.0.0.1:"), std::string::npos);
     EXPECT_EQ(node.listeners.size(), 1U);
 }
 

@@ -58,8 +58,8 @@ TEST_F(HandshakeTest, ShowsEachSideTheKeyOfTheOther) {
     serve(alice);
     dial_with(bob);
     ASSERT_TRUE(both_end());
-    ASSERT_TRUE(*served_) << served_->error();
-    ASSERT_TRUE(*dialled_) << dialled_->error();
+    ASSERT_TRUE(*served_) << served_->error().what;
+    ASSERT_TRUE(*dialled_) << dialled_->error().what;
     EXPECT_EQ((*served_)->identity, key_of("bob"));
     EXPECT_EQ((*dialled_)->identity, key_of("alice"));
     EXPECT_STREQ(SSL_get_version((*served_)->stream.native_handle()), "TLSv1.3");
@@ -120,7 +120,7 @@ TEST_F(HandshakeTest, FailsWithTheNodeItself) {
     ASSERT_TRUE(both_end());
     EXPECT_FALSE(*served_);
     ASSERT_FALSE(*dialled_);
-    EXPECT_EQ(dialled_->error(), "it is this node");
+    EXPECT_EQ(dialled_->error().what, "it is this node");
 }
 
 /// A client with its own TLS context.
@@ -178,7 +178,7 @@ TEST_F(StrangerTest, WithAKeyButAnotherProtocolIsRefused) {
     shake();
     ASSERT_TRUE(served_ends());
     ASSERT_FALSE(*served_);
-    EXPECT_EQ(served_->error(), "it does not speak Bezant's protocol");
+    EXPECT_EQ(served_->error().what, "it does not speak Bezant's protocol");
 }
 
 TEST_F(HandshakeTest, TimesOutWithASilentPeer) {

@@ -382,8 +382,8 @@ TEST_F(WalletAmongOthers, ThePasswordUnlocksItForALimitedTime) {
     node.wallet().lock();
     EXPECT_FALSE(node.wallet().locks_at());
     EXPECT_EQ(fault(order_of(Amount{1'000}, stranger())), SendFault::locked);
-    EXPECT_THAT(unsealed_seed(node.file(), "wrong horse").error(), HasSubstr("password"));
-    EXPECT_THAT(node.wallet().unlock(wallet::secret_of(8).seed(), network.now()).error(),
+    EXPECT_THAT(unsealed_seed(node.file(), "wrong horse").error().what, HasSubstr("password"));
+    EXPECT_THAT(node.wallet().unlock(wallet::secret_of(8).seed(), network.now()).error().what,
                 HasSubstr("another wallet"));
     EXPECT_FALSE(node.wallet().is_unlocked());
     const Time end = network.now() + seconds(60);
@@ -398,7 +398,7 @@ TEST_F(WalletAmongOthers, AWatchOnlyWalletPreparesPaymentsToSignElsewhere) {
     network.crash(0);
     network.start(0);
     connect_all(network);
-    EXPECT_EQ(unsealed_seed(node.file(), WalletNode::password).error(), "this wallet only watches");
+    EXPECT_EQ(unsealed_seed(node.file(), WalletNode::password).error().what, "this wallet only watches");
     EXPECT_EQ(fault(order_of(Amount{1'000}, stranger())), SendFault::locked);
     const auto payment = node.wallet().prepare(order_of(Amount{30'000'000}, stranger()), random);
     ASSERT_TRUE(payment);

@@ -68,10 +68,10 @@ protected:
     std::unique_ptr<Node> start(const std::string& name) {
         return start(options_in(folder_.path() / name));
     }
-    StartError error_of(const NodeOptions& options) {
+    Error error_of(const NodeOptions& options) {
         auto node = Node::start(loop_.get_executor(), options, *log_, [] {});
         EXPECT_FALSE(node);
-        return node ? StartError{} : node.error();
+        return node ? Error{} : node.error();
     }
     bool until(const std::function<bool()>& is_so) { return test::run_until(loop_, is_so); }
     bool mine_up_to(Node& node, std::uint32_t height) {
@@ -288,7 +288,7 @@ TEST_F(NodeTest, StopsAndReportsIt) {
 
 TEST_F(NodeTest, RefusesAFolderInUse) {
     const auto alice = start("alice");
-    const StartError error = error_of(options_in(folder_.path() / "alice"));
+    const Error error = error_of(options_in(folder_.path() / "alice"));
     EXPECT_THAT(error.what, HasSubstr("in use by another process"));
 }
 

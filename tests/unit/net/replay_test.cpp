@@ -26,7 +26,7 @@ TestNetwork::Settings replay_settings(std::uint64_t seed) {
     return settings;
 }
 
-Result<ReplayReport, ReplayError> replayed(const std::filesystem::path& file,
+Result<ReplayReport> replayed(const std::filesystem::path& file,
                                            std::uint64_t events_max = UINT64_MAX) {
     ReplayWatcher nobody;
     return replay({.file = file, .events_max = events_max}, nobody);
@@ -109,7 +109,7 @@ protected:
         }
     }
     [[nodiscard]] std::filesystem::path other_file() const { return node.folder() / "other.bzr"; }
-    [[nodiscard]] Result<ReplayReport, ReplayError> replay_of(const std::vector<Frame>& frames) {
+    [[nodiscard]] Result<ReplayReport> replay_of(const std::vector<Frame>& frames) {
         write_bytes(other_file(), bytes_of_frames(frames));
         return replayed(other_file());
     }
@@ -252,7 +252,7 @@ TEST_F(ReplayOfARecord, ReadsATruncatedRecordUpToItsLastCompleteFrame) {
         write_bytes(other_file(), ByteView{whole}.first(length));
         const auto report = replayed(other_file());
         if (!report) {
-            EXPECT_TRUE(report.error().is_of_record);
+            EXPECT_EQ(report.error().kind, ErrorKind::input);
             EXPECT_LT(length, 1'500U) << "only a record without its start cannot be replayed";
             continue;
         }
@@ -292,7 +292,7 @@ TEST_F(ReplayOfARecord, RefusesOtherFilesAndLaterFormats) {
     EXPECT_THAT(replayed(other_file()).error().what, HasSubstr("format 2"));
     const auto none = replayed(node.folder() / "not_there");
     EXPECT_THAT(none.error().what, HasSubstr("not_there"));
-    EXPECT_FALSE(none.error().is_of_record);
+    EXPECT_EQ(none.error().kind, ErrorKind::environment);
 }
 
 TEST_F(ReplayOfARecord, RefusesImpossibleEvents) {

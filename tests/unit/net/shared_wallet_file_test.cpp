@@ -55,9 +55,9 @@ TEST_F(SharedFiles, ADifferentWalletIsNotOverwritten) {
     write(wallet_of(8));
     const auto draft = file.draft(known.keys);
     ASSERT_FALSE(draft);
-    EXPECT_THAT(draft.error(), testing::HasSubstr("has other keys"));
+    EXPECT_THAT(draft.error().what, testing::HasSubstr("has other keys"));
     ASSERT_TRUE(write_private_file(path, as_bytes("damaged")));
-    EXPECT_THAT(file.draft(known.keys).error(), testing::HasSubstr("is not a whole wallet file"));
+    EXPECT_THAT(file.draft(known.keys).error().what, testing::HasSubstr("is not a whole wallet file"));
 }
 
 }  // namespace

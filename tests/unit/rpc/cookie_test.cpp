@@ -56,8 +56,8 @@ TEST_F(Cookies, ReplaceOneThatACrashLeft) {
 TEST_F(Cookies, ErrorsNameAMissingFolder) {
     const auto cookie = Cookie::write(folder.path() / "none", secret(1));
     ASSERT_FALSE(cookie);
-    EXPECT_NE(cookie.error().find("none/.cookie"), std::string::npos) << cookie.error();
-    EXPECT_NE(rpc::read_cookie(folder.path()).error().find(".cookie: No such file"),
+    EXPECT_NE(cookie.error().what.find("none/.cookie"), std::string::npos) << cookie.error().what;
+    EXPECT_NE(rpc::read_cookie(folder.path()).error().what.find(".cookie: No such file"),
               std::string::npos);
 }
 

@@ -242,8 +242,8 @@ TEST_F(Server, ListensOnlyOnLoopbackByDefault) {
         options.addresses = {{.host = host, .port = 0}};
         const auto refused = rpc::serve_node(loop, node, {.cookie = "x"}, options);
         ASSERT_FALSE(refused);
-        EXPECT_NE(refused.error().find("remote access is not enabled"), std::string::npos)
-            << refused.error();
+        EXPECT_NE(refused.error().what.find("remote access is not enabled"), std::string::npos)
+            << refused.error().what;
     }
     options.allow_remote = true;
     options.addresses = {{.host = ipv4_host(0, 0, 0, 0), .port = 0}};
@@ -256,7 +256,7 @@ TEST_F(Server, ErrorsNameAnAddressInUse) {
     options.addresses = server->addresses();
     const auto refused = rpc::serve_node(loop, node, {.cookie = "x"}, options);
     ASSERT_FALSE(refused);
-    EXPECT_TRUE(refused.error().starts_with("cannot listen at 127.0.0.1:")) << refused.error();
+    EXPECT_TRUE(refused.error().what.starts_with("cannot listen at 127.0.0.1:")) << refused.error().what;
 }
 
 }  // namespace

@@ -27,15 +27,15 @@ protected:
 TEST_F(ListenTest, ANodeUsesOnePortForIpv4AndIpv6) {
     const auto ipv4 = open_acceptor(loop_.get_executor(),
                                     {.host = ipv4_host(0, 0, 0, 0), .port = 0}, DualStack::off);
-    ASSERT_TRUE(ipv4) << ipv4.error();
+    ASSERT_TRUE(ipv4) << ipv4.error().what;
     const NetworkAddress any_ipv6{.host = Host{}, .port = ipv4->local_endpoint().port()};
     const auto ipv6 = open_acceptor(loop_.get_executor(), any_ipv6, DualStack::off);
-    EXPECT_TRUE(ipv6) << ipv6.error();
+    EXPECT_TRUE(ipv6) << ipv6.error().what;
 }
 
 TEST_F(ListenTest, AServiceAtAllIpv6AddressesAcceptsIpv4) {
     const auto acceptor = listen_in_clear(loop_, {.host = Host{}, .port = 0}, true);
-    ASSERT_TRUE(acceptor) << acceptor.error();
+    ASSERT_TRUE(acceptor) << acceptor.error().what;
     boost::asio::ip::v6_only v6_only;
     (*acceptor)->get_option(v6_only);
     if (v6_only.value()) GTEST_SKIP() << "net.ipv6.bindv6only is set";

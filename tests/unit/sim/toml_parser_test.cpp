@@ -27,7 +27,7 @@ std::string dotted_key(std::size_t parts, std::string_view part = "a") {
 
 bool exceeds_toml_limits(const std::string& text) {
     const auto table = parse_toml(text);
-    EXPECT_TRUE(table || table.error().is_beyond_limits) << text.substr(0, 200);
+    EXPECT_TRUE(table || table.error().kind == ErrorKind::too_large) << text.substr(0, 200);
     return !table;
 }
 

@@ -38,7 +38,7 @@ protected:
         put(database, Family::blocks, "block", "body");
         put(database, Family::wallet, "coin", private_words);
     }
-    [[nodiscard]] Result<void, OpenError> copy() const {
+    [[nodiscard]] Result<void> copy() const {
         constexpr std::array left_out{Family::wallet, Family::bans};
         return database.copy_to(folder.file("copy"), left_out);
     }
@@ -70,7 +70,7 @@ TEST_F(Copy, RefusesAnExistingFolder) {
     std::filesystem::create_directory(folder.file("copy"));
     const auto refused = copy();
     ASSERT_FALSE(refused);
-    EXPECT_THAT(refused.error().text, HasSubstr(folder.file("copy")));
+    EXPECT_THAT(refused.error().what, HasSubstr(folder.file("copy")));
 }
 
 }  // namespace

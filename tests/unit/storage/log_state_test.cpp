@@ -14,6 +14,7 @@
 #include "tests/seeds.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/storage/crashed_copy.hpp"
+#include "tests/unit/storage/is_damage.hpp"
 
 namespace bezant::storage {
 namespace {
@@ -100,7 +101,7 @@ TEST_F(Log, IsWholeHoweverFewBytesAWriteLeavesInItsBlock) {
         SCOPED_TRACE(testing::Message{} << left << " bytes left");
         make_store_with_first_write_up_to(block_bytes - left);
         const auto database = Database::open(store);
-        ASSERT_TRUE(database) << database.error().text;
+        ASSERT_TRUE(database) << database.error().what;
         EXPECT_FALSE(database->was_torn());
         EXPECT_TRUE(database->get(Family::coins, as_bytes("2")));
     }
@@ -112,7 +113,7 @@ TEST_F(Log, OpensIfItIsCutOffAroundAnEmptyRecord) {
     for (std::size_t size = block_bytes - 7; size <= block_bytes + 10; ++size) {
         write(log(), ByteView{sound}.first(size));
         const auto database = Database::open(store, {.access = Access::read});
-        ASSERT_TRUE(database) << size << " bytes: " << database.error().text;
+        ASSERT_TRUE(database) << size << " bytes: " << database.error().what;
         EXPECT_TRUE(database->get(Family::coins, as_bytes("0")));
         EXPECT_FALSE(database->get(Family::coins, as_bytes("1")));
     }
@@ -199,7 +200,7 @@ TEST_F(Log, IsDamagedIfTheManifestHasAWrongLength) {
         last = at;
     damaged[last + 5] ^= 0x10U;
     write(manifest, damaged);
-    EXPECT_EQ(Database::open(store).error().fault, OpenFault::damaged);
+    EXPECT_TRUE(test::is_damage(Database::open(store)));
 }
 
 TEST_F(Log, IsRefusedAndNotChangedIfItIsDamaged) {
@@ -210,8 +211,8 @@ TEST_F(Log, IsRefusedAndNotChangedIfItIsDamaged) {
     for (const Access access : {Access::write, Access::read}) {
         const auto opened = Database::open(store, {.access = access});
         ASSERT_FALSE(opened);
-        EXPECT_EQ(opened.error().fault, OpenFault::damaged);
-        EXPECT_THAT(opened.error().text, HasSubstr("is damaged"));
+        EXPECT_TRUE(test::is_damage(opened));
+        EXPECT_THAT(opened.error().what, HasSubstr("is damaged"));
         EXPECT_EQ(read(log()), damaged);
     }
 }

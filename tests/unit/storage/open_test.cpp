@@ -24,10 +24,10 @@ const Parameters& local() {
 }
 
 /// Opens the folder, which must be refused, and returns the error.
-OpenError refusal(const std::string& folder, const Parameters& parameters = local()) {
+Error refusal(const std::string& folder, const Parameters& parameters = local()) {
     auto opened = StoredLedger::open(folder, parameters);
     EXPECT_FALSE(opened) << "it should be refused";
-    return opened ? OpenError{} : opened.error();
+    return opened ? Error{} : opened.error();
 }
 
 void make_store(const std::string& folder) {
@@ -54,27 +54,27 @@ TEST(OpeningAStore, CreatesOneThatCanBeOpenedAgain) {
 TEST(OpeningAStore, IsPossibleForOneProcessAtATime) {
     const TemporaryFolder folder;
     const auto first = StoredLedger::open(folder.file("store"), local()).value();
-    const OpenError error = refusal(folder.file("store"));
-    EXPECT_EQ(error.fault, OpenFault::in_use);
-    EXPECT_THAT(error.text, HasSubstr(folder.file("store")));
-    EXPECT_THAT(error.text, HasSubstr("is in use by another process"));
+    const Error error = refusal(folder.file("store"));
+    EXPECT_EQ(error.kind, ErrorKind::environment);
+    EXPECT_THAT(error.what, HasSubstr(folder.file("store")));
+    EXPECT_THAT(error.what, HasSubstr("is in use by another process"));
 }
 
 TEST(OpeningAStore, OfAnotherNetworkIsRefused) {
     const TemporaryFolder folder;
     make_store(folder.file("store"));
-    const OpenError error = refusal(folder.file("store"), built_in_parameters("test").value());
-    EXPECT_EQ(error.fault, OpenFault::other_network);
-    EXPECT_THAT(error.text, HasSubstr("another network than \"test\""));
+    const Error error = refusal(folder.file("store"), built_in_parameters("test").value());
+    EXPECT_EQ(error.kind, ErrorKind::input);
+    EXPECT_THAT(error.what, HasSubstr("another network than \"test\""));
 }
 
 TEST(OpeningAStore, ALaterFormatIsRefused) {
     const TemporaryFolder folder;
     make_store(folder.file("store"));
     put_meta(folder.file("store"), meta_format(), Bytes{2, 0, 0, 0});
-    const OpenError error = refusal(folder.file("store"));
-    EXPECT_EQ(error.fault, OpenFault::newer_format);
-    EXPECT_THAT(error.text, HasSubstr("update Bezant"));
+    const Error error = refusal(folder.file("store"));
+    EXPECT_EQ(error.kind, ErrorKind::input);
+    EXPECT_THAT(error.what, HasSubstr("update Bezant"));
 }
 
 /// Changes the families of a database directly.
@@ -117,7 +117,9 @@ TEST(OpeningAStore, WithAFamilyOfALaterVersionIsRefused) {
         if (status.ok()) status = database.DestroyColumnFamilyHandle(added);
         return status;
     });
-    EXPECT_EQ(refusal(folder.file("store")).fault, OpenFault::newer_format);
+    const Error error = refusal(folder.file("store"));
+    EXPECT_EQ(error.kind, ErrorKind::input);
+    EXPECT_THAT(error.what, HasSubstr("update Bezant"));
 }
 
 // If a process is killed while it creates its store, the folder must remain usable.
@@ -135,15 +137,16 @@ TEST(OpeningAStore, ThatWasNeverFinishedIsCreatedAgain) {
 TEST(OpeningAStore, LeavesAFolderWithOtherFilesAlone) {
     const TemporaryFolder folder;
     std::ofstream{folder.file("letter.txt")} << "dear diary";
-    const OpenError error = refusal(folder.path());
-    EXPECT_EQ(error.fault, OpenFault::not_a_store);
+    const Error error = refusal(folder.path());
+    EXPECT_EQ(error.kind, ErrorKind::input);
+    EXPECT_THAT(error.what, HasSubstr("other files"));
     EXPECT_EQ(std::distance(std::filesystem::directory_iterator{folder.path()}, {}), 1);
 }
 
 TEST(OpeningAStore, RefusesAFileInItsPlace) {
     const TemporaryFolder folder;
     std::ofstream{folder.file("store")} << "not a folder";
-    EXPECT_EQ(refusal(folder.file("store")).fault, OpenFault::unreachable);
+    EXPECT_EQ(refusal(folder.file("store")).kind, ErrorKind::environment);
 }
 
 TEST(OpeningAStore, RefusesADamagedOne) {
@@ -155,9 +158,9 @@ TEST(OpeningAStore, RefusesADamagedOne) {
         file.seekp(20);
         file << "damage";
     }
-    const OpenError error = refusal(folder.file("store"));
-    EXPECT_EQ(error.fault, OpenFault::damaged);
-    EXPECT_THAT(error.text, HasSubstr("move the folder away"));
+    const Error error = refusal(folder.file("store"));
+    EXPECT_EQ(error.kind, ErrorKind::input);
+    EXPECT_THAT(error.what, HasSubstr("move the folder away"));
 }
 
 struct Reported : std::runtime_error {

@@ -10,6 +10,7 @@
 #include "storage/database.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/storage/crashed_copy.hpp"
+#include "tests/unit/storage/is_damage.hpp"
 
 namespace bezant::storage {
 namespace {
@@ -57,9 +58,9 @@ protected:
         copy_as_crashed(original, folder.file("opened"));
         const auto database = Database::open(folder.file("opened"), {.access = access});
         if (!database) {
-            EXPECT_EQ(database.error().fault, OpenFault::damaged) << database.error().text;
+            EXPECT_TRUE(test::is_damage(database)) << database.error().what;
             EXPECT_FALSE(Database::open(folder.file("opened"))) << "a second attempt succeeds";
-            return database.error().text;
+            return database.error().what;
         }
         for (int i = 0; i < written; ++i) {
             for (const Family family : {Family::blocks, Family::coins, Family::bans})
@@ -136,7 +137,7 @@ TEST_F(Recovery, AMissingTableIsNamedAmongMany) {
         std::filesystem::remove(changed + "/" + table);
         const auto database = Database::open(changed, {.open_files_max = 20});
         ASSERT_FALSE(database);
-        EXPECT_THAT(database.error().text, HasSubstr(table));
+        EXPECT_THAT(database.error().what, HasSubstr(table));
     }
 }
 

@@ -234,7 +234,7 @@ TEST_F(StoreVerification, FindsAnIndexOfAnotherTip) {
 TEST_F(StoreVerification, NeedsAStore) {
     const auto missing = StoredLedger::open_to_read(folder_.file("missing"));
     ASSERT_FALSE(missing);
-    EXPECT_EQ(missing.error().fault, OpenFault::not_a_store);
+    EXPECT_EQ(missing.error().kind, ErrorKind::missing);
     EXPECT_FALSE(std::filesystem::exists(folder_.file("missing")));
 }
 

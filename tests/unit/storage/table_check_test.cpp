@@ -10,6 +10,7 @@
 #include "ledger/codec.hpp"
 #include "storage/database.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/unit/storage/is_damage.hpp"
 
 namespace bezant::storage {
 namespace {
@@ -33,11 +34,10 @@ void flip_highest_bit(const std::filesystem::path& path, std::streamoff before_e
     ASSERT_TRUE(file.seekp(-before_end, std::ios::end).put(static_cast<char>(byte ^ 0x80)));
 }
 
-std::optional<OpenFault> fault_of_reading(const std::string& store) {
+Result<void> read_store(const std::string& store) {
     const auto database = Database::open(store, {.access = Access::read});
-    if (!database) return database.error().fault;
-    const auto read = database->read_all();
-    return read ? std::nullopt : std::optional{read.error().fault};
+    if (!database) return unexpected{database.error()};
+    return database->read_all();
 }
 
 // RocksDB 7.8 cannot read what 9.10 writes by default.
@@ -65,10 +65,10 @@ TEST(Table, IsDamagedIfItsPropertiesAnnounceAHashIndex) {
     // The properties end about 150 bytes before the table does.
     for (std::streamoff before_end = 120; before_end < 180; ++before_end) {
         flip_highest_bit(table, before_end);
-        EXPECT_EQ(fault_of_reading(store), OpenFault::damaged) << before_end;
+        EXPECT_TRUE(test::is_damage(read_store(store))) << before_end;
         flip_highest_bit(table, before_end);
     }
-    EXPECT_EQ(fault_of_reading(store), std::nullopt);
+    EXPECT_TRUE(read_store(store));
 }
 
 }  // namespace

@@ -24,7 +24,7 @@ namespace json = boost::json;
 using testing::HasSubstr;
 
 /// A ring whose participants only relay blocks.
-Result<PreparedRun, Problem> relaying_ring(const Plan& plan, std::uint32_t cell,
+Result<PreparedRun> relaying_ring(const Plan& plan, std::uint32_t cell,
                                            std::int64_t seed) {
     PreparedRun run;
     sim::Scenario& scenario = run.scenario;
@@ -32,7 +32,7 @@ Result<PreparedRun, Problem> relaying_ring(const Plan& plan, std::uint32_t cell,
     scenario.workload.kind = sim::WorkloadKind::stream;
     for (const auto& [key, value] : plan.settings_of(cell)) {
         const auto done = sim::set_scenario_key(scenario, key, value);
-        if (!done) return unexpected(Problem{to_text(done.error()), {}});
+        if (!done) return unexpected(input_error(to_text(done.error())));
     }
     scenario.seed = static_cast<std::uint64_t>(seed);
     run.topology.graph = sim::ring(scenario.participants).value();
@@ -60,7 +60,7 @@ protected:
 
     static SweepResult good(const Task& task) {
         auto result = carry_out(task, nullptr);
-        EXPECT_TRUE(result) << (result ? "" : result.error().failure.what);
+        EXPECT_TRUE(result) << (result ? "" : result.error().what);
         return result.value_or(SweepResult{});
     }
 

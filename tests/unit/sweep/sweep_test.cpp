@@ -33,7 +33,7 @@ using testing::IsEmpty;
 
 /// A small ring in which participants pay each other for one round. With 13 participants, preparing
 /// the run fails.
-Result<PreparedRun, Problem> small_world(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+Result<PreparedRun> small_world(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
     PreparedRun run;
     sim::Scenario& scenario = run.scenario;
     scenario.participants = 3;
@@ -41,11 +41,11 @@ Result<PreparedRun, Problem> small_world(const Plan& plan, std::uint32_t cell, s
     scenario.network.proof_of_work = ProofOfWork::sampled;
     for (const auto& [key, value] : plan.settings_of(cell)) {
         const auto done = sim::set_scenario_key(scenario, key, value);
-        if (!done) return unexpected(Problem{to_text(done.error()), {}});
+        if (!done) return unexpected(input_error(to_text(done.error())));
     }
     scenario.seed = static_cast<std::uint64_t>(seed);
     if (scenario.participants == 13)
-        return unexpected(Problem{"thirteen at a table", "invite one"});
+        return unexpected(input_error("thirteen at a table", "invite one"));
     run.topology.graph = sim::ring(scenario.participants).value();
     run.source.bytes[0] = 1;
     return run;
@@ -72,12 +72,12 @@ protected:
 
     static SweepResult good(const Task& task, MessagePort* port = nullptr) {
         auto result = carry_out(task, port);
-        EXPECT_TRUE(result) << (result ? "" : result.error().failure.what);
+        EXPECT_TRUE(result) << (result ? "" : result.error().what);
         return result.value_or(SweepResult{});
     }
     static std::string error_of(const Task& task) {
         const auto result = carry_out(task, nullptr);
-        return result ? "" : result.error().failure.what;
+        return result ? "" : result.error().what;
     }
 
     /// The content of the file without `wall_seconds`.
@@ -339,7 +339,7 @@ TEST_F(Sweep, EndsIfProcessesHaveDifferentFiles) {
         PostOffice::Port second{office, 1};
         const std::jthread other{[&] { helper(second); }};
         const auto result = carry_out(task(small_plan, "unfit"), &first);
-        return result ? std::string{} : result.error().failure.what;
+        return result ? std::string{} : result.error().what;
     };
     EXPECT_THAT(
         with_helper([&](MessagePort& port) { help_first_process(task(stopping_plan, ""), port); }),

@@ -17,7 +17,7 @@
 namespace bezant::view {
 namespace {
 
-Result<RunSetup, Problem> load_for_ever() {
+Result<RunSetup> load_for_ever() {
     for (;;) pause();
 }
 

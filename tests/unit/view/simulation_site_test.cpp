@@ -26,14 +26,14 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::StartsWith;
 
-Result<RunSetup, Problem> load(const Choice& choice) {
-    if (choice.scenario != "classroom") return unexpected(Problem{"there is no such scenario", {}});
+Result<RunSetup> load(const Choice& choice) {
+    if (choice.scenario != "classroom") return unexpected(input_error("there is no such scenario"));
     sim::Scenario scenario = sim::test::classroom(1);
     for (const std::string& setting : choice.settings) {
         const std::size_t sign = setting.find('=');
         const auto set =
             sim::set_scenario_key(scenario, setting.substr(0, sign), setting.substr(sign + 1));
-        if (!set) return unexpected(Problem{set.error().what, set.error().advice});
+        if (!set) return unexpected(set.error());
     }
     scenario.faults = choice.faults;
     scenario.actions = choice.actions;
