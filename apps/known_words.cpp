@@ -9,10 +9,14 @@ std::vector<std::string> command_names(const CLI::App& app) {
     return names;
 }
 
+std::string shown_name(const CLI::Option& option) {
+    return option.get_lnames().size() > 1 ? option.get_name() : option.get_name(true, true);
+}
+
 std::vector<std::string> flags_of(const CLI::App& app) {
     std::vector<std::string> flags;
     for (const CLI::Option* option : app.get_options()) {
-        for (const std::string& name : option->get_lnames()) flags.push_back("--" + name);
+        if (!option->get_lnames().empty()) flags.push_back(option->get_name());
     }
     return flags;
 }

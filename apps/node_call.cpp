@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <thread>
 
+#include "apps/flag_values.hpp"
 #include "apps/node_options.hpp"
 #include "base/check.hpp"
 #include "rpc/address_file.hpp"
@@ -84,15 +85,16 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
     };
     option("--network", location.network, "NAME",
            "Network of the node: main, test, local or classroom (default: local)")
-        ->check(CLI::IsMember({"main", "test", "local", "classroom"}));
+        ->check(allow_one_of({"main", "test", "local", "classroom"}));
     option("--data", location.data, "FOLDER",
            "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
         ->envname(data_variable);
     option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
-    option("--port", location.port, "PORT", "Port for calls (default: read from its folder)");
+    option("--port", location.port, "PORT", "Port for calls (default: read from its folder)")
+        ->check(allow_whole_number(0, UINT16_MAX));
     option("--wait", location.wait, "SECONDS",
            "Time to wait for a node that is still starting (default: 0)")
-        ->check(CLI::Range(0, 3'600));
+        ->check(allow_whole_number(0, 3'600));
 }
 
 Result<rpc::HttpClient> connect_to_node(const NodeLocation& location) {

@@ -10,6 +10,7 @@
 #include <cstdlib>
 
 #include "apps/files.hpp"
+#include "apps/flag_values.hpp"
 #include "base/hex.hpp"
 #include "ledger/address.hpp"
 #include "ledger/ledger_file.hpp"
@@ -32,12 +33,12 @@ std::optional<std::uint16_t> port_in(std::string_view digits) {
 }
 
 /// Resolves "HOST:PORT" by the operating system.
-Result<NetworkAddress> look_up(const std::string& text) {
+Result<NetworkAddress> look_up(const char* flag, const std::string& text) {
     const std::size_t colon = text.rfind(':');
     const auto port = colon == text.npos ? std::nullopt : port_in(text.substr(colon + 1));
     if (!port || colon == 0) {
         return unexpected{
-            usage_error(fmt::format("{} is not an address", text),
+            usage_error(fmt::format("{}: {} is not an address", flag, text),
                     "write it as 192.0.2.1:7333, [2001:db8::1]:7333 or name:7333")};
     }
     boost::asio::io_context loop;
@@ -54,15 +55,15 @@ Result<NetworkAddress> look_up(const std::string& text) {
                 "check the name and DNS, or write an IP address, as in 192.0.2.1:7333")};
 }
 
-Result<NetworkAddress> address(const std::string& text) {
+Result<NetworkAddress> address(const char* flag, const std::string& text) {
     if (const auto parsed = network_address_from_text(text)) return *parsed;
-    return look_up(text);
+    return look_up(flag, text);
 }
 
-Result<std::vector<NetworkAddress>> addresses(const std::vector<std::string>& texts) {
+Result<std::vector<NetworkAddress>> addresses(const char* flag, const std::vector<std::string>& texts) {
     std::vector<NetworkAddress> result;
     for (const std::string& text : texts) {
-        const auto parsed = address(text);
+        const auto parsed = address(flag, text);
         if (!parsed) return unexpected{parsed.error()};
         result.push_back(*parsed);
     }
@@ -75,7 +76,7 @@ Result<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
         const auto key = fixed_from_hex<PublicKey>(text);
         if (!key) {
             return unexpected{usage_error(
-                fmt::format("{} is not the key of a node", text),
+                fmt::format("--allow-peer: {} is not the key of a node", text),
                 "write the 64 hexadecimal digits that the other node logs when it starts")};
         }
         result.push_back(*key);
@@ -84,18 +85,18 @@ Result<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
 }
 
 /// Addresses to listen at without encryption. One that other machines can reach is refused unless
-/// `allow_remote` is set by `flag`.
-Result<std::vector<NetworkAddress>> addresses_in_clear(const std::vector<std::string>& texts,
-                                                        bool allow_remote, const char* flag) {
-    auto listen = addresses(texts);
+/// `allow_remote` is set by `remote_flag`.
+Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag, const std::vector<std::string>& texts,
+                                                        bool allow_remote, const char* remote_flag) {
+    auto listen = addresses(flag, texts);
     if (!listen || allow_remote) return listen;
     const auto remote = std::ranges::find_if_not(*listen, [](const NetworkAddress& address) {
         return server::endpoint_of(address).address().is_loopback();
     });
     if (remote == listen->end()) return listen;
     return unexpected{
-        usage_error(fmt::format("remote access is not enabled for {}", to_text(*remote)),
-                fmt::format("add {}, or listen at 127.0.0.1", flag))};
+        usage_error(fmt::format("{}: remote access is not enabled for {}", flag, to_text(*remote)),
+                fmt::format("add {}, or listen at 127.0.0.1", remote_flag))};
 }
 
 /// Where a node listens by default: on a public network for all machines, otherwise for this one.
@@ -128,7 +129,7 @@ Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
     if (flags.payout.empty()) return {};
     const auto owner = owner_of_address(flags.payout, options.parameters.address_prefix);
     if (!owner) {
-        return unexpected{usage_error(fmt::format("--payout: {}", owner.error().text),
+        return unexpected{usage_error(fmt::format("--payout {}: {}", flags.payout, owner.error().text),
                                   "write an address of this network")};
     }
     options.participant.payout = *owner;
@@ -136,16 +137,16 @@ Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
 }
 
 Result<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
-    const auto listen = addresses(flags.listen);
+    const auto listen = addresses("--listen", flags.listen);
     if (!listen) return unexpected{listen.error()};
     options.listen_at = *listen;
     if (listen->empty() && !flags.no_listen)
         options.listen_at = default_listening(options.parameters);
-    const auto connect = addresses(flags.connect);
+    const auto connect = addresses("--connect", flags.connect);
     if (!connect) return unexpected{connect.error()};
     options.dial = *connect;
     if (flags.advertise.empty()) return {};
-    const auto advertised = address(flags.advertise);
+    const auto advertised = address("--advertise", flags.advertise);
     if (!advertised) return unexpected{advertised.error()};
     options.participant.advertised_address = *advertised;
     return {};
@@ -198,19 +199,19 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
            "Tell peers that this node can be reached at this address");
     option("--outbound", flags.outbound, "NUMBER",
            "Number of outbound connections to peers that the node chooses itself (default: 8)")
-        ->check(CLI::Range(0, 1'000));
+        ->check(allow_whole_number(0, 1'000));
     option("--inbound", flags.inbound, "NUMBER", "Maximum inbound connections (default: 117)")
-        ->check(CLI::Range(0, 10'000));
+        ->check(allow_whole_number(0, 10'000));
 }
 
 void add_mining_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, "Mining");
     option("--mine", flags.mining_threads, "THREADS", "Mine with this many threads (default: 0)")
-        ->check(CLI::Range(0, 1'024));
+        ->check(allow_whole_number(0, 1'024));
     option("--hash-rate", flags.hash_rate, "NUMBER",
            "Maximum hashes per second of all mining threads together (default: no maximum on main "
            "and test, otherwise enough for one block in each block interval)")
-        ->check(CLI::Range(0.001, 1e15));
+        ->check(allow_number(0.001, 1e15));
     option("--payout", flags.payout, "ADDRESS",
            "Address that receives the rewards of mining (default: the wallet, or without one the "
            "node's miner.key, from which 'bezant rpc collectrewards' pays)");
@@ -236,7 +237,7 @@ void add_rpc_flags(CLI::App& app, NodeFlags& flags) {
         ->allow_extra_args(false);
     option("--rpc-idle-time", flags.rpc_idle_seconds, "SECONDS",
            "Close connections that send no request for this long (default: 30)")
-        ->check(CLI::Range(1, 86'400));
+        ->check(allow_whole_number(1, 86'400));
 }
 
 void add_stratum_flags(CLI::App& app, NodeFlags& flags) {
@@ -254,7 +255,7 @@ void add_stratum_flags(CLI::App& app, NodeFlags& flags) {
     option("--stratum-difficulty", flags.stratum_difficulty, "NUMBER",
            "Difficulty of shares, rounded down to a power of two (default: chosen for each mining "
            "program by its speed)")
-        ->check(CLI::Range(1e-10, 1e18));
+        ->check(allow_number(1e-10, 1e18));
 }
 
 void add_log_flags(CLI::App& app, NodeFlags& flags) {
@@ -262,7 +263,7 @@ void add_log_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, group);
     option("--log", flags.log_level, "LEVEL",
            "Lowest level to log: debug, info, warning, error or off (default: info)")
-        ->check(CLI::IsMember(
+        ->check(allow_one_of(
             std::vector<std::string>{net::log_level_names.begin(), net::log_level_names.end()}));
     option("--log-file", flags.log_file, "FILE",
            "Write the log to this file (default: standard error). SIGHUP reopens the file");
@@ -310,7 +311,7 @@ Result<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flags
     if (flags.no_rpc) return std::nullopt;
     rpc::HttpServerOptions options;
     const auto listen =
-        addresses_in_clear(flags.rpc_listen, flags.rpc_allow_remote, "--rpc-allow-remote");
+        addresses_in_clear("--rpc-listen", flags.rpc_listen, flags.rpc_allow_remote, "--rpc-allow-remote");
     if (!listen) return unexpected{listen.error()};
     options.addresses = *listen;
     if (options.addresses.empty()) {
@@ -363,7 +364,7 @@ Result<std::optional<mining::StratumServerOptions>> stratum_options(const NodeFl
                                                                      const Parameters& parameters) {
     if (!flags.stratum && flags.stratum_listen.empty()) return std::nullopt;
     mining::StratumServerOptions options;
-    const auto listen = addresses_in_clear(flags.stratum_listen, flags.stratum_allow_remote,
+    const auto listen = addresses_in_clear("--stratum-listen", flags.stratum_listen, flags.stratum_allow_remote,
                                            "--stratum-allow-remote");
     if (!listen) return unexpected{listen.error()};
     options.addresses = *listen;

@@ -17,6 +17,8 @@
 
 #include "apps/bracketed_words.hpp"
 #include "apps/command.hpp"
+#include "apps/flag_values.hpp"
+#include "apps/known_words.hpp"
 #include "apps/terminal.hpp"
 #include "apps/usage_error.hpp"
 #include "report/wrapped_text.hpp"
@@ -34,7 +36,7 @@ constexpr const char* footer =
     "  3  a file or a scenario is wrong\n"
     "  4  something outside the program failed, such as a disk or a connection\n"
     "\n"
-    "'bezant COMMAND --help' explains a command. Try: bezant simulate";
+    "'bezant help COMMAND' explains a command. Try: bezant simulate";
 
 /// Prints --help: descriptions are wrapped to fit the terminal, and options show only a placeholder
 /// for their value.
@@ -51,6 +53,9 @@ public:
         const std::string text = Formatter::make_group(std::move(group), is_positional, options);
         return is_first ? text
                         : text.substr(1);  // CLI11 would leave two empty lines between groups
+    }
+    std::string make_option_name(const CLI::Option* option, bool /*is_positional*/) const override {
+        return shown_name(*option);
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const std::string& placeholder = option->get_option_text();
@@ -92,6 +97,39 @@ void handle_lack_of_memory() {
 #endif
 }
 
+Result<void> print_help(const CLI::App& program, std::span<const std::string> words) {
+    const auto command = command_called(program, words);
+    if (!command) return unexpected{command.error()};
+    const auto& [app, name, rest] = *command;
+    if (!rest.empty()) {
+        return unexpected{usage_error(fmt::format("'{}' has no command '{}'", name, rest.front()),
+                                  fmt::format("'{} --help' explains it", name))};
+    }
+    // App::help would explain the command that was parsed, which is `help`.
+    fmt::print("{}", app->get_formatter()->make_help(app, name, CLI::AppFormatMode::Normal));
+    return {};
+}
+
+Command add_help(CLI::App& program) {
+    CLI::App* app = program.add_subcommand("help", "Explain the program, or one of its commands");
+    const auto words = std::make_shared<std::vector<std::string>>();
+    app->add_option("command", *words, "Command to explain (default: list all commands)");
+    app->footer("Example: bezant help simulate");
+    return {app, [&program, words] { return exit_code_of(print_help(program, *words)); }};
+}
+
+/// Checks the values of flags that need none, as in --json=false, in a command and all below it.
+void check_switches(CLI::App& app) {
+    const ValueCheck check = allow("true or false, or no value", [](const std::string& text) {
+        bool value = false;
+        return CLI::detail::lexical_cast(text, value);
+    });
+    for (CLI::Option* option : app.get_options()) {
+        if (option->get_items_expected_max() == 0) option->check(check);
+    }
+    for (CLI::App* command : app.get_subcommands({})) check_switches(*command);
+}
+
 ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     CLI::App program{"Bezant: a distributed cryptocurrency, simulated or on a real network",
                      "bezant"};
@@ -102,6 +140,8 @@ ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
     program.footer(footer);
     std::vector<Command> commands;
     for (const AddCommand add : known) commands.push_back(add(program));
+    commands.push_back(add_help(program));
+    check_switches(program);
     try {
         program.parse(words_for_parser(argc, argv));
     } catch (const CLI::ParseError& error) {

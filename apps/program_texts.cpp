@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "apps/command.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/known_words.hpp"
 #include "version/version.hpp"
 
@@ -61,7 +62,7 @@ std::vector<NamedCommand> all_commands(const CLI::App& program) {
 
 void print_manual_options(const CLI::App& app) {
     for (const CLI::Option* option : app.get_options()) {
-        fmt::print(".TP\n.B {}\n{}\n", roff(option->get_name(true, true)),
+        fmt::print(".TP\n.B {}\n{}\n", roff(shown_name(*option)),
                    roff(option->get_description()));
     }
 }
@@ -165,7 +166,7 @@ Command add_completions(CLI::App& program) {
     CLI::App* app = program.add_subcommand("completions", "Print a completion script for a shell");
     const auto shell = std::make_shared<std::string>("bash");
     app->add_option("shell", *shell, "Shell to complete in: bash (default), zsh or fish")
-        ->check(CLI::IsMember({"bash", "zsh", "fish"}));
+        ->check(allow_one_of({"bash", "zsh", "fish"}));
     app->footer("Example: source <(bezant completions bash)");
     return {app, [&program, shell] { return print_completions(program, *shell); }};
 }

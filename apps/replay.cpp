@@ -7,6 +7,7 @@
 #include <string>
 
 #include "apps/command.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/replay_trace.hpp"
 #include "apps/terminal.hpp"
 #include "base/hex.hpp"
@@ -163,7 +164,7 @@ Command add_replay(CLI::App& program) {
     app->add_option("file", flags->file, "Record, as 'bezant node --record' writes it")->required();
     app->add_option("--until", flags->until, "Stop after this number of events")
         ->option_text("NUMBER")
-        ->check(CLI::PositiveNumber);
+        ->check(allow_whole_number(1, UINT64_MAX));
     CLI::Option* trace =
         app->add_flag("--trace", flags->trace, "Print each event and how the participant reacts");
     app->add_flag("--json", flags->json, "Print only the result, as JSON")->excludes(trace);

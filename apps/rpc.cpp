@@ -34,7 +34,7 @@ struct CallOptions {
 /// Prints the value of `bezant node --rpc-user` for a user with a new password.
 ExitCode make_user(const CallOptions& options) {
     if (options.new_user.find(':') != std::string::npos) {
-        print_error("the name of a user cannot contain a colon", "write --make-user NAME");
+        print_error("--make-user: the name of a user cannot contain a colon", "write only the name");
         return ExitCode::usage;
     }
     if (const auto forbidden = forbid_core_files(); !forbidden)

@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "apps/files.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/scenario_flags.hpp"
 #include "base/hex.hpp"
 #include "sim/scenario_file.hpp"
@@ -43,19 +44,16 @@ Error no_such_chart(const std::string& plot, std::span<const std::string_view> n
 }  // namespace
 
 void add_figure_flags(CLI::App& app, FigureChoice& choice) {
-    const auto needs_name = [](const std::string& file) {
-        return std::string{file.empty() ? "needs the name of a file" : ""};
-    };
     app.add_option("--report", choice.report,
                    "Write a report for a browser or a printer: one HTML file")
         ->option_text("FILE.html")
-        ->check(needs_name);
+        ->check(allow_name_of("file"));
     app.add_option("--plot", choice.plots,
                    "Write the chart that the file is named after, such as propagation.svg; may be "
                    "repeated")
         ->option_text("CHART.svg")
         ->allow_extra_args(false)
-        ->check(needs_name);
+        ->check(allow_name_of("file"));
 }
 
 Result<void> check_figures(const FigureChoice& choice, std::span<const std::string_view> names) {

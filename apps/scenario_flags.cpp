@@ -1,11 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "apps/scenario_flags.hpp"
 
-#include <fmt/format.h>
-
-#include <map>
 #include <string>
 
+#include "apps/flag_values.hpp"
 #include "apps/shell_word.hpp"
 
 namespace bezant::apps {
@@ -26,23 +24,13 @@ void add_scenario_flags(CLI::App& app, ScenarioChoice& choice) {
 }
 
 std::string command_of(const ScenarioChoice& choice) {
-    std::string command = "bezant simulate " + shell_word(choice.scenario);
-    const auto add = [&](std::string_view flag, const std::optional<std::string>& value) {
-        if (value) command += fmt::format(" {} {}", flag, shell_word(*value));
-    };
-    add("--seed", choice.seed);
-    add("--participants", choice.participants);
-    add("--topology", choice.topology);
-    add("--rounds", choice.rounds);
-    add("--pow", choice.proof_of_work);
-    add("--attack", choice.attack);
-    for (const std::string& setting : choice.settings) add("--set", setting);
-    return command;
+    const std::string flags = flags_text(choice);
+    return "bezant simulate " + shell_word(choice.scenario) + (flags.empty() ? "" : " ") + flags;
 }
 
 void add_colour_flag(CLI::App& app, Colour& colour) {
     app.add_option_function<std::string>(
-           "--colour",
+           "--color,--colour",
            [&colour](const std::string& word) {
                colour = word == "always"  ? Colour::always
                         : word == "never" ? Colour::never
@@ -50,7 +38,7 @@ void add_colour_flag(CLI::App& app, Colour& colour) {
            },
            "Print in colour: auto (on a terminal; default), always or never")
         ->option_text("WHEN")
-        ->check(CLI::IsMember({"auto", "always", "never"}));
+        ->check(allow_one_of({"auto", "always", "never"}));
 }
 
 }  // namespace bezant::apps

@@ -15,7 +15,7 @@ void add_scenario_flags(CLI::App& app, ScenarioChoice& choice);
 /// Returns the command `bezant simulate` with this choice, for a shell.
 [[nodiscard]] std::string command_of(const ScenarioChoice& choice);
 
-/// Adds the flag --colour.
+/// Adds the flag --color, and the spelling --colour, which help does not show.
 void add_colour_flag(CLI::App& app, Colour& colour);
 
 }  // namespace bezant::apps

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "apps/participant_names.hpp"
+#include "apps/shell_word.hpp"
 #include "base/random.hpp"
 #include "base/suggestion.hpp"
 #include "sim/results/wording.hpp"
@@ -346,28 +347,76 @@ std::string warning_of_ignored(const LoadedScenario& loaded) {
         loaded.scenario.topology.file, names, ignored.size() == 1 ? "is" : "are", ignored.front());
 }
 
+/// Values that do not fit each other are blamed on the flags, if the scenario loads without them.
+Error failure_of_misfit(const ScenarioChoice& choice, const LoaderAccess& access,
+                          const Error& problem) {
+    const bool is_of_flags =
+        !flags_text(choice).empty() && load_scenario(without_flags(choice), access);
+    return is_of_flags ? failure_of_flags(choice, problem) : problem;
+}
+
+/// The flag --topology is wrong if it names a wrong generator, or no file. If it names a file with
+/// a wrong content, that file is wrong.
+Error failure_of_network(const sim::Scenario& scenario, const ScenarioChoice& choice,
+                           const LoaderAccess& access, const Error& problem) {
+    if (scenario.topology.generator.empty()) {
+        if (!choice.topology) return problem;
+        const auto bytes = access.files(*choice.topology, 0);
+        if (bytes || bytes.error().kind != ErrorKind::missing) return problem;
+    }
+    return choice.topology ? failure_of_flags(choice, problem)
+                           : failure_of_misfit(choice, access, problem);
+}
+
 }  // namespace
 
-Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
-                                              const LoaderAccess& access) {
+std::string flags_text(const ScenarioChoice& choice) {
+    std::string text;
+    const auto add = [&](std::string_view flag, const std::optional<std::string>& value) {
+        if (value) text += fmt::format("{}{} {}", text.empty() ? "" : " ", flag, shell_word(*value));
+    };
+    add("--seed", choice.seed);
+    add("--participants", choice.participants);
+    add("--topology", choice.topology);
+    add("--rounds", choice.rounds);
+    add("--pow", choice.proof_of_work);
+    add("--attack", choice.attack);
+    for (const std::string& setting : choice.settings) add("--set", setting);
+    return text;
+}
+
+ScenarioChoice without_flags(const ScenarioChoice& choice) {
+    ScenarioChoice plain;
+    plain.scenario = choice.scenario;
+    return plain;
+}
+
+Error failure_of_flags(const ScenarioChoice& choice, const Error& problem) {
+    return usage_error(fmt::format("{}: {}", flags_text(choice), problem.message()), problem.advice);
+}
+
+Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& access) {
     const auto source = read_source(choice.scenario, access.files);
     if (!source) return unexpected(source.error());
     const auto read = sim::scenario_from_toml(source->text, source->name);
     if (!read) return unexpected(read.error());
     const auto settings = settings_of(choice);
-    if (!settings) return unexpected(settings.error());
+    if (!settings) return unexpected(as_kind(ErrorKind::usage, settings.error()));
     Sha256 texts;
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     sim::Scenario& scenario = loaded.scenario;
-    if (auto done = apply(scenario, *settings); !done) return unexpected(done.error());
+    if (auto done = apply(scenario, *settings); !done) return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
     choose_topology(scenario, choice, choice.participants || *changes_number, loaded.remarks);
     const auto wrong = [&](const Error& error) {
-        return unexpected(located(error, *source, *settings));
+        const Error problem = located(error, *source, *settings);
+        return unexpected(flag_of(error.key, *settings) != nullptr
+                              ? as_kind(ErrorKind::usage, problem)
+                              : failure_of_misfit(choice, access, problem));
     };
     if (auto sound = sim::check_topology_settings(scenario); !sound) return wrong(sound.error());
     if (needs_regions(scenario)) {
@@ -381,7 +430,9 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
     auto topology = scenario.topology.generator.empty()
                         ? from_file(scenario, *source, choice.topology.has_value(), texts)
                         : generated(scenario, loaded.regions);
-    if (!topology) return unexpected(topology.error());
+    if (!topology) {
+        return unexpected(failure_of_network(scenario, choice, access, topology.error()));
+    }
     loaded.topology = *std::move(topology);
     if (auto sound = check_regions(loaded); !sound) return unexpected(sound.error());
     if (follows_network(scenario, choice, *settings))

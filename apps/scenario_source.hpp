@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "apps/failure.hpp"
 #include "apps/files.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
@@ -29,6 +30,15 @@ struct ScenarioChoice {
     std::vector<std::string> settings;  ///< KEY=VALUE
     sim::Runner runner = sim::Runner::simulation;
 };
+
+/// Returns the flags of a choice, for a shell: "--seed 7 --rounds 3".
+[[nodiscard]] std::string flags_text(const ScenarioChoice& choice);
+
+/// Returns the choice of the same scenario without any change.
+[[nodiscard]] ScenarioChoice without_flags(const ScenarioChoice& choice);
+
+/// Blames a problem on the flags of a choice, and names them.
+[[nodiscard]] Error failure_of_flags(const ScenarioChoice& choice, const Error& problem);
 
 /// A setting of the user that changes nothing: "--set KEY=VALUE", or "FILE:LINE: KEY".
 struct IdleSetting {
@@ -55,9 +65,9 @@ struct LoaderAccess {
 };
 
 /// Reads the scenario and its network, from files or built-in texts, and applies the changes of the
-/// choice. A problem names the flag, or the file and line, that is wrong.
+/// choice. A failure names the flag (code `usage`) or the file and line (`input`) that is wrong.
 [[nodiscard]] Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
-                                                            const LoaderAccess& access);
+                                                    const LoaderAccess& access);
 
 /// The same for a choice of the user's own, which may name any file.
 [[nodiscard]] inline Result<LoadedScenario> load_scenario(const ScenarioChoice& choice) {

@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "apps/command.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
 #include "apps/progress_line.hpp"
 #include "apps/relay_simulation.hpp"
@@ -223,9 +224,7 @@ void add_flags(CLI::App& app, Options& options) {
            "Let one participant attack the others, for example by double-spend or forge");
     option("--out", options.out, "FOLDER",
            "Write the ledger, the events and the summary to this folder")
-        ->check([](const std::string& folder) {
-            return std::string{folder.empty() ? "needs the name of a folder" : ""};
-        });
+        ->check(allow_name_of("folder"));
     add_figure_flags(app, options.figures);
     add_view_flags(app, options.view);
     app.add_flag("--json", options.json, "Print only the summary, as JSON");

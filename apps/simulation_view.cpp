@@ -65,7 +65,7 @@ ScenarioChoice flags_of(const view::Choice& choice) {
 Result<view::RunSetup> load(const view::Choice& choice, const LoaderAccess& access) {
     const ScenarioChoice flags = flags_of(choice);
     auto loaded = load_scenario(flags, access);
-    if (!loaded) return unexpected(loaded.error());
+    if (!loaded) return unexpected(input_error(loaded.error().what, loaded.error().advice));
     sim::Scenario& scenario = loaded->scenario;
     if (scenario.model == sim::Model::relay)
         return unexpected(input_error("participants that only relay blocks cannot be shown",
@@ -114,7 +114,11 @@ Result<view::SimulationSite::Loader> loader_after(const view::Choice& first) {
 ExitCode view_simulation(const ScenarioChoice& choice, const ViewOptions& options) {
     const view::Choice first = first_choice(choice);
     auto loader = loader_after(first);
-    if (!loader) return print_failure(loader.error());
+    if (!loader) {
+        // This failure names the flags as they were typed.
+        const auto loaded = load_scenario(choice);
+        return print_failure(loaded ? loader.error() : loaded.error());
+    }
     auto site = std::make_unique<view::SimulationSite>(first, *std::move(loader));
     const auto served = serve_page(std::move(site), options);
     return served ? ExitCode::good : print_failure(served.error());

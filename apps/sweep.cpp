@@ -8,6 +8,7 @@
 
 #include "apps/command.hpp"
 #include "apps/failure.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
 #include "apps/run_figures.hpp"
 #include "apps/scenario_flags.hpp"
@@ -184,17 +185,14 @@ Command add_sweep(CLI::App& program) {
     const auto option = [&](const char* name, auto& value, const char* type, const char* meaning) {
         return app->add_option(name, value, meaning)->option_text(type);
     };
-    const auto needs_folder = [](const std::string& folder) {
-        return std::string{folder.empty() ? "needs the name of a folder" : ""};
-    };
     option("plan", options->choice.file, "NAME|FILE",
            "Plan of the sweep: a built-in one, or a TOML file (default: latency)");
     option("--threads", options->threads, "NUMBER",
            "Number of runs at the same time (default: one per processor)")
-        ->check(CLI::Range(1U, 1'024U));
+        ->check(allow_whole_number(1, 1'024));
     option("--out", options->out, "FOLDER",
            "Write the results to this folder (default: NAME.sweep, after the plan)")
-        ->check(needs_folder);
+        ->check(allow_name_of("folder"));
     option("--seeds", options->choice.seeds, "NUMBER",
            "Number of runs, each with its own seed, for each combination of settings (default: as "
            "in the plan)");
@@ -204,7 +202,7 @@ Command add_sweep(CLI::App& program) {
     option("--show", options->show, "FOLDER",
            "Run nothing: print, report or plot the results that any version has written to this "
            "folder")
-        ->check(needs_folder)
+        ->check(allow_name_of("folder"))
         ->excludes("plan", "--threads", "--out", "--seeds", "--set");
     add_figure_flags(*app, options->figures);
     app->add_flag("--json", options->json, "Print only the results, as JSON");

@@ -62,17 +62,45 @@ std::string scenario_of(const sweep::Plan& plan, const std::filesystem::path& fo
     return (folder / plan.scenario).string();
 }
 
-/// A function that loads the scenario of one run, with the settings of its cell.
+/// Loads the scenario of one run, with the settings of its cell.
+Result<LoadedScenario> load_run(const sweep::Plan& plan, const std::filesystem::path& folder,
+                                 std::uint32_t cell, std::int64_t seed) {
+    ScenarioChoice choice;
+    choice.scenario = scenario_of(plan, folder);
+    choice.seed = std::to_string(seed);
+    for (const auto& [key, value] : plan.settings_of(cell))
+        choice.settings.push_back(fmt::format("{}={}", key, value));
+    return load_scenario(choice);
+}
+
+/// Reads a plan with the changes of the flags. A failure is blamed on the flags if the plan and its
+/// first run are good without them.
+Result<sweep::Plan> changed_plan(const PlanText& source, const SweepChoice& choice) {
+    const auto plain = sweep::plan_from_toml(source.text, source.name);
+    auto plan = sweep::plan_from_toml(source.text, source.name,
+                                      {.seeds = choice.seeds, .settings = choice.settings});
+    if (!plan && !plain) return unexpected(plain.error());
+    if (!plan) {
+        // The limit on runs is checked for the whole plan, so its error does not name the flag.
+        if (choice.seeds && plan.error().where.starts_with(source.name))
+            plan.error().where = "--seeds " + *choice.seeds;
+        return unexpected(as_kind(ErrorKind::usage, plan.error()));
+    }
+    if (plain && !choice.settings.empty()) {
+        const auto first = load_run(*plan, source.folder, 0, plan->first_seed);
+        if (!first && load_run(*plain, source.folder, 0, plain->first_seed))
+            return unexpected(first.error());
+    }
+    return *std::move(plan);
+}
+
+/// A function that prepares one run.
 sweep::Preparation preparation(const std::filesystem::path& folder) {
     return [folder](const sweep::Plan& plan, std::uint32_t cell,
                     std::int64_t seed) -> Result<sweep::PreparedRun> {
-        ScenarioChoice choice;
-        choice.scenario = scenario_of(plan, folder);
-        choice.seed = std::to_string(seed);
-        for (const auto& [key, value] : plan.settings_of(cell))
-            choice.settings.push_back(fmt::format("{}={}", key, value));
-        auto loaded = load_scenario(choice);
-        if (!loaded) return unexpected(loaded.error());
+        auto loaded = load_run(plan, folder, cell, seed);
+        // The settings of a cell stand in the plan, not on the command line.
+        if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
         std::vector<sim::IdleKey> idle;
         for (const IdleSetting& setting : loaded->idle) idle.push_back(setting.what);
         return sweep::PreparedRun{std::move(loaded->scenario), std::move(loaded->topology),
@@ -110,8 +138,7 @@ std::string plan_name(const std::string& file) {
 Result<sweep::Task> load_sweep(const SweepChoice& choice) {
     const auto source = read_plan(choice.file);
     if (!source) return unexpected(source.error());
-    auto plan = sweep::plan_from_toml(source->text, source->name,
-                                      {.seeds = choice.seeds, .settings = choice.settings});
+    auto plan = changed_plan(*source, choice);
     if (!plan) return unexpected(plan.error());
     if (const auto table = sim::table_from_toml(source->text, {}); table && table->empty()) {
         print_warning(fmt::format("{} is empty: this runs the scenario {} {} times", source->name,

@@ -254,9 +254,12 @@ ExitCode up(const UpFlags& flags) {
     if (!loaded) return print_failure(loaded.error());
     const std::string& name = loaded->scenario.name;
     if (const auto why = why_unsuitable(loaded->scenario)) {
-        print_error(fmt::format("real nodes cannot run the scenario {}: {}", name, *why),
-                    "run it with 'bezant simulate'");
-        return ExitCode::input;
+        const Error problem = input_error(fmt::format("real nodes cannot run the scenario {}: {}", name, *why),
+                              "run it with 'bezant simulate'");
+        const auto plain = load_scenario(without_flags(choice));
+        const bool is_of_flags = plain && !why_unsuitable(plain->scenario);
+        return print_failure(is_of_flags ? failure_of_flags(choice, problem)
+                                         : problem);
     }
     for (const std::string& warning : warnings_of(*loaded)) print_warning(warning);
     auto folder = NodesFolder::make(flags.data);

@@ -5,7 +5,20 @@
 #include <span>
 #include <string>
 
+#include "apps/failure.hpp"
+
 namespace bezant::apps {
+
+/// The command that the first words of a command line name.
+struct CalledCommand {
+    const CLI::App* app = nullptr;
+    std::string name;                   ///< "bezant wallet send"
+    std::span<const std::string> rest;  ///< the words after the name
+};
+
+/// Follows the words down to a command without subcommands, or to the first flag.
+[[nodiscard]] Result<CalledCommand> command_called(const CLI::App& program,
+                                                    std::span<const std::string> words);
 
 /// Prints what is wrong with a command line, and what the user may have meant. `words` are the
 /// arguments after the program's name.

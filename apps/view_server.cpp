@@ -14,6 +14,7 @@
 #include <string>
 #include <utility>
 
+#include "apps/flag_values.hpp"
 #include "server/listen.hpp"
 
 namespace bezant::apps {
@@ -72,7 +73,8 @@ void add_view_flags(CLI::App& app, ViewOptions& options) {
     app.add_option(
            "--view-port", options.port,
            fmt::format("Port of the page (default: {}, or any if that is taken)", port_default))
-        ->option_text("PORT");
+        ->option_text("PORT")
+        ->check(allow_whole_number(0, UINT16_MAX));
 }
 
 Result<void> serve_page(std::unique_ptr<server::HttpService> site, const ViewOptions& options) {

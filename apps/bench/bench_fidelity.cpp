@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "apps/bench/bench_commands.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
 #include "apps/scenario_flags.hpp"
 #include "apps/terminal.hpp"
@@ -156,15 +157,16 @@ Command add_bench_fidelity(CLI::App& bench, std::shared_ptr<const bool> is_json)
                     fmt::format("Run only this comparison: {}; may be repeated",
                                 fmt::join(check_names(), ", ")))
         ->option_text("NAME")
-        ->check(CLI::IsMember(check_names()));
+        ->check(allow_one_of(check_names()));
     app->add_option("--seed", options->seed, "Random seed of all runs (default: 1)")
-        ->option_text("NUMBER");
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(0, UINT64_MAX));
     app->add_option(
            "--threads", options->threads,
            "Number of runs at the same time; does not change the results (default: one per "
            "processor)")
         ->option_text("NUMBER")
-        ->check(CLI::Range(1U, 1'024U));
+        ->check(allow_whole_number(1, 1'024));
     app->add_flag("--quick", options->quick,
                   "Simulate less, and only what that can decide: takes seconds instead of minutes");
     add_colour_flag(*app, options->colour);

@@ -11,6 +11,7 @@
 #include "apps/bench/bench_commands.hpp"
 #include "apps/bench/measured_run.hpp"
 #include "apps/failure.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
 
 namespace bezant::apps {
@@ -155,7 +156,7 @@ SpeedBench add_bench_growth(CLI::App& bench) {
                     fmt::format("Run only this measurement: {}; may be repeated",
                                 fmt::join(case_names_of_growth(), ", ")))
         ->option_text("NAME")
-        ->check(CLI::IsMember(case_names_of_growth()));
+        ->check(allow_one_of(case_names_of_growth()));
     app->footer(
         "Each row compares a run with one that is ten times as large: processor time,\n"
         "how many times as much the large one took, the limit, and memory.\n"

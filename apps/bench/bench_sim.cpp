@@ -11,8 +11,10 @@
 #include "apps/bench/bench_commands.hpp"
 #include "apps/bench/measured_run.hpp"
 #include "apps/failure.hpp"
+#include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
 #include "report/text_style.hpp"
+#include "sim/topology/graph.hpp"
 
 namespace bezant::apps {
 
@@ -139,14 +141,15 @@ SpeedBench add_bench_sim(CLI::App& bench) {
                     fmt::format("Run only this measurement: {}; may be repeated",
                                 fmt::join(case_names(), ", ")))
         ->option_text("NAME")
-        ->check(CLI::IsMember(case_names()));
+        ->check(allow_one_of(case_names()));
     app->add_option("--participants", options->participants,
                     "Number of participants in each run (default: what the measurement sets)")
-        ->option_text("NUMBER");
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(2, sim::participants_max));
     app->add_option("--blocks", options->blocks,
                     "Number of blocks in each run (default: what the measurement sets)")
         ->option_text("NUMBER")
-        ->check(CLI::Range(1U, 10'000'000U));
+        ->check(allow_whole_number(1, 10'000'000));
     app->add_flag("--all", options->all, "Run the measurements that take minutes, too");
     app->footer(
         "The last columns are: memory, million events per second, microseconds of\n"

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "apps/command.hpp"
+#include "apps/flag_values.hpp"
 
 namespace bezant::apps {
 
@@ -14,7 +15,7 @@ inline std::shared_ptr<const double> add_seconds_flag(CLI::App& app) {
     auto seconds = std::make_shared<double>(0.5);
     app.add_option("--seconds", *seconds, "Processor time for each implementation (default: 0.5)")
         ->option_text("NUMBER")
-        ->check(CLI::Range(0.0, 3'600.0));
+        ->check(allow_number(0.0, 3'600.0));
     return seconds;
 }
 

@@ -3,16 +3,12 @@
 
 #include <fmt/format.h>
 
+#include "apps/flag_values.hpp"
 #include "apps/node_answer.hpp"
 
 namespace bezant::apps {
 
 namespace {
-
-unexpected<Error> no_amount(std::string_view text, std::string advice) {
-    return unexpected{usage_error(fmt::format("'{}' is not an amount that can be paid", text),
-                              std::move(advice))};
-}
 
 bool is_amount(std::string_view text) {
     return amount_from_text(text).value_or(Amount{}) > Amount{};
@@ -27,22 +23,23 @@ void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
         ->required();
     app.add_option("--fee-rate", flags.fee_rate,
                    "Fee for each byte of the payment, in units of 0.00000001 BZT (default: 2)")
-        ->option_text("NUMBER");
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(0, UINT32_MAX));
     app.add_flag("--fee-included", flags.fee_included,
                  "Take the fee from the amount, so that the payee gets less");
     app.add_option("--max-fee", flags.max_fee,
                    "Refuse the payment if its fee is higher, in BZT (default: 0.1)")
-        ->option_text("AMOUNT");
+        ->option_text("AMOUNT")
+        ->check(allow("an amount of BZT above 0 with at most eight decimals, such as 0.1", is_amount));
     add_node_location(app, flags.location);
 }
 
 Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
     if (flags.amount != "all" && !is_amount(flags.amount)) {
-        return no_amount(flags.amount,
-                         "write a number with at most eight decimals, such as 1.5, or 'all'");
+        return unexpected{usage_error(
+            fmt::format("'{}' is not an amount that can be paid", flags.amount),
+            "write a number with at most eight decimals, such as 1.5, or 'all'")};
     }
-    if (!is_amount(flags.max_fee))
-        return no_amount(flags.max_fee, "write for example --max-fee 0.1");
     return std::vector<std::string>{"address=" + flags.address, "amount=" + flags.amount,
                                     fmt::format("fee_rate={}", flags.fee_rate),
                                     fmt::format("subtractfeefromamount={}", flags.fee_included),

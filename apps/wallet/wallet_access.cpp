@@ -46,7 +46,7 @@ Result<wallet::WalletFile> read_wallet(const std::string& path) {
     return unexpected{
         input_error(fmt::format("{} is not a whole wallet file: {}", path, to_text(file.error())),
                 "it may be another kind of file, or damaged; 'bezant wallet restore' restores the "
-                "wallet from its words")};
+                "wallet from its seed phrase")};
 }
 
 Result<void> write_wallet(const std::string& path, const wallet::WalletFile& file,
@@ -76,7 +76,7 @@ Result<wallet::Keyring> unlock_keyring(const wallet::WalletFile& file,
     if (const auto unlocked = keyring.unlock(secret->seed()); !unlocked) {
         return unexpected{
             input_error(std::string{wallet::to_text(unlocked.error())},
-                    "restore the wallet from its words with 'bezant wallet restore'")};
+                    "restore the wallet from its seed phrase with 'bezant wallet restore'")};
     }
     return keyring;
 }

@@ -6,6 +6,7 @@
 #include <memory>
 #include <string>
 
+#include "apps/flag_values.hpp"
 #include "apps/node_answer.hpp"
 #include "apps/node_call.hpp"
 #include "apps/wallet/wallet_commands.hpp"
@@ -71,7 +72,8 @@ Command add_wallet_history(CLI::App& wallet) {
     const auto location = std::make_shared<NodeLocation>();
     const auto count = std::make_shared<std::uint32_t>(10);
     app->add_option("--count", *count, "Number of payments to list (default: 10)")
-        ->option_text("NUMBER");
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(0, 10'000));
     add_node_location(*app, *location);
     app->footer("Example: bezant wallet history --data one --count 20");
     return {app, [location, count] { return exit_code_of(show_history(*location, *count)); }};

@@ -6,6 +6,7 @@
 #include <cstdio>
 #include <memory>
 
+#include "apps/flag_values.hpp"
 #include "apps/secret_input.hpp"
 #include "apps/wallet/wallet_access.hpp"
 #include "apps/wallet/wallet_commands.hpp"
@@ -79,14 +80,13 @@ void show_words(const SecretBuffer& entropy) {
 }
 
 Result<void> create(const MakingFlags& flags) {
-    const auto network = network_of(flags.network);
-    if (!network) return unexpected{network.error()};
+    const WalletNetwork network = network_of(flags.network);
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
     SecretBuffer entropy(flags.words == few_words ? bytes_of_few_words : bytes_of_many_words);
     net::fill_with_entropy(entropy);
     const SecretBuffer shown = entropy;
-    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, *network); !made)
+    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, network); !made)
         return made;
     show_words(shown);
     return {};
@@ -101,8 +101,7 @@ Error bad_words(const MnemonicError& error, bool typed) {
 }
 
 Result<void> restore(const MakingFlags& flags) {
-    const auto network = network_of(flags.network);
-    if (!network) return unexpected{network.error()};
+    const WalletNetwork network = network_of(flags.network);
     const bool typed = ::isatty(STDIN_FILENO) == 1;
     if (typed) fmt::print(stderr, "Words: ");
     const auto words = read_secret_input();
@@ -111,22 +110,22 @@ Result<void> restore(const MakingFlags& flags) {
     if (!entropy) return unexpected{bad_words(entropy.error(), typed)};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
-    return make(flags, {std::move(*entropy), std::move(*passphrase)}, *network);
+    return make(flags, {std::move(*entropy), std::move(*passphrase)}, network);
 }
 
 void add_making_flags(CLI::App& app, MakingFlags& flags) {
     app.add_option("file", flags.path, "Wallet file to write (.bzw); must not exist")->required();
     add_network_flags(app, flags.network);
     app.add_option("--account", flags.account,
-                   "Number of the account: each has its own keys from the same words (default: 0)")
+                   "Number of the account: each has its own keys from the same seed phrase (default: 0)")
         ->option_text("NUMBER")
-        ->check(CLI::Range(0U, child_index_end - 1));
+        ->check(allow_whole_number(0, child_index_end - 1));
     app.add_option("--password-file", flags.password_file,
                    "Read the password from the first line of this file instead of asking for it")
         ->option_text("FILE");
     app.add_option(
            "--passphrase-file", flags.passphrase_file,
-           "Read a passphrase from the first line of this file. The words restore the wallet "
+           "Read a passphrase from the first line of this file. The seed phrase restores the wallet "
            "only together with it (default: none)")
         ->option_text("FILE");
 }
@@ -134,19 +133,19 @@ void add_making_flags(CLI::App& app, MakingFlags& flags) {
 }  // namespace
 
 Command add_wallet_create(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("create", "Create a wallet and print its backup words");
+    CLI::App* app = wallet.add_subcommand("create", "Create a wallet and print its seed phrase (BIP 39 mnemonic)");
     const auto flags = std::make_shared<MakingFlags>();
     add_making_flags(*app, *flags);
-    app->add_option("--words", flags->words, "Number of backup words: 12 or 24 (default: 12)")
+    app->add_option("--words", flags->words, "Number of words in the seed phrase: 12 or 24 (default: 12)")
         ->option_text("NUMBER")
-        ->check(CLI::IsMember({few_words, many_words}));
+        ->check(allow_one_of({std::to_string(few_words), std::to_string(many_words)}));
     app->footer("Example: bezant wallet create my.bzw --network local");
     return {app, [flags] { return exit_code_of(create(*flags)); }};
 }
 
 Command add_wallet_restore(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("restore", "Restore a wallet from its words, on standard input");
+        wallet.add_subcommand("restore", "Restore a wallet from its seed phrase (BIP 39 mnemonic), on standard input");
     const auto flags = std::make_shared<MakingFlags>();
     add_making_flags(*app, *flags);
     app->footer(

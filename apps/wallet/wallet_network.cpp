@@ -5,6 +5,7 @@
 
 #include <array>
 
+#include "apps/flag_values.hpp"
 #include "base/hex.hpp"
 #include "wallet/key_path.hpp"
 
@@ -19,6 +20,10 @@ WalletNetwork built_in(const char* name) {
     return {parameters.name, parameters.genesis_hash, parameters.address_prefix};
 }
 
+bool is_genesis(const std::string& text) {
+    return text.empty() || fixed_from_hex_reversed<BlockHash>(text).has_value();
+}
+
 }  // namespace
 
 void add_network_flags(CLI::App& app, NetworkFlags& flags) {
@@ -26,22 +31,18 @@ void add_network_flags(CLI::App& app, NetworkFlags& flags) {
     app.add_option("--network", flags.name,
                    fmt::format("Network: main, test, local or classroom (default: {})", preset))
         ->option_text("NAME")
-        ->check(CLI::IsMember({"main", "test", "local", "classroom"}));
+        ->check(allow_one_of({"main", "test", "local", "classroom"}));
     app.add_option("--genesis", flags.genesis,
                    "Hash of the genesis block, for a network of your own (default: that of the "
                    "network)")
-        ->option_text("HASH");
+        ->option_text("HASH")
+        ->check(allow("64 hexadecimal digits, as 'bezant verify' prints them", is_genesis));
 }
 
-Result<WalletNetwork> network_of(const NetworkFlags& flags) {
+WalletNetwork network_of(const NetworkFlags& flags) {
     WalletNetwork network = built_in(flags.name.c_str());
     if (flags.genesis.empty()) return network;
-    const auto genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis);
-    if (!genesis) {
-        return unexpected{usage_error("--genesis: this is not the hash of a block",
-                                  "write 64 hexadecimal digits, as 'bezant verify' prints them")};
-    }
-    network.genesis = *genesis;
+    network.genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis).value();
     if (network.genesis != built_in(flags.name.c_str()).genesis)
         network.name = fmt::format("like {}, with genesis {}", flags.name, flags.genesis);
     return network;

@@ -121,18 +121,15 @@ Result<void> sign_text(const SigningFlags& flags) {
 }
 
 /// The networks to check the signature for: the one that was named, or all that fit the address.
-Result<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
+std::vector<WalletNetwork> networks_for(const SigningFlags& flags) {
     if (flags.network.name.empty())
         return networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
-    auto network = network_of(flags.network);
-    if (!network) return unexpected{network.error()};
-    return std::vector{std::move(*network)};
+    return {network_of(flags.network)};
 }
 
 Result<void> verify_text(const SigningFlags& flags) {
     const auto networks = networks_for(flags);
-    if (!networks) return unexpected{networks.error()};
-    const std::string prefix = networks->empty() ? "bzt" : networks->front().address_prefix;
+    const std::string prefix = networks.empty() ? "bzt" : networks.front().address_prefix;
     const auto owner = owner_from(flags.address, prefix);
     if (!owner) return unexpected{owner.error()};
     const auto proof = wallet::message_proof_from_text(flags.signature);
@@ -140,7 +137,7 @@ Result<void> verify_text(const SigningFlags& flags) {
         return unexpected{input_error("the signature is not 192 hexadecimal digits",
                                   "copy the whole signature")};
     }
-    for (const WalletNetwork& network : *networks) {
+    for (const WalletNetwork& network : networks) {
         if (!wallet::is_signed_by(*owner, flags.text, network.genesis, *proof)) continue;
         fmt::print("good: the owner of {} signed this text, for network {}\n", flags.address,
                    network.name);

@@ -39,6 +39,12 @@ struct Error {
     return error.advice.empty() ? error.message() : error.message() + "; " + error.advice;
 }
 
+/// Returns the same error with another cause.
+[[nodiscard]] inline Error as_kind(ErrorKind kind, Error error) {
+    error.kind = kind;
+    return error;
+}
+
 [[nodiscard]] inline Error input_error(std::string what, std::string advice = {}) {
     return {.what = std::move(what), .advice = std::move(advice)};
 }

@@ -91,7 +91,7 @@ private:
     Result<void> take(const Result<void>& outcome,
                                      std::string_view path, const toml::node& node) const {
         if (outcome) return {};
-        return error(node, fmt::format("'{}' has a value that it cannot have", path),
+        return error(node, fmt::format("wrong value for '{}'", path),
                      outcome.error().advice);
     }
 

@@ -29,7 +29,7 @@ public:
                                         .advice = std::move(advice)});
     }
     [[nodiscard]] std::unexpected<Error> bad_value(std::string advice) const {
-        return error(fmt::format("'{}' has a value that it cannot have", item_.key),
+        return error(fmt::format("wrong value for '{}'", item_.key),
                      std::move(advice));
     }
 

@@ -294,7 +294,7 @@ private:
             const auto value = number_in(*changes.seeds);
             if (!value || *value < 1 || *value > seeds_max) {
                 return change_error(fmt::format("--seeds {}", *changes.seeds),
-                                    "'seeds' has a value that it cannot have",
+                                    "wrong value for 'seeds'",
                                     fmt::format("write a whole number from 1 to {}", seeds_max));
             }
             plan_.seeds = static_cast<std::uint32_t>(*value);
@@ -364,7 +364,7 @@ private:
     [[nodiscard]] std::unexpected<Error> bad_value(std::string_view key,
                                                            const toml::node& node,
                                                            std::string advice) const {
-        return error(node, fmt::format("'{}' has a value that it cannot have", key),
+        return error(node, fmt::format("wrong value for '{}'", key),
                      std::move(advice));
     }
     [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,

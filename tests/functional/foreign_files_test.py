@@ -5,7 +5,7 @@ import codecs
 import json
 import unittest
 
-from program import INPUT, ProgramTest, bezant
+from program import INPUT, USAGE, ProgramTest, bezant
 
 RING = 'name = "Ringstraße"\nparticipants = 5\ntopology.generator = "ring"\nworkload.rounds = 1\n'
 
@@ -56,7 +56,7 @@ class ForeignFilesTest(ProgramTest):
         for latency, amount in (("1.5 s", "2.5"), ("1.5", '"2.50"'), ("0.025 min", "2.5"), ("1500 MS", "2.5")):
             other = self.summary("--set", f"link.latency_max={latency}", "--set", f"workload.amount_max={amount}")
             self.assertEqual(other["digest"], plain["digest"], latency)
-        self.assert_refused(INPUT, "write a duration", "simulate", "--set", "link.latency_max=0.0000001 s")
+        self.assert_refused(USAGE, "write a duration", "simulate", "--set", "link.latency_max=0.0000001 s")
 
     def test_a_latency_without_a_unit_is_doubted(self):
         def said(latency):
@@ -97,7 +97,7 @@ class ForeignFilesTest(ProgramTest):
         text = self.run_good("simulate", "--pow", "sampled", "--rounds", 1, "--set", 'names=["Ann", "Ben", "Ann"]')
         for name in ("0 Ann (0)", "1 Ben", "2 Ann (2)"):
             self.assertIn(name, text)
-        self.assert_refused(INPUT, "names: 2 names for 3 participants", "simulate", "--participants", 3, "--set",
+        self.assert_refused(USAGE, "names: 2 names for 3 participants", "simulate", "--participants", 3, "--set",
                             'names=["Ann", "Ben"]')
         self.write("class.txt", "Ann\nB\x1b[31men\n")
         self.assert_refused(INPUT, "class.txt:2: 'B?[31men' cannot be a name", "simulate", "--set", "names=class.txt")

@@ -168,7 +168,7 @@ class NodeTest(ProgramTest):
                 (("--hash-rate", "0"), "--hash-rate"),
                 (("--listen", "127.0.0.1:99999"), "127.0.0.1:99999"),
                 (("--rpc-listen", "nonsense"), "nonsense is not an address"),
-                (("--payout", "tbzt1nonsense"), "--payout: "),
+                (("--payout", "tbzt1nonsense"), "--payout tbzt1nonsense: "),
                 (("--log", "loud"), "--log")):
             self.assert_refused(USAGE, message, "node", "--data", self.folder / "x", *flags)
         self.assertFalse((self.folder / "x").exists())

@@ -200,8 +200,8 @@ class SweepTest(SweepCase):
 
     def test_mistakes_are_named(self):
         self.assert_refused(INPUT, "did you mean latency?", "sweep", "latencey")
-        self.assert_refused(INPUT, "--set link.los=1: unknown key", "sweep", "latency", "--set", "link.los=1")
-        self.assert_refused(INPUT, "--seeds x: 'seeds' has a value", "sweep", "latency", "--seeds", "x")
+        self.assert_refused(USAGE, "--set link.los=1: unknown key", "sweep", "latency", "--set", "link.los=1")
+        self.assert_refused(USAGE, "--seeds x: wrong value for 'seeds'", "sweep", "latency", "--seeds", "x")
         self.assert_refused(USAGE, "--threads", "sweep", "latency", "--threads", 0)
         self.write_plan(PLAN.replace("latency_max", "latencey_max"), "bad.toml")
         self.assert_refused(INPUT, "bad.toml:8: unknown key 'link.latencey_max'", "sweep", "bad.toml")

@@ -10,7 +10,7 @@ import unittest
 
 from program import SOURCE, USAGE, ProgramTest
 
-COMMANDS = ("simulate", "sweep", "verify", "node", "replay", "rpc", "wallet", "completions", "man", "config")
+COMMANDS = ("simulate", "sweep", "verify", "node", "replay", "rpc", "wallet", "completions", "man", "config", "help")
 
 WALLET_COMMANDS = ("create", "restore", "show", "address", "export", "sign", "sign-message", "verify-message")
 
@@ -33,6 +33,25 @@ class TextsTest(ProgramTest):
             self.assertIn("Example: ", self.run_good(command, "--help"))
         for command in WALLET_COMMANDS:
             self.assertIn("Example: ", self.run_good("wallet", command, "--help"))
+
+    def test_help_is_a_command_too(self):
+        for command in ([], ["node"], ["wallet"], ["wallet", "send"], ["bench", "sim"], ["help"]):
+            self.assertEqual(self.run_good("help", *command), self.run_good(*command, "--help"))
+        self.assert_refused(USAGE, "there is no command 'nosuch'\n  commands are: simulate", "help", "nosuch")
+        self.assert_refused(USAGE, "did you mean send?", "help", "wallet", "sned")
+        self.assert_refused(USAGE, "'bezant node' has no command 'start'", "help", "node", "start")
+
+    def test_color_has_two_spellings_and_texts_show_one(self):
+        for flag in ("--color", "--colour"):
+            self.assertIn("\x1b[", self.run_good("simulate", "--rounds", 1, flag, "always"))
+            self.assertNotIn("\x1b[", self.run_good("simulate", "--rounds", 1, flag, "never"))
+        for words in (["help", "simulate"], ["man"], ["completions"]):
+            self.assertEqual(set(re.findall(r"-(colou?r)\b", self.run_good(*words))), {"color"})
+
+    def test_help_of_the_wallet_has_the_words_that_people_search_for(self):
+        text = " ".join(self.run_good("help", "wallet").split())
+        for word in ("mnemonic", "seed phrase", "watch-only"):
+            self.assertIn(word, text)
 
     def test_manual_page_is_troff_of_all_commands(self):
         page = self.run_good("man")

@@ -124,14 +124,14 @@ class UpTest(ProgramTest):
         self.assertEqual(nodes_of(self.data), {})
 
     def test_unsuitable_scenarios_are_refused(self):
-        for words, why in [(["stormy"], "workload is a stream"),
-                           (["--set", "network.proof_of_work=sampled"], "proof of work is sampled"),
+        for words, why in [(["--set", "network.proof_of_work=sampled"], "proof of work is sampled"),
                            (["--set", "attack.kind=forge"], "has an attack"),
                            (["--set", "chaos.until=5s"], "has faults"),
                            (["--set", "churn.until=5s"], "has faults"),
                            (["--participants", "500"], "each is a process"),
                            (["--set", "nonsense=3"], "unknown key")]:
-            self.assert_refused(INPUT, why, "up", *words)
+            self.assert_refused(USAGE, why, "up", *words)
+        self.assert_refused(INPUT, "workload is a stream", "up", "stormy", "--seed", 2)
 
     def test_a_folder_in_use_is_not_changed(self):
         (self.folder / "mine").mkdir()

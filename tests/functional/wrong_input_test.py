@@ -4,9 +4,10 @@
 what to write instead."""
 import os
 import random
+import re
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, INPUT, ProgramTest, bezant
+from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
 
 HEAD = 'name = "x"\nparticipants = 3\n'
 RING = HEAD + '[topology]\ngenerator = "ring"\n'
@@ -18,7 +19,7 @@ SCENARIOS = [
     (HEAD, "x.toml: topology: no network is given"),
     ("name = 'x'\n[link\n", "x.toml:2: this is not TOML"),
     ("name = 'x'\nname = 'y'\n", "x.toml:2: this is not TOML"),
-    ('participants = "ten"\n', "x.toml:1: 'participants' has a value that it cannot have"),
+    ('participants = "ten"\n', "x.toml:1: wrong value for 'participants'"),
     ("participants = -5\n", "write a whole number from 2 to 100000"),
     ("participants = 99999999999999999999\n", "not representable in 64 bits"),
     ("link = 3\n", "x.toml:1: unknown key 'link'"),
@@ -29,11 +30,11 @@ SCENARIOS = [
     (RING + "[mining]\nshares = [0.5, 0.2]\n", "x.toml:6: mining.shares: 2 shares for 3"),
     (RING + "[mining]\nshares = [0.5, 0.2, 0.2]\n", "x.toml:6: mining.shares: the shares add up to 0.9"),
     (RING + "[link]\nlatency_min = '1 s'\n", "x.toml:6: link.latency_min: it is above latency_max"),
-    (RING + '[network]\nallocation = "0.000000001"\n', "x.toml:6: 'network.allocation' has a value"),
+    (RING + '[network]\nallocation = "0.000000001"\n', "x.toml:6: wrong value for 'network.allocation'"),
     (RING + '[network]\nallocation = 99999999999\n', 'from "0.00" to "21000000.00"'),
     (RING + "[attack]\nkind = 'forge'\nattacker = 9\n", "x.toml:7: attack.attacker: there is no participant 9"),
     (RING + "[attack]\nkind = 'forge'\nvictim = 0\n", "x.toml:7: attack.victim: the attacker is its own victim"),
-    (FAULT + 'kind = "explode"\n', "x.toml:7: 'fault.kind' has a value that it cannot have"),
+    (FAULT + 'kind = "explode"\n', "x.toml:7: wrong value for 'fault.kind'"),
     (FAULT + 'kind = "crash"\n', "fault[0].participants: the fault affects no participant"),
     (FAULT + 'kind = "crash"\nparticipants = [7]\n', "x.toml:8: fault[0].participants: there is no participant 7"),
     (FAULT + 'kind = "heal"\n[[fault]]\nat = "6 s"\nkind = "crash"\nparticipants = [3]\n',
@@ -47,7 +48,7 @@ SCENARIOS = [
 
 # Flags, and what the error must contain.
 FLAGS = [
-    (["--seed", "-1"], "--seed -1: 'seed' has a value that it cannot have"),
+    (["--seed", "-1"], "--seed -1: wrong value for 'seed'"),
     (["--seed", ""], "write a whole number from 0 to"),
     (["--seed", "1e9"], "--seed 1e9: "),
     (["--seed", "99999999999999999999999"], "write a whole number from 0 to"),
@@ -68,7 +69,17 @@ FLAGS = [
     (["--set", "link.loss=nan"], "write a number from 0 to 1"),
     (["--set", "mining.shares=[0.5]"], "1 share for 10 participants"),
     (["--set", "topology.generator=ring"], "both a generator and a file"),
+    (["--set", "link.latency_max=1ms"], "--set link.latency_max=1ms: classroom.toml:"),
+    (["--view", "--attack", "nosuch"], "--attack nosuch: "),
 ]
+
+# The words of each command that needs arguments.
+ARGUMENTS = {"replay": ["a"], "wallet create": ["a"], "wallet restore": ["a"], "wallet send": ["a", "1"],
+             "wallet prepare": ["a", "1", "b"], "wallet verify-message": ["a", "b", "c"], "wallet address": ["a"],
+             "wallet sign": ["a", "b", "c"]}
+
+# Placeholders and flags for which any text is a right value.
+ANY_TEXT = {"FILE", "FILE.html", "FOLDER", "HOST", "TEXT", "--rpc-host", "--make-user"}
 
 # Always the same, and no text from its first byte on: the errors below name line 1.
 NOISE = b"\x89" + random.Random(1).randbytes(5000)
@@ -84,7 +95,42 @@ class WrongInputTest(ProgramTest):
     def test_flags(self):
         for flags, message in FLAGS:
             with self.subTest(flags):
-                self.assert_refused(INPUT, message, "simulate", *flags)
+                self.assert_refused(USAGE, message, "simulate", *flags)
+
+    def flags_in_help(self, *command):
+        """Yields command, flag and placeholder for each flag of a command and of those below it."""
+        text = self.run_good("help", *command)
+        for flag, placeholder in re.findall(r"^  (--[a-z-]+)(?: (\S+))?", text, re.MULTILINE):
+            yield command, flag, placeholder
+        for name in re.findall(r"^  (\S+)", text.partition("\nCommands:\n")[2].partition("\n\n")[0], re.MULTILINE):
+            yield from self.flags_in_help(*command, name)
+
+    def test_a_wrong_value_of_any_flag_is_a_usage_error_that_says_what_is_allowed(self):
+        flags = [found for found in self.flags_in_help() if found[0] and ANY_TEXT.isdisjoint(found[1:])]
+        self.assertGreater(len(flags), 100)
+        for command, flag, placeholder in flags:
+            is_number = placeholder in ("NUMBER", "PORT", "SECONDS", "THREADS")
+            for value in ("nosuch", "-1", "nan", "9" * 30) if is_number else ("nosuch",):
+                with self.subTest(command=command, flag=flag, value=value):
+                    words = [*command, *ARGUMENTS.get(" ".join(command), []), f"{flag}={value}"]
+                    if (command, flag) == (("sweep",), "--plot"):  # its charts are known after the runs
+                        words += ["--seeds", 1, "--set", "workload.rounds=1"]
+                    result = bezant(*words, folder=self.folder, env={**os.environ, "BEZANT_DATA": "data"})
+                    self.assertEqual(result.returncode, USAGE, result.stderr)
+                    self.assertIn(f"bezant: error: {flag}", result.stderr)
+                    self.assertRegex(result.stderr, r"\b(write|one of)\b")
+                    if flag != "--rpc-user":  # its value may be a password
+                        self.assertIn(value, result.stderr)
+
+    def test_a_flag_is_blamed_only_if_the_file_is_good_without_it(self):
+        (self.folder / "x.toml").write_text(FAULT + 'kind = "crash"\nparticipants = [2]\n')
+        self.assert_refused(USAGE, "--participants 2 --topology line: x.toml:", "simulate", "x.toml", "--participants", 2,
+                            "--topology", "line")
+        (self.folder / "x.toml").write_text(FAULT + 'kind = "crash"\nparticipants = [7]\n')
+        self.assert_refused(INPUT, "error: x.toml:8: ", "simulate", "x.toml", "--seed", 2)
+        self.assert_refused(USAGE, "1 share for", "sweep", "latency", "--set", "mining.shares=[0.5]")
+        (self.folder / "plan.toml").write_text("seeds = 0\n")
+        self.assert_refused(INPUT, "plan.toml:1: ", "sweep", "plan.toml", "--set", "link.loss=0.1")
 
     def test_files_of_another_kind(self):
         (self.folder / "noise").write_bytes(NOISE)
@@ -110,7 +156,7 @@ class WrongInputTest(ProgramTest):
                 with self.subTest(message=message, reader=reader):
                     self.assert_refused(INPUT, message, *reader)
         for command in (["simulate"], ["sweep", "latency"]):
-            self.assert_refused(INPUT, "more than 16 dotted parts", *command, "--set", "a." * 60_000 + "a=1")
+            self.assert_refused(USAGE, "more than 16 dotted parts", *command, "--set", "a." * 60_000 + "a=1")
 
     def test_folders_that_cannot_be_created(self):
         (self.folder / "file").write_text("")

@@ -178,12 +178,12 @@ TEST(PlanFile, CommandLineChangesThePlan) {
 // Pairs of a plan and a part of the error that it must give.
 TEST(PlanFile, ErrorsNameTheMistake) {
     const std::vector<std::pair<std::string, std::string>> mistakes{
-        {"seeds = 0\n", "x.toml:1: 'seeds' has a value that it cannot have; write a whole number"},
+        {"seeds = 0\n", "x.toml:1: wrong value for 'seeds'; write a whole number"},
         {"seds = 3\n", "x.toml:1: unknown key 'seds'; did you mean 'seeds'?"},
         {"[grid\n", "x.toml:1: this is not TOML"},
         {"[grid]\nlink.los = [0.1]\n",
          "x.toml:2: unknown key 'link.los'; did you mean 'link.loss'?"},
-        {"[grid]\nlink.loss = [0.1, 2]\n", "x.toml:2: 'link.loss' has a value that it cannot have"},
+        {"[grid]\nlink.loss = [0.1, 2]\n", "x.toml:2: wrong value for 'link.loss'"},
         {"[grid]\nlink.loss = 0.1\n", "x.toml:2: 'link.loss' is neither a list nor a range"},
         {"[grid]\nlink.loss = []\n", "x.toml:2: the list is empty"},
         {"[grid]\nlink.loss = [0.1, 0.10]\n", "x.toml:2: the value 0.1 is listed twice"},
@@ -199,7 +199,7 @@ TEST(PlanFile, ErrorsNameTheMistake) {
         {"[grid]\nnetwork.hashes_per_block = { from = 1, to = 1_000_000, step = 1 }\n",
          "more than 100000 values"},
         {"[set]\nlink.loss = 0.1\n[grid]\nlink.loss = [0.2]\n", "'link.loss' is set in two places"},
-        {"measures = []\n", "x.toml:1: 'measures' has a value that it cannot have"},
+        {"measures = []\n", "x.toml:1: wrong value for 'measures'"},
         {"measures = [\"blocks.stal\"]\n",
          "x.toml:1: there is no measure 'blocks.stal'; did you mean 'blocks.stale'?"},
         {"measures = [\"blocks.stale\", \"blocks.stale\"]\n", "is listed twice"},
@@ -216,7 +216,7 @@ TEST(PlanFile, ErrorsNameTheMistake) {
         {"[stop]\nhalf_width = 1\n", "x.toml:1: 'stop' names no measure"},
         {"[stop]\nmeasure = \"blocks.stale\"\n", "x.toml:1: 'stop' has no width"},
         {"[stop]\nmeasure = \"blocks.stale\"\nhalf_width = 0\n",
-         "x.toml:3: 'stop.half_width' has a value that it cannot have"},
+         "x.toml:3: wrong value for 'stop.half_width'"},
         {"[stop]\nmeasure = \"blocks.stale\"\nhalf_with = 1\n", "did you mean 'stop.half_width'?"},
         {"seeds = 3\n[stop]\nmeasure = \"blocks.stale\"\nhalf_width = 1\n",
          "'stop.seeds_min' is more than 'seeds'"},
