@@ -44,7 +44,7 @@ public:
     ConfigFile(CLI::App& app, std::string path) : app_(app), path_(std::move(path)) {}
 
     Result<void> read() {
-        const auto text = read_text(path_, sim::toml_bytes_max);
+        const auto text = read_text(read_file, path_, sim::toml_bytes_max);
         if (!text) return unexpected{input_error(text.error().what)};
         const auto table = sim::parse_toml(*text);
         if (!table) return fault(table.error().line, table.error().what, table.error().advice);

@@ -7,8 +7,6 @@
 #include <cstring>
 #include <fstream>
 
-#include "base/text_encoding.hpp"
-
 namespace bezant::apps {
 
 namespace {
@@ -20,12 +18,6 @@ Error system_error(const std::filesystem::path& path, std::string_view doing) {
 }
 
 }  // namespace
-
-Error file_problem(const Error& error, std::string advice) {
-    if (error.kind == ErrorKind::forbidden)
-        advice = "name the file on the command line, or in the scenario file that is named there";
-    return input_error(error.what, std::move(advice));
-}
 
 Result<InputFile> InputFile::open(const std::filesystem::path& path) {
     std::error_code error;
@@ -54,11 +46,6 @@ std::optional<std::uint64_t> InputFile::size() const {
     return error ? std::nullopt : std::optional{bytes};
 }
 
-Error oversized_file(const std::filesystem::path& path, std::size_t bytes_max) {
-    return {.what = fmt::format("{} is larger than {} bytes", path.string(), bytes_max),
-            .kind = ErrorKind::too_large};
-}
-
 Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max) {
     auto file = InputFile::open(path);
     if (!file) return unexpected(file.error());
@@ -72,23 +59,6 @@ Result<Bytes> read_file(const std::filesystem::path& path, std::size_t bytes_max
     }
     if (file->error()) return unexpected(*file->error());
     return bytes;
-}
-
-Result<std::string> read_text(const std::filesystem::path& path, std::size_t bytes_max) {
-    return read_text(read_file, path, bytes_max);
-}
-
-Result<std::string> read_text(const FileReader& files, const std::filesystem::path& path,
-                                         std::size_t bytes_max) {
-    const auto bytes = files(path, bytes_max);
-    if (!bytes) return unexpected(bytes.error());
-    std::string text = text_in_utf8({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
-    if (const auto line = first_line_not_in_utf8(text)) {
-        return unexpected(
-            environment_error(fmt::format("{}:{}: this text is neither UTF-8 nor UTF-16; save it as UTF-8",
-                                  path.string(), *line)));
-    }
-    return text;
 }
 
 Result<void> write_file(const std::filesystem::path& path, ByteView bytes) {

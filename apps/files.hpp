@@ -5,20 +5,16 @@
 #include <cstdint>
 #include <filesystem>
 #include <fstream>
-#include <functional>
 #include <optional>
 #include <span>
-#include <string>
 #include <utility>
 
 #include "base/bytes.hpp"
+#include "base/file_reader.hpp"
 #include "base/result.hpp"
 #include "ledger/ledger_file.hpp"
 
 namespace bezant::apps {
-
-/// The error of a file that a scenario names, with this advice or that for a forbidden file.
-[[nodiscard]] Error file_problem(const Error& error, std::string advice);
 
 /// A file that is read piece by piece. The errors of this header name the file.
 class InputFile {
@@ -51,23 +47,6 @@ private:
 /// Reads a whole file. A file of more than `bytes_max` bytes is an error of the kind `too_large`.
 [[nodiscard]] Result<Bytes> read_file(const std::filesystem::path& path,
                                                  std::size_t bytes_max);
-
-/// Gives the bytes of a file, as read_file does.
-using FileReader =
-    std::function<Result<Bytes>(const std::filesystem::path&, std::size_t bytes_max)>;
-
-/// Reads a text in UTF-8 or UTF-16, and returns it in UTF-8 without a byte order mark. The error of
-/// a text in another encoding names its first such line.
-[[nodiscard]] Result<std::string> read_text(const std::filesystem::path& path,
-                                                       std::size_t bytes_max);
-
-/// The same through this reader.
-[[nodiscard]] Result<std::string> read_text(const FileReader& files,
-                                                       const std::filesystem::path& path,
-                                                       std::size_t bytes_max);
-
-/// The error of a file that has more than `bytes_max` bytes.
-[[nodiscard]] Error oversized_file(const std::filesystem::path& path, std::size_t bytes_max);
 
 /// Writes a file atomically: the bytes go to a new file, PATH.new, which then replaces the old one.
 [[nodiscard]] Result<void> write_file(const std::filesystem::path& path, ByteView bytes);

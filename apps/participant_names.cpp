@@ -27,12 +27,12 @@ std::vector<std::string> lines_of(std::string_view text) {
 }  // namespace
 
 Result<std::vector<std::string>> participant_names(const sim::ParticipantNames& names,
-                                                            const std::filesystem::path& folder,
+                                                            const std::string& folder,
                                                             const FileReader& files) {
     std::vector<std::string> found = names.list;
     std::string where = "names";
     if (!names.file.empty()) {
-        where = (folder / names.file).string();
+        where = path_from(folder, names.file);
         const auto text = read_text(files, where, names_bytes_max);
         if (!text)
             return unexpected(file_problem(text.error(), "name a file with one name a line"));

@@ -1,11 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <filesystem>
 #include <string>
 #include <vector>
 
-#include "apps/files.hpp"
+#include "base/file_reader.hpp"
 #include "base/result.hpp"
 #include "sim/scenario.hpp"
 
@@ -17,7 +16,7 @@ inline constexpr std::size_t names_bytes_max = 100'000'000;
 /// UTF-8 or UTF-16; empty lines do not count. Names that several have are followed by their
 /// numbers. The error names the line that cannot be a name.
 [[nodiscard]] Result<std::vector<std::string>> participant_names(
-    const sim::ParticipantNames& names, const std::filesystem::path& folder,
+    const sim::ParticipantNames& names, const std::string& folder,
     const FileReader& files);
 
 }  // namespace bezant::apps

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "apps/flag_values.hpp"
-#include "apps/shell_word.hpp"
+#include "text/shell_word.hpp"
 
 namespace bezant::apps {
 

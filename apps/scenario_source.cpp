@@ -4,12 +4,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <utility>
 #include <vector>
 
 #include "apps/participant_names.hpp"
-#include "apps/shell_word.hpp"
+#include "text/shell_word.hpp"
 #include "base/random.hpp"
 #include "base/suggestion.hpp"
 #include "sim/results/wording.hpp"
@@ -49,7 +48,7 @@ Error no_such_scenario(const std::string& name) {
 struct Source {
     FileReader files;
     std::string text;
-    std::filesystem::path folder;  ///< file names in the scenario are relative to it
+    std::string folder;  ///< file names in the scenario are relative to it
     std::string name;              ///< for errors
     bool is_built_in = false;
 };
@@ -60,7 +59,7 @@ Result<Source> read_source(const std::string& name, const FileReader& files) {
     }
     auto text = read_text(files, name, sim::toml_bytes_max);
     if (text)
-        return Source{files, *std::move(text), std::filesystem::path{name}.parent_path(), name};
+        return Source{files, *std::move(text), folder_part(name), name};
     if (text.error().kind == ErrorKind::missing) return unexpected(no_such_scenario(name));
     if (text.error().kind == ErrorKind::forbidden)
         return unexpected(input_error(fmt::format("there is no scenario '{}'", name),
@@ -165,9 +164,9 @@ void choose_topology(sim::Scenario& scenario, const ScenarioChoice& choice, bool
 /// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
 /// kind of file, for errors.
 Result<std::string> named_text(const FileReader& files, const std::string& name,
-                                        const std::filesystem::path& folder,
+                                        const std::string& folder,
                                         const std::string& what, std::size_t bytes_max) {
-    const auto path = folder / name;
+    const auto path = path_from(folder, name);
     const auto bytes = files(path, bytes_max);
     if (bytes) return text_of(*bytes);
     const Error& error = bytes.error();
@@ -181,7 +180,7 @@ Result<std::string> named_text(const FileReader& files, const std::string& name,
         for (const auto& help : sim::generator_help()) advice += fmt::format(" {}", help.example);
     }
     return unexpected(
-        input_error(fmt::format("there is no {} file '{}'", what, path.string()), advice));
+        input_error(fmt::format("there is no {} file '{}'", what, path), advice));
 }
 
 bool needs_regions(const sim::Scenario& scenario) {
@@ -212,7 +211,7 @@ Result<sim::Topology> from_file(const sim::Scenario& scenario, const Source& sou
                                          bool named_by_flag, Sha256& texts) {
     const std::string& name = scenario.topology.file;
     const auto text =
-        named_text(source.files, name, named_by_flag ? std::filesystem::path{} : source.folder,
+        named_text(source.files, name, named_by_flag ? "" : source.folder,
                    "network", sim::edge_list_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
@@ -452,9 +451,9 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
     if (!source || !settings) return;
     auto scenario = sim::scenario_from_toml(source->text, source->name);
     if (!scenario) return;
-    const auto read_all = [&](const std::filesystem::path& folder_of_names) {
-        const auto read = [&](const auto& folder, const std::string& name, std::size_t bytes_max) {
-            if (!name.empty()) (void)files(folder / name, bytes_max);
+    const auto read_all = [&](const std::string& folder_of_names) {
+        const auto read = [&](const std::string& folder, const std::string& name, std::size_t bytes_max) {
+            if (!name.empty()) (void)files(path_from(folder, name), bytes_max);
         };
         read(folder_of_names, scenario->names.file, names_bytes_max);
         read(source->folder, scenario->topology.file, sim::edge_list_bytes_max);

@@ -7,8 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "apps/failure.hpp"
-#include "apps/files.hpp"
+#include "base/file_reader.hpp"
 #include "base/result.hpp"
 #include "crypto/hash.hpp"
 #include "sim/scenario.hpp"
@@ -61,18 +60,13 @@ struct LoadedScenario {
 struct LoaderAccess {
     FileReader files;
     /// May refuse a scenario before its network is generated. May be empty.
-    std::function<Result<void>(const sim::Scenario&)> admit;
+    std::function<Result<void>(const sim::Scenario&)> admit{};
 };
 
 /// Reads the scenario and its network, from files or built-in texts, and applies the changes of the
-/// choice. A failure names the flag (code `usage`) or the file and line (`input`) that is wrong.
+/// choice. A failure names the flag (kind `usage`) or the file and line (`input`) that is wrong.
 [[nodiscard]] Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
                                                     const LoaderAccess& access);
-
-/// The same for a choice of the user's own, which may name any file.
-[[nodiscard]] inline Result<LoadedScenario> load_scenario(const ScenarioChoice& choice) {
-    return load_scenario(choice, {.files = read_file, .admit = {}});
-}
 
 /// Asks the reader for each file that the scenario or a setting names, also for those that the
 /// choice overrides or does not need. Errors are ignored.

@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 
+#include "apps/files.hpp"
 #include "apps/command.hpp"
 #include "apps/flag_values.hpp"
 #include "apps/memory.hpp"
@@ -199,7 +200,7 @@ ExitCode simulate(const Options& options) {
     }
     if (options.view.on) return view_simulation(options.choice, options.view);
     use_memory_freely();
-    auto loaded = load_scenario(options.choice);
+    auto loaded = load_scenario(options.choice, {.files = read_file});
     if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : warnings_of(*loaded)) print_warning(warning);
     if (loaded->scenario.model == sim::Model::relay) {

@@ -10,6 +10,7 @@
 #include <string_view>
 #include <utility>
 
+#include "apps/files.hpp"
 #include "apps/kept_files.hpp"
 #include "apps/run_figures.hpp"
 #include "sim/scenario_file.hpp"
@@ -116,7 +117,7 @@ ExitCode view_simulation(const ScenarioChoice& choice, const ViewOptions& option
     auto loader = loader_after(first);
     if (!loader) {
         // This failure names the flags as they were typed.
-        const auto loaded = load_scenario(choice);
+        const auto loaded = load_scenario(choice, {.files = read_file});
         return print_failure(loaded ? loader.error() : loaded.error());
     }
     auto site = std::make_unique<view::SimulationSite>(first, *std::move(loader));

@@ -8,7 +8,7 @@
 
 #include "apps/files.hpp"
 #include "apps/scenario_source.hpp"
-#include "apps/shell_word.hpp"
+#include "text/shell_word.hpp"
 #include "base/suggestion.hpp"
 #include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario/toml_text.hpp"
@@ -51,7 +51,7 @@ Result<PlanText> read_plan(const std::string& name) {
                            fmt::format("'bezant sweep --show {}' prints the results that it holds",
                                        shell_word(name))));
     }
-    auto text = read_text(name, sim::toml_bytes_max);
+    auto text = read_text(read_file, name, sim::toml_bytes_max);
     if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }
@@ -70,7 +70,7 @@ Result<LoadedScenario> load_run(const sweep::Plan& plan, const std::filesystem::
     choice.seed = std::to_string(seed);
     for (const auto& [key, value] : plan.settings_of(cell))
         choice.settings.push_back(fmt::format("{}={}", key, value));
-    return load_scenario(choice);
+    return load_scenario(choice, {.files = read_file});
 }
 
 /// Reads a plan with the changes of the flags. A failure is blamed on the flags if the plan and its

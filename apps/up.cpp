@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "apps/files.hpp"
 #include "apps/command.hpp"
 #include "apps/failure.hpp"
 #include "apps/run_opening.hpp"
@@ -250,13 +251,13 @@ private:
 ExitCode up(const UpFlags& flags) {
     ScenarioChoice choice = flags.choice;
     choice.runner = sim::Runner::real_nodes;
-    auto loaded = load_scenario(choice);
+    auto loaded = load_scenario(choice, {.files = read_file});
     if (!loaded) return print_failure(loaded.error());
     const std::string& name = loaded->scenario.name;
     if (const auto why = why_unsuitable(loaded->scenario)) {
         const Error problem = input_error(fmt::format("real nodes cannot run the scenario {}: {}", name, *why),
                               "run it with 'bezant simulate'");
-        const auto plain = load_scenario(without_flags(choice));
+        const auto plain = load_scenario(without_flags(choice), {.files = read_file});
         const bool is_of_flags = plain && !why_unsuitable(plain->scenario);
         return print_failure(is_of_flags ? failure_of_flags(choice, problem)
                                          : problem);

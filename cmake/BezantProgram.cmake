@@ -6,7 +6,7 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/apps/*.cpp)
 set(program_options $<$<CONFIG:Release>:-O1> ${BEZANT_SANITIZED_QUICKLY})
 set(simulate_sources
     bracketed_words files flag_values kept_files known_words memory participant_names program progress_line relay_simulation
-    run_figures run_opening run_output scenario_flags scenario_source shell_word signature_workers simulate
+    run_figures run_opening run_output scenario_flags scenario_source signature_workers simulate
     simulation_view status_line terminal usage_error view_server)
 list(TRANSFORM simulate_sources REPLACE "(.+)" "${PROJECT_SOURCE_DIR}/apps/\\1.cpp")
 list(REMOVE_ITEM sources ${simulate_sources} ${PROJECT_SOURCE_DIR}/apps/simulate_main.cpp)

@@ -12,6 +12,7 @@
 #include <cstring>
 #include <iostream>
 
+#include "apps/files.hpp"
 #include "apps/descriptor.hpp"
 #include "apps/signature_workers.hpp"
 #include "report/plain_numbers.hpp"
@@ -104,7 +105,7 @@ Result<Measured> run_ledger(const LoadedScenario& loaded, Stopwatch& watch) {
 
 Result<Measured> run_in_this_process(const ScenarioChoice& choice) {
     Stopwatch watch;
-    const auto loaded = load_scenario(choice);
+    const auto loaded = load_scenario(choice, {.files = read_file});
     if (!loaded) return unexpected{loaded.error()};
     return loaded->scenario.model == sim::Model::relay ? run_relay(*loaded, watch)
                                                        : run_ledger(*loaded, watch);
