@@ -47,7 +47,7 @@ public:
         const auto text = read_text(read_file, path_, sim::toml_bytes_max);
         if (!text) return unexpected{input_error(text.error().what)};
         const auto table = sim::parse_toml(*text);
-        if (!table) return fault(table.error().line, table.error().what, table.error().advice);
+        if (!table) return wrong(table.error().line, table.error().what, table.error().advice);
         // All lines of the example are comments, so this is no error.
         if (table->empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
         return apply(*table);
@@ -65,12 +65,12 @@ private:
         const std::size_t line = node.source().begin.line;
         CLI::Option* const option = app_.get_option_no_throw("--" + key);
         if (option == nullptr || !may_be_in_config(option)) {
-            return fault(line, fmt::format("there is no flag --{}", key),
+            return wrong(line, fmt::format("there is no flag --{}", key),
                          fmt::format("'bezant {} --help' lists all flags", app_.get_name()));
         }
         auto words = words_of(node);
         if (!words) {
-            return fault(line, key + " is a table or a date",
+            return wrong(line, key + " is a table or a date",
                          "write a text, a number, true, false, or a list of texts");
         }
         if (option->count() != 0) return {};
@@ -78,13 +78,13 @@ private:
             for (std::string& word : *words) option->add_result(std::move(word));
             if (!words->empty()) option->run_callback();
         } catch (const CLI::ParseError& error) {
-            return fault(line, error.what(),
+            return wrong(line, error.what(),
                          fmt::format("'bezant {} --help' explains the flag", app_.get_name()));
         }
         return {};
     }
 
-    unexpected<Error> fault(std::size_t line, const std::string& what,
+    unexpected<Error> wrong(std::size_t line, const std::string& what,
                                  std::string advice) const {
         return unexpected{input_error(fmt::format("{}, line {}: {}", path_, line, what),
                                      std::move(advice))};

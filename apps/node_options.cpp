@@ -28,8 +28,8 @@ using net::NodeOptions;
 
 std::optional<std::uint16_t> port_in(std::string_view digits) {
     std::uint16_t port = 0;
-    const auto [end, fault] = std::from_chars(digits.begin(), digits.end(), port);
-    return fault == std::errc{} && end == digits.end() ? std::optional{port} : std::nullopt;
+    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), port);
+    return error == std::errc{} && end == digits.end() ? std::optional{port} : std::nullopt;
 }
 
 /// Resolves "HOST:PORT" by the operating system.

@@ -417,7 +417,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
                               ? as_kind(ErrorKind::usage, problem)
                               : failure_of_misfit(choice, access, problem));
     };
-    if (auto sound = sim::check_topology_settings(scenario); !sound) return wrong(sound.error());
+    if (auto checked = sim::check_topology_settings(scenario); !checked) return wrong(checked.error());
     if (needs_regions(scenario)) {
         auto regions = read_regions(scenario, *source, texts);
         if (!regions) return unexpected(regions.error());
@@ -433,12 +433,12 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return unexpected(failure_of_network(scenario, choice, access, topology.error()));
     }
     loaded.topology = *std::move(topology);
-    if (auto sound = check_regions(loaded); !sound) return unexpected(sound.error());
+    if (auto checked = check_regions(loaded); !checked) return unexpected(checked.error());
     if (follows_network(scenario, choice, *settings))
         scenario.participants = loaded.topology.graph.node_count();
-    if (auto sound = check_network(scenario, loaded.topology); !sound) return wrong(sound.error());
-    if (auto sound = label(loaded, std::move(names)); !sound) return wrong(sound.error());
-    if (auto sound = sim::check_scenario(scenario); !sound) return wrong(sound.error());
+    if (auto checked = check_network(scenario, loaded.topology); !checked) return wrong(checked.error());
+    if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
+    if (auto checked = sim::check_scenario(scenario); !checked) return wrong(checked.error());
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     loaded.doubts = doubts_about(scenario, *source, *settings);
     loaded.source = texts.finish();

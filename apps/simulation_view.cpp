@@ -73,9 +73,9 @@ Result<view::RunSetup> load(const view::Choice& choice, const LoaderAccess& acce
                                   "choose a scenario whose model is \"ledger\""));
     scenario.faults.insert(scenario.faults.end(), choice.faults.begin(), choice.faults.end());
     scenario.actions.insert(scenario.actions.end(), choice.actions.begin(), choice.actions.end());
-    if (auto sound = sim::check_scenario(scenario); !sound)
-        return unexpected(input_error(fmt::format("{}: {}", sound.error().key, sound.error().what),
-                                  sound.error().advice));
+    if (auto checked = sim::check_scenario(scenario); !checked)
+        return unexpected(input_error(fmt::format("{}: {}", checked.error().key, checked.error().what),
+                                  checked.error().advice));
     report::RunSource source = source_of(flags, *loaded);
     // What visitors do is only in the scenario file, which the report contains.
     if (!choice.faults.empty() || !choice.actions.empty())

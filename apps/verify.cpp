@@ -40,14 +40,14 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
     line("fees paid", fmt::format("{} BZT", to_text(account.fees)));
     line("checked", checked);
     fmt::print("{}\n", report::toned(style, report::Tone::good,
-                                     "  sound, from the first byte to the last"));
+                                     "  intact, from the first byte to the last"));
 }
 
-std::string text_of(const LedgerFault& fault) {
+std::string text_of(const LedgerViolation& violation) {
     std::string where = "the ledger as a whole";
-    if (fault.height) where = fmt::format("block {}", fault.height->value);
-    if (fault.transaction) where += fmt::format(", transaction {}", *fault.transaction);
-    return fmt::format("{} fails the check '{}'", where, fault.check);
+    if (violation.height) where = fmt::format("block {}", violation.height->value);
+    if (violation.transaction) where += fmt::format(", transaction {}", *violation.transaction);
+    return fmt::format("{} fails the check '{}'", where, violation.check);
 }
 
 void show_progress(Height height, std::uint32_t block_count) {
@@ -56,11 +56,11 @@ void show_progress(Height height, std::uint32_t block_count) {
     std::fflush(stderr);
 }
 
-using Account = Result<LedgerAccount, LedgerFault>;
+using Account = Result<LedgerAccount, LedgerViolation>;
 
-ExitCode print_fault(const std::string& path, const LedgerFault& fault, ExitCode code) {
-    print_error(fmt::format("{}: {}", path, text_of(fault)), fault.detail);
-    if (fault.block) fmt::print(stderr, "  block hash {}\n", to_hex_reversed(fault.block->view()));
+ExitCode print_violation(const std::string& path, const LedgerViolation& violation, ExitCode code) {
+    print_error(fmt::format("{}: {}", path, text_of(violation)), violation.detail);
+    if (violation.block) fmt::print(stderr, "  block hash {}\n", to_hex_reversed(violation.block->view()));
     return code;
 }
 
@@ -91,13 +91,13 @@ ExitCode verify_file(const std::string& path) {
                                             report::grouped(file->bytes_read()), seconds));
         return ExitCode::good;
     }
-    const LedgerFault& fault = account.error();
-    if (!fault.height) {
-        print_error(fmt::format("{} is not a whole ledger file: {}", path, fault.detail),
+    const LedgerViolation& violation = account.error();
+    if (!violation.height) {
+        print_error(fmt::format("{} is not a whole ledger file: {}", path, violation.detail),
                     "it may be another kind of file, or damaged by a copy");
         return ExitCode::input;
     }
-    return print_fault(path, fault, fault.block ? ExitCode::check_failed : ExitCode::input);
+    return print_violation(path, violation, violation.block ? ExitCode::check_failed : ExitCode::input);
 }
 
 /// Checks the store in a node's data folder, or in the folder itself.
@@ -110,7 +110,7 @@ ExitCode verify_folder(const std::filesystem::path& path) {
     const auto [account, seconds] = timed([&](SignatureVerifier& signatures) {
         return storage::verify_store(**ledger, signatures, show_progress);
     });
-    if (!account) return print_fault(folder, account.error(), ExitCode::check_failed);
+    if (!account) return print_violation(folder, account.error(), ExitCode::check_failed);
     const bool has_index = storage::IndexReader{(*ledger)->database()}.tip().has_value();
     if ((*ledger)->database().was_torn())
         fmt::print("  the last write is incomplete, as after a power cut, and was ignored\n");

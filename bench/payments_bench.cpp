@@ -125,10 +125,10 @@ private:
                                         {"params", json::array{payments[i]}}});
         }
         const auto reply = good(client.post(json_text(std::move(body))));
-        const auto fault = reply.body.find("\"error\"");
-        if (reply.status == 200 && fault == std::string::npos) return;
+        const auto error = reply.body.find("\"error\"");
+        if (reply.status == 200 && error == std::string::npos) return;
         fmt::print(stderr, "a payment was refused: {}\n",
-                   reply.body.substr(fault == std::string::npos ? 0 : fault, 300));
+                   reply.body.substr(error == std::string::npos ? 0 : error, 300));
         std::exit(EXIT_FAILURE);
     }
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Checks that a stream gives the same messages, up to the same fault, whatever pieces it arrives
+// Checks that a stream gives the same messages, up to the same error, whatever pieces it arrives
 // in, and that the reader's memory stays bounded. The first byte seeds the choice of pieces.
 #include <algorithm>
 #include <vector>
@@ -12,7 +12,7 @@ namespace {
 
 using bezant::Bytes;
 using bezant::ByteView;
-using bezant::net::FrameFault;
+using bezant::net::FrameError;
 using bezant::net::FrameReader;
 
 constexpr std::size_t message_bytes_max = 70'000;
@@ -20,17 +20,17 @@ constexpr std::size_t room_max = 4 * message_bytes_max;
 
 struct Outcome {
     std::vector<Bytes> messages{};
-    std::optional<FrameFault> fault{};
+    std::optional<FrameError> error{};
 
     friend bool operator==(const Outcome&, const Outcome&) = default;
 };
 
-/// Takes all complete messages from the reader. Returns false after a fault.
+/// Takes all complete messages from the reader. Returns false after an error.
 bool take(FrameReader& reader, Outcome& outcome) {
     while (true) {
         const auto message = reader.next();
         if (!message) {
-            outcome.fault = message.error();
+            outcome.error = message.error();
             return false;
         }
         if (!*message) return true;

@@ -22,7 +22,7 @@ struct TenNodes {
 inline TenNodes ten_nodes(double hash_rate) {
     auto scenario = sim::scenario_from_toml(*sim::built_in_file("classroom.toml"), "classroom");
     auto topology = sim::topology_from_edge_list(*sim::built_in_file("ten_participants.edges"));
-    CHECK(scenario && topology, "what is built in is sound");
+    CHECK(scenario && topology, "what is built in is valid");
     scenario->mining.miners = 1;
     scenario->mining.hash_rate = static_cast<std::uint64_t>(hash_rate);
     std::vector<std::string> names;

@@ -7,7 +7,7 @@
 
 #include "base/check.hpp"
 #include "chain/archived_block.hpp"
-#include "chain/parent_faults.hpp"
+#include "chain/parent_violations.hpp"
 #include "chain/tip_coins.hpp"
 #include "ledger/codec.hpp"
 
@@ -59,12 +59,12 @@ std::optional<BlockIndex> Archive::add_header(const BlockHeader& header) {
 
 Result<BlockIndex, Rejection> Archive::add_valid_header(const BlockHeader& header) {
     if (const auto known = facts_.blocks.find(block_hash(header))) {
-        if (const Rejection* fault = header_fault(*known)) return unexpected{*fault};
+        if (const Rejection* violation = header_violation(*known)) return unexpected{*violation};
         return *known;
     }
     const auto parent = facts_.blocks.find(header.previous);
     if (!parent) return unexpected{unknown_parent(header)};
-    if (header_fault(*parent) != nullptr) return unexpected{invalid_parent(header.previous)};
+    if (header_violation(*parent) != nullptr) return unexpected{invalid_parent(header.previous)};
     if (auto valid = headers_.check(header, *parent); !valid)
         return unexpected{std::move(valid).error()};
     const BlockIndex block = *facts_.blocks.add(header);
@@ -223,7 +223,7 @@ bool Archive::has_body(BlockIndex block) const {
     return is_loaded(block) || stored_bodies_.contains(block.value);
 }
 
-const Rejection* Archive::block_fault(BlockIndex block) {
+const Rejection* Archive::block_violation(BlockIndex block) {
     const auto check = [this](BlockIndex next) -> Result<void, Rejection> {
         const BlockIndex parent = facts_.blocks[next].parent;
         load_coins_at(parent);
@@ -239,7 +239,7 @@ const Rejection* Archive::block_fault(BlockIndex block) {
         if (blocks[next].work > blocks[blocks.trunk_tip()].work) blocks.set_trunk(next);
         return {};
     };
-    return block_faults_.fault(block, facts_.blocks, check);
+    return block_violations_.violation(block, facts_.blocks, check);
 }
 
 void Archive::record_coin_changes(BlockIndex block) {
@@ -262,7 +262,7 @@ void Archive::record_sums(BlockIndex block, const BlockMoney& money) {
 }
 
 const Archive::Sums& Archive::sums(BlockIndex block) const {
-    CHECK(block_faults_.is_valid(block), "only blocks found valid have sums");
+    CHECK(block_violations_.is_valid(block), "only blocks found valid have sums");
     return sums_[block.value];
 }
 

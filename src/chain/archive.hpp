@@ -14,7 +14,7 @@
 #include "chain/block_findings.hpp"
 #include "chain/fact_index.hpp"
 #include "chain/fact_tables.hpp"
-#include "chain/fault_table.hpp"
+#include "chain/violation_table.hpp"
 #include "chain/header_validator.hpp"
 #include "chain/held_facts.hpp"
 #include "chain/index_set.hpp"
@@ -154,13 +154,13 @@ public:
     // Validating. Each verdict is worked out once.
 
     /// The rule that the header breaks on its parent; nullptr if it and all its ancestors' headers
-    /// are valid. If an ancestor is at fault, the reason is invalid_parent and names it.
-    [[nodiscard]] const Rejection* header_fault(BlockIndex block) { return headers_.fault(block); }
+    /// are valid. If an ancestor is invalid, the reason is invalid_parent and names it.
+    [[nodiscard]] const Rejection* header_violation(BlockIndex block) { return headers_.violation(block); }
 
     /// The rule that the block breaks on its parent; nullptr if it and all its ancestors are valid.
     /// Checks all rules but the clock's. The bodies of the block and of its ancestors must be
     /// known.
-    [[nodiscard]] const Rejection* block_fault(BlockIndex block);
+    [[nodiscard]] const Rejection* block_violation(BlockIndex block);
 
     /// The money of a valid block.
     struct Sums {
@@ -295,7 +295,7 @@ private:
     FactTables facts_;
     HeaderValidator headers_;
     PaymentValidator payments_;
-    FaultTable block_faults_;
+    ViolationTable block_violations_;
     std::deque<Sums> sums_;     ///< of valid blocks, by block
     IndexSet recorded_blocks_;  ///< blocks whose changes to coins are in the table of coins
     PaymentChecks* checks_;

@@ -12,7 +12,7 @@ namespace bezant {
 
 void Archive::forget_settled(BlockIndex block, const HeldFacts& held) {
     CHECK(!has_storage(), "an archive with a storage forgets by forget_buried");
-    CHECK(block_faults_.is_valid(block), "a settled block was found valid");
+    CHECK(block_violations_.is_valid(block), "a settled block was found valid");
     HeldFacts kept = held;
     hold_unconfirmed(facts_, block, kept);
     const Height height = facts_.blocks[block].height;
@@ -28,7 +28,7 @@ void Archive::forget_settled(BlockIndex block, const HeldFacts& held) {
 
 bool Archive::all_judged() const {
     for (std::uint32_t i = 0; i < facts_.blocks.size(); ++i)
-        if (!block_faults_.has_verdict(BlockIndex{i})) return false;
+        if (!block_violations_.has_verdict(BlockIndex{i})) return false;
     return true;
 }
 

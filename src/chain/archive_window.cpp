@@ -19,7 +19,7 @@ BlockIndex Archive::recall(const BlockHeader& header, const Sums& sums) {
     const auto block = facts_.blocks.add(header);
     CHECK(block, "a block is recalled after its parent");
     headers_.mark_valid(*block);
-    block_faults_.mark_valid(*block);
+    block_violations_.mark_valid(*block);
     if (block->value >= sums_.size()) sums_.resize(block->value + std::size_t{1});
     sums_[block->value] = sums;
     note_stored(*block);
@@ -144,7 +144,7 @@ void Archive::forget_buried(Height height, const HeldFacts& held) {
     if (facts_.blocks[edge].height > facts_.blocks[window_edge_].height) window_edge_ = edge;
     facts_.bodies.forget_if([&](BlockIndex block) {
         if (facts_.blocks[block].height > height) return false;
-        const bool may_go = block_faults_.is_valid(block) ? stored_bodies_.contains(block.value)
+        const bool may_go = block_violations_.is_valid(block) ? stored_bodies_.contains(block.value)
                                                           : !held.holds(block);
         if (may_go) recorded_blocks_.erase(block.value);
         return may_go;

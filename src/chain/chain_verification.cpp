@@ -18,10 +18,10 @@ ChainVerification::ChainVerification(const Parameters& parameters, SignatureVeri
     add_work(parameters.genesis.header);
 }
 
-Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
+Result<BlockEffect, LedgerViolation> ChainVerification::add(const Block& block) {
     const Height height = next(account_.height);
     if (block.header.previous != account_.tip) {
-        return unexpected(fault(block, height,
+        return unexpected(violation(block, height,
                                 {Reason::unknown_parent,
                                  to_hex_reversed(block.header.previous.view()),
                                  to_hex_reversed(account_.tip.view()),
@@ -29,7 +29,7 @@ Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
                                  {}}));
     }
     auto effect = check_block(block, parent_context(), coins_, account_.parameters, signatures_);
-    if (!effect) return unexpected(fault(block, height, effect.error()));
+    if (!effect) return unexpected(violation(block, height, effect.error()));
     coins_.connect_for_good(*effect);
     account_.height = height;
     account_.tip = block_hash(block.header);
@@ -40,12 +40,12 @@ Result<BlockEffect, LedgerFault> ChainVerification::add(const Block& block) {
     return *std::move(effect);
 }
 
-Result<LedgerAccount, LedgerFault> ChainVerification::close() {
+Result<LedgerAccount, LedgerViolation> ChainVerification::close() {
     account_.coins = coins_.unspent_count();
     account_.supply = coins_.unspent_sum();
     const Amount scheduled = scheduled_supply(account_.height, account_.parameters);
     if (account_.supply > scheduled) {
-        return unexpected(LedgerFault{
+        return unexpected(LedgerViolation{
             account_.height,
             account_.tip,
             {},
@@ -55,7 +55,7 @@ Result<LedgerAccount, LedgerFault> ChainVerification::close() {
     return account_;
 }
 
-LedgerFault ChainVerification::fault(const Block& block, Height height,
+LedgerViolation ChainVerification::violation(const Block& block, Height height,
                                      const Rejection& rejection) {
     return {height, block_hash(block.header), rejection.transaction,
             std::string{to_text(rejection.reason)}, to_text(rejection)};

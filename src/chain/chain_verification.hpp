@@ -27,9 +27,9 @@ struct LedgerAccount {
     Amount fees;                     ///< of all payments
 };
 
-/// The first fault found in a ledger.
-struct LedgerFault {
-    std::optional<Height> height;  ///< of the block at fault; empty for a fault of the file itself
+/// The first violation found in a ledger.
+struct LedgerViolation {
+    std::optional<Height> height;  ///< of the invalid block; empty if the file itself is damaged
     std::optional<BlockHash> block;
     std::optional<std::uint32_t> transaction;  ///< its position in the block
     std::string check;                         ///< name of the check that failed
@@ -43,19 +43,19 @@ public:
     /// Starts at the genesis block. `signatures` must outlive the object.
     ChainVerification(const Parameters& parameters, SignatureVerifier& signatures);
 
-    /// Checks the next block, and returns what it does to the ledger, or its fault. After a fault,
+    /// Checks the next block, and returns what it does to the ledger, or its violation. After a violation,
     /// no other block may be added.
-    Result<BlockEffect, LedgerFault> add(const Block& block);
+    Result<BlockEffect, LedgerViolation> add(const Block& block);
 
     /// The coins after the last block.
     [[nodiscard]] const TipCoins& coins() const { return coins_; }
     [[nodiscard]] Height height() const { return account_.height; }
 
     /// The totals of the ledger. Fails if there is more money in coins than the schedule allows.
-    [[nodiscard]] Result<LedgerAccount, LedgerFault> close();
+    [[nodiscard]] Result<LedgerAccount, LedgerViolation> close();
 
 private:
-    [[nodiscard]] static LedgerFault fault(const Block& block, Height height,
+    [[nodiscard]] static LedgerViolation violation(const Block& block, Height height,
                                            const Rejection& rejection);
     [[nodiscard]] ParentContext parent_context() const;
     void remember_time(std::uint32_t time);

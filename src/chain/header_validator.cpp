@@ -7,8 +7,8 @@
 
 namespace bezant {
 
-const Rejection* HeaderValidator::fault(BlockIndex block) {
-    return faults_.fault(block, blocks_, [this](BlockIndex next) {
+const Rejection* HeaderValidator::violation(BlockIndex block) {
+    return violations_.violation(block, blocks_, [this](BlockIndex next) {
         return check(blocks_[next].header, blocks_[next].parent);
     });
 }

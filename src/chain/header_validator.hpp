@@ -3,7 +3,7 @@
 
 #include "base/result.hpp"
 #include "chain/block_tree.hpp"
-#include "chain/fault_table.hpp"
+#include "chain/violation_table.hpp"
 #include "ledger/parameters.hpp"
 #include "rules/header_rules.hpp"
 #include "rules/reason.hpp"
@@ -19,13 +19,13 @@ public:
 
     /// The rule that the header or one of its ancestors breaks; nullptr if there is none. Each
     /// header is checked once.
-    [[nodiscard]] const Rejection* fault(BlockIndex block);
+    [[nodiscard]] const Rejection* violation(BlockIndex block);
 
     /// Checks a header that need not be in the tree, on a parent whose header is valid.
     [[nodiscard]] Result<void, Rejection> check(const BlockHeader& header, BlockIndex parent) const;
 
     /// Remembers that the header and all its ancestors are valid.
-    void mark_valid(BlockIndex block) { faults_.mark_valid(block); }
+    void mark_valid(BlockIndex block) { violations_.mark_valid(block); }
 
     /// What the rules need to know of the chain up to `parent` to check a child of it.
     [[nodiscard]] ParentContext context_of(BlockIndex parent) const;
@@ -33,7 +33,7 @@ public:
 private:
     const Parameters& parameters_;
     const BlockTree& blocks_;
-    FaultTable faults_;
+    ViolationTable violations_;
 };
 
 }  // namespace bezant

@@ -9,21 +9,21 @@ namespace bezant {
 
 namespace {
 
-LedgerFault frame_fault(const DecodeError& error) {
+LedgerViolation frame_violation(const DecodeError& error) {
     return {{}, {}, {}, std::string{to_text(error.reason)}, to_text(error)};
 }
 
-LedgerFault unread_block(const DecodeError& error, Height height) {
+LedgerViolation unread_block(const DecodeError& error, Height height) {
     return {height, {}, {}, std::string{to_text(error.reason)}, to_text(malformed_block(error))};
 }
 
 }  // namespace
 
-Result<LedgerAccount, LedgerFault> verify_ledger(
+Result<LedgerAccount, LedgerViolation> verify_ledger(
     ByteSource file, SignatureVerifier& signatures,
     const std::function<void(Height, std::uint32_t block_count)>& progress) {
     auto reader = LedgerReader::open(std::move(file));
-    if (!reader) return unexpected(frame_fault(reader.error()));
+    if (!reader) return unexpected(frame_violation(reader.error()));
     ChainVerification chain{reader->parameters(), signatures};
     for (Height height{1}; reader->blocks_left() > 0; height = next(height)) {
         const auto entry = reader->next_block();
@@ -31,7 +31,7 @@ Result<LedgerAccount, LedgerFault> verify_ledger(
         if (auto added = chain.add(entry->block); !added) return unexpected(added.error());
         if (progress) progress(height, reader->block_count());
     }
-    if (auto sound = reader->check_trailer(); !sound) return unexpected(frame_fault(sound.error()));
+    if (auto checked = reader->check_trailer(); !checked) return unexpected(frame_violation(checked.error()));
     return chain.close();
 }
 

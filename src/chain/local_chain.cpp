@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "base/check.hpp"
-#include "chain/parent_faults.hpp"
+#include "chain/parent_violations.hpp"
 
 namespace bezant {
 
@@ -21,15 +21,15 @@ std::uint32_t LocalChain::confirmations(BlockIndex block) const {
 }
 
 Result<bool, Rejection> LocalChain::accept_header(BlockIndex block, Time now) {
-    if (auto found = fault(block)) return unexpected{std::move(*found)};
+    if (auto found = violation(block)) return unexpected{std::move(*found)};
     if (has_header(block)) return false;
     const BlockIndex parent = node(block).parent;
     if (!has_header(parent)) return unexpected{unknown_parent(node(block).header)};
-    if (const Rejection* broken = archive_.header_fault(block)) return unexpected{*broken};
+    if (const Rejection* broken = archive_.header_violation(block)) return unexpected{*broken};
     if (const Invalid* invalid = find_invalid(parent)) {
         headers_.insert(block.value);
         remember_invalid(block, invalid->culprit);
-        return unexpected{*fault(block)};
+        return unexpected{*violation(block)};
     }
     if (auto timely = check_header_clock(node(block).header, now, archive_.parameters()); !timely)
         return unexpected{std::move(timely).error()};
@@ -72,10 +72,10 @@ const LocalChain::Invalid* LocalChain::find_invalid(BlockIndex block) const {
     return found != invalid_.end() && found->block == block ? &*found : nullptr;
 }
 
-std::optional<Rejection> LocalChain::fault(BlockIndex block) const {
+std::optional<Rejection> LocalChain::violation(BlockIndex block) const {
     const Invalid* invalid = find_invalid(block);
     if (invalid == nullptr) return std::nullopt;
-    if (invalid->culprit == block) return *archive_.block_fault(block);
+    if (invalid->culprit == block) return *archive_.block_violation(block);
     return invalid_parent(node(invalid->culprit).hash);
 }
 
@@ -97,7 +97,7 @@ Result<TipChange, Rejection> LocalChain::accept_body(BlockIndex block) {
     CHECK(has_header(block), "a header is accepted before its body");
     CHECK(archive_.has_body(block), "the archive has each accepted body");
     const bool is_new = bodies_.insert(block.value);
-    if (auto found = fault(block)) return unexpected{std::move(*found)};
+    if (auto found = violation(block)) return unexpected{std::move(*found)};
     TipChange change;
     change.from = change.to = tip_;
     if (!is_new) return change;
@@ -109,7 +109,7 @@ Result<TipChange, Rejection> LocalChain::accept_body(BlockIndex block) {
     connect_waiting_from(block, change);
     choose_tip();
     forget_connected_waiting();
-    if (auto found = fault(block)) return unexpected{std::move(*found)};
+    if (auto found = violation(block)) return unexpected{std::move(*found)};
     fill_branches(change);
     return change;
 }
@@ -119,7 +119,7 @@ void LocalChain::connect_waiting_from(BlockIndex block, TipChange& change) {
     while (!ready.empty()) {
         const BlockIndex next = ready.back();
         ready.pop_back();
-        if (archive_.block_fault(next) != nullptr) {
+        if (archive_.block_violation(next) != nullptr) {
             refuse(next);
             change.refused.push_back(next);
             continue;

@@ -22,7 +22,7 @@ struct TipChange {
     std::vector<BlockIndex> disconnected;  ///< newest first
     std::vector<BlockIndex> connected;     ///< oldest first
     /// Blocks that waited for the one that arrived, and then were found to break a rule
-    /// (LocalChain::fault says which), parents first.
+    /// (LocalChain::violation says which), parents first.
     std::vector<BlockIndex> refused;
     /// Stale blocks among the one that arrived and those that waited for it: they are valid, and
     /// not on the best chain. Parents first.
@@ -68,7 +68,7 @@ public:
 
     /// The rule that this participant found the block or one of its ancestors to break. Nothing if
     /// it found none, or does not know the header.
-    [[nodiscard]] std::optional<Rejection> fault(BlockIndex block) const;
+    [[nodiscard]] std::optional<Rejection> violation(BlockIndex block) const;
 
     /// Adds a received header, and returns whether it is new. Refuses a header whose parent's
     /// header this participant lacks (unknown_parent), and one that breaks a rule. A header that is

@@ -34,9 +34,9 @@ std::chrono::microseconds as_chrono(Duration span) {
 
 /// Returns the port in `localaddresses` of a reply to getnetworkinfo.
 std::optional<std::int64_t> port_in(std::string_view network_info) {
-    boost::system::error_code fault;
+    boost::system::error_code error;
     const boost::json::value info = json_or_null(network_info);
-    const boost::json::value* port = info.find_pointer("/localaddresses/0/port", fault);
+    const boost::json::value* port = info.find_pointer("/localaddresses/0/port", error);
     if (port == nullptr || !port->is_int64()) return std::nullopt;
     return port->get_int64();
 }

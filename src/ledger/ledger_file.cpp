@@ -46,7 +46,7 @@ ByteSource memory_source(ByteView bytes) {
 
 LedgerWriter::LedgerWriter(const Parameters& parameters, std::uint32_t block_count, ByteSink sink)
     : sink_(std::move(sink)), blocks_left_(block_count) {
-    CHECK(!unsound_field(parameters), "a ledger file contains valid parameters");
+    CHECK(!invalid_field(parameters), "a ledger file contains valid parameters");
     Bytes bytes;
     Encoder out{bytes};
     out.raw(ledger_file_magic);

@@ -30,7 +30,7 @@ bool is_genesis(const Parameters& parameters) {
 
 struct FieldCheck {
     std::string_view field;
-    bool (*is_sound)(const Parameters&);
+    bool (*is_valid)(const Parameters&);
 };
 
 // The checks are in the order of the fields. Each looks at its own field and those before it.
@@ -57,9 +57,9 @@ constexpr std::array<FieldCheck, 10> field_checks{{
 }};
 
 // Returns true for a field without a check.
-bool is_sound(std::string_view field, const Parameters& parameters) {
+bool is_valid(std::string_view field, const Parameters& parameters) {
     return std::ranges::all_of(field_checks, [&](const FieldCheck& check) {
-        return check.field != field || check.is_sound(parameters);
+        return check.field != field || check.is_valid(parameters);
     });
 }
 
@@ -75,9 +75,9 @@ Block decode_genesis(Decoder& in) {
 
 }  // namespace
 
-std::optional<std::string_view> unsound_field(const Parameters& parameters) {
+std::optional<std::string_view> invalid_field(const Parameters& parameters) {
     for (const FieldCheck& check : field_checks) {
-        if (!check.is_sound(parameters)) return check.field;
+        if (!check.is_valid(parameters)) return check.field;
     }
     return std::nullopt;
 }
@@ -103,7 +103,7 @@ Parameters decode_parameters(Decoder& in) {
     Parameters parameters;
     const auto set = [&](auto& member, std::string_view field, auto value) {
         member = std::move(value);
-        if (!is_sound(field, parameters)) in.fail(DecodeReason::bad_value, field);
+        if (!is_valid(field, parameters)) in.fail(DecodeReason::bad_value, field);
     };
     const auto set_u32 = [&](std::uint32_t& member, std::string_view field) {
         set(member, field, in.u32(field));

@@ -17,7 +17,7 @@ inline constexpr std::uint32_t block_bytes_most = 64'000'000;
 
 /// Returns the first field with an invalid value, named as in docs/formats.md, or nothing if the
 /// parameters are valid. Section "Parameters" there defines valid values.
-[[nodiscard]] std::optional<std::string_view> unsound_field(const Parameters& parameters);
+[[nodiscard]] std::optional<std::string_view> invalid_field(const Parameters& parameters);
 
 void encode(Encoder& out, const Parameters& parameters);
 

@@ -63,8 +63,8 @@ server::HttpResponse NodesSite::act(std::string_view text) const {
         return view::failure_response(
             400, input_error("real nodes cannot be crashed or cut off from here", "use a simulation"));
     for (const sim::Action& action : choice->actions)
-        if (auto sound = check_payment(action, nodes_.participants); !sound)
-            return view::failure_response(400, sound.error());
+        if (auto checked = check_payment(action, nodes_.participants); !checked)
+            return view::failure_response(400, checked.error());
     std::ranges::for_each(choice->actions, nodes_.pay);
     return view::run_response(only_run);
 }

@@ -63,7 +63,7 @@ Result<Amount, Refusal> Mempool::admit(TransactionIndex payment, BlockIndex tip,
 inline bool Mempool::is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,
                                            BlockIndex tip) const {
     return fact.confirmable_on == tip && fact.fee && graph_.surely_has_no_rival(fact) &&
-           !contains(payment) && limits_.ancestors_max > 0 && !fee_fault(fact, *fact.fee);
+           !contains(payment) && limits_.ancestors_max > 0 && !fee_refusal(fact, *fact.fee);
 }
 
 // Conflicts are looked for only after the payment was found valid. Otherwise a forged payment could
@@ -76,7 +76,7 @@ Result<Amount, Refusal> Mempool::check(TransactionIndex payment, BlockIndex tip,
     if (!fee) return fee;
     if (auto conflict = conflict_of(payment, fact)) return unexpected(*std::move(conflict));
     if (origin == Origin::offered) {
-        if (auto fault = fee_fault(fact, *fee)) return unexpected(*std::move(fault));
+        if (auto violation = fee_refusal(fact, *fee)) return unexpected(*std::move(violation));
         if (chain_too_long(fact)) return unexpected(TooLongChain{});
     }
     return fee;
@@ -122,7 +122,7 @@ std::optional<Refusal> Mempool::conflict_of(TransactionIndex payment,
     return std::nullopt;
 }
 
-std::optional<Refusal> Mempool::fee_fault(const TransactionFact& fact, Amount fee) const {
+std::optional<Refusal> Mempool::fee_refusal(const TransactionFact& fact, Amount fee) const {
     const Amount required = required_fee(fact.bytes, limits_.fee_per_kilobyte_min);
     if (fee < required) return FeeTooLow{fee, required};
     if (floor_ && !floor_->pays_less_than({fee.value, fact.bytes})) return PoolFull{{}};

@@ -155,7 +155,7 @@ private:
                                       Rejection rejection) const;
     [[nodiscard]] std::optional<Refusal> conflict_of(TransactionIndex payment,
                                                      const TransactionFact& fact) const;
-    [[nodiscard]] std::optional<Refusal> fee_fault(const TransactionFact& fact, Amount fee) const;
+    [[nodiscard]] std::optional<Refusal> fee_refusal(const TransactionFact& fact, Amount fee) const;
     [[nodiscard]] bool chain_too_long(const TransactionFact& fact) const;
     [[nodiscard]] bool is_plainly_acceptable(TransactionIndex payment, const TransactionFact& fact,
                                              BlockIndex tip) const;

@@ -39,8 +39,8 @@ std::optional<Number> hex_number(std::string_view digits) {
     constexpr int base = 16;
     Number number = 0;
     const char* const last = digits.data() + digits.size();
-    const auto [end, fault] = std::from_chars(digits.data(), last, number, base);
-    const bool is_whole = fault == std::errc{} && end == last;
+    const auto [end, error] = std::from_chars(digits.data(), last, number, base);
+    const bool is_whole = error == std::errc{} && end == last;
     return is_whole && digits.size() <= 2 * sizeof(Number) ? std::optional{number} : std::nullopt;
 }
 

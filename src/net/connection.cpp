@@ -25,8 +25,8 @@ using Signal = boost::asio::steady_timer;
 constexpr std::size_t gathered_bytes = 65'536;
 constexpr Duration watch_interval_max = seconds(5);
 
-std::string_view text_of(FrameFault fault) {
-    return fault == FrameFault::empty ? "it sent an empty message"
+std::string_view text_of(FrameError error) {
+    return error == FrameError::empty ? "it sent an empty message"
                                       : "it sent a message that is too long";
 }
 

@@ -168,7 +168,7 @@ void Driver::write_begins() {
 
 bool Driver::is_body_wanted(BlockIndex block) const {
     const LocalChain& chain = participant().chain();
-    return chain.has_header(block) && !chain.has_body(block) && !chain.fault(block);
+    return chain.has_header(block) && !chain.has_body(block) && !chain.violation(block);
 }
 
 Effects& Driver::effects() {

@@ -37,13 +37,13 @@ std::span<Byte> FrameReader::room() {
     return std::span{buffer_}.subspan(end_);
 }
 
-Result<std::optional<ByteView>, FrameFault> FrameReader::next() {
+Result<std::optional<ByteView>, FrameError> FrameReader::next() {
     if (waiting() < frame_head_bytes) return std::nullopt;
     const std::size_t length = announced();
     const std::size_t length_max =
         is_first_ ? std::min(first_message_bytes_max, message_bytes_max_) : message_bytes_max_;
-    if (length == 0) return unexpected{FrameFault::empty};
-    if (length > length_max) return unexpected{FrameFault::too_long};
+    if (length == 0) return unexpected{FrameError::empty};
+    if (length > length_max) return unexpected{FrameError::too_long};
     if (waiting() < frame_head_bytes + length) return std::nullopt;
     const ByteView message = ByteView{buffer_}.subspan(begin_ + frame_head_bytes, length);
     begin_ += frame_head_bytes + length;

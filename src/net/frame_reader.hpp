@@ -21,7 +21,7 @@ inline constexpr std::size_t first_message_bytes_max = 1'024;
 /// Appends a message as a frame.
 void append_frame(Bytes& out, ByteView message);
 
-enum class FrameFault : std::uint8_t { empty, too_long };
+enum class FrameError : std::uint8_t { empty, too_long };
 
 /// Splits a stream of bytes into messages. Memory grows with what has been received, not with the
 /// length that a frame announces: at most twice the longest message, and little between messages.
@@ -36,8 +36,8 @@ public:
     void filled(std::size_t count) { end_ += count; }
 
     /// Returns the next complete message, or nothing if more bytes are needed. It is valid until
-    /// `room` is called. After a fault the stream cannot be read further.
-    [[nodiscard]] Result<std::optional<ByteView>, FrameFault> next();
+    /// `room` is called. After an error the stream cannot be read further.
+    [[nodiscard]] Result<std::optional<ByteView>, FrameError> next();
 
     /// Whether part of a message has been received.
     [[nodiscard]] bool is_waiting() const { return begin_ != end_; }

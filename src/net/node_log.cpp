@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "base/hex.hpp"
-#include "node/payments/payment_fault.hpp"
+#include "node/payments/payment_blame.hpp"
 
 namespace bezant::net {
 
@@ -24,10 +24,10 @@ std::string sender_text(const std::optional<PeerId>& from) {
     return from ? " of peer " + std::to_string(from->value) : "";
 }
 
-/// A peer is disconnected for its fault. Other refusals cost it nothing, so they could fill the
+/// A peer that is to blame is disconnected. Other refusals cost it nothing, so they could fill the
 /// log.
 spdlog::level::level_enum level_of(const PaymentRefused& notice) {
-    if (is_senders_fault(notice.refusal)) return spdlog::level::warn;
+    if (is_sender_to_blame(notice.refusal)) return spdlog::level::warn;
     return notice.from || is_harmless(notice.refusal) ? spdlog::level::debug : spdlog::level::info;
 }
 

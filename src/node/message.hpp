@@ -122,7 +122,7 @@ struct BlockMessage {
 struct Malformed {
     static constexpr MessageKind kind = MessageKind::none;
 
-    /// The name of the field at fault or of a broken rule; never text from the sender.
+    /// The name of the wrong field or of a broken rule; never text from the sender.
     std::string_view fault;
     /// The broken rule, if the message is about blocks or a payment.
     std::optional<Boxed<Rejection>> rejection{};

@@ -142,7 +142,7 @@ void print_audit(std::ostream& out, const TextStyle& style, const sim::Summary& 
 /// Says why a block that was found is not on the main chain.
 std::string reason_for_loss(const sim::ObservedWorld& world, const People& people,
                             const sim::BlockHistory& lost) {
-    if (lost.fault) return fmt::format("it is invalid: {}", to_text(*lost.fault));
+    if (lost.violation) return fmt::format("it is invalid: {}", to_text(*lost.violation));
     const BlockTree& blocks = world.archive().blocks();
     const BlockIndex tip = world.common_tip();
     const auto rival_height = std::min(blocks[lost.block].height, blocks[tip].height);

@@ -13,11 +13,11 @@ namespace bezant {
 [[nodiscard]] Rejection malformed_block(const DecodeError& error);
 [[nodiscard]] Rejection malformed_transaction(const DecodeError& error);
 
-/// Decodes a block. The rejection malformed_block names the field and the offset at fault.
+/// Decodes a block. The rejection malformed_block names the field and the offset that are wrong.
 [[nodiscard]] Result<Block, Rejection> read_block(ByteView bytes);
 
 /// Decodes a transaction. The rejection malformed_transaction names the field and the offset at
-/// fault.
+/// violation.
 [[nodiscard]] Result<Transaction, Rejection> read_transaction(ByteView bytes);
 
 }  // namespace bezant

@@ -65,7 +65,7 @@ struct Rejection {
     std::string got;
     std::string expected;
     std::optional<std::uint32_t> transaction;  ///< its position in the block
-    std::optional<std::uint32_t> input;        ///< position of the input or output at fault
+    std::optional<std::uint32_t> input;        ///< position of the wrong input or output
 
     friend bool operator==(const Rejection&, const Rejection&) = default;
 };

@@ -25,7 +25,7 @@ struct BlockHistory {
     std::vector<std::optional<Duration>> reached;  ///< by participant, since `mined`
     std::vector<std::uint32_t> hops;  ///< by participant, links that it crossed to get there
     /// The rule that the block breaks, if a participant refused it.
-    std::optional<Reason> fault{};
+    std::optional<Reason> violation{};
 };
 
 /// What observers and reports see of a scenario's participants, whether their world is simulated or

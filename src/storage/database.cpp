@@ -52,7 +52,7 @@ Error damaged(const std::string& folder, const std::string& what) {
 }
 
 /// Explains what a system error means for a store, and what to do.
-Error system_fault(int error, const std::string& folder) {
+Error error_of_system(int error, const std::string& folder) {
     const std::string said = std::string{" ("} + std::strerror(error) + "): ";
     switch (error) {
         case EWOULDBLOCK:
@@ -78,9 +78,9 @@ Error system_fault(int error, const std::string& folder) {
 /// RocksDB's status is only a hint: it may report a file that cannot be opened as corruption.
 Error explain(const rocksdb::Status& status, const StoreFiles& files,
                   const std::string& folder) {
-    if (const int error = files.first_error()) return system_fault(error, folder);
+    if (const int error = files.first_error()) return error_of_system(error, folder);
     if (const auto damage = files.first_damage()) return damaged(folder, *damage);
-    if (status.IsIOError() && !status.IsPathNotFound()) return system_fault(EIO, folder);
+    if (status.IsIOError() && !status.IsPathNotFound()) return error_of_system(EIO, folder);
     return damaged(folder, status.ToString());
 }
 
@@ -112,7 +112,7 @@ struct Database::Handle {
         : folder(std::move(where)),
           options(std::move(chosen)),
           files(std::make_shared<StoreFiles>(
-              folder, [this](int error) { end_program(options, system_fault(error, folder)); })),
+              folder, [this](int error) { end_program(options, error_of_system(error, folder)); })),
           environment(rocksdb::NewCompositeEnv(files)),
           families(family_count) {}
     Handle(const Handle&) = delete;
@@ -138,7 +138,7 @@ struct Database::Handle {
     }
 
     [[nodiscard]] std::optional<Error> open() {
-        if (const int error = files->lock(options.access)) return system_fault(error, folder);
+        if (const int error = files->lock(options.access)) return error_of_system(error, folder);
         const FolderState state = state_of_folder(folder);
         if (state.damage) return damaged(folder, *state.damage);
         is_torn = state.is_torn;
@@ -147,7 +147,7 @@ struct Database::Handle {
         chosen.statistics = table_errors;
         if (state.is_torn)
             chosen.wal_recovery_mode = rocksdb::WALRecoveryMode::kPointInTimeRecovery;
-        files->begin_recovery(state.log_faults);
+        files->begin_recovery(state.log_errors);
         const rocksdb::Status status = open(chosen);
         files->end_recovery();
         if (status.ok()) return accept();
@@ -200,7 +200,7 @@ struct Database::Handle {
         return rocksdb::Status::Corruption("a table cannot be opened");
     }
 
-    [[nodiscard]] Error fault(const rocksdb::Status& status) const {
+    [[nodiscard]] Error error_of(const rocksdb::Status& status) const {
         return explain(status, *files, folder);
     }
 
@@ -295,11 +295,11 @@ Database& Database::operator=(Database&&) noexcept = default;
 
 Result<Database> Database::open(const std::string& folder, DatabaseOptions options) {
     if (options.access == Access::write) {
-        if (auto fault = make_folder(folder)) return unexpected{std::move(*fault)};
+        if (auto error = make_folder(folder)) return unexpected{std::move(*error)};
     }
     disable_counters();
     auto handle = std::make_unique<Handle>(folder, std::move(options));
-    if (auto fault = handle->open()) return unexpected{std::move(*fault)};
+    if (auto error = handle->open()) return unexpected{std::move(*error)};
     return Database{std::move(handle)};
 }
 
@@ -315,7 +315,7 @@ std::optional<Bytes> Database::get(Family family, ByteView key) const {
     if (status.IsNotFound()) return std::nullopt;
     if (status.IsCorruption() && family == Family::blocks && handle_->files->first_error() == 0)
         fail("block " + to_hex_reversed(key) + " cannot be read: " + status.ToString());
-    if (!status.ok()) end_program(handle_->options, handle_->fault(status));
+    if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
     const ByteView bytes = view(value);
     return Bytes{bytes.begin(), bytes.end()};
 }
@@ -323,16 +323,16 @@ std::optional<Bytes> Database::get(Family family, ByteView key) const {
 void Database::scan(Family family,
                     const std::function<bool(ByteView key, ByteView value)>& visit) const {
     const rocksdb::Status status = handle_->scan(family, visit);
-    if (!status.ok()) end_program(handle_->options, handle_->fault(status));
+    if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
 }
 
 Result<void> Database::read_all() const {
     rocksdb::Status status = handle_->database->VerifyChecksum();
     for (std::size_t i = 0; i < family_count; ++i) {
-        if (!status.ok()) return unexpected{handle_->fault(status)};
+        if (!status.ok()) return unexpected{handle_->error_of(status)};
         status = handle_->scan(static_cast<Family>(i), [](ByteView, ByteView) { return true; });
     }
-    if (!status.ok()) return unexpected{handle_->fault(status)};
+    if (!status.ok()) return unexpected{handle_->error_of(status)};
     return {};
 }
 
@@ -350,7 +350,7 @@ void Database::scan_back(Family family, ByteView prefix, ByteView end,
     for (; cursor->Valid() && cursor->key().starts_with(first); cursor->Prev())
         if (!visit(view(cursor->key()), view(cursor->value()))) return;
     const rocksdb::Status status = handle_->checked(cursor->status());
-    if (!status.ok()) end_program(handle_->options, handle_->fault(status));
+    if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
 }
 
 Result<void> Database::copy_to(const std::string& folder,
@@ -366,10 +366,10 @@ Result<void> Database::copy_to(const std::string& folder,
     }
     mark_closed(folder);  // a checkpoint leaves out empty logs
     Handle copy{folder, handle_->options};
-    if (auto fault = copy.open()) return unexpected{std::move(*fault)};
+    if (auto error = copy.open()) return unexpected{std::move(*error)};
     for (const Family family : left_out) {
         status = copy.drop(family);
-        if (!status.ok()) return unexpected{copy.fault(status)};
+        if (!status.ok()) return unexpected{copy.error_of(status)};
     }
     return {};
 }
@@ -392,7 +392,7 @@ void Database::fail(const std::string& what) const {
 
 void Database::exit_after_failed_write() const {
     const int error = handle_->files->first_error();
-    end_program(handle_->options, system_fault(error == 0 ? EIO : error, handle_->folder));
+    end_program(handle_->options, error_of_system(error == 0 ? EIO : error, handle_->folder));
 }
 
 }  // namespace bezant::storage

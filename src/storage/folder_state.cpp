@@ -101,14 +101,14 @@ void check_logs(const std::vector<path>& files, FolderState& state) {
     bool do_changes_follow = false;
     for (const path& file : files | std::views::reverse) {
         if (is_log_mark(file) && is_missing(log_of_mark(file)))
-            state.log_faults[log_of_mark(file).filename()] = missing_file(log_of_mark(file));
+            state.log_errors[log_of_mark(file).filename()] = missing_file(log_of_mark(file));
         if (!is_log(file)) continue;
         const LogState log = state_of_log(file.string());
         if (was_emptied(file))
-            state.log_faults[file.filename()] =
+            state.log_errors[file.filename()] =
                 "the file " + file.filename().string() + " was emptied";
         else if (log == LogState::damaged || (log == LogState::torn && do_changes_follow))
-            state.log_faults[file.filename()] = invalid_record(file);
+            state.log_errors[file.filename()] = invalid_record(file);
         else if (log == LogState::torn)
             state.is_torn = true;
         do_changes_follow = do_changes_follow || has_changes(file.string());

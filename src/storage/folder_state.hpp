@@ -21,12 +21,12 @@ namespace bezant::storage {
 
 /// What is wrong with each log that is missing or has lost data, by its file's name. Such a log is
 /// harmless if tables contain its data, which only RocksDB knows (StoreFiles::begin_recovery).
-using LogFaults = std::map<std::string, std::string>;
+using LogErrors = std::map<std::string, std::string>;
 
 /// The condition of a store, known before it is opened.
 struct FolderState {
     std::optional<std::string> damage{};  ///< why it cannot be used, although RocksDB may accept it
-    LogFaults log_faults{};
+    LogErrors log_errors{};
     bool is_torn = false;  ///< the last write is incomplete
 };
 

@@ -18,28 +18,28 @@ class IndexCheck {
 public:
     explicit IndexCheck(const StoredLedger& ledger) : ledger_(ledger), reader_(ledger.database()) {}
 
-    [[nodiscard]] Result<void, LedgerFault> add(const BlockHash& hash, Height height) {
+    [[nodiscard]] Result<void, LedgerViolation> add(const BlockHash& hash, Height height) {
         const auto block = ledger_.block(hash);
-        if (!block) return unexpected{fault(hash, height, "block", "it is missing")};
+        if (!block) return unexpected{violation(hash, height, "block", "it is missing")};
         if (block_hash(block->header) != hash || merkle_root(*block) != block->header.merkle_root)
-            return unexpected{fault(hash, height, "block", "its content does not match its hash")};
+            return unexpected{violation(hash, height, "block", "its content does not match its hash")};
         const auto spent = apply(*block, height);
         if (!spent)
-            return unexpected{fault(hash, height, "block", "it spends a coin that does not exist")};
+            return unexpected{violation(hash, height, "block", "it spends a coin that does not exist")};
         const IndexedBlock made = indexed(step_to(*block, hash, height, *spent));
         if (const auto wrong = wrong_location(made, height))
-            return unexpected{fault(hash, height, "transaction index", "it " + *wrong)};
+            return unexpected{violation(hash, height, "transaction index", "it " + *wrong)};
         if (const auto wrong = wrong_entry(made, height))
-            return unexpected{fault(hash, height, "address index", "it " + *wrong)};
+            return unexpected{violation(hash, height, "address index", "it " + *wrong)};
         return {};
     }
 
-    [[nodiscard]] Result<void, LedgerFault> close(bool has_tip) const {
+    [[nodiscard]] Result<void, LedgerViolation> close(bool has_tip) const {
         for (const auto& [outpoint, coin] : coins_) {
             const AddressCoin expected{coin.output.amount, coin.coinbase};
             if (reader_.coin(coin.output.owner, coin.height, outpoint) == expected) continue;
             return unexpected{
-                index_fault("address index", "it lacks output " + std::to_string(outpoint.index) +
+                index_violation("address index", "it lacks output " + std::to_string(outpoint.index) +
                                                  " of transaction " +
                                                  to_hex_reversed(outpoint.transaction.view()) +
                                                  ", or has another amount for it")};
@@ -55,7 +55,7 @@ public:
 private:
     using Coins = boost::unordered_flat_map<OutPoint, Coin, OutPointHasher>;
 
-    [[nodiscard]] static LedgerFault fault(const BlockHash& hash, Height height, std::string check,
+    [[nodiscard]] static LedgerViolation violation(const BlockHash& hash, Height height, std::string check,
                                            std::string detail) {
         return {.height = height,
                 .block = hash,
@@ -63,7 +63,7 @@ private:
                 .check = std::move(check),
                 .detail = std::move(detail)};
     }
-    [[nodiscard]] static LedgerFault index_fault(std::string check, std::string detail) {
+    [[nodiscard]] static LedgerViolation index_violation(std::string check, std::string detail) {
         return {.height = {},
                 .block = {},
                 .transaction = {},
@@ -112,7 +112,7 @@ private:
         return std::nullopt;
     }
 
-    [[nodiscard]] Result<void, LedgerFault> compare_count(Family family, const std::string& check,
+    [[nodiscard]] Result<void, LedgerViolation> compare_count(Family family, const std::string& check,
                                                           std::uint64_t expected) const {
         std::uint64_t count = 0;
         ledger_.database().scan(family, [&](ByteView, ByteView) {
@@ -120,7 +120,7 @@ private:
             return true;
         });
         if (count == expected) return {};
-        return unexpected{index_fault(check, "got " + std::to_string(count) +
+        return unexpected{index_violation(check, "got " + std::to_string(count) +
                                                  " records, expected the " +
                                                  std::to_string(expected) + " of the chain")};
     }
@@ -135,7 +135,7 @@ private:
 
 }  // namespace
 
-Result<void, LedgerFault> verify_index(const StoredLedger& ledger,
+Result<void, LedgerViolation> verify_index(const StoredLedger& ledger,
                                        std::span<const BlockHash> chain) {
     IndexCheck check{ledger};
     Height height;

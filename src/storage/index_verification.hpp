@@ -11,7 +11,7 @@ namespace bezant::storage {
 
 /// Checks that a store's index has exactly the records that these blocks, from genesis on, lead to.
 /// Without blocks it must be empty. This does not check the blocks against the consensus rules.
-[[nodiscard]] Result<void, LedgerFault> verify_index(const StoredLedger& ledger,
+[[nodiscard]] Result<void, LedgerViolation> verify_index(const StoredLedger& ledger,
                                                      std::span<const BlockHash> chain);
 
 }  // namespace bezant::storage

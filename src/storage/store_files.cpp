@@ -116,8 +116,8 @@ int StoreFiles::lock(Access access) {
     return access == Access::read && errno == ENOENT ? 0 : errno;
 }
 
-void StoreFiles::begin_recovery(LogFaults faults) {
-    log_faults_ = std::move(faults);
+void StoreFiles::begin_recovery(LogErrors errors) {
+    log_errors_ = std::move(errors);
     is_recovering_ = true;
 }
 
@@ -142,8 +142,8 @@ std::optional<std::string> StoreFiles::first_damage() const {
 IOStatus StoreFiles::NewSequentialFile(const std::string& name, const rocksdb::FileOptions& options,
                                        std::unique_ptr<rocksdb::FSSequentialFile>* file,
                                        IODebugContext* debug) {
-    const auto fault = log_faults_.find(std::filesystem::path{name}.filename());
-    if (is_recovering_ && fault != log_faults_.end()) return note_damage(fault->second);
+    const auto error = log_errors_.find(std::filesystem::path{name}.filename());
+    if (is_recovering_ && error != log_errors_.end()) return note_damage(error->second);
     return note_error(target()->NewSequentialFile(name, options, file, debug));
 }
 
@@ -190,7 +190,7 @@ IOStatus StoreFiles::GetChildren(const std::string& folder, const IOOptions& opt
     IOStatus status = target()->GetChildren(folder, options, names, debug);
     std::error_code ignored;
     if (!is_recovering_ || !std::filesystem::equivalent(folder, folder_, ignored)) return status;
-    for (const auto& [log, fault] : log_faults_)
+    for (const auto& [log, error] : log_errors_)
         if (std::ranges::find(*names, log) == names->end()) names->push_back(log);
     return status;
 }

@@ -45,9 +45,9 @@ public:
     [[nodiscard]] std::optional<std::string> first_damage() const;
 
     /// Until `end_recovery`, these logs are listed even if they are missing, and opening one fails
-    /// with its fault. So RocksDB refuses the store if it needs one of them, and only then. Must be
+    /// with its error. So RocksDB refuses the store if it needs one of them, and only then. Must be
     /// called once, before RocksDB uses the files.
-    void begin_recovery(LogFaults faults);
+    void begin_recovery(LogErrors errors);
     void end_recovery() { is_recovering_ = false; }
 
     [[nodiscard]] const char* Name() const override { return "bezant.StoreFiles"; }
@@ -84,7 +84,7 @@ private:
 
     std::string folder_;
     WriteFailed write_failed_;
-    LogFaults log_faults_;
+    LogErrors log_errors_;
     std::atomic<bool> is_recovering_ = false;
     std::atomic<int> first_error_ = 0;
     mutable std::mutex damage_mutex_;

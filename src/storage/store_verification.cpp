@@ -27,13 +27,13 @@ public:
     }
 
     /// Returns the hashes of the blocks from height 1 to this one.
-    [[nodiscard]] Result<std::vector<BlockHash>, LedgerFault> path(const BlockHash& genesis,
+    [[nodiscard]] Result<std::vector<BlockHash>, LedgerViolation> path(const BlockHash& genesis,
                                                                    BlockHash hash) const {
         std::vector<BlockHash> hashes;
         while (hash != genesis) {
             const auto found = records_.find(hash);
             if (found == records_.end() || hashes.size() == records_.size())
-                return unexpected{fault(hash, "block record", "it is missing")};
+                return unexpected{violation(hash, "block record", "it is missing")};
             hashes.push_back(hash);
             hash = found->second.header.previous;
         }
@@ -41,25 +41,25 @@ public:
         return hashes;
     }
 
-    [[nodiscard]] Result<void, LedgerFault> add(const BlockHash& hash) {
+    [[nodiscard]] Result<void, LedgerViolation> add(const BlockHash& hash) {
         const auto block = ledger_.block(hash);
-        if (!block) return unexpected{fault(hash, "block", "it is missing")};
+        if (!block) return unexpected{violation(hash, "block", "it is missing")};
         if (block_hash(block->header) != hash)
-            return unexpected{fault(hash, "block", "its content does not match its hash")};
+            return unexpected{violation(hash, "block", "its content does not match its hash")};
         const auto effect = chain_.add(*block);
         if (!effect) return unexpected{effect.error()};
         supply_.value += effect->issued.value - effect->destroyed.value;
         if (!is_recorded(*effect, records_.find(hash)->second.sums))
-            return unexpected{fault(hash, "block record", "its sums do not match the block")};
+            return unexpected{violation(hash, "block record", "its sums do not match the block")};
         if (ledger_.spent_by(hash) != effect->spent)
             return unexpected{
-                fault(hash, "undo data", "they do not match the coins that the block spent")};
+                violation(hash, "undo data", "they do not match the coins that the block spent")};
         return {};
     }
 
     /// Checks the index. It may end before the tip, or on another branch, if it was switched off
     /// for a while.
-    [[nodiscard]] Result<void, LedgerFault> index(const BlockHash& genesis) const {
+    [[nodiscard]] Result<void, LedgerViolation> index(const BlockHash& genesis) const {
         const auto tip = IndexReader{ledger_.database()}.tip();
         if (!tip) return verify_index(ledger_, {});
         auto chain = path(genesis, *tip);
@@ -68,13 +68,13 @@ public:
         return verify_index(ledger_, *chain);
     }
 
-    [[nodiscard]] Result<LedgerAccount, LedgerFault> close() {
+    [[nodiscard]] Result<LedgerAccount, LedgerViolation> close() {
         if (auto same = compare_coins(); !same) return unexpected{same.error()};
         return chain_.close();
     }
 
 private:
-    [[nodiscard]] LedgerFault fault(const BlockHash& hash, std::string_view check,
+    [[nodiscard]] LedgerViolation violation(const BlockHash& hash, std::string_view check,
                                     std::string_view detail) const {
         return {.height = next(chain_.height()),
                 .block = hash,
@@ -83,7 +83,7 @@ private:
                 .detail = std::string{detail}};
     }
 
-    [[nodiscard]] static LedgerFault coins_fault(std::string detail) {
+    [[nodiscard]] static LedgerViolation coins_violation(std::string detail) {
         return {.height = {},
                 .block = {},
                 .transaction = {},
@@ -98,7 +98,7 @@ private:
                                      .supply = supply_};
     }
 
-    [[nodiscard]] Result<void, LedgerFault> compare_coins() const {
+    [[nodiscard]] Result<void, LedgerViolation> compare_coins() const {
         std::size_t count = 0;
         std::optional<OutPoint> wrong;
         ledger_.each_coin([&](const OutPoint& outpoint, const Coin& coin) {
@@ -108,13 +108,13 @@ private:
             return !wrong;
         });
         if (wrong) {
-            return unexpected{coins_fault(
+            return unexpected{coins_violation(
                 "output " + std::to_string(wrong->index) + " of transaction " +
                 to_hex_reversed(wrong->transaction.view()) + " does not match the chain")};
         }
         const std::size_t expected = chain_.coins().unspent_count();
         if (count != expected) {
-            return unexpected{coins_fault("got " + std::to_string(count) + ", expected the " +
+            return unexpected{coins_violation("got " + std::to_string(count) + ", expected the " +
                                           std::to_string(expected) + " that the chain leaves")};
         }
         return {};
@@ -128,7 +128,7 @@ private:
 
 }  // namespace
 
-Result<LedgerAccount, LedgerFault> verify_store(
+Result<LedgerAccount, LedgerViolation> verify_store(
     const StoredLedger& ledger, SignatureVerifier& signatures,
     const std::function<void(Height, std::uint32_t block_count)>& progress) {
     const Parameters parameters = ledger.parameters();

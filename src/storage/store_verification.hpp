@@ -13,7 +13,7 @@ namespace bezant::storage {
 /// record and undo data of each block, that its coins are exactly those that the chain leaves, and
 /// its index if there is one. Calls `progress` with the height after each block. Memory grows with
 /// the number of coins, and of addresses if there is an index.
-[[nodiscard]] Result<LedgerAccount, LedgerFault> verify_store(
+[[nodiscard]] Result<LedgerAccount, LedgerViolation> verify_store(
     const StoredLedger& ledger, SignatureVerifier& signatures,
     const std::function<void(Height, std::uint32_t block_count)>& progress = {});
 

@@ -30,8 +30,8 @@ Result<std::unique_ptr<StoredLedger>> StoredLedger::open(const std::string& fold
     auto database = Database::open(folder, std::move(options));
     if (!database) return unexpected{std::move(database).error()};
     std::unique_ptr<StoredLedger> ledger{new StoredLedger{std::move(*database)}};
-    auto fault = ledger->is_new() ? ledger->create(parameters) : ledger->network_fault(parameters);
-    if (fault) return unexpected{std::move(*fault)};
+    auto error = ledger->is_new() ? ledger->create(parameters) : ledger->network_error(parameters);
+    if (error) return unexpected{std::move(*error)};
     return ledger;
 }
 
@@ -45,21 +45,21 @@ Result<std::unique_ptr<StoredLedger>> StoredLedger::open_to_read(
     if (!database) return unexpected{std::move(database).error()};
     std::unique_ptr<StoredLedger> ledger{new StoredLedger{std::move(*database)}};
     if (ledger->is_new()) return unexpected{none};
-    if (auto fault = ledger->format_fault()) return unexpected{std::move(*fault)};
+    if (auto error = ledger->format_error()) return unexpected{std::move(*error)};
     return ledger;
 }
 
 bool StoredLedger::is_new() const { return !database_.get(Family::meta, meta_format()); }
 
-std::optional<Error> StoredLedger::format_fault() const {
+std::optional<Error> StoredLedger::format_error() const {
     if (*database_.get(Family::meta, meta_format()) == format_bytes()) return std::nullopt;
     return open_error(ErrorKind::input, database_.folder(),
                       "has a format that this version of Bezant does not know: update Bezant, "
                       "or choose another folder");
 }
 
-std::optional<Error> StoredLedger::network_fault(const Parameters& parameters) const {
-    if (auto fault = format_fault()) return fault;
+std::optional<Error> StoredLedger::network_error(const Parameters& parameters) const {
+    if (auto error = format_error()) return error;
     if (database_.get(Family::meta, meta_parameters()) == encoded(parameters)) return std::nullopt;
     return open_error(ErrorKind::input, database_.folder(),
                       "is of another network than \"" + parameters.name + "\" with genesis block " +

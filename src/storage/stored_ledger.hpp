@@ -51,8 +51,8 @@ private:
     explicit StoredLedger(Database database) : database_(std::move(database)) {}
 
     [[nodiscard]] bool is_new() const;
-    [[nodiscard]] std::optional<Error> format_fault() const;
-    [[nodiscard]] std::optional<Error> network_fault(const Parameters& parameters) const;
+    [[nodiscard]] std::optional<Error> format_error() const;
+    [[nodiscard]] std::optional<Error> network_error(const Parameters& parameters) const;
     [[nodiscard]] std::optional<Error> create(const Parameters& parameters);
     template <class Record>
     [[nodiscard]] std::optional<Record> read(Family family, ByteView key,

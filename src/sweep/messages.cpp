@@ -69,7 +69,7 @@ Bytes to_bytes(const Hello& hello) {
     Bytes bytes;
     Encoder out{bytes};
     out.raw(hello.plan_hash.view());
-    out.text(hello.fault);
+    out.text(hello.error);
     out.u32(hello.workers);
     return bytes;
 }
@@ -99,7 +99,7 @@ Hello hello_from(ByteView bytes) {
     Decoder in{bytes};
     Hello hello;
     hello.plan_hash = in.fixed<Hash256>("plan_hash");
-    hello.fault = in.text(text_bytes_max, "fault");
+    hello.error = in.text(text_bytes_max, "error");
     hello.workers = in.u32("workers");
     check_end(in);
     return hello;

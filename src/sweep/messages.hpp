@@ -15,7 +15,7 @@ namespace bezant::sweep {
 /// The first message of each process but the first: what it has read, and how many threads it has.
 struct Hello {
     Hash256 plan_hash;  ///< of the plan, its files, and the version of the program
-    std::string fault;  ///< why the process cannot do runs; if set, the other members are ignored
+    std::string error;  ///< why the process cannot do runs; if set, the other members are ignored
     std::uint32_t workers = 0;
 };
 

@@ -17,20 +17,20 @@ Result<sim::Summary, sim::RunFailure> summary_of(const PreparedRun& run) {
 
 /// The error of a run that ended but left the participants or the ledger in a wrong state; empty if
 /// there is none.
-std::string fault_of(const sim::Summary& summary) {
+std::string error_of(const sim::Summary& summary) {
     if (summary.agreement.tips != 1)
         return fmt::format("agreement: {} different best blocks", summary.agreement.tips);
     if (!summary.ledger.balanced) return "supply: issued, balances and coins are not equal";
     return {};
 }
 
-std::string fault_of(const sim::RunFailure& failure) {
+std::string error_of(const sim::RunFailure& failure) {
     return fmt::format("{}: {}", failure.check, failure.detail);
 }
 
 void run_chain(const PreparedRun& run, RunResult& result) {
     const auto summary = summary_of(run);
-    result.error = summary ? fault_of(*summary) : fault_of(summary.error());
+    result.error = summary ? error_of(*summary) : error_of(summary.error());
     if (!result.error.empty()) return;
     result.digest = summary->digest;
     result.measures = report::measures_of(*summary);
@@ -39,7 +39,7 @@ void run_chain(const PreparedRun& run, RunResult& result) {
 void run_relay(const PreparedRun& run, RunResult& result) {
     const auto summary = sim::RelayWorld{run.scenario, run.topology, run.regions.value()}.run();
     if (!summary) {
-        result.error = fault_of(summary.error());
+        result.error = error_of(summary.error());
         return;
     }
     result.digest = summary->digest;

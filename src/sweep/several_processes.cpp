@@ -62,9 +62,9 @@ private:
     std::size_t workers_ = 0;  ///< workers that do not know yet that there are no more runs
 };
 
-std::optional<Error> fault_of(int rank, const Hello& hello, const Hash256& plan_hash) {
-    if (!hello.fault.empty())
-        return environment_error(fmt::format("process {}: {}", rank, hello.fault),
+std::optional<Error> error_of(int rank, const Hello& hello, const Hash256& plan_hash) {
+    if (!hello.error.empty())
+        return environment_error(fmt::format("process {}: {}", rank, hello.error),
                        "the plan and all its files must exist on every machine");
     if (hello.plan_hash != plan_hash) {
         return environment_error(
@@ -116,15 +116,15 @@ private:
 }  // namespace
 
 Result<void> serve(MessagePort& port, Coordinator& coordinator, const Hash256& plan_hash) {
-    std::optional<Error> fault;
+    std::optional<Error> error;
     const auto on_hello = [&](int rank, const Hello& hello) {
-        if (!fault) fault = fault_of(rank, hello, plan_hash);
-        if (fault) coordinator.end();
+        if (!error) error = error_of(rank, hello, plan_hash);
+        if (error) coordinator.end();
     };
     Helpers{port}.serve(on_hello, [&](const std::optional<FinishedJob>& finished) {
         return coordinator.exchange(0, finished);
     });
-    if (fault) return unexpected(*fault);
+    if (error) return unexpected(*error);
     return {};
 }
 
@@ -142,7 +142,7 @@ void run_remote_jobs(MessagePort& port, const Hello& hello, const Plan& plan,
 
 void decline_to_help(MessagePort& port, const std::string& why) {
     Hello hello;
-    hello.fault = why;
+    hello.error = why;
     port.send(0, to_bytes(hello));
 }
 

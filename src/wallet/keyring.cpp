@@ -17,7 +17,7 @@ SigningKey key_at(const ExtendedKey& branch, std::uint32_t index) {
 
 }  // namespace
 
-bool is_sound(const AccountKeys& keys) {
+bool is_valid(const AccountKeys& keys) {
     std::vector<PublicKey> all;
     for (const BranchKeys& branch : keys) {
         if (std::max(branch.used, branch.issued) > branch.keys.size()) return false;
@@ -44,7 +44,7 @@ std::string_view to_text(KeyringError error) {
 
 Keyring::Keyring(KeyAccount account, std::uint32_t gap_limit, AccountKeys keys)
     : account_(account), gap_limit_(gap_limit), keys_(std::move(keys)) {
-    CHECK(is_sound(keys_), "the keys of a keyring are valid");
+    CHECK(is_valid(keys_), "the keys of a keyring are valid");
     CHECK(gap_limit_ > 0 && gap_limit_ <= gap_limit_max, "the gap limit is within its bounds");
     for (const KeyBranch branch : key_branches) {
         for (std::uint32_t i = 0; i < of(branch).keys.size(); ++i) remember({branch, i});

@@ -38,7 +38,7 @@ using AccountKeys = std::array<BranchKeys, key_branches.size()>;
 
 /// Returns whether all keys differ, and the counts of used and issued keys do not exceed the number
 /// of keys.
-[[nodiscard]] bool is_sound(const AccountKeys& keys);
+[[nodiscard]] bool is_valid(const AccountKeys& keys);
 
 enum class KeyringError : Byte {
     gap_limit,    ///< the last `gap_limit` issued addresses have not been paid
@@ -58,7 +58,7 @@ enum class KeyringError : Byte {
 /// must be scanned again.
 class Keyring {
 public:
-    /// Creates a locked keyring. The keys must be valid (is_sound), the gap limit from 1 to
+    /// Creates a locked keyring. The keys must be valid (is_valid), the gap limit from 1 to
     /// gap_limit_max, and coin type and account below child_index_end.
     explicit Keyring(KeyAccount account, std::uint32_t gap_limit = gap_limit_default,
                      AccountKeys keys = {});

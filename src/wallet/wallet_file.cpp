@@ -109,7 +109,7 @@ Result<PublicKeyHash, KeyringError> issue_address(WalletFile& file) {
 }
 
 void encode(Encoder& out, const WalletFile& file) {
-    CHECK(is_sound(file.keys), "the keys of a wallet file are valid");
+    CHECK(is_valid(file.keys), "the keys of a wallet file are valid");
     Bytes bytes = head_of(file.genesis, file.account, file.secret ? &file.secret->lock : nullptr);
     Encoder body{bytes};
     if (file.secret) body.raw(file.secret->box.view());
@@ -129,7 +129,7 @@ Result<WalletFile, DecodeError> wallet_file_from_bytes(ByteView bytes) {
     file.secret = decode_secret(in);
     file.gap_limit = decode_gap_limit(in);
     for (BranchKeys& branch : file.keys) branch = decode_branch(in);
-    if (!is_sound(file.keys)) in.fail(DecodeReason::bad_value, "public key");
+    if (!is_valid(file.keys)) in.fail(DecodeReason::bad_value, "public key");
     if (const auto end = read_end(in, bytes); !end) return unexpected{end.error()};
     return file;
 }

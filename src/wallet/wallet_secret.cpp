@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t entropy_bytes_max = 32;
 
-bool is_sound(const WalletSecret& secret) {
+bool is_valid(const WalletSecret& secret) {
     return is_mnemonic_entropy_size(secret.entropy.size()) &&
            secret.passphrase.size() <= passphrase_bytes_max &&
            is_mnemonic_passphrase(as_text(secret.passphrase));
@@ -60,7 +60,7 @@ std::string_view to_text(SecretError error) {
 }
 
 SecretBuffer encoded_secret(const WalletSecret& secret) {
-    CHECK(is_sound(secret), "the entropy and the passphrase of a secret are valid");
+    CHECK(is_valid(secret), "the entropy and the passphrase of a secret are valid");
     SecretBuffer bytes;
     append_padded(bytes, secret.entropy, entropy_bytes_max);
     append_padded(bytes, secret.passphrase, passphrase_bytes_max);
@@ -73,7 +73,7 @@ Result<WalletSecret, SecretError> secret_from_bytes(ByteView bytes) {
     auto passphrase = read_padded(in, passphrase_bytes_max);
     if (!entropy || !passphrase || !in.finish()) return unexpected{SecretError::malformed};
     WalletSecret secret{std::move(*entropy), std::move(*passphrase)};
-    if (!is_sound(secret)) return unexpected{SecretError::malformed};
+    if (!is_valid(secret)) return unexpected{SecretError::malformed};
     return secret;
 }
 

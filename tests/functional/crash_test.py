@@ -180,7 +180,7 @@ class CrashTest(WalletNodesTest):
         if not (person.folder / "data" / "store" / "CURRENT").exists():
             return self.assertEqual(person.height, 0)
         account = self.run_good("verify", person.folder / "data")
-        self.assertIn("sound", account)
+        self.assertIn("intact", account)
         lines = [line.split() for line in account.splitlines()]
         height = next(int(line[1].replace(",", "")) for line in lines if line[:1] == ["height"])
         return self.assertGreaterEqual(height, person.height)

@@ -107,7 +107,7 @@ class DamagedDiskTest(DiskTest):
     def test_a_changed_byte_is_harmless_or_reported(self):
         """Changes any byte of any file: `verify` either reports damage, or gives the same result as before."""
         self.make_store("--index")
-        sound = self.account()
+        intact = self.account()
         store = self.data / "store"
         files = sorted(file for file in store.iterdir() if file.stat().st_size)
         named = 0
@@ -121,7 +121,7 @@ class DamagedDiskTest(DiskTest):
             checked = bezant("verify", self.data)
             where = f"byte {place} of {file.name}: {checked.returncode} {checked.stdout[-300:]} {checked.stderr}"
             if checked.returncode == GOOD:
-                self.assertEqual(self.without_time(checked.stdout), sound, where)
+                self.assertEqual(self.without_time(checked.stdout), intact, where)
             else:
                 named += 1
                 self.assertEqual(checked.returncode, INPUT, where)

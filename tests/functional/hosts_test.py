@@ -140,7 +140,7 @@ class HostsTest(ProgramTest):
             self.call(number, "stop")
         for number, node in enumerate(self.nodes):
             self.assertEqual(node.wait(60), 0)
-            self.assertIn("sound", self.run_good("verify", self.folders[number]))
+            self.assertIn("intact", self.run_good("verify", self.folders[number]))
 
     def part_and_heal(self):
         """Splits the network in two halves that both mine, until they have different chains. Then heals it."""

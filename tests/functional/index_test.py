@@ -63,9 +63,9 @@ class IndexTest(WalletNodesTest):
             found = self.call(node, "getrawtransaction", lines[-1][0], 1)
             self.assertEqual((found["txid"], found["in_active_chain"]), (lines[-1][0], True))
 
-    def assert_sound(self, node, *words):
+    def assert_intact(self, node, *words):
         text = self.run_good("verify", node.folder / "data")
-        self.assertIn("sound", text)
+        self.assertIn("intact", text)
         for word in words:
             self.assertIn(word, text)
 
@@ -80,7 +80,7 @@ class IndexTest(WalletNodesTest):
         self.assertIn("--index", refused.stderr)
         self.assertEqual(self.call(node, "getindexinfo"), {})
         node.stop()
-        self.assert_sound(node)
+        self.assert_intact(node)
 
         node = self.start("alice", "--index", *self.MINING)
         node.wait_for_height(node.height() + 5)
@@ -88,18 +88,18 @@ class IndexTest(WalletNodesTest):
         self.call(node, "setmining", 1)
         node.wait_for_height(node.height() + 5)
         node.kill()
-        self.assert_sound(node, "and index")
+        self.assert_intact(node, "and index")
 
         node = self.start("alice", *self.MINING)
         node.wait_for_height(node.height() + 5)
         node.kill()
-        self.assert_sound(node, "and index")
+        self.assert_intact(node, "and index")
 
         (self.folder / "node.toml").write_text("index = true\n")
         node = self.start("alice", "--config", self.folder / "node.toml", *self.MINING)
         self.assert_index_is_right(node)
         node.kill()
-        self.assert_sound(node, "and index")
+        self.assert_intact(node, "and index")
 
     def test_a_reorganisation_removes_blocks_from_the_index(self):
         alice = self.start("alice", "--index", *self.MINING)

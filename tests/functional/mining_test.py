@@ -60,7 +60,7 @@ class MiningTest(ProgramTest):
         self.assertEqual((worker["worker"], worker["accepted"], worker["stale"], worker["blocks"]),
                          ("worker.1", 1, 1, 1))
         self.node.stop()
-        self.assertIn("sound", self.run_good("verify", self.data))
+        self.assertIn("intact", self.run_good("verify", self.data))
 
     def test_shares_are_judged_as_programs_expect(self):
         self.start_stratum("--stratum-difficulty", "1e-7")

@@ -30,7 +30,7 @@ class NodeTest(ProgramTest):
         bob.wait_for("peer 1 disconnected")
         self.assertEqual(bob.stop(signal.SIGTERM), GOOD)
         for name in ("alice", "bob"):
-            self.assertIn("sound", self.run_good("verify", f"{name}/data"))
+            self.assertIn("intact", self.run_good("verify", f"{name}/data"))
 
     def test_a_restart_keeps_chain_and_key(self):
         alice = self.start("alice", "--mine", 1, "--hash-rate", 100)

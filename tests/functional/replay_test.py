@@ -79,7 +79,7 @@ class ReplayTest(WalletNodesTest):
         shutil.rmtree(bob.folder / "data")
         report = self.assert_replays_to("bob.bzr.2", state, *KILLED)
         self.assert_replays_to("bob.bzr", states[1], *KILLED)
-        self.assertIn("sound", self.run_good("verify", "bob.bzr.2.store"))
+        self.assertIn("intact", self.run_good("verify", "bob.bzr.2.store"))
 
     def test_a_replay_prints_a_summary_and_a_trace(self):
         alice = self.start("alice", "--mine", 1, "--hash-rate", 200)

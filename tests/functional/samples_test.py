@@ -60,10 +60,10 @@ class Samples:
                 measure.update({part: value[0] for part, value in measure.items() if isinstance(value, list)})
         return expected
 
-    def test_the_store_is_sound(self):
+    def test_the_store_is_intact(self):
         said = self.run_good("verify", self.data)
         self.assertIn(self.expected["calls"]["getbestblockhash"], said)
-        self.assertIn("sound, from the first byte to the last", said)
+        self.assertIn("intact, from the first byte to the last", said)
 
     def test_a_node_gives_the_same_blocks_balances_history_and_index(self):
         node = self.start()

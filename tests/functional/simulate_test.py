@@ -75,7 +75,7 @@ class SimulateTest(ProgramTest):
         self.assertEqual(times, sorted(times))
         self.assertEqual(sum(event["event"] == "block_mined" for event in events),
                          json.loads(text)["blocks"]["mined"])
-        self.assertIn("sound, from the first byte", self.run_good("verify", "run/ledger.bzt"))
+        self.assertIn("intact, from the first byte", self.run_good("verify", "run/ledger.bzt"))
 
     def test_the_network_that_was_written_gives_the_same_run(self):
         for run in (["--participants", 25], ["--set", "link.bandwidth_bps=100000"], ["--topology", "geographic"]):

@@ -86,7 +86,7 @@ class UpTest(ProgramTest):
         self.assertEqual(process.wait(PATIENCE_SECONDS), GOOD)
         self.assertEqual(nodes_of(self.data), {})
         for name in ("0-alice", "9-judy"):
-            self.assertIn("sound", self.run_good("verify", self.data / name))
+            self.assertIn("intact", self.run_good("verify", self.data / name))
 
     def test_the_summary_has_the_form_of_a_simulation_s(self):
         real = json.loads(self.run_good("up", "--rounds", 1, "--json"))

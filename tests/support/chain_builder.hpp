@@ -32,7 +32,7 @@ public:
         std::uint64_t work = 0;           ///< number of blocks, since all have the same target
         CoinMap coins;                    ///< after the block, or after its parent if it is invalid
         BlockEffect effect;               ///< of a valid block
-        std::optional<Rejection> fault;   ///< the rule that the block itself breaks
+        std::optional<Rejection> violation;   ///< the rule that the block itself breaks
         std::optional<std::size_t> root;  ///< the first invalid block from genesis to here, if any
         bool bad_header = false;
 
@@ -292,7 +292,7 @@ private:
             child.coins.apply(*effect);
             child.effect = std::move(*effect);
         } else {
-            child.fault = effect.error();
+            child.violation = effect.error();
             if (!child.root) child.root = built_.size();
         }
         child.block = std::move(block);

@@ -100,7 +100,7 @@ bool RecordReader::read(std::span<Byte> bytes) {
     return in_->gcount() == static_cast<std::streamsize>(bytes.size());
 }
 
-Error fault_in(const Frame& frame, const DecodeError& error) {
+Error error_in(const Frame& frame, const DecodeError& error) {
     return input_error("the record's " + std::string{error.field} +
                     at_byte(frame.offset + error.offset) + " is invalid (" +
                     std::string{to_text(error.reason)} + ")",

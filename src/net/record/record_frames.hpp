@@ -63,6 +63,6 @@ private:
 };
 
 /// Describes an invalid field in a frame whose checksum is correct.
-[[nodiscard]] Error fault_in(const Frame& frame, const DecodeError& error);
+[[nodiscard]] Error error_in(const Frame& frame, const DecodeError& error);
 
 }  // namespace bezant::net

@@ -77,7 +77,7 @@ private:
     std::optional<EffectsMix> digest_;
     std::optional<Frame> next_frame_;
     /// Why there is no next frame, unless the record ends here.
-    std::optional<Error> next_fault_;
+    std::optional<Error> next_error_;
     ReplayReport report_;
 };
 
@@ -85,7 +85,7 @@ Result<void> Replay::begin(const std::filesystem::path& file) {
     read_ahead();
     const auto first = take(FrameKind::start);
     if (!first) {
-        return unexpected{next_fault_.value_or(input_error("the record ends before its first event",
+        return unexpected{next_error_.value_or(input_error("the record ends before its first event",
                                          "it has nothing to replay"))};
     }
     read_whole(*first, [&](Decoder& in) { report_.start = decode_record_start(in); });
@@ -117,12 +117,12 @@ Result<void> Replay::open_participant(std::unique_ptr<storage::StoredLedger> led
 
 void Replay::read_ahead() {
     next_frame_.reset();
-    if (next_fault_) return;
+    if (next_error_) return;
     auto frame = reader_.next();
     if (frame)
         next_frame_ = *std::move(frame);
     else
-        next_fault_ = frame.error();
+        next_error_ = frame.error();
 }
 
 std::optional<Frame> Replay::take() {
@@ -142,7 +142,7 @@ ReplayReport Replay::run(std::uint64_t events_max) && {
         if (!frame) break;
         play(*frame);
     }
-    if (!next_frame_ && !report_.damage) report_.damage = next_fault_;
+    if (!next_frame_ && !report_.damage) report_.damage = next_error_;
     if (report_.events == events_max && next_frame_) report_.ending = RecordEnding::not_reached;
     report_.is_torn = reader_.is_torn();
     report_.standing = standing_of(participant_->participant(), participant_->archive());
@@ -156,7 +156,7 @@ template <class Read>
 void Replay::read_whole(const Frame& frame, Read&& read) {
     Decoder in{frame.content};
     read(in);
-    if (const auto end = in.finish(); !end) report_.damage = fault_in(frame, end.error());
+    if (const auto end = in.finish(); !end) report_.damage = error_in(frame, end.error());
 }
 
 void Replay::play(const Frame& frame) {
@@ -224,7 +224,7 @@ void Replay::play_event(const Frame& frame) {
     report_.digest = digest_->finish_event(participant_->participant());
     if (expected) return compare(event, *expected);
     if (next_frame_) report_.damage = unexpected_frame(*next_frame_);
-    if (next_fault_) return;
+    if (next_error_) return;
     report_.ending = RecordEnding::in_event;
     report_.lacks_signature = signatures_.lacked;
 }

@@ -11,31 +11,31 @@ namespace bezant::net {
 using storage::Database;
 using storage::Family;
 
-std::string_view to_text(WalletFault fault) {
-    switch (fault) {
-        case WalletFault::other_network:
+std::string_view to_text(WalletError error) {
+    switch (error) {
+        case WalletError::other_network:
             return "the wallet is for another network than this node";
-        case WalletFault::no_keys:
+        case WalletError::no_keys:
             return "the wallet has no key to receive with";
-        case WalletFault::not_written:
+        case WalletError::not_written:
             return "the wallet's records cannot be written to the node's store; check the free "
                    "space "
                    "on the disk";
     }
-    CHECK(false, "every fault has a text");
+    CHECK(false, "every error has a text");
 }
 
-Result<std::unique_ptr<LiveWallet>, WalletFault> LiveWallet::open(wallet::WalletFile file,
+Result<std::unique_ptr<LiveWallet>, WalletError> LiveWallet::open(wallet::WalletFile file,
                                                                   storage::StoredLedger& ledger,
                                                                   const Archive& archive,
                                                                   Options options) {
     if (file.genesis != archive.parameters().genesis_hash)
-        return unexpected{WalletFault::other_network};
-    if (file.keys.front().keys.empty()) return unexpected{WalletFault::no_keys};
+        return unexpected{WalletError::other_network};
+    if (file.keys.front().keys.empty()) return unexpected{WalletError::no_keys};
     std::unique_ptr<LiveWallet> opened{
         new LiveWallet{std::move(file), ledger, archive, std::move(options)}};
     const bool is_good = opened->must_start_over() ? opened->start_over().has_value() : true;
-    if (!is_good) return unexpected{WalletFault::not_written};
+    if (!is_good) return unexpected{WalletError::not_written};
     return opened;
 }
 

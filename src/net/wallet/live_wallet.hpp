@@ -27,13 +27,13 @@ inline constexpr std::uint32_t scan_blocks_default = 200;
 inline constexpr std::size_t waiting_of_others_default = 10'000;
 
 /// Why a wallet cannot follow this node.
-enum class WalletFault : std::uint8_t {
+enum class WalletError : std::uint8_t {
     other_network,
     no_keys,      ///< the file has no key to receive with
     not_written,  ///< the store cannot be written
 };
 /// Returns a sentence without a full stop.
-[[nodiscard]] std::string_view to_text(WalletFault fault);
+[[nodiscard]] std::string_view to_text(WalletError error);
 
 /// Decrypts the seed of a wallet file, or says why that fails. Takes about half a second, on any
 /// thread.
@@ -114,7 +114,7 @@ struct SendOrder {
     std::string idempotency_key{};
 };
 
-enum class SendFault : std::uint8_t {
+enum class SendError : std::uint8_t {
     scanning,            ///< some blocks have not been read yet, so coins may be missing
     out_of_range,        ///< as ChoiceError
     insufficient_funds,  ///< as ChoiceError
@@ -127,16 +127,16 @@ enum class SendFault : std::uint8_t {
     locked,
     not_written,  ///< the store cannot be written
 };
-[[nodiscard]] std::string_view to_text(SendFault fault);
+[[nodiscard]] std::string_view to_text(SendError error);
 
 /// Why a payment cannot be given up.
-enum class GiveUpFault : std::uint8_t {
+enum class GiveUpError : std::uint8_t {
     unknown,      ///< the wallet has no payment with this id
     confirmed,    ///< it is confirmed
     held,         ///< it is in the node's pool
     not_written,  ///< the store cannot be written
 };
-[[nodiscard]] std::string_view to_text(GiveUpFault fault);
+[[nodiscard]] std::string_view to_text(GiveUpError error);
 
 /// The wallet of a running node: follows the node's best chain for the keys of a wallet file, and
 /// stores what it knows in the node's store, in the same writes as the blocks. See
@@ -156,7 +156,7 @@ public:
 
     /// Opens the wallet and reads its records. The ledger must be loaded and be the one behind the
     /// archive; both must outlive the wallet.
-    [[nodiscard]] static Result<std::unique_ptr<LiveWallet>, WalletFault> open(
+    [[nodiscard]] static Result<std::unique_ptr<LiveWallet>, WalletError> open(
         wallet::WalletFile file, storage::StoredLedger& ledger, const Archive& archive,
         Options options);
 
@@ -215,22 +215,22 @@ public:
     /// Chooses the coins for a payment: confirmed ones or, if they are not enough, also change of
     /// the wallet's own waiting payments, as far as the pool allows chains of payments. With the
     /// same state of `random`, `prepare` and `pay` choose the same coins.
-    [[nodiscard]] Result<wallet::CoinChoice, SendFault> choose(const SendOrder& order,
+    [[nodiscard]] Result<wallet::CoinChoice, SendError> choose(const SendOrder& order,
                                                                Random& random);
     /// Returns the most that one payment can pay now under this order's conditions, whatever its
     /// amount.
     [[nodiscard]] Amount payable(const SendOrder& order);
     /// Makes a payment without signatures, with change to a new key. Its coins are not reserved;
     /// that happens when the node accepts the payment, or when `pay` makes one.
-    [[nodiscard]] Result<wallet::UnsignedPayment, SendFault> prepare(const SendOrder& order,
+    [[nodiscard]] Result<wallet::UnsignedPayment, SendError> prepare(const SendOrder& order,
                                                                      Random& random);
     /// Makes and signs a payment and stores it. Submit it to the node (PaymentSubmitted), also
     /// after every start, until it is confirmed or given up.
-    [[nodiscard]] Result<Transaction, SendFault> pay(const SendOrder& order, Random& random,
+    [[nodiscard]] Result<Transaction, SendError> pay(const SendOrder& order, Random& random,
                                                      Time now);
     /// Returns the payment that was already made for this order's idempotency key, unless it was
     /// given up.
-    [[nodiscard]] Result<std::optional<Receipt>, SendFault> made_before(
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const;
     /// Returns the receipt of a payment that `pay` made for this order.
     [[nodiscard]] Receipt receipt_of(const SendOrder& order, const Transaction& payment) const;
@@ -238,7 +238,7 @@ public:
     [[nodiscard]] std::vector<Transaction> to_submit() const;
     /// Forgets a payment that is not in the pool, and all that depend on it, and frees their coins.
     /// It may still be confirmed if other nodes have it.
-    [[nodiscard]] Result<void, GiveUpFault> give_up(const TransactionId& payment);
+    [[nodiscard]] Result<void, GiveUpError> give_up(const TransactionId& payment);
 
     // storage::LedgerCompanion
     void disconnect(const storage::ChainStep& step, storage::Database::Batch& batch) override;
@@ -289,11 +289,11 @@ private:
 
     // Choice of coins (live_wallet_choice.cpp).
     [[nodiscard]] wallet::ChoiceOrder choice_order(const SendOrder& order, Amount amount) const;
-    [[nodiscard]] Result<wallet::CoinChoice, SendFault> choose_with_change(
-        const wallet::ChoiceOrder& order, SendFault without, Random& random);
+    [[nodiscard]] Result<wallet::CoinChoice, SendError> choose_with_change(
+        const wallet::ChoiceOrder& order, SendError without, Random& random);
 
     // Paying (live_wallet_paying.cpp).
-    [[nodiscard]] Result<Output, SendFault> change_output(Amount amount);
+    [[nodiscard]] Result<Output, SendError> change_output(Amount amount);
     /// Stores a payment. Returns false, and changes nothing, if it cannot be written.
     bool keep(const SendOrder& order, const Transaction& payment, const std::vector<Output>& spent,
               Time now);

@@ -11,20 +11,20 @@ namespace bezant::net {
 
 namespace {
 
-SendFault fault_of(wallet::ChoiceError error) {
+SendError error_of(wallet::ChoiceError error) {
     switch (error) {
         case wallet::ChoiceError::out_of_range:
-            return SendFault::out_of_range;
+            return SendError::out_of_range;
         case wallet::ChoiceError::insufficient_funds:
-            return SendFault::insufficient_funds;
+            return SendError::insufficient_funds;
         case wallet::ChoiceError::too_many_coins:
-            return SendFault::too_many_coins;
+            return SendError::too_many_coins;
         case wallet::ChoiceError::fee_above_amount:
-            return SendFault::fee_above_amount;
+            return SendError::fee_above_amount;
         case wallet::ChoiceError::fee_too_high:
-            return SendFault::fee_too_high;
+            return SendError::fee_too_high;
     }
-    CHECK(false, "every error of a choice is a fault here");
+    CHECK(false, "every error of a choice is listed above");
 }
 
 /// Returns the sum of all outputs, or nothing if an amount is 0 or the sum overflows. An order to
@@ -132,22 +132,22 @@ wallet::ChoiceOrder LiveWallet::choice_order(const SendOrder& order, Amount amou
             .meaning = order.meaning};
 }
 
-Result<wallet::CoinChoice, SendFault> LiveWallet::choose(const SendOrder& order, Random& random) {
-    if (!is_complete()) return unexpected{SendFault::scanning};
+Result<wallet::CoinChoice, SendError> LiveWallet::choose(const SendOrder& order, Random& random) {
+    if (!is_complete()) return unexpected{SendError::scanning};
     const auto amount = whole_amount(order);
-    if (!amount) return unexpected{SendFault::out_of_range};
+    if (!amount) return unexpected{SendError::out_of_range};
     const wallet::ChoiceOrder wanted = choice_order(order, *amount);
     if (wanted.meaning == wallet::AmountMeaning::all && free_.change().size() > 0)
-        return choose_with_change(wanted, SendFault::insufficient_funds, random);
+        return choose_with_change(wanted, SendError::insufficient_funds, random);
     auto choice = wallet::choose_coins(free_.confirmed(), wanted, random);
     if (choice) return std::move(*choice);
-    return choose_with_change(wanted, fault_of(choice.error()), random);
+    return choose_with_change(wanted, error_of(choice.error()), random);
 }
 
 /// Tries the most valuable change first, so that usually one coin is enough. If that fails, tries
 /// the change that depends on the fewest payments, of which most can be spent together.
-Result<wallet::CoinChoice, SendFault> LiveWallet::choose_with_change(
-    const wallet::ChoiceOrder& order, SendFault without, Random& random) {
+Result<wallet::CoinChoice, SendError> LiveWallet::choose_with_change(
+    const wallet::ChoiceOrder& order, SendError without, Random& random) {
     if (participant_ == nullptr || free_.change().size() == 0) return unexpected{without};
     const Mempool& pool = participant_->mempool();
     std::optional<wallet::CoinChoice> choice;
@@ -161,7 +161,7 @@ Result<wallet::CoinChoice, SendFault> LiveWallet::choose_with_change(
     Offer unchecked{free_, pool};
     for (const wallet::SpentCoin& coin : free_.change()) unchecked.add_unchecked(coin);
     const auto later = wallet::choose_coins(free_.confirmed(), order, random);
-    return unexpected{later ? SendFault::chain_too_long : fault_of(later.error())};
+    return unexpected{later ? SendError::chain_too_long : error_of(later.error())};
 }
 
 Amount LiveWallet::payable(const SendOrder& order) {

@@ -35,61 +35,61 @@ Receipt receipt_for(const SendOrder& order, const PendingPayment& made) {
 
 }  // namespace
 
-std::string_view to_text(SendFault fault) {
-    switch (fault) {
-        case SendFault::scanning:
+std::string_view to_text(SendError error) {
+    switch (error) {
+        case SendError::scanning:
             return "the wallet has not read all blocks yet; try again later";
-        case SendFault::out_of_range:
+        case SendError::out_of_range:
             return wallet::to_text(wallet::ChoiceError::out_of_range);
-        case SendFault::insufficient_funds:
+        case SendError::insufficient_funds:
             return wallet::to_text(wallet::ChoiceError::insufficient_funds);
-        case SendFault::too_many_coins:
+        case SendError::too_many_coins:
             return wallet::to_text(wallet::ChoiceError::too_many_coins);
-        case SendFault::fee_above_amount:
+        case SendError::fee_above_amount:
             return wallet::to_text(wallet::ChoiceError::fee_above_amount);
-        case SendFault::fee_too_high:
+        case SendError::fee_too_high:
             return wallet::to_text(wallet::ChoiceError::fee_too_high);
-        case SendFault::chain_too_long:
+        case SendError::chain_too_long:
             return "the money is change of too many payments in a row that wait for a block; try "
                    "again after the next block";
-        case SendFault::no_key_for_change:
+        case SendError::no_key_for_change:
             return wallet::to_text(wallet::KeyringError::no_key_left);
-        case SendFault::key_of_another:
+        case SendError::key_of_another:
             return "this idempotency key was used for a payment of another amount or to another "
                    "payee; use a new key for each payment";
-        case SendFault::locked:
+        case SendError::locked:
             return wallet::to_text(wallet::SigningError::locked);
-        case SendFault::not_written:
-            return to_text(WalletFault::not_written);
+        case SendError::not_written:
+            return to_text(WalletError::not_written);
     }
-    CHECK(false, "every fault has a text");
+    CHECK(false, "every error has a text");
 }
 
-std::string_view to_text(GiveUpFault fault) {
-    switch (fault) {
-        case GiveUpFault::unknown:
+std::string_view to_text(GiveUpError error) {
+    switch (error) {
+        case GiveUpError::unknown:
             return "the wallet has no payment of this id";
-        case GiveUpFault::confirmed:
+        case GiveUpError::confirmed:
             return "the payment is confirmed: it cannot be given up";
-        case GiveUpFault::held:
+        case GiveUpError::held:
             return "the payment waits for a block in this node's pool: it cannot be given up";
-        case GiveUpFault::not_written:
-            return to_text(WalletFault::not_written);
+        case GiveUpError::not_written:
+            return to_text(WalletError::not_written);
     }
-    CHECK(false, "every fault has a text");
+    CHECK(false, "every error has a text");
 }
 
 /// Makes the output for change. Its key is new as long as a wallet restored from its words would
 /// find it; after that, keys are reused.
-Result<Output, SendFault> LiveWallet::change_output(Amount amount) {
+Result<Output, SendError> LiveWallet::change_output(Amount amount) {
     auto path = keyring_.issue(wallet::KeyBranch::change);
     if (!path) path = keyring_.next_unused(wallet::KeyBranch::change);
-    if (!path) return unexpected{SendFault::no_key_for_change};
-    if (!write_position()) return unexpected{SendFault::not_written};
+    if (!path) return unexpected{SendError::no_key_for_change};
+    if (!write_position()) return unexpected{SendError::not_written};
     return Output{amount, public_key_hash(keyring_.public_key(*path))};
 }
 
-Result<wallet::UnsignedPayment, SendFault> LiveWallet::prepare(const SendOrder& order,
+Result<wallet::UnsignedPayment, SendError> LiveWallet::prepare(const SendOrder& order,
                                                                Random& random) {
     const auto choice = choose(order, random);
     if (!choice) return unexpected{choice.error()};
@@ -105,27 +105,27 @@ Result<wallet::UnsignedPayment, SendFault> LiveWallet::prepare(const SendOrder& 
     return wallet::prepare_payment(choice->coins, std::move(outputs), keyring_, file_.genesis);
 }
 
-Result<Transaction, SendFault> LiveWallet::pay(const SendOrder& order, Random& random, Time now) {
-    if (!is_unlocked()) return unexpected{SendFault::locked};
+Result<Transaction, SendError> LiveWallet::pay(const SendOrder& order, Random& random, Time now) {
+    if (!is_unlocked()) return unexpected{SendError::locked};
     const auto payment = prepare(order, random);
     if (!payment) return unexpected{payment.error()};
     const auto done = wallet::sign(*payment, keyring_, file_.genesis);
     CHECK(done && done->is_complete(), "an unlocked wallet signs what it prepared");
     if (!keep(order, done->transaction, payment->spent, now))
-        return unexpected{SendFault::not_written};
+        return unexpected{SendError::not_written};
     return done->transaction;
 }
 
-Result<std::optional<Receipt>, SendFault> LiveWallet::made_before(const SendOrder& order) const {
+Result<std::optional<Receipt>, SendError> LiveWallet::made_before(const SendOrder& order) const {
     if (order.idempotency_key.empty()) return std::nullopt;
-    if (!is_complete()) return unexpected{SendFault::scanning};
+    if (!is_complete()) return unexpected{SendError::scanning};
     const auto record =
         ledger_.database().get(Family::wallet, keyed_payment_key(id_, order.idempotency_key));
     if (!record) return std::nullopt;
     const auto made = whole(*record, decode_keyed_payment);
     if (!made) ledger_.database().fail(to_text(made.error()));
     if (!has_payment(made->receipt.payment)) return std::nullopt;
-    if (made->order != digest_of(order)) return unexpected{SendFault::key_of_another};
+    if (made->order != digest_of(order)) return unexpected{SendError::key_of_another};
     return made->receipt;
 }
 
@@ -175,15 +175,15 @@ std::vector<Transaction> LiveWallet::to_submit() const {
     return payments;
 }
 
-Result<void, GiveUpFault> LiveWallet::give_up(const TransactionId& payment) {
+Result<void, GiveUpError> LiveWallet::give_up(const TransactionId& payment) {
     const auto found = books_.pending.find(payment);
     if (found == books_.pending.end())
-        return unexpected{has_payment(payment) ? GiveUpFault::confirmed : GiveUpFault::unknown};
-    if (is_held(found->second)) return unexpected{GiveUpFault::held};
+        return unexpected{has_payment(payment) ? GiveUpError::confirmed : GiveUpError::unknown};
+    if (is_held(found->second)) return unexpected{GiveUpError::held};
     const std::set<TransactionId> gone = with_descendants(books_.pending, {payment});
     Database::Batch batch{ledger_.database()};
     for (const TransactionId& id : gone) batch.remove(Family::wallet, pending_key(id_, id));
-    if (!ledger_.database().write(std::move(batch))) return unexpected{GiveUpFault::not_written};
+    if (!ledger_.database().write(std::move(batch))) return unexpected{GiveUpError::not_written};
     for (const TransactionId& id : gone) books_.pending.erase(id);
     free_.follow({}, next_height());
     return {};

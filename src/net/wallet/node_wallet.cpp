@@ -109,19 +109,19 @@ Result<PublicKeyHash> NodeWallet::issue_address() {
     return *owner;
 }
 
-Result<wallet::CoinChoice, SendFault> NodeWallet::quote(const SendOrder& order) {
+Result<wallet::CoinChoice, SendError> NodeWallet::quote(const SendOrder& order) {
     Random random{next_choice_};
     return live_->choose(order, random);
 }
 
-Result<wallet::UnsignedPayment, SendFault> NodeWallet::prepare(const SendOrder& order) {
+Result<wallet::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& order) {
     Random random{std::exchange(next_choice_, random_.next())};
     auto payment = live_->prepare(order, random);
     if (!payment || save_issued_keys()) return payment;
-    return unexpected{SendFault::not_written};
+    return unexpected{SendError::not_written};
 }
 
-Result<Receipt, PayFault> NodeWallet::pay(const SendOrder& order, Time now) {
+Result<Receipt, PaymentError> NodeWallet::pay(const SendOrder& order, Time now) {
     auto payment = signed_payment(order, now);
     if (!payment) return unexpected{payment.error()};
     const Receipt receipt = live_->receipt_of(order, *payment);
@@ -131,17 +131,17 @@ Result<Receipt, PayFault> NodeWallet::pay(const SendOrder& order, Time now) {
     return unexpected{*refusal};
 }
 
-Result<Transaction, SendFault> NodeWallet::signed_payment(const SendOrder& order, Time now) {
+Result<Transaction, SendError> NodeWallet::signed_payment(const SendOrder& order, Time now) {
     Random random{std::exchange(next_choice_, random_.next())};
     auto payment = live_->pay(order, random, now);
     if (!payment || save_issued_keys()) return payment;
     [[maybe_unused]] const auto given_up = give_up(transaction_id(*payment));
-    return unexpected{SendFault::not_written};
+    return unexpected{SendError::not_written};
 }
 
-Result<void, GiveUpFault> NodeWallet::give_up(const TransactionId& payment) {
+Result<void, GiveUpError> NodeWallet::give_up(const TransactionId& payment) {
     auto given_up = live_->give_up(payment);
-    if (!given_up && given_up.error() == GiveUpFault::not_written)
+    if (!given_up && given_up.error() == GiveUpError::not_written)
         driver_.database().exit_after_failed_write();
     return given_up;
 }

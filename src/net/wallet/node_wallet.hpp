@@ -28,7 +28,7 @@ struct WalletSource {
 };
 
 /// Why a payment is not made: the wallet cannot make it, or the node's pool refuses it.
-using PayFault = std::variant<SendFault, Refusal>;
+using PaymentError = std::variant<SendError, Refusal>;
 
 /// The wallet of a running node, with all that it needs to work by itself: reads new blocks,
 /// resubmits waiting payments, locks itself in time, and updates its file. It lives on the
@@ -56,16 +56,16 @@ public:
     [[nodiscard]] Result<PublicKeyHash> issue_address();
     /// Returns the coins that `pay` or `prepare` would choose next for this order, if nothing
     /// changes before.
-    [[nodiscard]] Result<wallet::CoinChoice, SendFault> quote(const SendOrder& order);
+    [[nodiscard]] Result<wallet::CoinChoice, SendError> quote(const SendOrder& order);
     /// Returns the same as LiveWallet::payable.
     [[nodiscard]] Amount payable(const SendOrder& order) { return live_->payable(order); }
     /// Makes a payment for another machine to sign.
-    [[nodiscard]] Result<wallet::UnsignedPayment, SendFault> prepare(const SendOrder& order);
+    [[nodiscard]] Result<wallet::UnsignedPayment, SendError> prepare(const SendOrder& order);
     /// Makes a payment. When this succeeds, the payment is in the node's pool, and the wallet
     /// resubmits it until it is confirmed or given up. Otherwise the payment does not exist.
-    [[nodiscard]] Result<Receipt, PayFault> pay(const SendOrder& order, Time now);
+    [[nodiscard]] Result<Receipt, PaymentError> pay(const SendOrder& order, Time now);
     /// Does the same as LiveWallet::give_up.
-    Result<void, GiveUpFault> give_up(const TransactionId& payment);
+    Result<void, GiveUpError> give_up(const TransactionId& payment);
 
 private:
     NodeWallet(const boost::asio::any_io_executor& executor, Driver& driver, SharedWalletFile file,
@@ -78,7 +78,7 @@ private:
     [[nodiscard]] bool follow();
     void resubmit();
     [[nodiscard]] std::optional<Refusal> submit(Transaction payment);
-    [[nodiscard]] Result<Transaction, SendFault> signed_payment(const SendOrder& order, Time now);
+    [[nodiscard]] Result<Transaction, SendError> signed_payment(const SendOrder& order, Time now);
     void save_used_keys();
     [[nodiscard]] bool save_issued_keys();
     [[nodiscard]] bool save();

@@ -74,7 +74,7 @@ struct AddressHasher {
 };
 
 /// Why a text is not an address.
-enum class NetworkAddressFault : std::uint8_t {
+enum class NetworkAddressError : std::uint8_t {
     no_port,
     bad_port,  ///< not a number from 1 to 65535, or one that begins with 0
     no_closing_bracket,
@@ -82,7 +82,7 @@ enum class NetworkAddressFault : std::uint8_t {
     bad_ipv6,          ///< not eight groups of up to four hexadecimal digits; :: may stand for some
     ipv4_in_brackets,  ///< an IPv4 address written as an IPv6 address
 };
-[[nodiscard]] std::string_view to_text(NetworkAddressFault fault);
+[[nodiscard]] std::string_view to_text(NetworkAddressError error);
 
 /// Returns text such as "1.2.3.4:7333" or "[2001:db8::1]:7333". IPv6 addresses have the form of RFC
 /// 5952.
@@ -90,7 +90,7 @@ enum class NetworkAddressFault : std::uint8_t {
 
 /// Reads what to_text writes, and any form of an IPv6 address of RFC 4291, section 2.2, except one
 /// with an IPv4 address inside. Does not accept host names.
-[[nodiscard]] Result<NetworkAddress, NetworkAddressFault> network_address_from_text(
+[[nodiscard]] Result<NetworkAddress, NetworkAddressError> network_address_from_text(
     std::string_view text);
 
 inline std::size_t AddressHasher::operator()(const NetworkAddress& address) const noexcept {

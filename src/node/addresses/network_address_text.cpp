@@ -40,14 +40,14 @@ std::vector<std::string_view> split(std::string_view text, char at) {
     return parts;
 }
 
-Result<Host, NetworkAddressFault> read_ipv4(std::string_view text) {
+Result<Host, NetworkAddressError> read_ipv4(std::string_view text) {
     constexpr std::size_t numbers = 4;
     const std::vector<std::string_view> parts = split(text, '.');
-    if (parts.size() != numbers) return unexpected{NetworkAddressFault::bad_ipv4};
+    if (parts.size() != numbers) return unexpected{NetworkAddressError::bad_ipv4};
     std::array<Byte, numbers> bytes{};
     for (std::size_t i = 0; i < numbers; ++i) {
         const auto value = decimal(parts[i]);
-        if (!value || *value > UINT8_MAX) return unexpected{NetworkAddressFault::bad_ipv4};
+        if (!value || *value > UINT8_MAX) return unexpected{NetworkAddressError::bad_ipv4};
         bytes[i] = static_cast<Byte>(*value);
     }
     return ipv4_host(bytes[0], bytes[1], bytes[2], bytes[3]);
@@ -88,18 +88,18 @@ std::optional<Host> read_groups_of_host(std::string_view text) {
     return host_of(groups);
 }
 
-Result<Host, NetworkAddressFault> read_ipv6(std::string_view text) {
+Result<Host, NetworkAddressError> read_ipv6(std::string_view text) {
     const auto host = read_groups_of_host(text);
-    if (!host) return unexpected{NetworkAddressFault::bad_ipv6};
-    if (is_ipv4(*host)) return unexpected{NetworkAddressFault::ipv4_in_brackets};
+    if (!host) return unexpected{NetworkAddressError::bad_ipv6};
+    if (is_ipv4(*host)) return unexpected{NetworkAddressError::ipv4_in_brackets};
     return *host;
 }
 
-Result<NetworkAddress, NetworkAddressFault> with_port(Result<Host, NetworkAddressFault> host,
+Result<NetworkAddress, NetworkAddressError> with_port(Result<Host, NetworkAddressError> host,
                                                       std::string_view port) {
     if (!host) return unexpected{host.error()};
     const auto value = decimal(port);
-    if (!value || *value == 0) return unexpected{NetworkAddressFault::bad_port};
+    if (!value || *value == 0) return unexpected{NetworkAddressError::bad_port};
     return NetworkAddress{.host = *host, .port = *value};
 }
 
@@ -151,22 +151,22 @@ std::string text_of_ipv4(const Host& host) {
 
 }  // namespace
 
-std::string_view to_text(NetworkAddressFault fault) {
-    switch (fault) {
-        case NetworkAddressFault::no_port:
+std::string_view to_text(NetworkAddressError error) {
+    switch (error) {
+        case NetworkAddressError::no_port:
             return "a port must follow, as in 1.2.3.4:7333";
-        case NetworkAddressFault::bad_port:
+        case NetworkAddressError::bad_port:
             return "the port must be a number from 1 to 65535";
-        case NetworkAddressFault::no_closing_bracket:
+        case NetworkAddressError::no_closing_bracket:
             return "the bracket must be closed, and a port follow, as in [2001:db8::1]:7333";
-        case NetworkAddressFault::bad_ipv4:
+        case NetworkAddressError::bad_ipv4:
             return "an IPv4 address is four numbers from 0 to 255, as in 1.2.3.4:7333";
-        case NetworkAddressFault::bad_ipv6:
+        case NetworkAddressError::bad_ipv6:
             return "an IPv6 address is written as in [2001:db8::1]:7333";
-        case NetworkAddressFault::ipv4_in_brackets:
+        case NetworkAddressError::ipv4_in_brackets:
             return "an IPv4 address is written without brackets, as in 1.2.3.4:7333";
     }
-    CHECK(false, "all faults are listed above");
+    CHECK(false, "all errors are listed above");
 }
 
 std::string to_text(const NetworkAddress& address) {
@@ -179,15 +179,15 @@ std::string to_text(const NetworkAddress& address) {
     return text.append(":").append(std::to_string(address.port));
 }
 
-Result<NetworkAddress, NetworkAddressFault> network_address_from_text(std::string_view text) {
+Result<NetworkAddress, NetworkAddressError> network_address_from_text(std::string_view text) {
     if (text.starts_with('[')) {
         const std::size_t end = text.find("]:");
         if (end == std::string_view::npos)
-            return unexpected{NetworkAddressFault::no_closing_bracket};
+            return unexpected{NetworkAddressError::no_closing_bracket};
         return with_port(read_ipv6(text.substr(1, end - 1)), text.substr(end + 2));
     }
     const std::size_t colon = text.find(':');
-    if (colon == std::string_view::npos) return unexpected{NetworkAddressFault::no_port};
+    if (colon == std::string_view::npos) return unexpected{NetworkAddressError::no_port};
     return with_port(read_ipv4(text.substr(0, colon)), text.substr(colon + 1));
 }
 

@@ -30,7 +30,7 @@ Verification work_of_block(const ParticipantState& self, BlockIndex block) {
 void report_invalid_descendants(Turn& turn, const TipChange& change) {
     for (const BlockIndex block : change.refused) {
         const auto sender = turn.self.block_requests.take_sender(block);
-        report_refused_block(turn, sender, block, turn.self.chain.fault(block).value());
+        report_refused_block(turn, sender, block, turn.self.chain.violation(block).value());
         Peer* peer = sender ? turn.self.peers.find(*sender) : nullptr;
         if (peer != nullptr && !peer->dropped) penalise(turn, *peer, Misconduct::invalid_block);
     }

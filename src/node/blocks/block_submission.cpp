@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/blocks/block_submission.hpp"
 
-#include "chain/parent_faults.hpp"
+#include "chain/parent_violations.hpp"
 #include "node/blocks/block_intake.hpp"
 #include "node/participant_state.hpp"
 #include "node/turn.hpp"
@@ -14,7 +14,7 @@ namespace {
 Result<BlockIndex, Rejection> kept_block(ParticipantState& self, const Block& block) {
     const auto parent = self.archive.blocks().find(block.header.previous);
     if (!parent || !self.chain.has_header(*parent)) return unexpected{unknown_parent(block.header)};
-    if (auto fault = self.chain.fault(*parent))
+    if (auto violation = self.chain.violation(*parent))
         return unexpected{invalid_parent(block.header.previous)};
     if (!self.chain.is_connected(*parent)) return unexpected{unknown_parent(block.header)};
     if (auto header = self.archive.add_valid_header(block.header); !header) return header;
@@ -33,7 +33,7 @@ void submit_block(Turn& turn, const Block& block) {
     const BlockHash hash = block_hash(block.header);
     const auto known = turn.self.archive.blocks().find(hash);
     const bool is_here = known && turn.self.chain.has_body(*known);
-    const auto rejection = is_here ? turn.self.chain.fault(*known) : take(turn, block);
+    const auto rejection = is_here ? turn.self.chain.violation(*known) : take(turn, block);
     if (is_here || rejection) {
         turn.effects.notice(
             SubmissionRefused{.block = hash, .rejection = rejection ? &*rejection : nullptr});

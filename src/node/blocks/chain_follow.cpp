@@ -39,7 +39,7 @@ void start_wallet(ParticipantState& self, std::span<const BlockIndex> stored) {
     for (const auto& [transaction, output] : self.archive.genesis_outputs_of(self.wallet.owner()))
         self.wallet.watch_output(self.archive.transactions()[transaction], output, self.pool);
     for (const BlockIndex block : stored)
-        if (self.chain.has_body(block) && !self.chain.fault(block)) watch_block(self, block);
+        if (self.chain.has_body(block) && !self.chain.violation(block)) watch_block(self, block);
     self.wallet.keep_unspent(self.chain);
 }
 

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "chain/parent_faults.hpp"
+#include "chain/parent_violations.hpp"
 #include "node/blocks/block_intake.hpp"
 #include "node/blocks/block_sync.hpp"
 #include "node/blocks/header_sync.hpp"

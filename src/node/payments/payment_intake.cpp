@@ -7,7 +7,7 @@
 #include "node/participant_state.hpp"
 #include "node/payments/fee_floor.hpp"
 #include "node/payments/payment_announcer.hpp"
-#include "node/payments/payment_fault.hpp"
+#include "node/payments/payment_blame.hpp"
 #include "node/peers/conduct.hpp"
 #include "node/turn.hpp"
 #include "rules/refusal.hpp"
@@ -95,7 +95,7 @@ void refuse(Turn& turn, TransactionIndex payment, Peer* from, const Refusal& ref
     if (const auto rival = rival_of(self, payment, refusal))
         report_double_spend(turn, *rival, payment);
     turn.effects.notice(PaymentRefused{.from = sender, .payment = payment, .refusal = refusal});
-    if (from != nullptr && is_senders_fault(refusal))
+    if (from != nullptr && is_sender_to_blame(refusal))
         penalise(turn, *from, Misconduct::invalid_payment);
 }
 

@@ -20,12 +20,12 @@ auto peers_in_slots(ParticipantState& self) {
            });
 }
 
-/// Whether the peer announced a chain with as much work as this block's, without a known fault.
+/// Whether the peer announced a chain with as much work as this block's, without a known violation.
 bool has_shown_work_of(const ParticipantState& self, const Peer& peer, BlockIndex block) {
     const BlockTree& blocks = self.archive.blocks();
     return block == genesis_index ||
            std::ranges::any_of(peer.known_branches.tips(), [&](BlockIndex tip) {
-               return blocks[tip].work >= blocks[block].work && !self.chain.fault(tip);
+               return blocks[tip].work >= blocks[block].work && !self.chain.violation(tip);
            });
 }
 

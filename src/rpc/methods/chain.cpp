@@ -28,7 +28,7 @@ Answer get_difficulty(const Call& call) {
 
 std::string_view tip_status(const LocalChain& chain, BlockIndex block) {
     if (block == chain.tip()) return "active";
-    if (chain.fault(block)) return "invalid";
+    if (chain.violation(block)) return "invalid";
     if (chain.is_connected(block)) return "valid-fork";
     return chain.has_body(block) ? "valid-headers" : "headers-only";
 }

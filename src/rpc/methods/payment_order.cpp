@@ -12,9 +12,9 @@ namespace bezant::rpc {
 
 namespace {
 
-ErrorCode code_of(net::SendFault fault) {
-    using enum net::SendFault;
-    switch (fault) {
+ErrorCode code_of(net::SendError error) {
+    using enum net::SendError;
+    switch (error) {
         case insufficient_funds:
             return ErrorCode::wallet_insufficient_funds;
         case chain_too_long:
@@ -36,9 +36,9 @@ ErrorCode code_of(net::SendFault fault) {
     return ErrorCode::wallet_error;
 }
 
-bool asks_for_too_much(net::SendFault fault) {
-    using enum net::SendFault;
-    return fault == insufficient_funds || fault == chain_too_long || fault == too_many_coins;
+bool asks_for_too_much(net::SendError error) {
+    using enum net::SendError;
+    return error == insufficient_funds || error == chain_too_long || error == too_many_coins;
 }
 
 wallet::AmountMeaning meaning_of(const Arguments& arguments) {
@@ -74,15 +74,15 @@ Result<net::SendOrder, RpcError> order_of(const Call& call) {
         .meaning = meaning};
 }
 
-RpcError send_error(net::NodeWallet& wallet, const net::SendOrder& order, net::SendFault fault) {
-    std::string message{to_text(fault)};
-    if (fault == net::SendFault::locked) message += ": call walletpassphrase first";
-    if (fault == net::SendFault::fee_too_high)
+RpcError send_error(net::NodeWallet& wallet, const net::SendOrder& order, net::SendError error) {
+    std::string message{to_text(error)};
+    if (error == net::SendError::locked) message += ": call walletpassphrase first";
+    if (error == net::SendError::fee_too_high)
         message += fmt::format(" (fee_rate {}, max_fee {} BZT)", order.units_per_byte,
                                to_text(order.fee_max));
-    if (asks_for_too_much(fault))
+    if (asks_for_too_much(error))
         message += fmt::format("; at most {} BZT can be paid now", to_text(wallet.payable(order)));
-    return {code_of(fault), std::move(message)};
+    return {code_of(error), std::move(message)};
 }
 
 std::vector<Parameter> wish_parameters() {
@@ -117,7 +117,7 @@ Result<net::Receipt, RpcError> pay(const Call& call, net::NodeWallet& wallet,
     if (receipt) return *receipt;
     if (const auto* refusal = std::get_if<Refusal>(&receipt.error()))
         return unexpected{error_for(call.node.archive(), *refusal)};
-    return unexpected{send_error(wallet, order, std::get<net::SendFault>(receipt.error()))};
+    return unexpected{send_error(wallet, order, std::get<net::SendError>(receipt.error()))};
 }
 
 std::vector<ErrorCase> payment_errors() {

@@ -36,7 +36,7 @@ inline constexpr ErrorCase no_replacing{
 /// The error for an order that the wallet refuses. If it asks for too much, the message says how
 /// much can be paid now.
 [[nodiscard]] RpcError send_error(net::NodeWallet& wallet, const net::SendOrder& order,
-                                  net::SendFault fault);
+                                  net::SendError error);
 /// The errors that these methods share, for their documentation.
 [[nodiscard]] std::vector<ErrorCase> payment_errors();
 

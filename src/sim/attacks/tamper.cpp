@@ -79,11 +79,11 @@ void Tamper::verify_file(const AttackControl& control, const AlteredBlock& versi
     const auto verdict = verify_with(archive, true_tip_, height, version.block);
     const Duration at = control.world().elapsed();
     if (verdict) return story_.tell(at, "As a file, this ledger is found valid");
-    const LedgerFault& fault = verdict.error();
-    CHECK(fault.height, "the file's frame is sound: only a block can be at fault");
-    record_check(fault.check, *fault.height);
+    const LedgerViolation& violation = verdict.error();
+    CHECK(violation.height, "the file's frame is intact: only a block can be invalid");
+    record_check(violation.check, *violation.height);
     story_.tell(at, fmt::format("As a file, this ledger is refused at block {}: {}",
-                                fault.height->value, shortened(fault.detail)));
+                                violation.height->value, shortened(violation.detail)));
 }
 
 void Tamper::tell_truth(AttackControl& control) {

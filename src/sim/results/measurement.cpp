@@ -101,8 +101,8 @@ void Measurement::accepted(ParticipantId who, BlockIndex block, Time at) {
 void Measurement::refused(BlockIndex block, Reason reason) {
     const auto found = by_block_.find(block.value);
     if (found == by_block_.end()) return;
-    std::optional<Reason>& fault = histories_[found->second].fault;
-    if (!fault) fault = reason;
+    std::optional<Reason>& violation = histories_[found->second].violation;
+    if (!violation) violation = reason;
 }
 
 // A block is mined after its parent, so the parent's verdict is there first.
@@ -110,7 +110,7 @@ std::uint64_t Measurement::blocks_invalid() const {
     boost::unordered_flat_set<std::uint32_t> invalid;
     for (const BlockHistory& history : histories_) {
         const BlockIndex parent = archive_.blocks()[history.block].parent;
-        if (history.fault || invalid.contains(parent.value)) invalid.insert(history.block.value);
+        if (history.violation || invalid.contains(parent.value)) invalid.insert(history.block.value);
     }
     return invalid.size();
 }

@@ -64,14 +64,14 @@ std::vector<std::vector<NodeIndex>> components(const Graph& graph) {
 Result<void, TopologyError> check_connected(const Graph& graph,
                                             std::span<const std::string> labels) {
     if (graph.node_count() == 0) {
-        return unexpected(TopologyError{TopologyFault::disconnected, 0,
+        return unexpected(TopologyError{TopologyErrorKind::disconnected, 0,
                                         "the network has no participants; give at least one"});
     }
     auto parts = components(graph);
     if (parts.size() == 1) return {};
     const std::size_t count = parts.size();
     return unexpected(TopologyError{
-        TopologyFault::disconnected, 0,
+        TopologyErrorKind::disconnected, 0,
         fmt::format("the network is in {} parts that cannot reach each other: {}; add links "
                     "between the parts",
                     count, describe_parts(std::move(parts), labels))});

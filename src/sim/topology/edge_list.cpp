@@ -31,13 +31,13 @@ Result<NodeIndex, TopologyError> parse_participant(std::string_view text, std::s
     const bool negative = text.starts_with('-') && is_whole_number(text.substr(1));
     if (negative || !is_whole_number(text)) {
         return refuse(
-            negative ? TopologyFault::out_of_range : TopologyFault::not_a_number, line,
+            negative ? TopologyErrorKind::out_of_range : TopologyErrorKind::not_a_number, line,
             fmt::format("{} is not a participant; number them 0, 1, 2 and so on", quoted(text)));
     }
     NodeIndex node = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), node);
     if (error != std::errc{} || node >= participants_max) {
-        return refuse(TopologyFault::too_large, line,
+        return refuse(TopologyErrorKind::too_large, line,
                       fmt::format("participant {} is too large a number; there are at most {}, "
                                   "numbered from 0",
                                   quoted(text), participants_max));
@@ -55,11 +55,11 @@ public:
         if (!to) return unexpected(to.error());
         if (*from == *to) {
             return refuse(
-                TopologyFault::self_loop, line,
+                TopologyErrorKind::self_loop, line,
                 fmt::format("participant {} is linked to itself; remove the line", *from));
         }
         if (edges_.size() == edges_max) {
-            return refuse(TopologyFault::too_large, line,
+            return refuse(TopologyErrorKind::too_large, line,
                           fmt::format("more than {} edges; use a smaller network", edges_max));
         }
         edges_.push_back(edge_of(*from, *to));
@@ -82,7 +82,7 @@ private:
         const auto found = first_duplicate(edges_);
         if (!found) return {};
         const auto [low, high] = edges_[found->repeated];
-        return refuse(TopologyFault::duplicate_edge, lines_[found->repeated],
+        return refuse(TopologyErrorKind::duplicate_edge, lines_[found->repeated],
                       fmt::format("the edge between {} and {} was given on line {}; links go both "
                                   "ways, so write each once",
                                   low, high, lines_[found->original]));
@@ -110,7 +110,7 @@ private:
         const std::size_t line = lines_[static_cast<std::size_t>(largest - edges_.begin())];
         const std::string_view advice =
             missing == 0 ? "number participants from 0" : "give it a link or close the gap";
-        return refuse(TopologyFault::numbering_gap, line,
+        return refuse(TopologyErrorKind::numbering_gap, line,
                       fmt::format("there is a participant {}, but participant {} has no link; {}",
                                   last, missing, advice));
     }
@@ -130,7 +130,7 @@ public:
     Result<Topology, TopologyError> read() {
         TextRow row;
         if (!find_first_edge(row)) {
-            return refuse(TopologyFault::no_edges, 0,
+            return refuse(TopologyErrorKind::no_edges, 0,
                           fmt::format("the file has no edge; {}", expected_line));
         }
         has_names_ =
@@ -173,7 +173,7 @@ private:
     Status add(const TextRow& row) {
         const std::size_t count = row.fields.size();
         if (count < 2 || count > columns_.count_max()) {
-            return refuse(TopologyFault::malformed, row.line,
+            return refuse(TopologyErrorKind::malformed, row.line,
                           fmt::format("{} instead of an edge; {}",
                                       count < 2 ? quoted(row.field(0)) + " alone"
                                                 : fmt::format("{} fields", count),
@@ -206,7 +206,7 @@ Result<Topology, TopologyError> topology_from_edge_list(std::string_view text,
                                                         const LinkAttributeNames& attribute_names) {
     if (text.size() > edge_list_bytes_max) {
         return refuse(
-            TopologyFault::too_large, 0,
+            TopologyErrorKind::too_large, 0,
             fmt::format("more than {} bytes; use a smaller network", edge_list_bytes_max));
     }
     return EdgeListReader{text, attribute_names}.read();

@@ -65,7 +65,7 @@ std::uint32_t sufficient_mean_degree(std::uint32_t participants) {
 TopologyError too_sparse(const Graph& last, int draws, Probability probability) {
     const std::uint32_t participants = last.node_count();
     const std::string parts = check_connected(last).error().message;
-    return {TopologyFault::disconnected, 0,
+    return {TopologyErrorKind::disconnected, 0,
             fmt::format("pairs linked with probability {} gave no connected network of {} "
                         "participants in {} draw{}; use erdos-renyi:degree={} or more (in the last "
                         "draw, {})",

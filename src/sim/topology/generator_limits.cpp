@@ -10,7 +10,7 @@
 namespace bezant::sim {
 
 unexpected<TopologyError> impossible(std::string message) {
-    return unexpected(TopologyError{TopologyFault::impossible_value, 0, std::move(message)});
+    return unexpected(TopologyError{TopologyErrorKind::impossible_value, 0, std::move(message)});
 }
 
 Result<void, TopologyError> check_limits(std::uint32_t participants, std::uint32_t participants_min,
@@ -20,13 +20,13 @@ Result<void, TopologyError> check_limits(std::uint32_t participants, std::uint32
                                       participants, participants_min));
     }
     if (participants > participants_max) {
-        return unexpected(TopologyError{TopologyFault::too_large, 0,
+        return unexpected(TopologyError{TopologyErrorKind::too_large, 0,
                                         fmt::format("{} participants are too many; the limit is {}",
                                                     participants, participants_max)});
     }
     if (links > edges_max) {
         return unexpected(TopologyError{
-            TopologyFault::too_large, 0,
+            TopologyErrorKind::too_large, 0,
             fmt::format("about {} links are too many; the limit is {}: use fewer participants or "
                         "fewer links",
                         links, edges_max)});

@@ -180,7 +180,7 @@ Result<Topology, TopologyError> geographic(std::uint32_t participants, const Reg
         if (check_connected(topology.graph)) return topology;
     }
     return unexpected(TopologyError{
-        TopologyFault::disconnected, 0,
+        TopologyErrorKind::disconnected, 0,
         fmt::format("no connected network of {} participants came out of {} draws; use a model "
                     "with more outbound links",
                     participants, draws_max)});

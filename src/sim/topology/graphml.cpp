@@ -64,7 +64,7 @@ void on_text(void* user, const XML_Char* text, int length) {
 void on_document_type(void* user, const XML_Char* /*name*/, const XML_Char* /*system*/,
                       const XML_Char* /*public_id*/, int /*has_internal_subset*/) {
     auto& reading = *static_cast<Reading*>(user);
-    reading.stop({TopologyFault::unsupported, reading.line(),
+    reading.stop({TopologyErrorKind::unsupported, reading.line(),
                   "a document type declaration (DOCTYPE) is not accepted; remove it"});
 }
 
@@ -108,7 +108,7 @@ Result<Topology, TopologyError> topology_from_graphml(std::string_view text,
                                                       const char* encoding) {
     if (text.size() > graphml_bytes_max) {
         return unexpected(TopologyError{
-            TopologyFault::too_large, 0,
+            TopologyErrorKind::too_large, 0,
             fmt::format("more than {} bytes; use a smaller network", graphml_bytes_max)});
     }
     Reading reading{.reader = GraphmlReader{attribute_names}, .error = {}};
@@ -118,12 +118,12 @@ Result<Topology, TopologyError> topology_from_graphml(std::string_view text,
     if (reading.error) return unexpected(*reading.error);
     if (status != XML_STATUS_OK && first_line_not_in_utf8(text) == reading.line()) {
         return unexpected(
-            TopologyError{TopologyFault::malformed, reading.line(),
+            TopologyError{TopologyErrorKind::malformed, reading.line(),
                           "this text is not in the encoding that it declares; save it as UTF-8"});
     }
     if (status != XML_STATUS_OK) {
         return unexpected(
-            TopologyError{TopologyFault::malformed, reading.line(),
+            TopologyError{TopologyErrorKind::malformed, reading.line(),
                           fmt::format("not well-formed XML: {}; give a GraphML file",
                                       XML_ErrorString(XML_GetErrorCode(parser.get())))});
     }

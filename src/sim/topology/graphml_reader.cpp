@@ -38,8 +38,8 @@ std::optional<std::string_view> XmlAttributes::find(std::string_view name) const
     return std::nullopt;
 }
 
-unexpected<TopologyError> GraphmlReader::refuse(TopologyFault fault, std::string message) const {
-    return unexpected(TopologyError{fault, line_, std::move(message)});
+unexpected<TopologyError> GraphmlReader::refuse(TopologyErrorKind kind, std::string message) const {
+    return unexpected(TopologyError{kind, line_, std::move(message)});
 }
 
 GraphmlReader::Status GraphmlReader::open(std::string_view name, XmlAttributes attributes,
@@ -78,17 +78,17 @@ GraphmlReader::Entered GraphmlReader::enter(std::string_view name, XmlAttributes
 GraphmlReader::Entered GraphmlReader::enter_graphml(std::string_view name) const {
     if (name == "graphml") return Element::graphml;
     return refuse(
-        TopologyFault::malformed,
+        TopologyErrorKind::malformed,
         fmt::format("the document is a {}, not a 'graphml'; give a GraphML file", quoted(name)));
 }
 
 GraphmlReader::Entered GraphmlReader::enter_key(XmlAttributes attributes) {
     const auto id = attributes.find("id");
-    if (!id) return refuse(TopologyFault::malformed, "a <key> has no id; give it one");
+    if (!id) return refuse(TopologyErrorKind::malformed, "a <key> has no id; give it one");
     key_ = key_of(attributes);
     if (!keys_.emplace(*id, key_).second) {
         return refuse(
-            TopologyFault::malformed,
+            TopologyErrorKind::malformed,
             fmt::format("the key {} is declared twice; give each an id of its own", quoted(*id)));
     }
     return Element::key;
@@ -96,19 +96,19 @@ GraphmlReader::Entered GraphmlReader::enter_key(XmlAttributes attributes) {
 
 GraphmlReader::Entered GraphmlReader::enter_graph(XmlAttributes attributes) {
     if (has_graph_) {
-        return refuse(TopologyFault::unsupported, "a second graph; keep one graph in the file");
+        return refuse(TopologyErrorKind::unsupported, "a second graph; keep one graph in the file");
     }
     has_graph_ = true;
     const auto kind = attributes.find("edgedefault");
     if (kind == "directed") network_.merge_directions();
     if (kind == "undirected" || kind == "directed") return Element::graph;
-    return refuse(TopologyFault::malformed,
+    return refuse(TopologyErrorKind::malformed,
                   "the graph does not say edgedefault=\"undirected\"; add it");
 }
 
 GraphmlReader::Entered GraphmlReader::enter_node(XmlAttributes attributes) {
     const auto id = attributes.find("id");
-    if (!id) return refuse(TopologyFault::malformed, "a <node> has no id; give it one");
+    if (!id) return refuse(TopologyErrorKind::malformed, "a <node> has no id; give it one");
     if (auto declared = network_.declare(*id, line_); !declared) {
         return unexpected(declared.error());
     }
@@ -121,11 +121,11 @@ GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
     const auto from = attributes.find("source");
     const auto to = attributes.find("target");
     if (!from || !to) {
-        return refuse(TopologyFault::malformed, "an <edge> needs a source and a target; add them");
+        return refuse(TopologyErrorKind::malformed, "an <edge> needs a source and a target; add them");
     }
     if (attributes.find("directed").value_or("false") != "false") network_.merge_directions();
     if (attributes.find("sourceport") || attributes.find("targetport")) {
-        return refuse(TopologyFault::unsupported, "the edge uses ports; remove them");
+        return refuse(TopologyErrorKind::unsupported, "the edge uses ports; remove them");
     }
     edge_from_ = *from;
     edge_to_ = *to;
@@ -136,11 +136,11 @@ GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
 
 GraphmlReader::Entered GraphmlReader::enter_edge_data(XmlAttributes attributes) {
     const auto id = attributes.find("key");
-    if (!id) return refuse(TopologyFault::malformed, "a <data> has no key; give it one");
+    if (!id) return refuse(TopologyErrorKind::malformed, "a <data> has no key; give it one");
     const auto key = keys_.find(std::string{*id});
     if (key == keys_.end()) {
         return refuse(
-            TopologyFault::malformed,
+            TopologyErrorKind::malformed,
             fmt::format("the key {} is not declared; declare it before the graph", quoted(*id)));
     }
     key_ = key->second;
@@ -156,13 +156,13 @@ GraphmlReader::Entered GraphmlReader::enter_node_data(XmlAttributes attributes) 
 
 GraphmlReader::Entered GraphmlReader::refuse_element(std::string_view name) const {
     if (name == "graph") {
-        return refuse(TopologyFault::unsupported, "a graph inside a graph; flatten it");
+        return refuse(TopologyErrorKind::unsupported, "a graph inside a graph; flatten it");
     }
     if (name == "hyperedge") {
-        return refuse(TopologyFault::unsupported, "a hyperedge; replace it by edges between pairs");
+        return refuse(TopologyErrorKind::unsupported, "a hyperedge; replace it by edges between pairs");
     }
-    if (name == "port") return refuse(TopologyFault::unsupported, "a port; remove it");
-    return refuse(TopologyFault::malformed,
+    if (name == "port") return refuse(TopologyErrorKind::unsupported, "a port; remove it");
+    return refuse(TopologyErrorKind::malformed,
                   fmt::format("an element {} does not belong here; remove it", quoted(name)));
 }
 
@@ -253,7 +253,7 @@ GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) const {
 
 Result<Topology, TopologyError> GraphmlReader::finish() {
     if (!has_graph_) {
-        return unexpected(TopologyError{TopologyFault::no_edges, 0,
+        return unexpected(TopologyError{TopologyErrorKind::no_edges, 0,
                                         "the file has no graph; give a GraphML file with one"});
     }
     auto topology = network_.finish();

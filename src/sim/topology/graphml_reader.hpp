@@ -89,7 +89,7 @@ private:
     [[nodiscard]] Entered enter_edge_data(XmlAttributes attributes);
     [[nodiscard]] Entered enter_node_data(XmlAttributes attributes);
     [[nodiscard]] Entered refuse_element(std::string_view name) const;
-    [[nodiscard]] unexpected<TopologyError> refuse(TopologyFault fault, std::string message) const;
+    [[nodiscard]] unexpected<TopologyError> refuse(TopologyErrorKind kind, std::string message) const;
 
     [[nodiscard]] Key key_of(XmlAttributes attributes) const;
     void close_node();

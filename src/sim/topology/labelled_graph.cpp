@@ -58,7 +58,7 @@ LabelledGraph::Status LabelledGraph::declare(std::string_view label, std::size_t
     const auto node = number_of(label, line);
     if (!node) return unexpected(node.error());
     if (declared_lines_[*node] != 0) {
-        return refuse(TopologyFault::duplicate_node, line,
+        return refuse(TopologyErrorKind::duplicate_node, line,
                       fmt::format("the node {} was declared on line {}; give each an id of its own",
                                   quoted(label), declared_lines_[*node]));
     }
@@ -97,11 +97,11 @@ LabelledGraph::Status LabelledGraph::link(std::string_view from, std::string_vie
     if (!other) return unexpected(other.error());
     if (*one == *other) {
         return refuse(
-            TopologyFault::self_loop, line,
+            TopologyErrorKind::self_loop, line,
             fmt::format("the node {} is linked to itself; remove the edge", quoted(from)));
     }
     if (edges_.size() == edges_max) {
-        return refuse(TopologyFault::too_large, line,
+        return refuse(TopologyErrorKind::too_large, line,
                       fmt::format("more than {} edges; use a smaller network", edges_max));
     }
     edges_.push_back(edge_of(*one, *other));
@@ -117,14 +117,14 @@ Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view label
     const auto known = numbers_.find(std::string{label});
     if (known != numbers_.end()) return known->second;
     if (!can_be_label(label)) {
-        return refuse(TopologyFault::malformed, line,
+        return refuse(TopologyErrorKind::malformed, line,
                       fmt::format("the id {} cannot be a label; use 1 to {} bytes without control "
                                   "characters",
                                   quoted(label), label_bytes_max));
     }
     if (labels_.size() == participants_max) {
         return refuse(
-            TopologyFault::too_large, line,
+            TopologyErrorKind::too_large, line,
             fmt::format("more than {} participants; use a smaller network", participants_max));
     }
     const auto number = static_cast<NodeIndex>(labels_.size());
@@ -140,7 +140,7 @@ Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view label
 LabelledGraph::Status LabelledGraph::check_declared() const {
     for (std::size_t node = 0; node < labels_.size(); ++node) {
         if (declared_lines_[node] != 0) continue;
-        return refuse(TopologyFault::unknown_node, first_lines_[node],
+        return refuse(TopologyErrorKind::unknown_node, first_lines_[node],
                       fmt::format("the edge names a node {} that is not declared; declare it or "
                                   "correct the name",
                                   quoted(labels_[node])));
@@ -153,7 +153,7 @@ LabelledGraph::Status LabelledGraph::check_duplicates() const {
     if (!found) return {};
     const auto [low, high] = edges_[found->repeated];
     return refuse(
-        TopologyFault::duplicate_edge, edge_lines_[found->repeated],
+        TopologyErrorKind::duplicate_edge, edge_lines_[found->repeated],
         fmt::format("the edge between {} and {} was given on line {}; links go both "
                     "ways, so give each once",
                     quoted(labels_[low]), quoted(labels_[high]), edge_lines_[found->original]));

@@ -51,14 +51,14 @@ Result<Duration, TopologyError> link_latency_from_text(std::string_view text, st
     const auto value_us = quantity_from(text, latency_units_us);
     if (!value_us) {
         return unexpected(TopologyError{
-            TopologyFault::not_a_number, line,
+            TopologyErrorKind::not_a_number, line,
             fmt::format("the latency {} is not a number; write milliseconds, such as 12.5",
                         quoted(text))});
     }
     // The comparison is written in this way so that NaN is refused too.
     if (!(*value_us >= 0 && *value_us <= static_cast<double>(link_latency_ms_max) * 1'000)) {
         return unexpected(
-            TopologyError{TopologyFault::out_of_range, line,
+            TopologyError{TopologyErrorKind::out_of_range, line,
                           fmt::format("the latency {} is out of range; write 0 to {} milliseconds",
                                       quoted(text), link_latency_ms_max)});
     }
@@ -70,7 +70,7 @@ Result<std::uint64_t, TopologyError> link_bandwidth_from_text(std::string_view t
     const auto value = quantity_from(text, bandwidth_units_bps);
     if (!value) {
         return unexpected(TopologyError{
-            TopologyFault::not_a_number, line,
+            TopologyErrorKind::not_a_number, line,
             fmt::format("the bandwidth {} is not a number; write bits a second, such as 1000000",
                         quoted(text))});
     }
@@ -78,7 +78,7 @@ Result<std::uint64_t, TopologyError> link_bandwidth_from_text(std::string_view t
     const auto whole = in_range ? static_cast<std::uint64_t>(*value) : 0;
     if (!in_range || static_cast<double>(whole) < *value) {
         return unexpected(TopologyError{
-            TopologyFault::out_of_range, line,
+            TopologyErrorKind::out_of_range, line,
             fmt::format("the bandwidth {} is out of range; write a whole number of bits a second, "
                         "1 to {}",
                         quoted(text), link_bandwidth_bps_max)});

@@ -181,7 +181,7 @@ MadeGraph random_regular(std::uint32_t participants, std::uint32_t degree, Rando
         if (check_connected(*graph)) return *std::move(graph);
     }
     return unexpected(TopologyError{
-        TopologyFault::disconnected, 0,
+        TopologyErrorKind::disconnected, 0,
         fmt::format("no connected network of {} participants with {} links each was found; use "
                     "another seed",
                     participants, degree)});

@@ -23,8 +23,8 @@ using Status = Result<void, TopologyError>;
 template <class Value>
 using Read = Result<Value, TopologyError>;
 
-unexpected<TopologyError> refuse(TopologyFault fault, const toml::node& at, std::string message) {
-    return unexpected(TopologyError{fault, at.source().begin.line, std::move(message)});
+unexpected<TopologyError> refuse(TopologyErrorKind kind, const toml::node& at, std::string message) {
+    return unexpected(TopologyError{kind, at.source().begin.line, std::move(message)});
 }
 
 /// Returns the array of this key. It must have `size` entries, or at least one if that is 0.
@@ -32,17 +32,17 @@ Read<const toml::array*> read_array(const toml::table& table, std::string_view k
                                     std::size_t size) {
     const toml::node* node = table.get(key);
     if (node == nullptr) {
-        return unexpected(TopologyError{TopologyFault::malformed, 0,
+        return unexpected(TopologyError{TopologyErrorKind::malformed, 0,
                                         fmt::format("there is no key '{}'; add it", key)});
     }
     const toml::array* array = node->as_array();
     if (array == nullptr) {
-        return refuse(TopologyFault::malformed, *node,
+        return refuse(TopologyErrorKind::malformed, *node,
                       fmt::format("'{}' is not an array; write [ ... ]", key));
     }
     if (size == 0 ? array->empty() : array->size() != size) {
         return refuse(
-            TopologyFault::malformed, *array,
+            TopologyErrorKind::malformed, *array,
             fmt::format("'{}' has {} entries; it needs {}", key, array->size(),
                         size == 0 ? "at least one" : fmt::format("{}, one a region", size)));
     }
@@ -52,11 +52,11 @@ Read<const toml::array*> read_array(const toml::table& table, std::string_view k
 Read<double> read_number(const toml::node& node, std::string_view key, double min, double max) {
     const auto value = node.value<double>();
     if (!value) {
-        return refuse(TopologyFault::not_a_number, node,
+        return refuse(TopologyErrorKind::not_a_number, node,
                       fmt::format("an entry of '{}' is not a number; write one", key));
     }
     if (!(*value >= min && *value <= max)) {
-        return refuse(TopologyFault::out_of_range, node,
+        return refuse(TopologyErrorKind::out_of_range, node,
                       fmt::format("an entry of '{}' is {}; write {} to {}", key, *value, min, max));
     }
     return *value;
@@ -86,13 +86,13 @@ Status read_names(const toml::table& table, RegionModel& model) {
     const auto array = read_array(table, "regions", 0);
     if (!array) return unexpected(array.error());
     if ((*array)->size() > regions_max) {
-        return refuse(TopologyFault::too_large, **array,
+        return refuse(TopologyErrorKind::too_large, **array,
                       fmt::format("more than {} regions; use fewer", regions_max));
     }
     for (const toml::node& node : **array) {
         const auto name = node.value<std::string>();
         if (!name || name->empty() || has_control_character(*name)) {
-            return refuse(TopologyFault::malformed, node,
+            return refuse(TopologyErrorKind::malformed, node,
                           "an entry of 'regions' is not a name; write a string");
         }
         model.regions.push_back({.name = *name});
@@ -107,7 +107,7 @@ Status correct_rounding(const toml::node& at, std::vector<Region>& regions) {
     for (const Region& region : regions) sum += region.share_ppm;
     if (sum + share_sum_tolerance_ppm < whole_share ||
         sum > whole_share + share_sum_tolerance_ppm) {
-        return refuse(TopologyFault::out_of_range, at,
+        return refuse(TopologyErrorKind::out_of_range, at,
                       fmt::format("the entries of 'region_share' add up to {}; make it 1",
                                   static_cast<double>(sum) / whole_share));
     }
@@ -143,7 +143,7 @@ Read<Bandwidth> read_bandwidth(const toml::node& node, std::string_view key) {
     auto quantiles = read_numbers(*list, key, 1, bandwidth_max, 1);
     if (!quantiles) return unexpected(quantiles.error());
     if (quantiles->size() < 2 || !std::ranges::is_sorted(*quantiles)) {
-        return refuse(TopologyFault::impossible_value, node,
+        return refuse(TopologyErrorKind::impossible_value, node,
                       fmt::format("a list in '{}' does not hold quantiles; write at least two "
                                   "numbers that never fall",
                                   key));
@@ -183,7 +183,7 @@ Status read_latency_row(const toml::node& row, RegionModel& model) {
     constexpr auto latency_max_ms = static_cast<double>(link_latency_ms_max);
     const toml::array* array = row.as_array();
     if (array == nullptr || array->size() != model.regions.size()) {
-        return refuse(TopologyFault::malformed, row,
+        return refuse(TopologyErrorKind::malformed, row,
                       fmt::format("a row of 'latency_ms' needs {} numbers, one a region",
                                   model.regions.size()));
     }
@@ -205,7 +205,7 @@ Status read_latencies(const toml::table& table, RegionModel& model) {
         for (std::uint32_t j = 0; j < i; ++j) {
             if (model.latency(i, j) == model.latency(j, i)) continue;
             return refuse(
-                TopologyFault::impossible_value, *(**rows).get(i),
+                TopologyErrorKind::impossible_value, *(**rows).get(i),
                 fmt::format("the latency between {} and {} depends on the direction; "
                             "links go both ways, so give one value",
                             quoted(model.regions[i].name), quoted(model.regions[j].name)));
@@ -222,7 +222,7 @@ Status read_outbound_links(const toml::table& table, RegionModel& model) {
     if (!chances) return unexpected(chances.error());
     const bool rising = std::ranges::is_sorted(*chances) && chances->back() == whole_share;
     if (!rising || chances->size() > outbound_links_max) {
-        return refuse(TopologyFault::impossible_value, **array,
+        return refuse(TopologyErrorKind::impossible_value, **array,
                       fmt::format("'{}' is not a cumulative distribution; write up to {} numbers "
                                   "that never fall and end with 1",
                                   key, outbound_links_max));
@@ -237,7 +237,7 @@ Read<std::uint64_t> read_pool_number(const toml::table& table, std::string_view 
     const toml::node* node = table.get(key);
     if (node == nullptr) {
         return unexpected(
-            TopologyError{TopologyFault::malformed, 0,
+            TopologyError{TopologyErrorKind::malformed, 0,
                           fmt::format("there is no key '{}', which 'pool_regions' needs", key)});
     }
     const auto number = read_number(*node, key, 1, max);
@@ -254,7 +254,7 @@ Status read_pools(const toml::table& table, RegionModel& model) {
         const auto region =
             std::ranges::find(model.regions, node.value_or(std::string{}), &Region::name);
         if (region == model.regions.end()) {
-            return refuse(TopologyFault::malformed, node,
+            return refuse(TopologyErrorKind::malformed, node,
                           "an entry of 'pool_regions' is no region; write one of 'regions'");
         }
         model.pools.regions.push_back(static_cast<std::uint32_t>(region - model.regions.begin()));
@@ -284,7 +284,7 @@ Result<RegionModel, TopologyError> regions_from_toml(std::string_view text) {
     const auto table = parse_toml(text);
     if (table) return read_model(*table);
     return unexpected(
-        TopologyError{TopologyFault::malformed, table.error().line, table.error().what});
+        TopologyError{TopologyErrorKind::malformed, table.error().line, table.error().what});
 }
 
 }  // namespace bezant::sim

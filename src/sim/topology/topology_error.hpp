@@ -12,7 +12,7 @@
 namespace bezant::sim {
 
 /// Why a topology was refused.
-enum class TopologyFault : std::uint8_t {
+enum class TopologyErrorKind : std::uint8_t {
     malformed,         ///< not the format it should be
     not_a_number,      ///< a number was expected
     out_of_range,      ///< a number that is too small or too large
@@ -28,17 +28,19 @@ enum class TopologyFault : std::uint8_t {
     impossible_value,  ///< no such network exists
     disconnected,      ///< not connected
 };
+/// The released name.
+using TopologyFault = TopologyErrorKind;
 
 /// What is wrong with a topology, where, and what to do about it.
 struct TopologyError {
-    TopologyFault fault{};
+    TopologyErrorKind fault{};  ///< the kind, under its released name
     std::size_t line = 0;  ///< from 1; 0 if no single line is wrong
     std::string message;   ///< says what is wrong and what to do, without a full stop
 };
 
-[[nodiscard]] inline unexpected<TopologyError> refuse(TopologyFault fault, std::size_t line,
+[[nodiscard]] inline unexpected<TopologyError> refuse(TopologyErrorKind kind, std::size_t line,
                                                       std::string message) {
-    return unexpected(TopologyError{fault, line, std::move(message)});
+    return unexpected(TopologyError{kind, line, std::move(message)});
 }
 
 /// Returns "SOURCE:LINE: message", the form of compilers' errors, which editors can jump to. The

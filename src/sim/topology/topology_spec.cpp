@@ -35,8 +35,8 @@ struct Generator {
     Made (*make)(const Request&);
 };
 
-unexpected<TopologyError> refuse(TopologyFault fault, std::string message) {
-    return unexpected(TopologyError{fault, 0, std::move(message)});
+unexpected<TopologyError> refuse(TopologyErrorKind kind, std::string message) {
+    return unexpected(TopologyError{kind, 0, std::move(message)});
 }
 
 Made finished(MadeGraph graph) {
@@ -48,14 +48,14 @@ Result<std::uint32_t, TopologyError> count_from(std::string_view text) {
     std::uint32_t count = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
     if (error == std::errc{} && end == text.data() + text.size()) return count;
-    return refuse(TopologyFault::not_a_number,
+    return refuse(TopologyErrorKind::not_a_number,
                   fmt::format("{} is not a whole number; write one, such as 4", quoted(text)));
 }
 
 Result<Probability, TopologyError> probability_from(std::string_view text) {
     const auto probability = probability_from_text(text);
     if (probability) return *probability;
-    return refuse(TopologyFault::out_of_range,
+    return refuse(TopologyErrorKind::out_of_range,
                   fmt::format("{} is not a probability; write 0 to 1 with up to 9 decimals, such "
                               "as 0.05",
                               quoted(text)));
@@ -68,13 +68,13 @@ Result<Probability, TopologyError> probability_from_degree(std::string_view text
     const auto degree_billionths = fixed_point_from_text(text, digits);
     if (!degree_billionths) {
         return refuse(
-            TopologyFault::not_a_number,
+            TopologyErrorKind::not_a_number,
             fmt::format("{} is not a mean number of links; write one, such as 8", quoted(text)));
     }
     const std::uint64_t others = participants > 1 ? participants - 1 : 1;
     const std::uint64_t billionths = (*degree_billionths + others / 2) / others;
     if (billionths > Probability::one) {
-        return refuse(TopologyFault::impossible_value,
+        return refuse(TopologyErrorKind::impossible_value,
                       fmt::format("{} participants cannot have {} links on average; use at most {}",
                                   participants, quoted(text), others));
     }
@@ -120,7 +120,7 @@ Made make_watts_strogatz(const Request& request) {
 
 Made make_geographic(const Request& request) {
     if (request.regions == nullptr) {
-        return refuse(TopologyFault::impossible_value,
+        return refuse(TopologyErrorKind::impossible_value,
                       "'geographic' needs a model of the world's regions, and none was given");
     }
     return geographic(request.participants, *request.regions, request.random);
@@ -190,14 +190,14 @@ TopologyError unknown_name(std::string_view name) {
     std::string known;
     for (const std::string_view each : names)
         known += (known.empty() ? "" : ", ") + std::string{each};
-    return {TopologyFault::unknown_name, 0,
+    return {TopologyErrorKind::unknown_name, 0,
             fmt::format("there is no topology {}; {}", quoted(name),
                         meant ? fmt::format("did you mean '{}'?", *meant) : "use one of " + known)};
 }
 
 TopologyError wrong_value_count(const Generator& generator, std::size_t given) {
     const auto& [name, example, meaning] = generator.help;
-    return {TopologyFault::malformed, 0,
+    return {TopologyErrorKind::malformed, 0,
             fmt::format("'{}' takes {} value{}, not {}; write '{}'", name,
                         generator.values == 0 ? "no" : std::to_string(generator.values),
                         generator.values == 1 ? "" : "s", given, example)};

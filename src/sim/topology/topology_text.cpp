@@ -46,11 +46,11 @@ std::optional<OtherFormat> other_format(std::string_view text) {
 
 std::optional<TopologyError> refusal_of(std::string_view text) {
     if (text.starts_with("PK\x03\x04"))
-        return TopologyError{TopologyFault::unsupported, 1,
+        return TopologyError{TopologyErrorKind::unsupported, 1,
                              "this is a spreadsheet or an archive; save the table as CSV"};
     const auto format = other_format(text);
     if (!format) return std::nullopt;
-    return TopologyError{TopologyFault::unsupported, 1,
+    return TopologyError{TopologyErrorKind::unsupported, 1,
                          fmt::format("this is {}, which is not read; convert it to GraphML, for "
                                      "example with {} and write_graphml of NetworkX",
                                      format->name, format->reader)};
@@ -65,7 +65,7 @@ Result<Topology, TopologyError> topology_from_text(std::string_view text,
     // GraphML declares its encoding, so it is read as it came, unless it is in UTF-16.
     const bool is_xml = from_first_character(plain).starts_with('<');
     if (const auto line = first_line_not_in_utf8(plain); line && !is_xml) {
-        return unexpected(TopologyError{TopologyFault::malformed, *line,
+        return unexpected(TopologyError{TopologyErrorKind::malformed, *line,
                                         "this text is neither UTF-8 nor UTF-16; save it as UTF-8"});
     }
     const bool is_converted = encoding_of(as_bytes(text)) != Encoding::utf8;

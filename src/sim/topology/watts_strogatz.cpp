@@ -82,7 +82,7 @@ MadeGraph watts_strogatz(std::uint32_t participants, std::uint32_t degree, Proba
         if (check_connected(graph)) return graph;
     }
     return unexpected(
-        TopologyError{TopologyFault::disconnected, 0,
+        TopologyError{TopologyErrorKind::disconnected, 0,
                       fmt::format("rewiring links with probability {} gave no connected network of "
                                   "{} participants in {} draws; use "
                                   "more neighbours than {} or rewire less",

@@ -48,7 +48,7 @@ TEST(ArchiveSettling, GivesTheSameVerdictsAfterForgetting) {
         for (int step = 0; step < 80; ++step) {
             const std::size_t grown = builder.grow(near(builder, tip, settled, random.below(4)));
             shared.add();
-            ASSERT_EQ(shared.archive().block_fault(shared.index(grown)), nullptr);
+            ASSERT_EQ(shared.archive().block_violation(shared.index(grown)), nullptr);
             expect_same_coins(builder, shared, grown);
             if (builder[grown].work > builder[tip].work) tip = grown;
             if (!random.chance(1, 8)) continue;
@@ -79,7 +79,7 @@ TEST(ArchiveSettling, KeepsHeldFactsAndNeverReusesAnIndex) {
     for (int i = 0; i < 30; ++i) tip = builder.grow(tip);
     SharedArchive shared{builder};
     Archive& archive = shared.archive();
-    ASSERT_EQ(archive.block_fault(shared.index(tip)), nullptr);
+    ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
     const TransactionIndex unconfirmed =
         archive.add_transaction(*builder.new_payment(builder[tip].coins, Height{31}));
     const std::size_t count = archive.transactions().size();
@@ -108,7 +108,7 @@ TEST(ArchiveSettling, KnowsWhetherAllBlocksWereChecked) {
     const std::size_t first = builder.grow(0);
     SharedArchive shared{builder};
     EXPECT_FALSE(shared.archive().all_judged());
-    ASSERT_EQ(shared.archive().block_fault(shared.index(first)), nullptr);
+    ASSERT_EQ(shared.archive().block_violation(shared.index(first)), nullptr);
     EXPECT_TRUE(shared.archive().all_judged());
 }
 

@@ -20,8 +20,8 @@ TEST(Archive, HasAValidGenesisFromTheStart) {
     ChainBuilder builder{1};
     SharedArchive shared{builder};
     Archive& archive = shared.archive();
-    EXPECT_EQ(archive.block_fault(genesis_index), nullptr);
-    EXPECT_EQ(archive.header_fault(genesis_index), nullptr);
+    EXPECT_EQ(archive.block_violation(genesis_index), nullptr);
+    EXPECT_EQ(archive.header_violation(genesis_index), nullptr);
     EXPECT_EQ(archive.assemble(genesis_index), builder.parameters().genesis);
     EXPECT_EQ(archive.sums(genesis_index).supply, bezants(120));
     EXPECT_EQ(archive.sums(genesis_index).issued, bezants(120));
@@ -121,7 +121,7 @@ TEST(Archive, RefusesAndForgetsABodyWithAnotherMerkleRoot) {
     EXPECT_EQ(archive.coins().size(), coins);
 
     shared.add();
-    EXPECT_EQ(archive.block_fault(shared.index(number)), nullptr);
+    EXPECT_EQ(archive.block_violation(shared.index(number)), nullptr);
 }
 
 TEST(Archive, RefusesAndForgetsABlockWithoutParent) {
@@ -156,19 +156,19 @@ TEST(Archive, GivesTheVerdictsOfTheRulesOnRandomTrees) {
         for (std::size_t left = builder.size(); left > 0; --left) {
             // In random order, since a block is checked after all its ancestors.
             const std::size_t i = builder.random().below(builder.size());
-            const Rejection* fault = archive.block_fault(shared.index(i));
-            ASSERT_EQ(fault == nullptr, builder[i].is_valid());
-            if (fault == nullptr) {
+            const Rejection* violation = archive.block_violation(shared.index(i));
+            ASSERT_EQ(violation == nullptr, builder[i].is_valid());
+            if (violation == nullptr) {
                 EXPECT_EQ(archive.sums(shared.index(i)).supply, builder[i].coins.unspent_sum());
                 EXPECT_EQ(archive.sums(shared.index(i)).fees, builder[i].effect.fees);
                 EXPECT_EQ(archive.sums(shared.index(i)).issued, builder[i].effect.issued);
                 EXPECT_EQ(archive.sums(shared.index(i)).destroyed, builder[i].effect.destroyed);
             } else if (*builder[i].root == i) {
-                EXPECT_EQ(*fault, *builder[i].fault);
+                EXPECT_EQ(*violation, *builder[i].violation);
             } else {
-                EXPECT_EQ(fault->reason, Reason::invalid_parent);
+                EXPECT_EQ(violation->reason, Reason::invalid_parent);
                 EXPECT_TRUE(
-                    fault->got.ends_with(to_hex_reversed(builder[*builder[i].root].hash.view())));
+                    violation->got.ends_with(to_hex_reversed(builder[*builder[i].root].hash.view())));
             }
         }
     }
@@ -181,12 +181,12 @@ TEST(Archive, ChecksHeadersWithoutBodies) {
     const std::size_t below_bad = builder.grow(builder.grow(bad, 0), 0);
     SharedArchive shared{builder};
     Archive& archive = shared.archive();
-    const Rejection* inherited = archive.header_fault(shared.index(below_bad));
+    const Rejection* inherited = archive.header_violation(shared.index(below_bad));
     ASSERT_NE(inherited, nullptr);
     EXPECT_EQ(inherited->reason, Reason::invalid_parent);
     EXPECT_TRUE(inherited->got.ends_with(to_hex_reversed(builder[bad].hash.view())));
-    EXPECT_EQ(archive.header_fault(shared.index(bad))->reason, Reason::time_too_early);
-    EXPECT_EQ(archive.header_fault(shared.index(good)), nullptr) << "its header is valid";
+    EXPECT_EQ(archive.header_violation(shared.index(bad))->reason, Reason::time_too_early);
+    EXPECT_EQ(archive.header_violation(shared.index(good)), nullptr) << "its header is valid";
 }
 
 TEST(Archive, RefusesAHeaderWithoutWork) {
@@ -196,8 +196,8 @@ TEST(Archive, RefusesAHeaderWithoutWork) {
     const auto target = *target_from_compact(header.target);
     while (meets_target(block_hash(header), target)) ++header.nonce;
     const BlockIndex lazy = *shared.archive().add_header(header);
-    ASSERT_NE(shared.archive().header_fault(lazy), nullptr);
-    EXPECT_EQ(shared.archive().header_fault(lazy)->reason, Reason::insufficient_work);
+    ASSERT_NE(shared.archive().header_violation(lazy), nullptr);
+    EXPECT_EQ(shared.archive().header_violation(lazy)->reason, Reason::insufficient_work);
 }
 
 TEST(Archive, KeepsTheValidBlockWithMostWorkOnTheTrunk) {
@@ -206,7 +206,7 @@ TEST(Archive, KeepsTheValidBlockWithMostWorkOnTheTrunk) {
     SharedArchive shared{builder};
     std::size_t best = 0;
     for (std::size_t i = 0; i < builder.size(); ++i) {
-        const bool valid = shared.archive().block_fault(shared.index(i)) == nullptr;
+        const bool valid = shared.archive().block_violation(shared.index(i)) == nullptr;
         if (valid && builder[i].work > builder[best].work) best = i;
         ASSERT_EQ(shared.archive().blocks().trunk_tip(), shared.index(best));
     }
@@ -219,12 +219,12 @@ TEST(Archive, WorksOutEachVerdictOnce) {
     Archive& archive = shared.archive();
     std::vector<const Rejection*> first;
     for (std::size_t i = 0; i < builder.size(); ++i) {
-        (void)archive.header_fault(shared.index(i));
-        first.push_back(archive.block_fault(shared.index(i)));
+        (void)archive.header_violation(shared.index(i));
+        first.push_back(archive.block_violation(shared.index(i)));
     }
     const std::size_t verified = shared.verified();
     for (std::size_t i = 0; i < builder.size(); ++i)
-        ASSERT_EQ(archive.block_fault(shared.index(i)), first[i]) << "references stay valid";
+        ASSERT_EQ(archive.block_violation(shared.index(i)), first[i]) << "references stay valid";
     EXPECT_EQ(shared.verified(), verified);
 }
 
@@ -239,10 +239,10 @@ TEST(Archive, ChecksALongChainWithoutRecursion) {
         header.previous = archive.blocks()[tip].hash;
         tip = *archive.add_header(header);
     }
-    const Rejection* fault = archive.header_fault(tip);
-    ASSERT_NE(fault, nullptr);
-    EXPECT_EQ(fault->reason, Reason::invalid_parent);
-    EXPECT_EQ(archive.header_fault(archive.blocks()[tip].parent), fault)
+    const Rejection* violation = archive.header_violation(tip);
+    ASSERT_NE(violation, nullptr);
+    EXPECT_EQ(violation->reason, Reason::invalid_parent);
+    EXPECT_EQ(archive.header_violation(archive.blocks()[tip].parent), violation)
         << "all blocks of an invalid branch share one rejection";
 }
 
@@ -280,7 +280,7 @@ TEST(Archive, VerifiesASignatureOnceInPaymentsAndBlocks) {
     const auto offer_all = [&] {
         for (std::size_t i = 1; i < builder.size(); ++i) {
             const BlockIndex parent = shared.index(builder[i].parent);
-            ASSERT_EQ(archive.block_fault(parent), nullptr);
+            ASSERT_EQ(archive.block_violation(parent), nullptr);
             for (const TransactionIndex payment : archive.body(shared.index(i)).subspan(1))
                 (void)archive.check_payment_on(payment, builder[i].height,
                                                archive.coins_at(parent));
@@ -288,7 +288,7 @@ TEST(Archive, VerifiesASignatureOnceInPaymentsAndBlocks) {
     };
     offer_all();
     for (std::size_t i = 0; i < builder.size(); ++i)
-        ASSERT_EQ(archive.block_fault(shared.index(i)), nullptr);
+        ASSERT_EQ(archive.block_violation(shared.index(i)), nullptr);
     offer_all();
     EXPECT_EQ(shared.verified(), signatures_of(builder));
     EXPECT_EQ(archive.signatures_verified(), shared.verified());

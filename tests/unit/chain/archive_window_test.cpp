@@ -78,7 +78,7 @@ public:
 
     /// Adds a block whose parent is known, and checks it.
     const Rejection* judge(std::size_t block) {
-        return archive_->block_fault(*archive_->add_block(builder_[block].block));
+        return archive_->block_violation(*archive_->add_block(builder_[block].block));
     }
     /// Stores a valid block.
     void store(std::size_t block) {
@@ -90,9 +90,9 @@ public:
         }
     }
     const Rejection* take(std::size_t block) {
-        const Rejection* fault = judge(block);
-        if (fault == nullptr) store(block);
-        return fault;
+        const Rejection* violation = judge(block);
+        if (violation == nullptr) store(block);
+        return violation;
     }
 
     void forget(Height height) {
@@ -154,8 +154,8 @@ Reason without_memory(Reason reason) {
 
 void expect_same_verdict(const ChainBuilder& builder, std::size_t block, const Rejection* got) {
     ASSERT_EQ(got == nullptr, builder[block].is_valid());
-    if (got != nullptr && builder[block].fault && builder[block].root == block) {
-        ASSERT_EQ(without_memory(got->reason), without_memory(builder[block].fault->reason));
+    if (got != nullptr && builder[block].violation && builder[block].root == block) {
+        ASSERT_EQ(without_memory(got->reason), without_memory(builder[block].violation->reason));
     }
 }
 
@@ -212,7 +212,7 @@ TEST(ArchiveWindow, GivesTheSameVerdictsAsWithoutForgetting) {
             here[*block] = true;
             // After a restart, invalid blocks are unknown.
             const auto header = node.archive().add_header(builder[*block].block.header);
-            if (header && node.archive().header_fault(*header) == nullptr) {
+            if (header && node.archive().header_violation(*header) == nullptr) {
                 ASSERT_NO_FATAL_FAILURE(expect_same_verdict(builder, *block, node.take(*block)));
             }
             if (!builder.payments().empty() && random.chance(1, 2))

@@ -113,7 +113,7 @@ private:
             at = block;
         }
         ASSERT_EQ(at, change.to);
-        for (const BlockIndex block : change.refused) EXPECT_TRUE(chain_.fault(block));
+        for (const BlockIndex block : change.refused) EXPECT_TRUE(chain_.violation(block));
     }
 
     ChainBuilder& builder_;
@@ -155,7 +155,7 @@ TEST(LocalChainProperty, EqualsTheNaiveChainInAnyOrderOfArrival) {
         first.expect_coins_of_tip();
         const BlockIndex tip = first.chain().tip();
         EXPECT_EQ(shared.archive().blocks()[tip].height.value + 1, best_valid_work(builder));
-        EXPECT_EQ(shared.archive().block_fault(tip), nullptr);
+        EXPECT_EQ(shared.archive().block_violation(tip), nullptr);
     }
 }
 

@@ -206,14 +206,14 @@ TEST_F(LocalChainTest, RefusesAnInvalidBlockAndItsDescendants) {
     EXPECT_EQ(chain_.best_header(), index(above));
     ASSERT_TRUE(body(good));
     ASSERT_TRUE(body(above));
-    EXPECT_FALSE(chain_.fault(index(bad)));
+    EXPECT_FALSE(chain_.violation(index(bad)));
     EXPECT_EQ(body(bad).error().reason, Reason::coinbase_overclaims);
 
     EXPECT_EQ(chain_.tip(), index(good));
     EXPECT_EQ(chain_.best_header(), index(good));
     EXPECT_THAT(chain_.missing_bodies(10), IsEmpty());
-    EXPECT_EQ(chain_.fault(index(bad))->reason, Reason::coinbase_overclaims);
-    EXPECT_EQ(chain_.fault(index(above))->reason, Reason::invalid_parent);
+    EXPECT_EQ(chain_.violation(index(bad))->reason, Reason::coinbase_overclaims);
+    EXPECT_EQ(chain_.violation(index(above))->reason, Reason::invalid_parent);
     EXPECT_EQ(body(bad).error().reason, Reason::coinbase_overclaims);
     EXPECT_EQ(header(bad).error().reason, Reason::coinbase_overclaims);
     for (const std::size_t block : {later, latest, later}) {
@@ -242,7 +242,7 @@ TEST_F(LocalChainTest, LearnsNothingFromTheVerdictsOfOthers) {
     ASSERT_TRUE(header(bad));
     ASSERT_FALSE(body(bad));
     EXPECT_TRUE(*other.accept_header(index(bad), late)) << "the header is valid";
-    EXPECT_FALSE(other.fault(index(bad)));
+    EXPECT_FALSE(other.violation(index(bad)));
 }
 
 TEST_F(LocalChainTest, DoesNotRememberAnInvalidHeader) {

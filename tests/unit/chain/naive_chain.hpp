@@ -26,14 +26,14 @@ public:
     }
     [[nodiscard]] bool is_connected(std::size_t block) const {
         if (block == 0) return true;
-        return has_body(block) && !builder_[block].fault && is_connected(builder_[block].parent);
+        return has_body(block) && !builder_[block].violation && is_connected(builder_[block].parent);
     }
     /// The block or its ancestor that was found to break a rule.
     [[nodiscard]] std::optional<std::size_t> culprit(std::size_t block) const {
         if (block == 0) return std::nullopt;
         if (const auto above = culprit(builder_[block].parent)) return above;
         const bool found = has_body(block) && is_connected(builder_[block].parent) &&
-                           builder_[block].fault.has_value();
+                           builder_[block].violation.has_value();
         return found ? std::optional{block} : std::nullopt;
     }
 
@@ -41,7 +41,7 @@ public:
         if (has_header(block) && !culprit(block)) return std::nullopt;
         if (!has_header(block) && !has_header(builder_[block].parent))
             return Reason::unknown_parent;
-        if (builder_[block].bad_header) return builder_[block].fault->reason;
+        if (builder_[block].bad_header) return builder_[block].violation->reason;
         if (!has_header(block)) headers_.push_back(block);
         return reason_at(block);
     }
@@ -77,7 +77,7 @@ private:
     [[nodiscard]] std::optional<Reason> reason_at(std::size_t block) const {
         const auto guilty = culprit(block);
         if (!guilty) return std::nullopt;
-        return *guilty == block ? builder_[block].fault->reason : Reason::invalid_parent;
+        return *guilty == block ? builder_[block].violation->reason : Reason::invalid_parent;
     }
 
     const ChainBuilder& builder_;

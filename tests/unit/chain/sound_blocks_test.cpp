@@ -60,7 +60,7 @@ BlockFindings findings_of(const Block& block, Archive& archive, Random& random) 
     return found;
 }
 
-std::string said_of(const Rejection* fault) { return fault == nullptr ? "" : to_text(*fault); }
+std::string said_of(const Rejection* violation) { return violation == nullptr ? "" : to_text(*violation); }
 
 /// Sets limits that the builder's blocks and payments sometimes exceed, and a subsidy that changes.
 void be_narrow(Parameters& parameters) {
@@ -78,7 +78,7 @@ public:
           checks_(builder.parameters()),
           archive_(builder.parameters(), verifier_, {.checks = &checks_}) {
         for (std::size_t i = 1; i < builder.size(); ++i)
-            CHECK(archive_.block_fault(*archive_.add_block(builder[i].block)) == nullptr,
+            CHECK(archive_.block_violation(*archive_.add_block(builder[i].block)) == nullptr,
                   "the builder's blocks are valid");
     }
 
@@ -89,10 +89,10 @@ public:
         const auto index = archive_.add_block(block, random_.chance(1, 2) ? &found : nullptr);
         ASSERT_TRUE(index);
         const std::size_t verified = archive_.signatures_verified();
-        const Rejection* fault = archive_.block_fault(*index);
+        const Rejection* violation = archive_.block_violation(*index);
         const auto plain = check_block(block, builder_.context_of(parent), builder_[parent].coins,
                                        builder_.parameters(), verifier_);
-        ASSERT_EQ(said_of(fault), said_of(plain ? nullptr : &plain.error()));
+        ASSERT_EQ(said_of(violation), said_of(plain ? nullptr : &plain.error()));
         if (!plain) {
             reasons.insert(plain.error().reason);
             return;
@@ -176,14 +176,14 @@ TEST(SoundBlocks, MayHaveTheMaximumSizeAndNotAByteMore) {
             PlainChecks checks{parameters};
             DirectVerifier verifier;
             Archive archive{parameters, verifier, {.checks = &checks}};
-            const Rejection* fault = archive.block_fault(*archive.add_block(block));
+            const Rejection* violation = archive.block_violation(*archive.add_block(block));
             EXPECT_EQ(checks.count, payments);
             if (bytes_max == size) {
-                EXPECT_EQ(said_of(fault), "");
+                EXPECT_EQ(said_of(violation), "");
                 EXPECT_EQ(archive.signatures_verified(), 1U) << "the miner's";
             } else {
-                ASSERT_NE(fault, nullptr);
-                EXPECT_EQ(fault->reason, Reason::oversized_block);
+                ASSERT_NE(violation, nullptr);
+                EXPECT_EQ(violation->reason, Reason::oversized_block);
             }
         }
     }
@@ -203,10 +203,10 @@ TEST(SoundBlocks, MayNotHaveALockedPayment) {
     PlainChecks checks{parameters};
     DirectVerifier verifier;
     Archive archive{parameters, verifier, {.checks = &checks}};
-    const Rejection* fault = archive.block_fault(*archive.add_block(block));
+    const Rejection* violation = archive.block_violation(*archive.add_block(block));
     EXPECT_EQ(checks.count, 1U);
-    ASSERT_NE(fault, nullptr);
-    EXPECT_EQ(fault->reason, Reason::locked);
+    ASSERT_NE(violation, nullptr);
+    EXPECT_EQ(violation->reason, Reason::locked);
 }
 
 TEST(SoundBlocks, HaveTheirPaymentsCheckedTogether) {
@@ -216,7 +216,7 @@ TEST(SoundBlocks, HaveTheirPaymentsCheckedTogether) {
     DirectVerifier verifier;
     Archive archive{builder.parameters(), verifier, {.checks = &checks}};
     const BlockIndex index = *archive.add_block(builder[block].block);
-    EXPECT_EQ(archive.block_fault(index), nullptr);
+    EXPECT_EQ(archive.block_violation(index), nullptr);
     const std::size_t payments = builder[block].block.transactions.size() - 1;
     EXPECT_GT(payments, 0U);
     EXPECT_EQ(checks.count, payments);
@@ -235,7 +235,7 @@ TEST(SoundBlocks, DoNotHavePaymentsCheckedTwice) {
     for (std::size_t i = 1; i < block.transactions.size(); ++i)
         fees += (found.fees[i] = bezants(1'000))->value;
     const BlockIndex index = *archive.add_block(block, &found);
-    EXPECT_EQ(archive.block_fault(index), nullptr);
+    EXPECT_EQ(archive.block_violation(index), nullptr);
     EXPECT_EQ(checks.count, 0U);
     EXPECT_EQ(archive.sums(index).fees, Amount{fees}) << "the fees of the findings are taken";
 }

@@ -134,11 +134,11 @@ TEST(Mnemonic, AWrongChecksumIsFound) {
                   .reason,
               MnemonicReason::wrong_checksum);
     // One last word in sixteen has the right checksum: 128 of 2,048.
-    std::size_t sound = 0;
+    std::size_t valid = 0;
     for (const std::string_view last : mnemonic_words()) {
-        if (mnemonic_entropy(repeated("legal", 11, last))) ++sound;
+        if (mnemonic_entropy(repeated("legal", 11, last))) ++valid;
     }
-    EXPECT_EQ(sound, mnemonic_word_count / 16);
+    EXPECT_EQ(valid, mnemonic_word_count / 16);
 }
 
 TEST(Mnemonic, APassphraseIsPrintableAscii) {

@@ -13,7 +13,7 @@ Parameters local() {
     return built_in_parameters("local", std::span{&gift, 1}).value();
 }
 
-struct Fault {
+struct Mistake {
     std::string_view field;
     std::function<void(Parameters&)> make;
 };
@@ -27,7 +27,7 @@ auto genesis_with(void (*change)(Block&)) {
     };
 }
 
-std::vector<Fault> faults() {
+std::vector<Mistake> mistakes() {
     return {
         {"name", [](Parameters& p) { p.name = ""; }},
         {"name", [](Parameters& p) { p.name = "Local"; }},
@@ -71,21 +71,21 @@ TEST(ParametersCodec, GivesBackWhatWasWritten) {
 }
 
 TEST(ParametersCodec, NamesEveryInvalidFieldBeforeAndAfterEncoding) {
-    for (const Fault& fault : faults()) {
+    for (const Mistake& mistake : mistakes()) {
         Parameters parameters = local();
-        fault.make(parameters);
-        EXPECT_EQ(unsound_field(parameters), fault.field);
+        mistake.make(parameters);
+        EXPECT_EQ(invalid_field(parameters), mistake.field);
         const auto read = from_bytes(encoded(parameters));
-        ASSERT_FALSE(read) << fault.field;
+        ASSERT_FALSE(read) << mistake.field;
         EXPECT_EQ(read.error().reason, DecodeReason::bad_value);
-        EXPECT_EQ(read.error().field, fault.field);
+        EXPECT_EQ(read.error().field, mistake.field);
     }
 }
 
 TEST(ParametersCodec, RefusesTheGenesisHashOfAnotherBlock) {
     Parameters parameters = local();
     parameters.genesis_hash.bytes[0] ^= 1;
-    EXPECT_EQ(unsound_field(parameters), "genesis block");
+    EXPECT_EQ(invalid_field(parameters), "genesis block");
 }
 
 TEST(ParametersCodec, ReportsTheOffsetOfAnInvalidField) {
@@ -101,10 +101,10 @@ TEST(ParametersCodec, LongTextsAreRefused) {
     parameters.address_prefix.assign(address_prefix_bytes_max, 'p');
     EXPECT_EQ(from_bytes(encoded(parameters)).value(), parameters);
     parameters.address_prefix.push_back('p');
-    EXPECT_EQ(unsound_field(parameters), "address prefix");
+    EXPECT_EQ(invalid_field(parameters), "address prefix");
     EXPECT_EQ(from_bytes(encoded(parameters)).error().reason, DecodeReason::too_many);
     parameters.name.push_back('n');
-    EXPECT_EQ(unsound_field(parameters), "name");
+    EXPECT_EQ(invalid_field(parameters), "name");
     EXPECT_EQ(from_bytes(encoded(parameters)).error().field, "name");
 }
 

@@ -33,7 +33,7 @@ TEST(Networks, AreValidAndHaveDifferentGenesisBlocks) {
     for (const std::string_view name : names) {
         const Parameters parameters = named(name);
         EXPECT_EQ(parameters.name, name);
-        EXPECT_EQ(unsound_field(parameters), std::nullopt) << name;
+        EXPECT_EQ(invalid_field(parameters), std::nullopt) << name;
         genesis_hashes.insert(parameters.genesis_hash);
     }
     EXPECT_EQ(genesis_hashes.size(), 4U);

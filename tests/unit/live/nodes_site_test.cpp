@@ -55,7 +55,7 @@ TEST_F(NodesSiteTest, CarriesOutEachActionOnce) {
 }
 
 TEST_F(NodesSiteTest, RefusesWhatNodesCannotDo) {
-    constexpr std::string_view sound =
+    constexpr std::string_view valid =
         R"({"kind":"pay","at":3,"participant":2,"payee":9,"amount":1},)";
     for (const std::string_view wrong :
          {R"({"kind":"pay","at":3,"participant":2,"payee":10,"amount":1})",
@@ -64,7 +64,7 @@ TEST_F(NodesSiteTest, RefusesWhatNodesCannotDo) {
           R"({"kind":"pay","at":3,"participant":2,"payee":9,"amount":-1})",
           R"({"kind":"mine","at":3,"participant":2})", R"({"kind":"crash","at":3,"participant":2})",
           R"({"kind":"dance","at":3})"}) {
-        const auto answer = act(std::string{sound} + std::string{wrong});
+        const auto answer = act(std::string{valid} + std::string{wrong});
         EXPECT_EQ(answer.status, 400U) << wrong;
         EXPECT_FALSE(json::parse(answer.body).at("what").as_string().empty());
     }

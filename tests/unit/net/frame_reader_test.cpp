@@ -51,7 +51,7 @@ TEST(FrameReader, ReturnsWholeMessagesHoweverTheBytesArrive) {
 }
 
 TEST(FrameReader, RefusesInvalidLengths) {
-    const auto fault_of = [](std::uint32_t length, bool greeted) {
+    const auto error_of = [](std::uint32_t length, bool greeted) {
         FrameReader reader{longest};
         if (greeted) {
             Bytes hello;
@@ -61,14 +61,14 @@ TEST(FrameReader, RefusesInvalidLengths) {
         }
         feed(reader, head(length));
         const auto next = reader.next();
-        return next ? std::optional<FrameFault>{} : next.error();
+        return next ? std::optional<FrameError>{} : next.error();
     };
-    EXPECT_EQ(fault_of(0, true), FrameFault::empty);
-    EXPECT_EQ(fault_of(longest + 1, true), FrameFault::too_long);
-    EXPECT_EQ(fault_of(0xffff'ffff, true), FrameFault::too_long);
-    EXPECT_EQ(fault_of(longest, true), std::nullopt);
-    EXPECT_EQ(fault_of(first_message_bytes_max + 1, false), FrameFault::too_long);
-    EXPECT_EQ(fault_of(first_message_bytes_max, false), std::nullopt);
+    EXPECT_EQ(error_of(0, true), FrameError::empty);
+    EXPECT_EQ(error_of(longest + 1, true), FrameError::too_long);
+    EXPECT_EQ(error_of(0xffff'ffff, true), FrameError::too_long);
+    EXPECT_EQ(error_of(longest, true), std::nullopt);
+    EXPECT_EQ(error_of(first_message_bytes_max + 1, false), FrameError::too_long);
+    EXPECT_EQ(error_of(first_message_bytes_max, false), std::nullopt);
 }
 
 TEST(FrameReader, AllocatesOnlyForReceivedBytes) {

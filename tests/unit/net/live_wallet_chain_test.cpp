@@ -405,11 +405,11 @@ TEST(LiveWalletOnAChain, OfAnotherNetworkIsRefused) {
     wallet::WalletFile file = wallet_of(builder, 0, 1);
     file.genesis.bytes[0] ^= 1U;
     EXPECT_EQ(LiveWallet::open(file, purse.ledger(), purse.archive(), {}).error(),
-              WalletFault::other_network);
+              WalletError::other_network);
     file = wallet_of(builder, 0, 1);
     file.keys[0].keys.clear();
     EXPECT_EQ(LiveWallet::open(file, purse.ledger(), purse.archive(), {}).error(),
-              WalletFault::no_keys);
+              WalletError::no_keys);
 }
 
 }  // namespace

@@ -53,7 +53,7 @@ void expect_pays_what_is_usable(LiveWallet& wallet) {
     order.meaning = wallet::AmountMeaning::all;
     const auto all = wallet.choose(order, random);
     if (!all) {
-        EXPECT_TRUE(usable.empty() || all.error() != SendFault::insufficient_funds);
+        EXPECT_TRUE(usable.empty() || all.error() != SendError::insufficient_funds);
         return;
     }
     std::set<OutPoint> chosen;
@@ -122,7 +122,7 @@ protected:
             if (item.payment.id == transaction_id(payment)) return item;
         return std::nullopt;
     }
-    std::optional<SendFault> fault(const SendOrder& order) {
+    std::optional<SendError> error(const SendOrder& order) {
         return error_of(node.wallet().pay(order, random, network.now()));
     }
 
@@ -144,7 +144,7 @@ TEST_F(WalletAmongOthers, WaitingPaymentsAreVisibleAtOnce) {
     EXPECT_EQ(waiting.payment.received, Amount{5'000});
     EXPECT_EQ(waiting.payment.counterparts.front().owner, TestNetwork::person(1).owner);
     EXPECT_EQ(waiting.payment.time, wallet_seconds(network.now() - seconds(5)));
-    EXPECT_EQ(fault(order_of(Amount{1'000}, stranger(), 1)), SendFault::insufficient_funds)
+    EXPECT_EQ(error(order_of(Amount{1'000}, stranger(), 1)), SendError::insufficient_funds)
         << "a stranger's waiting payment is not spendable";
     network.mine(1);
     network.run_for(seconds(5));
@@ -214,7 +214,7 @@ TEST_F(WalletAmongOthers, PaysUntilAllChainsAreFull) {
         ASSERT_TRUE(node.pay(order)) << i;
         ASSERT_TRUE(node.wallet().to_submit().empty()) << i << ": the pool refused it";
     }
-    EXPECT_EQ(fault(order), SendFault::chain_too_long);
+    EXPECT_EQ(error(order), SendError::chain_too_long);
     EXPECT_EQ(node.wallet().payable(order), Amount{});
     network.run_for(seconds(1));
     network.mine(1);
@@ -228,7 +228,7 @@ TEST_F(WalletAmongOthers, CombinesChangeAndConfirmedCoins) {
     const SendOrder order = order_of(Amount{140'000'000}, stranger());
     ASSERT_TRUE(node.pay(order));
     EXPECT_TRUE(node.wallet().to_submit().empty());
-    EXPECT_EQ(fault(order), SendFault::insufficient_funds);
+    EXPECT_EQ(error(order), SendError::insufficient_funds);
 }
 
 TEST_F(WalletAmongOthers, PaysItsWholeBalance) {
@@ -243,7 +243,7 @@ TEST_F(WalletAmongOthers, PaysItsWholeBalance) {
     EXPECT_EQ(receipt.paid, most);
     EXPECT_EQ(receipt.fee, Amount{3 * encoded_size(*payment)});
     EXPECT_EQ(node.wallet().balance(), WalletBalance{});
-    EXPECT_EQ(fault(all), SendFault::insufficient_funds);
+    EXPECT_EQ(error(all), SendError::insufficient_funds);
 }
 
 TEST_F(WalletAmongOthers, TakesTheFeeFromTheAmount) {
@@ -255,7 +255,7 @@ TEST_F(WalletAmongOthers, TakesTheFeeFromTheAmount) {
     const Receipt receipt = node.wallet().receipt_of(order, *payment);
     EXPECT_EQ(receipt.paid.value + receipt.fee.value, 50'000'000U);
     order.outputs.push_back(order.outputs.front());
-    EXPECT_EQ(fault(order), SendFault::out_of_range) << "it is unclear which amount pays the fee";
+    EXPECT_EQ(error(order), SendError::out_of_range) << "it is unclear which amount pays the fee";
 }
 
 TEST_F(WalletAmongOthers, PaysOnceForAnIdempotencyKey) {
@@ -276,7 +276,7 @@ TEST_F(WalletAmongOthers, PaysOnceForAnIdempotencyKey) {
     EXPECT_EQ(node.wallet().made_before(order).value(), receipt);
     SendOrder other = order;
     other.outputs.front().amount = Amount{10'001};
-    EXPECT_EQ(error_of(node.wallet().made_before(other)), SendFault::key_of_another);
+    EXPECT_EQ(error_of(node.wallet().made_before(other)), SendError::key_of_another);
     other.idempotency_key = "invoice 8";
     EXPECT_EQ(node.wallet().made_before(other).value(), std::nullopt);
 }
@@ -301,11 +301,11 @@ TEST_F(WalletAmongOthers, KeepsItsPaymentsOverARestart) {
     EXPECT_EQ(node.participant().mempool().size(), 0U);
     EXPECT_EQ(item_of(*payment)->status, PaymentStatus::waiting);
     node.unlock();
-    EXPECT_EQ(fault(order_of(bezants(1), stranger())), SendFault::insufficient_funds);
+    EXPECT_EQ(error(order_of(bezants(1), stranger())), SendError::insufficient_funds);
     ASSERT_EQ(node.wallet().to_submit(), std::vector{*payment});
     node.hand_in(*payment);
     EXPECT_TRUE(node.wallet().to_submit().empty());
-    EXPECT_EQ(node.wallet().give_up(transaction_id(*payment)).error(), GiveUpFault::held)
+    EXPECT_EQ(node.wallet().give_up(transaction_id(*payment)).error(), GiveUpError::held)
         << "other nodes may have it, too";
 }
 
@@ -315,7 +315,7 @@ TEST_F(WalletAmongOthers, GivesUpAPaymentThatIsNotInThePool) {
     ASSERT_TRUE(payment);
     EXPECT_EQ(node.wallet().balance().spendable, Amount{});
     EXPECT_TRUE(node.wallet().give_up(transaction_id(*payment)));
-    EXPECT_EQ(node.wallet().give_up(transaction_id(*payment)).error(), GiveUpFault::unknown);
+    EXPECT_EQ(node.wallet().give_up(transaction_id(*payment)).error(), GiveUpError::unknown);
     EXPECT_EQ(node.wallet().balance().spendable, Amount{bezants(1).value - 10'000});
     node.restart();
     EXPECT_FALSE(item_of(*payment));
@@ -381,7 +381,7 @@ TEST_F(WalletAmongOthers, ReportsAPaymentWhoseCoinsWereSpent) {
 TEST_F(WalletAmongOthers, ThePasswordUnlocksItForALimitedTime) {
     node.wallet().lock();
     EXPECT_FALSE(node.wallet().locks_at());
-    EXPECT_EQ(fault(order_of(Amount{1'000}, stranger())), SendFault::locked);
+    EXPECT_EQ(error(order_of(Amount{1'000}, stranger())), SendError::locked);
     EXPECT_THAT(unsealed_seed(node.file(), "wrong horse").error().what, HasSubstr("password"));
     EXPECT_THAT(node.wallet().unlock(wallet::secret_of(8).seed(), network.now()).error().what,
                 HasSubstr("another wallet"));
@@ -399,7 +399,7 @@ TEST_F(WalletAmongOthers, AWatchOnlyWalletPreparesPaymentsToSignElsewhere) {
     network.start(0);
     connect_all(network);
     EXPECT_EQ(unsealed_seed(node.file(), WalletNode::password).error().what, "this wallet only watches");
-    EXPECT_EQ(fault(order_of(Amount{1'000}, stranger())), SendFault::locked);
+    EXPECT_EQ(error(order_of(Amount{1'000}, stranger())), SendError::locked);
     const auto payment = node.wallet().prepare(order_of(Amount{30'000'000}, stranger()), random);
     ASSERT_TRUE(payment);
     EXPECT_EQ(node.wallet().balance().spendable, Amount{bezants(1).value - 10'000});
@@ -416,14 +416,14 @@ TEST_F(WalletAmongOthers, AWatchOnlyWalletPreparesPaymentsToSignElsewhere) {
 
 TEST_F(WalletAmongOthers, RefusesInvalidOrders) {
     earn();
-    EXPECT_EQ(fault({.outputs = {}, .units_per_byte = 1}), SendFault::out_of_range);
-    EXPECT_EQ(fault(order_of(Amount{}, stranger())), SendFault::out_of_range);
-    EXPECT_EQ(fault({.outputs = {{Amount{1}, stranger()}, {Amount{UINT64_MAX}, stranger()}},
+    EXPECT_EQ(error({.outputs = {}, .units_per_byte = 1}), SendError::out_of_range);
+    EXPECT_EQ(error(order_of(Amount{}, stranger())), SendError::out_of_range);
+    EXPECT_EQ(error({.outputs = {{Amount{1}, stranger()}, {Amount{UINT64_MAX}, stranger()}},
                      .units_per_byte = 1}),
-              SendFault::out_of_range);
-    EXPECT_EQ(fault(order_of(bezants(100), stranger())), SendFault::insufficient_funds);
-    for (int i = 0; i <= static_cast<int>(SendFault::not_written); ++i)
-        EXPECT_FALSE(to_text(static_cast<SendFault>(i)).empty());
+              SendError::out_of_range);
+    EXPECT_EQ(error(order_of(bezants(100), stranger())), SendError::insufficient_funds);
+    for (int i = 0; i <= static_cast<int>(SendError::not_written); ++i)
+        EXPECT_FALSE(to_text(static_cast<SendError>(i)).empty());
 }
 
 TEST_F(WalletAmongOthers, DoesNotIssueAnAddressTwiceAfterARestart) {
@@ -456,7 +456,7 @@ TEST_F(WalletAmongOthers, RescansTheChainForNewKeys) {
     EXPECT_EQ(node.wallet().balance().spendable, Amount{3'000});
     node.unlock();
     EXPECT_FALSE(node.wallet().is_complete());
-    EXPECT_EQ(fault(order_of(Amount{1'000}, stranger())), SendFault::scanning);
+    EXPECT_EQ(error(order_of(Amount{1'000}, stranger())), SendError::scanning);
     ASSERT_TRUE(node.wallet().scan().value());
     EXPECT_EQ(node.wallet().balance().spendable, Amount{8'000});
     EXPECT_EQ(node.wallet().file().keys[0].used, 19U);

@@ -150,7 +150,7 @@ protected:
         return node->archive().blocks()[node->participant().chain().tip()].hash;
     }
     /// Checks the store against its best chain, to the last coin.
-    void expect_sound_store() {
+    void expect_intact_store() {
         DirectVerifier verifier;
         const auto account =
             storage::verify_store(node->ledger(), verifier, [](Height, std::uint32_t) {});
@@ -196,7 +196,7 @@ TEST_F(Rivalry, AStaleBranchCanWinWithoutItsBodiesInMemory) {
     submit(std::span{second}.subspan(5));
     EXPECT_EQ(tip(), block_hash(second.back().header));
     EXPECT_EQ(node->participant().mempool().size(), 0U) << "both have the same payments";
-    expect_sound_store();
+    expect_intact_store();
 }
 
 TEST_F(Rivalry, AFailureToWriteABlockEndsTheProgram) {
@@ -226,7 +226,7 @@ TEST_F(Rivalry, ADownloadGoesOnWhileAnotherThreadWrites) {
     node->flush();
     EXPECT_FALSE(node->is_unsynced());
     EXPECT_EQ(node->ledger().tip(), tip());
-    expect_sound_store();
+    expect_intact_store();
 }
 
 TEST_F(Rivalry, ALongRivalBranchCanWinDuringADownload) {
@@ -239,7 +239,7 @@ TEST_F(Rivalry, ALongRivalBranchCanWinDuringADownload) {
     deliver(std::span{second}.subspan(1, 2 * blocks_per_write));
     EXPECT_EQ(tip(), block_hash(second[2 * blocks_per_write].header));
     EXPECT_EQ(node->ledger().tip(), tip()) << "a write that leaves a branch is waited for";
-    expect_sound_store();
+    expect_intact_store();
 }
 
 TEST_F(Rivalry, StaleBlocksAndTheTipAreTheSameAfterARestart) {
@@ -252,7 +252,7 @@ TEST_F(Rivalry, StaleBlocksAndTheTipAreTheSameAfterARestart) {
     EXPECT_TRUE(node->participant().chain().is_connected(index(second[59])));
     submit(std::span{second}.subspan(60));
     EXPECT_EQ(tip(), block_hash(second.back().header));
-    expect_sound_store();
+    expect_intact_store();
 }
 
 TEST_F(Rivalry, WaitingBodiesOfALosingBranchAreForgottenAndFetchedAgainIfItWins) {
@@ -271,7 +271,7 @@ TEST_F(Rivalry, WaitingBodiesOfALosingBranchAreForgottenAndFetchedAgainIfItWins)
     tell_headers(std::span{second}.subspan(10));
     answer(second);
     EXPECT_EQ(tip(), block_hash(second.back().header));
-    expect_sound_store();
+    expect_intact_store();
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ protected:
         std::ranges::copy(checksum.bytes, file.end() - 32);
         return file;
     }
-    static std::string fault_of(ByteView file) {
+    static std::string error_of(ByteView file) {
         const auto peers = read(file);
         return peers ? "none" : to_text(peers.error());
     }
@@ -116,15 +116,15 @@ TEST_F(AddressBookFile, IsRefusedAfterAnyChange) {
     for (std::size_t i = 0; i < file.size(); ++i) {
         Bytes altered = file;
         altered[i] ^= 1U;
-        EXPECT_NE(fault_of(altered), "none") << i;
-        EXPECT_NE(fault_of(ByteView{file}.first(i)), "none") << i;
+        EXPECT_NE(error_of(altered), "none") << i;
+        EXPECT_NE(error_of(ByteView{file}.first(i)), "none") << i;
     }
     Bytes longer = file;
     longer.push_back(0);
-    EXPECT_NE(fault_of(longer), "none");
+    EXPECT_NE(error_of(longer), "none");
 }
 
-TEST_F(AddressBookFile, NamesTheFieldAtFault) {
+TEST_F(AddressBookFile, NamesTheWrongField) {
     add(address_in(1, 1), address_in(1, 1));
     add(address_in(2, 1), address_in(2, 1));
     const Bytes file = encode_address_book(book, {});
@@ -133,7 +133,7 @@ TEST_F(AddressBookFile, NamesTheFieldAtFault) {
     const auto with = [&](std::size_t at, std::initializer_list<Byte> bytes) {
         Bytes altered = file;
         std::ranges::copy(bytes, altered.begin() + static_cast<std::ptrdiff_t>(at));
-        return fault_of(sealed(std::move(altered)));
+        return error_of(sealed(std::move(altered)));
     };
     EXPECT_EQ(with(0, {'B'}), "magic at byte 0: this is not a file of the expected kind");
     EXPECT_EQ(with(8, {2}), "format version at byte 8: this version of the format is unknown");
@@ -154,7 +154,7 @@ TEST_F(AddressBookFile, NamesTheFieldAtFault) {
         "anchor count at byte 147: it is larger than the remaining data or its maximum allows");
     Bytes broken = file;
     broken.back() ^= 1U;
-    EXPECT_EQ(fault_of(broken), "checksum at byte 148: it does not match the data before it");
+    EXPECT_EQ(error_of(broken), "checksum at byte 148: it does not match the data before it");
 }
 
 TEST_F(AddressBookFile, LimitsAndChecksAnchors) {
@@ -170,9 +170,9 @@ TEST_F(AddressBookFile, LimitsAndChecksAnchors) {
         out.raw(Bytes(32));
         return sealed(std::move(file));
     };
-    EXPECT_EQ(fault_of(file_with(anchors_max, address_in(1, 1))), "none");
-    EXPECT_NE(fault_of(file_with(anchors_max + 1, address_in(1, 1))), "none");
-    EXPECT_NE(fault_of(file_with(1, address_in(1, 1, 0))), "none");
+    EXPECT_EQ(error_of(file_with(anchors_max, address_in(1, 1))), "none");
+    EXPECT_NE(error_of(file_with(anchors_max + 1, address_in(1, 1))), "none");
+    EXPECT_NE(error_of(file_with(1, address_in(1, 1, 0))), "none");
 }
 
 }  // namespace

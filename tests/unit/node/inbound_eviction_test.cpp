@@ -139,7 +139,7 @@ TEST_F(InboundSlots, RefusesANewPeerWhenAllOthersAreProtected) {
     std::size_t connected = sixth->connected ? 1 : 0;
     for (const auto& each : peers) connected += each->connected ? 1U : 0U;
     EXPECT_EQ(connected, 5U);
-    EXPECT_TRUE(network.effects(0).of_kind("peer_dropped").empty()) << "it is nobody's fault";
+    EXPECT_TRUE(network.effects(0).of_kind("peer_dropped").empty()) << "nobody is to blame";
 }
 
 TEST_F(InboundSlots, SendsAddressesToARefusedPeer) {

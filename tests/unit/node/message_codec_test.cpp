@@ -128,7 +128,7 @@ protected:
         explicit Newcomer(const Parameters& parameters) : archive(parameters, verifier) {}
 
         Message reads(ByteView bytes) { return decode_message(bytes, archive); }
-        std::string fault_of(ByteView bytes) {
+        std::string error_of(ByteView bytes) {
             const Message message = reads(bytes);
             const auto* malformed = std::get_if<Malformed>(&message);
             return malformed ? std::string{malformed->fault} : "none";
@@ -169,23 +169,23 @@ TEST_F(MessageCodec, RefusesTruncatedAndExtendedMessages) {
     for (std::uint64_t i = 0; i < seeds_to_try(50); ++i) {
         Bytes bytes = bytes_of(any_message());
         bytes.push_back(0);
-        ASSERT_NE(newcomer.fault_of(bytes), "none");
+        ASSERT_NE(newcomer.error_of(bytes), "none");
         bytes.pop_back();
         const std::size_t step = 1 + bytes.size() / 40;
         for (std::size_t length = 0; length < bytes.size(); length += step)
-            ASSERT_NE(newcomer.fault_of(ByteView{bytes}.first(length)), "none");
+            ASSERT_NE(newcomer.error_of(ByteView{bytes}.first(length)), "none");
     }
 }
 
 TEST_F(MessageCodec, MalformedIsDecodedAsMalformed) {
-    EXPECT_EQ(newcomer.fault_of(bytes_of(Malformed{.fault = "anything"})), "kind");
+    EXPECT_EQ(newcomer.error_of(bytes_of(Malformed{.fault = "anything"})), "kind");
     EXPECT_EQ(bytes_of(Malformed{}).size(), encoded_size(Malformed{}, archive));
 }
 
 TEST_F(MessageCodec, RefusesUnknownKinds) {
-    EXPECT_EQ(newcomer.fault_of(Bytes{}), "kind");
-    EXPECT_EQ(newcomer.fault_of(Bytes{0}), "kind");
-    EXPECT_EQ(newcomer.fault_of(Bytes{255}), "kind");
+    EXPECT_EQ(newcomer.error_of(Bytes{}), "kind");
+    EXPECT_EQ(newcomer.error_of(Bytes{0}), "kind");
+    EXPECT_EQ(newcomer.error_of(Bytes{255}), "kind");
 }
 
 TEST_F(MessageCodec, CountsAreBounded) {
@@ -195,11 +195,11 @@ TEST_F(MessageCodec, CountsAreBounded) {
             out.raw(Bytes(32 * count));
         };
     };
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::inventory, ids(1'000))), "none");
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::inventory, ids(1'001))), "payment count");
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::get_headers, ids(64))), "none");
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::get_headers, ids(65))), "block count");
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::headers,
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::inventory, ids(1'000))), "none");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::inventory, ids(1'001))), "payment count");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::get_headers, ids(64))), "none");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::get_headers, ids(65))), "block count");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::headers,
                                     [](Encoder& out) {
                                         out.size(2'001);
                                         out.raw(Bytes(2'001 * header_bytes));
@@ -211,10 +211,10 @@ TEST_F(MessageCodec, CountsAreBounded) {
             out.raw(Bytes(22 * count));
         };
     };
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::addresses, addresses(1'000))), "none");
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::addresses, addresses(1'001))), "address count");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::addresses, addresses(1'000))), "none");
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::addresses, addresses(1'001))), "address count");
     const Bytes oversized(message_bytes_max(archive.parameters()) + 1, 1);
-    EXPECT_EQ(newcomer.fault_of(oversized), "length");
+    EXPECT_EQ(newcomer.error_of(oversized), "length");
 }
 
 TEST_F(MessageCodec, AnAnnouncedPaymentGetsAnIndex) {
@@ -256,7 +256,7 @@ TEST_F(MessageCodec, OtherMessagesAddNoIndices) {
 /// New headers, blocks and payments stay in the message unchanged.
 TEST_F(MessageCodec, NewFactsStayInTheMessage) {
     const std::vector<BlockIndex> chain{blocks.begin(), blocks.begin() + 5};
-    EXPECT_EQ(newcomer.fault_of(bytes_of(Headers{.headers = {chain[0], chain[2]}})),
+    EXPECT_EQ(newcomer.error_of(bytes_of(Headers{.headers = {chain[0], chain[2]}})),
               "previous block");
     for (const Message& sent :
          {Message{Headers{.headers = chain}}, Message{Headers{.headers = {chain[1], chain[2]}}},
@@ -307,15 +307,15 @@ TEST_F(MessageCodec, RefusesAnotherBodyOfAKnownBlock) {
     ASSERT_TRUE(newcomer.archive.add_block(altered));
     altered.transactions[0].outputs[0].amount = Amount{1};
     const Bytes bytes = raw(MessageKind::block, [&](Encoder& out) { encode(out, altered); });
-    EXPECT_EQ(newcomer.fault_of(bytes), "merkle_root_mismatch");
+    EXPECT_EQ(newcomer.error_of(bytes), "merkle_root_mismatch");
 }
 
 /// A compact block on genesis, whose fields after the nonce a test writes.
 class CompactBlockBytes : public MessageCodec {
 protected:
     template <class Write>
-    std::string fault(Write&& write) {
-        return newcomer.fault_of(raw(MessageKind::compact_block, [&](Encoder& out) {
+    std::string error(Write&& write) {
+        return newcomer.error_of(raw(MessageKind::compact_block, [&](Encoder& out) {
             encode(out, archive.blocks()[blocks[0]].header);
             out.u64(7);
             write(out);
@@ -345,7 +345,7 @@ TEST_F(CompactBlockBytes, MustContainTheCoinbase) {
         out.u48(1);
         out.size(0);
     };
-    EXPECT_EQ(fault(without), "prefilled count");
+    EXPECT_EQ(error(without), "prefilled count");
     const auto elsewhere = [&](Encoder& out) {
         out.size(1);
         out.u48(1);
@@ -353,7 +353,7 @@ TEST_F(CompactBlockBytes, MustContainTheCoinbase) {
         out.size(1);
         coinbase(out);
     };
-    EXPECT_EQ(fault(elsewhere), "prefilled count");
+    EXPECT_EQ(error(elsewhere), "prefilled count");
 }
 
 TEST_F(CompactBlockBytes, MustHavePositionsWithinTheBlock) {
@@ -368,10 +368,10 @@ TEST_F(CompactBlockBytes, MustHavePositionsWithinTheBlock) {
             coinbase(out);
         };
     };
-    EXPECT_EQ(fault(two_prefilled(0)), "none");
-    EXPECT_EQ(fault(two_prefilled(1)), "none") << "the last of three";
-    EXPECT_EQ(fault(two_prefilled(2)), "position");
-    EXPECT_EQ(fault(two_prefilled(UINT64_MAX)), "position");
+    EXPECT_EQ(error(two_prefilled(0)), "none");
+    EXPECT_EQ(error(two_prefilled(1)), "none") << "the last of three";
+    EXPECT_EQ(error(two_prefilled(2)), "position");
+    EXPECT_EQ(error(two_prefilled(UINT64_MAX)), "position");
 }
 
 TEST_F(CompactBlockBytes, HaveNoMoreTransactionsThanABlock) {
@@ -389,39 +389,39 @@ TEST_F(CompactBlockBytes, HaveNoMoreTransactionsThanABlock) {
             coinbase(out);
         });
     };
-    EXPECT_EQ(careful.fault_of(bytes_with(99)), "none");
-    EXPECT_EQ(careful.fault_of(bytes_with(100)), "prefilled count");
-    EXPECT_EQ(careful.fault_of(bytes_with(101)), "short id count");
+    EXPECT_EQ(careful.error_of(bytes_with(99)), "none");
+    EXPECT_EQ(careful.error_of(bytes_with(100)), "prefilled count");
+    EXPECT_EQ(careful.error_of(bytes_with(101)), "short id count");
 }
 
 TEST_F(MessageCodec, RefusesMessagesAboutAnUnknownBlock) {
-    EXPECT_EQ(newcomer.fault_of(bytes_of(GetCompactBlock{.block = blocks[0]})), "block");
+    EXPECT_EQ(newcomer.error_of(bytes_of(GetCompactBlock{.block = blocks[0]})), "block");
     EXPECT_EQ(
-        newcomer.fault_of(bytes_of(GetMissingTransactions{.block = blocks[0], .positions = {1}})),
+        newcomer.error_of(bytes_of(GetMissingTransactions{.block = blocks[0], .positions = {1}})),
         "block");
     EXPECT_EQ(
-        newcomer.fault_of(bytes_of(MissingTransactions{.block = blocks[0], .transactions = {}})),
+        newcomer.error_of(bytes_of(MissingTransactions{.block = blocks[0], .transactions = {}})),
         "block");
 }
 
 TEST_F(MessageCodec, RequiresPositionsWithinABlock) {
-    const auto fault = [&](std::vector<std::uint64_t> distances) {
-        return newcomer.fault_of(raw(MessageKind::get_missing_transactions, [&](Encoder& out) {
+    const auto error = [&](std::vector<std::uint64_t> distances) {
+        return newcomer.error_of(raw(MessageKind::get_missing_transactions, [&](Encoder& out) {
             out.raw(archive.parameters().genesis_hash.view());
             out.size(distances.size());
             for (const std::uint64_t distance : distances) out.size(distance);
         }));
     };
     const std::uint64_t most = archive.parameters().block_bytes_max / transaction_bytes_min;
-    EXPECT_EQ(fault({}), "position count");
-    EXPECT_EQ(fault({0, most - 2}), "none");
-    EXPECT_EQ(fault({0, most - 1}), "position");
-    EXPECT_EQ(fault({most - 1, 0}), "position");
-    EXPECT_EQ(fault({1, UINT64_MAX}), "position");
+    EXPECT_EQ(error({}), "position count");
+    EXPECT_EQ(error({0, most - 2}), "none");
+    EXPECT_EQ(error({0, most - 1}), "position");
+    EXPECT_EQ(error({most - 1, 0}), "position");
+    EXPECT_EQ(error({1, UINT64_MAX}), "position");
 }
 
 TEST_F(MessageCodec, RefusesATruthValueOtherThanOneAndZero) {
-    EXPECT_EQ(newcomer.fault_of(raw(MessageKind::send_compact, [](Encoder& out) { out.u8(2); })),
+    EXPECT_EQ(newcomer.error_of(raw(MessageKind::send_compact, [](Encoder& out) { out.u8(2); })),
               "unasked");
 }
 
@@ -443,18 +443,18 @@ TEST_F(MessageCodec, TheLargestBlockFitsInCompactForm) {
         out.size(0);
         encode(out, coinbase);
     });
-    EXPECT_EQ(reader.fault_of(bytes), "none");
+    EXPECT_EQ(reader.error_of(bytes), "none");
 }
 
 TEST_F(MessageCodec, RefusesATransactionThatIsNoPayment) {
     Transaction empty;
     const std::size_t before = newcomer.archive.transactions().size();
     EXPECT_EQ(
-        newcomer.fault_of(raw(MessageKind::payment, [&](Encoder& out) { encode(out, empty); })),
+        newcomer.error_of(raw(MessageKind::payment, [&](Encoder& out) { encode(out, empty); })),
         "no_inputs");
     const Transaction coinbase = archive.assemble(blocks[0]).transactions[0];
     EXPECT_EQ(
-        newcomer.fault_of(raw(MessageKind::payment, [&](Encoder& out) { encode(out, coinbase); })),
+        newcomer.error_of(raw(MessageKind::payment, [&](Encoder& out) { encode(out, coinbase); })),
         "unexpected_coinbase");
     EXPECT_EQ(newcomer.archive.transactions().size(), before);
 }

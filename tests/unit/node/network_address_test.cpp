@@ -14,7 +14,7 @@ NetworkAddress at(std::string_view text) { return network_address_from_text(text
 
 Reach reach(const std::string& host) { return reach_of(at(host + ":1").host); }
 
-std::string fault_of(std::string_view text) {
+std::string error_of(std::string_view text) {
     const auto address = network_address_from_text(text);
     return address ? "none" : std::string{to_text(address.error())};
 }
@@ -72,24 +72,24 @@ TEST(NetworkAddress, IsConvertedToTheUsualText) {
 }
 
 TEST(NetworkAddress, RefusesOtherTextWithAReason) {
-    const auto says = [](NetworkAddressFault fault) { return std::string{to_text(fault)}; };
+    const auto says = [](NetworkAddressError error) { return std::string{to_text(error)}; };
     for (const auto* text : {"", "1.2.3.4", "example"})
-        EXPECT_EQ(fault_of(text), says(NetworkAddressFault::no_port)) << text;
+        EXPECT_EQ(error_of(text), says(NetworkAddressError::no_port)) << text;
     for (const auto* text :
          {"1.2.3.4:", "1.2.3.4:0", "1.2.3.4:65536", "1.2.3.4:080", "1.2.3.4:+1", "1.2.3.4:1 ",
           "1.2.3.4:99999999999", "[::1]:", "[::1]:x", "1.2.3.4:1:2"})
-        EXPECT_EQ(fault_of(text), says(NetworkAddressFault::bad_port)) << text;
+        EXPECT_EQ(error_of(text), says(NetworkAddressError::bad_port)) << text;
     for (const auto* text : {"[::1", "[::1]", "[::1]7333", "["})
-        EXPECT_EQ(fault_of(text), says(NetworkAddressFault::no_closing_bracket)) << text;
+        EXPECT_EQ(error_of(text), says(NetworkAddressError::no_closing_bracket)) << text;
     for (const auto* text :
          {":1", "1.2.3:1", "1.2.3.4.5:1", "1.2.3.256:1", "1.2.3.04:1", "1.2..4:1", "a.b.c.d:1",
           "1.2.3.-4:1", " 1.2.3.4:1", "::1:7333", "localhost:1"})
-        EXPECT_EQ(fault_of(text), says(NetworkAddressFault::bad_ipv4)) << text;
+        EXPECT_EQ(error_of(text), says(NetworkAddressError::bad_ipv4)) << text;
     for (const auto* text : {"[]:1", "[:]:1", "[:::]:1", "[1::2::3]:1", "[1:2:3:4:5:6:7]:1",
                              "[1:2:3:4:5:6:7:8:9]:1", "[1::2:3:4:5:6:7:8]:1", "[12345::]:1",
                              "[g::]:1", "[::1%eth0]:1", "[::1.2.3.4]:1", "[1:]:1", "[:1]:1"})
-        EXPECT_EQ(fault_of(text), says(NetworkAddressFault::bad_ipv6)) << text;
-    EXPECT_EQ(fault_of("[::ffff:102:304]:1"), says(NetworkAddressFault::ipv4_in_brackets));
+        EXPECT_EQ(error_of(text), says(NetworkAddressError::bad_ipv6)) << text;
+    EXPECT_EQ(error_of("[::ffff:102:304]:1"), says(NetworkAddressError::ipv4_in_brackets));
 }
 
 TEST(NetworkAddress, WhatIsEncodedIsDecoded) {

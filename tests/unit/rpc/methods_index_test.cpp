@@ -25,7 +25,7 @@ public:
           archive_(node.archive().parameters(), verifier_, {.stored = ledger_.get()}),
           storage_(*ledger_, archive_),
           index_(*ledger_, archive_) {
-        CHECK(storage_.load(), "the store is sound");
+        CHECK(storage_.load(), "the store is intact");
         node.kept_index = &index_;
     }
 
@@ -35,7 +35,7 @@ public:
             const Block block = node_.archive().assemble(chain.block_at(Height{height}));
             const BlockIndex added = archive_.add_block(block).value();
             if (archive_.blocks().is_ancestor(added, archive_.stored_tip())) continue;
-            CHECK(archive_.block_fault(added) == nullptr, "it is good there, too");
+            CHECK(archive_.block_violation(added) == nullptr, "it is good there, too");
             CHECK(storage_.append(added) && storage_.sync(added), "it fits");
         }
     }

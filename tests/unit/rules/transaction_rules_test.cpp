@@ -84,7 +84,7 @@ TEST(Payment, NamesTheEarlierRuleEvenIfALaterInputBreaksIt) {
     EXPECT_EQ(reason({scene.bobs_coin, stolen}), Reason::wrong_owner);
 }
 
-TEST(Payment, NamesTheFirstInputAtFault) {
+TEST(Payment, NamesTheFirstWrongInput) {
     Scene scene;
     scene.coins.spend(scene.bobs_coin.outpoint);
     const std::vector<Output> outputs{{bezants(1), scene.carol.owner}};

@@ -73,7 +73,7 @@ TEST(DoubleSpendAttack, ExactlyOneOfTheTwoPaymentsIsConfirmed) {
     int victims_unpaid = 0;
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(200); ++seed) {
         const AttackRun run = double_spend(seed);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         const Rivals rivals = find_rivals(run);
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         EXPECT_EQ(confirmed_in(run, rivals, run.world().common_tip()), 1) << run.seed_text();

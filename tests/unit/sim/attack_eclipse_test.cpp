@@ -43,7 +43,7 @@ Scenario eclipsed(std::uint64_t seed) {
 TEST(Eclipse, NeverSucceedsWhileAnchorsAreKept) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(3); ++seed) {
         const AttackRun run{eclipsed(seed), star_of_acquaintances()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         EXPECT_EQ(run.figure("anchors_of_others").value, 2) << run.seed_text();
         EXPECT_LE(run.figure("outbound_after").value, 0.5) << run.seed_text();
@@ -63,7 +63,7 @@ TEST(Eclipse, WithoutAnchorsSucceedsAsOftenAsTheAddressBookPredicts) {
         scenario.discovery.anchors = 0;
         scenario.attack.groups = 6;
         const AttackRun run{std::move(scenario), star_of_acquaintances()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         const double odds = run.outcome().theory_odds.value();
         expected += odds;
         variance += odds * (1 - odds);
@@ -84,7 +84,7 @@ TEST(Eclipse, FillsAsManyBucketsAsItsGroupsReach) {
             Scenario scenario = eclipsed(seed);
             scenario.attack.groups = groups;
             const AttackRun run{std::move(scenario), star_of_acquaintances()};
-            ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+            ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
             buckets += run.figure("new_buckets").value;
             theory += run.figure("new_buckets").theory.value();
             EXPECT_LT(run.figure("relayed_buckets").value, 12) << "others pass few addresses on";
@@ -99,7 +99,7 @@ TEST(Eclipse, CannotFillMoreSlotsThanItHasGroups) {
     scenario.attack.groups = 2;
     scenario.participant.outbound_slots = 6;
     const AttackRun run{std::move(scenario), star_of_acquaintances()};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     EXPECT_EQ(run.outcome().theory_odds, 0.0);
     EXPECT_LE(run.figure("outbound_after").value, 0.4) << "two connections, one to each group";
     EXPECT_GT(run.figure("share").value, 0.5)

@@ -39,7 +39,7 @@ std::map<std::string, std::vector<ParticipantId>> refusers(const AttackRun& run)
 TEST(ForgeAttack, AllPeersRefuseEachForgeryForTheRuleThatItBreaks) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(100); ++seed) {
         const AttackRun run = forge(seed);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         const auto neighbours =
             run.world().graph().neighbours(run.world().scenario().attack.attacker);
@@ -80,7 +80,7 @@ TEST(ForgeAttack, NoForgeryGetsIntoAPoolOrABlock) {
 TEST(ForgeAttack, IsRefusedIfMessagesAreEncoded) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(20); ++seed) {
         const AttackRun run = forge(seed, true);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         const ParticipantId attacker = run.world().scenario().attack.attacker;
         EXPECT_EQ(run.drops.size(), 4 * run.world().graph().degree(attacker)) << run.seed_text();
@@ -91,7 +91,7 @@ TEST(ForgeAttack, ReportsAllForgeriesInTheClassroomForEverySeed) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(50); ++seed) {
         const AttackRun run{test::attacked(test::classroom(seed), AttackKind::forge, 9),
                             test::ten_participants()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_THAT(run.outcome().detail,
                     HasSubstr("breaks a rule: wrong_owner, bad_signature, amount_overflow, "
                               "outputs_exceed_inputs."))

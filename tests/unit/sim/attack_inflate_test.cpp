@@ -35,7 +35,7 @@ std::uint64_t claimed_by(const Archive& archive, BlockIndex block) {
 TEST(InflateAttack, EveryPeerRefusesTheBlockAndNobodyBuildsOnIt) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(100); ++seed) {
         const AttackRun run = inflate(seed);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         ASSERT_FALSE(run.refused_blocks.empty()) << run.seed_text();
         const auto& counted = run.summary().blocks;

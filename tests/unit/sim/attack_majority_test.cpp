@@ -40,7 +40,7 @@ TEST(MajorityAttack, SucceedsWithMostOfTheHashRateFromAnyPosition) {
         const auto attacker = static_cast<ParticipantId>(random.below(10));
         const AttackRun run{majority(test::sampled(seed, 10), attacker, 600'000, 3),
                             test::ten_participants()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_TRUE(run.outcome().succeeded) << run.seed_text() << ": " << run.outcome().detail;
         EXPECT_EQ(run.outcome().theory_odds, 1.0);
     }
@@ -73,7 +73,7 @@ TEST(MajorityAttack, SucceedsAsOftenAsTheorySaysWithLessThanHalf) {
         std::uint64_t successes = 0;
         for (std::uint64_t seed = 1; seed <= tries; ++seed) {
             const AttackRun run{theory(seed, share, confirmations), Graph{3, {{0, 1}, {1, 2}}}};
-            ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+            ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
             successes += run.outcome().succeeded ? 1U : 0U;
         }
         const double odds = double_spend_odds(share, confirmations);

@@ -58,7 +58,7 @@ TEST(Withholding, CostsTheAttackerAllItsBlocksAndTheOthersOnlyTheTimeToAsk) {
         scenario.participant.block_relay =
             seed % 2 == 0 ? BlockRelay::compact : BlockRelay::headers;
         const AttackRun run{std::move(scenario), eight()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_EQ(blocks_of(run, 3), 0U) << run.seed_text();
         EXPECT_FALSE(run.outcome().succeeded);
         EXPECT_GE(run.summary().agreement.height.value, 20U);
@@ -77,7 +77,7 @@ TEST(EmptyBlocks, MakePaymentsWaitForTheOtherMiners) {
     Scenario scenario = stream(AttackKind::empty_blocks, 1, std::max(blocks, 100U));
     scenario.attack.hash_share = 400'000;
     const AttackRun run{std::move(scenario), eight()};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     const BlockTree& tree = run.archive().blocks();
     for (BlockIndex at = run.world().common_tip(); at != genesis_index; at = tree[at].parent)
         EXPECT_TRUE(run.world().history(at)->miner != 3U || run.archive().body(at).size() == 1);
@@ -94,7 +94,7 @@ TEST(Flood, ExceedsNoLimitOfAPoolAndKeepsNoPaymentOut) {
         scenario.workload.payments_per_1000_seconds = 300;
         scenario.workload.payments_max = 40;
         const AttackRun run{std::move(scenario), eight()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.outcome().detail;
         EXPECT_EQ(run.figure("spam").value, 400) << run.seed_text();
         EXPECT_EQ(payments_with_fee(run, Amount{1}), 400U) << run.seed_text();
@@ -140,7 +140,7 @@ TEST(PartitionAttack, SucceedsAsOftenAsTheorySays) {
         scenario.mining.shares = {300'000, 50'000, 50'000, 50'000,
                                   200'000, 50'000, 50'000, 250'000};
         const AttackRun run{std::move(scenario), eight()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         odds = run.outcome().theory_odds.value();
         successes += run.outcome().succeeded ? 1U : 0U;
         EXPECT_TRUE(std::ranges::any_of(run.outcome().story, [](const auto& step) {
@@ -231,7 +231,7 @@ TEST(TimeWarp, GainsAsManyBlocksAsTheRulesAlonePredict) {
 
 TEST(TimeWarp, GivesTheAttackerNoMoreThanItsShareAndBreaksNoRule) {
     const AttackRun warped = time_warp(500'000, 2);
-    ASSERT_NO_FATAL_FAILURE(warped.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(warped.expect_no_violation());
     const auto& revenue = warped.figure("revenue_share");
     EXPECT_NEAR(revenue.value, revenue.theory.value(), 4 * std::sqrt(0.25 / warped_blocks));
     EXPECT_NE(warped.outcome().detail.find("no larger than luck makes it"), std::string::npos);

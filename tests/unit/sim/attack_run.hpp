@@ -60,7 +60,7 @@ public:
 
     /// Checks that the run ended like one without an attack: in agreement, and with all money
     /// accounted for.
-    void expect_sound() const {
+    void expect_no_violation() const {
         ASSERT_TRUE(result_) << text_of(result_.error());
         EXPECT_EQ(summary().agreement.tips, 1U) << seed_text();
         EXPECT_TRUE(summary().ledger.balanced) << seed_text();

@@ -72,7 +72,7 @@ TEST(StrategicMining, EarnsWhatTheorySays) {
           Case{AttackKind::trail_stubborn, 400'000, 0},
           Case{AttackKind::optimal_selfish, 350'000, 500'000}}) {
         const AttackRun run{race(kind, blocks, share, gamma), line_of(12)};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         const auto& revenue = run.figure("revenue_share");
         EXPECT_NEAR(revenue.value, revenue.theory.value(), tolerance(blocks))
             << run.outcome().name << " with " << share << ", " << gamma;
@@ -84,7 +84,7 @@ TEST(StrategicMining, EarnsWhatTheorySays) {
 TEST(StrategicMining, LosesFewerBlocksThanTheOthers) {
     const auto blocks = static_cast<std::uint32_t>(bezant::test::seeds_to_try(1'000));
     const AttackRun run{race(AttackKind::selfish, blocks, 400'000, 500'000), line_of(12)};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     const double lost = run.figure("stale_his").value + run.figure("stale_others").value;
     EXPECT_EQ(lost, static_cast<double>(run.summary().blocks.stale));
     EXPECT_GT(run.figure("stale_others").value, run.figure("stale_his").value);
@@ -96,7 +96,7 @@ TEST(StrategicMining, ATieSplitsTheNetworkAsAskedFor) {
     const auto blocks = static_cast<std::uint32_t>(bezant::test::seeds_to_try(1'000));
     for (const PartsPerMillion gamma : {0U, 250'000U, 500'000U, 750'000U, 960'000U, 1'000'000U}) {
         const AttackRun run{race(AttackKind::selfish, blocks, 400'000, gamma), line_of(12)};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         const auto& split = run.figure("tie_share");
         EXPECT_NEAR(split.theory.value(), gamma / 1e6, 2e-3) << gamma;
         EXPECT_NEAR(split.value, split.theory.value(), gamma > 900'000 ? 1e-5 : 0.03) << gamma;
@@ -108,7 +108,7 @@ TEST(StrategicMining, WithRealWorkTheFinderKeepsItsHashRate) {
     scenario.network.proof_of_work = ProofOfWork::searched;
     scenario.network.hashes_per_block = 500;
     const AttackRun run{std::move(scenario), line_of(12)};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     EXPECT_NEAR(run.figure("tie_share").theory.value(), 0.9, 1e-6);
 }
 
@@ -116,7 +116,7 @@ TEST(StrategicMining, WithRealWorkTheFinderKeepsItsHashRate) {
 // attacker's block at once, so none waits for the end of a tie.
 TEST(StrategicMining, TheTimeOfSecrecyIsNoPropagation) {
     const AttackRun run{race(AttackKind::selfish, 300, 400'000, 1'000'000), line_of(12)};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     EXPECT_LT(run.summary().propagation.p90, seconds(1));
     EXPECT_GT(run.figure("withheld_seconds").value, 600);
 }
@@ -156,7 +156,7 @@ TEST(StrategicMining, WorksOnAnyNetworkWithRealWorkAndPayments) {
         scenario.workload.payments_per_1000_seconds = 500;
         scenario.encode_messages = seed % 2 == 0;
         const AttackRun run{std::move(scenario), test::ten_participants()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_GT(run.summary().transactions.confirmed, 0U) << run.seed_text();
         EXPECT_GT(run.figure("revenue_share").value, 0.0) << run.seed_text();
         EXPECT_TRUE(run.drops.empty()) << run.seed_text() << ": the attacker breaks no rule";

@@ -65,7 +65,7 @@ void expect_only_newcomer_refuses(const AttackRun& run) {
 TEST(TamperAttack, TheNewParticipantRefusesEachVersionForAnotherRule) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(50); ++seed) {
         const AttackRun run = tamper(seed, ProofOfWork::searched);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         // A body that does not fit its merkle root is not decoded as a block, so the first change
         // is not here.
@@ -84,7 +84,7 @@ TEST(TamperAttack, TheNewParticipantRefusesEachVersionForAnotherRule) {
 TEST(TamperAttack, IsRefusedWithSampledWorkToo) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(50); ++seed) {
         const AttackRun run = tamper(seed, ProofOfWork::sampled);
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();
         EXPECT_THAT(reasons_of(run),
                     ElementsAre(Reason::coinbase_bad_signature, Reason::bad_signature))
@@ -132,7 +132,7 @@ TEST(AlteredLedger, FailsAsAFileAtTheAlteredBlockOrTheNext) {
 TEST(TamperAttack, ChoosesTheNeighbourWithTheFewestLinks) {
     Scenario scenario = test::attacked(test::classroom(2), AttackKind::tamper, dave);
     const AttackRun run{std::move(scenario), test::ten_participants()};
-    ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+    ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     for (const AttackRun::Drop& drop : run.drops) EXPECT_EQ(drop.by, judy);
 }
 

@@ -52,7 +52,7 @@ TEST(RaceAttack, SucceedsAsOftenAsMinersSawThePaymentBackFirst) {
     double successes = 0;
     for (std::uint64_t seed = 1; seed <= tries; ++seed) {
         const AttackRun run{shop(AttackKind::race, seed), six()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         const AttackOutcome& outcome = run.outcome();
         const double odds = outcome.theory_odds.value();
         EXPECT_GT(odds, 0.0);
@@ -75,7 +75,7 @@ TEST(FinneyAttack, FailsOnlyIfOthersFindABlockWhileTheVictimWatches) {
         Scenario scenario = shop(AttackKind::finney, seed, 20);
         scenario.link.latency_min = scenario.link.latency_max = milliseconds(1);
         const AttackRun run{std::move(scenario), six()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_EQ(run.outcome().succeeded, coin_went_back(run, 2, 5)) << run.seed_text();
         successes += run.outcome().succeeded ? 1U : 0U;
         odds = run.outcome().theory_odds.value();
@@ -96,7 +96,7 @@ TEST(Vector76Attack, FailsOnlyIfTheVictimFindsTheRivalOrTheNextBlock) {
         scenario.mining.shares = {150'000, 150'000, 100'000, 100'000, 400'000, 100'000};
         scenario.attack.hash_share = 100'000;
         const AttackRun run{std::move(scenario), six()};
-        ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_NEAR(run.outcome().theory_odds.value(), odds, 1e-4);
         EXPECT_TRUE(!run.outcome().succeeded || coin_went_back(run, 2, 4)) << run.seed_text();
         successes += run.outcome().succeeded ? 1U : 0U;
@@ -123,7 +123,7 @@ TEST(BranchAttacks, EndWhenTheAttackerCrashes) {
             strike(FaultKind::crash, at);
             strike(FaultKind::restart, at + seconds(random.between(1, 30)));
             const AttackRun run{std::move(scenario), six()};
-            ASSERT_NO_FATAL_FAILURE(run.expect_sound());
+            ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
             if (run.outcome().detail.find("crashed") == std::string::npos) continue;
             ++crashed;
             EXPECT_FALSE(run.outcome().succeeded) << run.seed_text();

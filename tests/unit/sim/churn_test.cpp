@@ -217,8 +217,8 @@ TEST(Leaving, KeepsBlocksThatACrashWouldLose) {
 
 TEST(Churn, IsRefusedInScenariosThatDoNotAllowIt) {
     const auto error_of = [](const Scenario& scenario) {
-        const auto sound = check_scenario(scenario);
-        return sound ? std::string{"no error"} : to_text(sound.error());
+        const auto checked = check_scenario(scenario);
+        return checked ? std::string{"no error"} : to_text(checked.error());
     };
     Scenario scenario = churning(10, seconds(10), seconds(10), seconds(1'000));
     scenario.topology.generator = "ring";

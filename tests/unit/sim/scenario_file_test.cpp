@@ -165,8 +165,8 @@ TEST(CheckScenario, AcceptsAllBuiltInScenarios) {
             continue;
         const auto scenario = scenario_from_toml(file.text, file.name);
         ASSERT_TRUE(scenario) << to_text(scenario.error());
-        const auto sound = check_scenario(*scenario);
-        EXPECT_TRUE(sound) << to_text(sound.error());
+        const auto checked = check_scenario(*scenario);
+        EXPECT_TRUE(checked) << to_text(checked.error());
         EXPECT_EQ(scenario->name + ".toml", file.name);
         EXPECT_FALSE(scenario->description.empty()) << file.name;
         ++scenarios;
@@ -180,8 +180,8 @@ TEST(CheckScenario, ReportsConflictsBetweenKeys) {
     const auto error_with = [&](auto change) {
         Scenario scenario = good;
         change(scenario);
-        const auto sound = check_scenario(scenario);
-        return sound ? std::string{"no error"} : to_text(sound.error());
+        const auto checked = check_scenario(scenario);
+        return checked ? std::string{"no error"} : to_text(checked.error());
     };
     EXPECT_EQ(error_with([](Scenario&) {}), "no error");
     EXPECT_THAT(error_with([](Scenario& s) { s.topology.generator = "ring"; }), HasSubstr("both"));

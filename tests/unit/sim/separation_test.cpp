@@ -135,7 +135,7 @@ TEST(Separation, IsNotCausedByAttacksThatEnd) {
             for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(5); ++seed) {
                 const test::AttackRun attack{test::attacked(sampled(seed, 10), kind, attacker),
                                              ten_participants()};
-                ASSERT_NO_FATAL_FAILURE(attack.expect_sound());
+                ASSERT_NO_FATAL_FAILURE(attack.expect_no_violation());
                 EXPECT_LT(attack.summary().virtual_time, seconds(10'000)) << attack.seed_text();
                 EXPECT_EQ(attack.outcome().succeeded, kind == AttackKind::majority);
             }

@@ -77,8 +77,8 @@ public:
     /// Makes a block, and checks that it is valid.
     BlockIndex add_good_block(BlockIndex parent, std::vector<Transaction> payments = {}) {
         const BlockIndex block = add_block(parent, std::move(payments));
-        const Rejection* fault = archive.block_fault(block);
-        EXPECT_EQ(fault, nullptr) << (fault == nullptr ? "" : to_text(*fault));
+        const Rejection* violation = archive.block_violation(block);
+        EXPECT_EQ(violation, nullptr) << (violation == nullptr ? "" : to_text(*violation));
         return block;
     }
 

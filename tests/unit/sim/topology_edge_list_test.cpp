@@ -18,7 +18,7 @@ using testing::HasSubstr;
 
 struct Refusal {
     std::string text;
-    TopologyFault fault;
+    TopologyErrorKind kind;
     std::size_t line;
     std::string says;
 };
@@ -113,44 +113,44 @@ TEST(EdgeList, NamesTheAttributesThatItDoesNotRead) {
 
 TEST(EdgeList, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
     const std::vector<Refusal> refusals = {
-        {"", TopologyFault::no_edges, 0, "no edge"},
-        {"# only words\n\n", TopologyFault::no_edges, 0, "no edge"},
-        {"0 1\n2\n", TopologyFault::malformed, 2, "'2' alone instead of an edge"},
-        {"0 1 1 1 1\n", TopologyFault::malformed, 1, "5 fields instead of an edge"},
-        {"0,1,2,3,4\n", TopologyFault::malformed, 1, "5 fields instead of an edge"},
-        {"alice bob\nbob\n", TopologyFault::malformed, 2, "'bob' alone instead of an edge"},
-        {"0 1\n1 bob\n", TopologyFault::not_a_number, 2, "'bob' is not a participant"},
-        {"0 1\n\n0x1 2\n", TopologyFault::not_a_number, 3, "'0x1' is not"},
-        {"0 +1\n", TopologyFault::not_a_number, 1, "'+1' is not"},
-        {"0 1.5\n", TopologyFault::not_a_number, 1, "'1.5' is not"},
-        {"0 -\n", TopologyFault::not_a_number, 1, "'-' is not"},
-        {"0 1\n-2 1\n", TopologyFault::out_of_range, 2, "'-2' is not a participant; number them"},
-        {"0 1000000\n", TopologyFault::too_large, 1, "'1000000' is too large"},
-        {"0 99999999999999999999\n", TopologyFault::too_large, 1, "is too large"},
-        {"0 1\n# x\n1 1\n", TopologyFault::self_loop, 3, "participant 1 is linked to itself"},
-        {"0 1\n1 2\n2 1\n1 0\n", TopologyFault::duplicate_edge, 3, "1 and 2 was given on line 2"},
-        {"1 0\n0 1\n0 1\n", TopologyFault::duplicate_edge, 2, "0 and 1 was given on line 1"},
-        {"0 1\n3 1\n1 0x\n", TopologyFault::not_a_number, 3, "'0x'"},
-        {"0 1\n1 3\n0 3\n", TopologyFault::numbering_gap, 2,
+        {"", TopologyErrorKind::no_edges, 0, "no edge"},
+        {"# only words\n\n", TopologyErrorKind::no_edges, 0, "no edge"},
+        {"0 1\n2\n", TopologyErrorKind::malformed, 2, "'2' alone instead of an edge"},
+        {"0 1 1 1 1\n", TopologyErrorKind::malformed, 1, "5 fields instead of an edge"},
+        {"0,1,2,3,4\n", TopologyErrorKind::malformed, 1, "5 fields instead of an edge"},
+        {"alice bob\nbob\n", TopologyErrorKind::malformed, 2, "'bob' alone instead of an edge"},
+        {"0 1\n1 bob\n", TopologyErrorKind::not_a_number, 2, "'bob' is not a participant"},
+        {"0 1\n\n0x1 2\n", TopologyErrorKind::not_a_number, 3, "'0x1' is not"},
+        {"0 +1\n", TopologyErrorKind::not_a_number, 1, "'+1' is not"},
+        {"0 1.5\n", TopologyErrorKind::not_a_number, 1, "'1.5' is not"},
+        {"0 -\n", TopologyErrorKind::not_a_number, 1, "'-' is not"},
+        {"0 1\n-2 1\n", TopologyErrorKind::out_of_range, 2, "'-2' is not a participant; number them"},
+        {"0 1000000\n", TopologyErrorKind::too_large, 1, "'1000000' is too large"},
+        {"0 99999999999999999999\n", TopologyErrorKind::too_large, 1, "is too large"},
+        {"0 1\n# x\n1 1\n", TopologyErrorKind::self_loop, 3, "participant 1 is linked to itself"},
+        {"0 1\n1 2\n2 1\n1 0\n", TopologyErrorKind::duplicate_edge, 3, "1 and 2 was given on line 2"},
+        {"1 0\n0 1\n0 1\n", TopologyErrorKind::duplicate_edge, 2, "0 and 1 was given on line 1"},
+        {"0 1\n3 1\n1 0x\n", TopologyErrorKind::not_a_number, 3, "'0x'"},
+        {"0 1\n1 3\n0 3\n", TopologyErrorKind::numbering_gap, 2,
          "a participant 3, but participant 2 has no link; give it a link or close"},
-        {"1 2\n2 3\n", TopologyFault::numbering_gap, 2, "number participants from 0"},
-        {"0 999999\n", TopologyFault::numbering_gap, 1, "participant 1 has no link"},
-        {"0 1 -1\n", TopologyFault::out_of_range, 1, "the latency '-1' is out of range"},
-        {"0 1 nan\n", TopologyFault::out_of_range, 1, "the latency 'nan' is out of range"},
-        {"0 1 inf\n", TopologyFault::out_of_range, 1, "the latency 'inf' is out of range"},
-        {"0 1 1e999\n", TopologyFault::not_a_number, 1, "the latency '1e999' is not a number"},
-        {"0 1 fast\n", TopologyFault::not_a_number, 1, "the latency 'fast' is not a number"},
-        {"0 1 1mm\n", TopologyFault::not_a_number, 1, "the latency '1mm' is not a number"},
-        {"0 1 1 0\n", TopologyFault::out_of_range, 1, "the bandwidth '0' is out of range"},
-        {"0 1 1 1.5\n", TopologyFault::out_of_range, 1, "the bandwidth '1.5' is out of range"},
-        {"0 1 1 nan\n", TopologyFault::out_of_range, 1, "the bandwidth 'nan' is out of range"},
-        {"0 1 1 big\n", TopologyFault::not_a_number, 1, "the bandwidth 'big' is not a number"},
+        {"1 2\n2 3\n", TopologyErrorKind::numbering_gap, 2, "number participants from 0"},
+        {"0 999999\n", TopologyErrorKind::numbering_gap, 1, "participant 1 has no link"},
+        {"0 1 -1\n", TopologyErrorKind::out_of_range, 1, "the latency '-1' is out of range"},
+        {"0 1 nan\n", TopologyErrorKind::out_of_range, 1, "the latency 'nan' is out of range"},
+        {"0 1 inf\n", TopologyErrorKind::out_of_range, 1, "the latency 'inf' is out of range"},
+        {"0 1 1e999\n", TopologyErrorKind::not_a_number, 1, "the latency '1e999' is not a number"},
+        {"0 1 fast\n", TopologyErrorKind::not_a_number, 1, "the latency 'fast' is not a number"},
+        {"0 1 1mm\n", TopologyErrorKind::not_a_number, 1, "the latency '1mm' is not a number"},
+        {"0 1 1 0\n", TopologyErrorKind::out_of_range, 1, "the bandwidth '0' is out of range"},
+        {"0 1 1 1.5\n", TopologyErrorKind::out_of_range, 1, "the bandwidth '1.5' is out of range"},
+        {"0 1 1 nan\n", TopologyErrorKind::out_of_range, 1, "the bandwidth 'nan' is out of range"},
+        {"0 1 1 big\n", TopologyErrorKind::not_a_number, 1, "the bandwidth 'big' is not a number"},
     };
     for (const Refusal& refusal : refusals) {
         SCOPED_TRACE(refusal.text);
         const auto topology = topology_from_edge_list(refusal.text);
         ASSERT_FALSE(topology);
-        EXPECT_EQ(topology.error().fault, refusal.fault) << topology.error().message;
+        EXPECT_EQ(topology.error().fault, refusal.kind) << topology.error().message;
         EXPECT_EQ(topology.error().line, refusal.line);
         EXPECT_THAT(topology.error().message, HasSubstr(refusal.says));
     }
@@ -180,8 +180,8 @@ TEST(EdgeList, ShowsMalformedUtf8AsQuestionMarks) {
 }
 
 TEST(EdgeList, DescribesAnErrorAsCompilersDo) {
-    EXPECT_EQ(describe({TopologyFault::self_loop, 3, "a loop"}, "x.edges"), "x.edges:3: a loop");
-    EXPECT_EQ(describe({TopologyFault::no_edges, 0, "empty"}, "x.edges"), "x.edges: empty");
+    EXPECT_EQ(describe({TopologyErrorKind::self_loop, 3, "a loop"}, "x.edges"), "x.edges:3: a loop");
+    EXPECT_EQ(describe({TopologyErrorKind::no_edges, 0, "empty"}, "x.edges"), "x.edges: empty");
 }
 
 }  // namespace

@@ -83,13 +83,13 @@ TEST(FixedShapes, ExistForOneParticipantExceptTheRing) {
     }
     for (const auto& made : {ring(2), line(0), star(0), tree(0, 2), tree(3, 0), complete(0)}) {
         ASSERT_FALSE(made);
-        EXPECT_EQ(made.error().fault, TopologyFault::impossible_value);
+        EXPECT_EQ(made.error().fault, TopologyErrorKind::impossible_value);
     }
 }
 
 TEST(FixedShapes, AreBounded) {
-    EXPECT_EQ(line(participants_max + 1).error().fault, TopologyFault::too_large);
-    EXPECT_EQ(complete(participants_max).error().fault, TopologyFault::too_large);
+    EXPECT_EQ(line(participants_max + 1).error().fault, TopologyErrorKind::too_large);
+    EXPECT_EQ(complete(participants_max).error().fault, TopologyErrorKind::too_large);
 }
 
 TEST(RandomNetworks, AreConnectedForEverySeedAndSize) {
@@ -141,7 +141,7 @@ TEST(RandomRegular, GivesEveryoneTheDegreeIfThatIsPossible) {
             const auto graph = random_regular(n, degree, random);
             ASSERT_EQ(graph.has_value(), exists) << n << ' ' << degree;
             if (!exists) {
-                ASSERT_EQ(graph.error().fault, TopologyFault::impossible_value);
+                ASSERT_EQ(graph.error().fault, TopologyErrorKind::impossible_value);
                 continue;
             }
             ASSERT_THAT(degrees(*graph), Each(degree));
@@ -165,7 +165,7 @@ TEST(RandomRegular, SaysWhyNoSuchNetworkExists) {
     EXPECT_THAT(random_regular(5, 3, random).error().message, HasSubstr("15 is odd"));
     EXPECT_THAT(random_regular(5, 5, random).error().message, HasSubstr("use at most 4"));
     EXPECT_THAT(random_regular(6, 1, random).error().message, HasSubstr("use at least 2"));
-    EXPECT_EQ(random_regular(participants_max, 40, random).error().fault, TopologyFault::too_large);
+    EXPECT_EQ(random_regular(participants_max, 40, random).error().fault, TopologyErrorKind::too_large);
 }
 
 TEST(ErdosRenyi, LinksPairsWithTheProbabilityAskedFor) {
@@ -226,13 +226,13 @@ TEST(ErdosRenyi, SaysWhatToDoAboutTooFewLinks) {
     Random random{12};
     const auto graph = erdos_renyi(1000, Probability{2'000'000}, random);
     ASSERT_FALSE(graph);
-    EXPECT_EQ(graph.error().fault, TopologyFault::disconnected);
+    EXPECT_EQ(graph.error().fault, TopologyErrorKind::disconnected);
     EXPECT_THAT(graph.error().message,
                 HasSubstr("0.002 gave no connected network of 1000 participants in 1 draw;"));
     EXPECT_THAT(graph.error().message, HasSubstr("parts that cannot reach each other"));
     EXPECT_THAT(graph.error().message, HasSubstr("use erdos-renyi:degree=10 or more (in"));
     EXPECT_TRUE(erdos_renyi(1000, Probability{10'010'010}, random));
-    EXPECT_EQ(erdos_renyi(100'000, percent(50), random).error().fault, TopologyFault::too_large);
+    EXPECT_EQ(erdos_renyi(100'000, percent(50), random).error().fault, TopologyErrorKind::too_large);
 }
 
 TEST(BarabasiAlbert, EveryNewParticipantHasItsLinksAndHubsEmerge) {
@@ -311,7 +311,7 @@ TEST(WattsStrogatz, SaysWhyNoSuchNetworkExists) {
     Random unlucky{1};
     const auto torn = watts_strogatz(3'000, 2, percent(100), unlucky);
     ASSERT_FALSE(torn);
-    EXPECT_EQ(torn.error().fault, TopologyFault::disconnected);
+    EXPECT_EQ(torn.error().fault, TopologyErrorKind::disconnected);
     EXPECT_THAT(torn.error().message,
                 HasSubstr("no connected network of 3000 participants in 32 draws"));
     EXPECT_FALSE(watts_strogatz(2, 2, percent(0), random));

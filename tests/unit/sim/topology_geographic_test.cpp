@@ -51,38 +51,38 @@ TEST(RegionModel, SaysWhatIsWrongWhereAndWhatToDo) {
     struct Refusal {
         std::string what;
         std::string with;
-        TopologyFault fault;
+        TopologyErrorKind kind;
         std::size_t line;
         std::string says;
     };
     const std::vector<Refusal> refusals = {
-        {"regions = [", "regions = [[", TopologyFault::malformed, 5, "not TOML"},
-        {"regions =", "areas =", TopologyFault::malformed, 0, "no key 'regions'"},
-        {"\"japan\"", "7", TopologyFault::malformed, 2, "'regions' is not a name"},
-        {"\"japan\"", "\"\"", TopologyFault::malformed, 2, "'regions' is not a name"},
-        {"region_share = [0.3316,", "region_share = [", TopologyFault::malformed, 5,
+        {"regions = [", "regions = [[", TopologyErrorKind::malformed, 5, "not TOML"},
+        {"regions =", "areas =", TopologyErrorKind::malformed, 0, "no key 'regions'"},
+        {"\"japan\"", "7", TopologyErrorKind::malformed, 2, "'regions' is not a name"},
+        {"\"japan\"", "\"\"", TopologyErrorKind::malformed, 2, "'regions' is not a name"},
+        {"region_share = [0.3316,", "region_share = [", TopologyErrorKind::malformed, 5,
          "'region_share' has 5 entries; it needs 6, one a region"},
-        {"0.3316", "0.4", TopologyFault::out_of_range, 5, "add up to 1.0684; make it 1"},
-        {"0.3316", "\"much\"", TopologyFault::not_a_number, 5, "'region_share' is not a number"},
-        {"0.3316", "-0.3316", TopologyFault::out_of_range, 5, "'region_share' is -0.3316"},
-        {"0.3316", "nan", TopologyFault::out_of_range, 5, "'region_share' is nan"},
-        {"[124,  11,", "[11,", TopologyFault::malformed, 10, "a row of 'latency_ms' needs 6"},
-        {"[124,", "[125,", TopologyFault::impossible_value, 10,
+        {"0.3316", "0.4", TopologyErrorKind::out_of_range, 5, "add up to 1.0684; make it 1"},
+        {"0.3316", "\"much\"", TopologyErrorKind::not_a_number, 5, "'region_share' is not a number"},
+        {"0.3316", "-0.3316", TopologyErrorKind::out_of_range, 5, "'region_share' is -0.3316"},
+        {"0.3316", "nan", TopologyErrorKind::out_of_range, 5, "'region_share' is nan"},
+        {"[124,  11,", "[11,", TopologyErrorKind::malformed, 10, "a row of 'latency_ms' needs 6"},
+        {"[124,", "[125,", TopologyErrorKind::impossible_value, 10,
          "between 'europe' and 'north-america' depends on the direction"},
-        {"52000000", "0", TopologyFault::out_of_range, 19, "'download_bps' is 0; write 1 to"},
-        {"upload_bps", "uplink_bps", TopologyFault::malformed, 0, "no key 'upload_bps'"},
-        {"[0.025, 0.050", "[0.25, 0.050", TopologyFault::impossible_value, 24, "never fall"},
-        {"0.995, 1.0]", "0.995]", TopologyFault::impossible_value, 24, "end with 1"},
-        {"outbound_degree_cdf = [", "outbound_degree_cdf = 1 #", TopologyFault::malformed, 24,
+        {"52000000", "0", TopologyErrorKind::out_of_range, 19, "'download_bps' is 0; write 1 to"},
+        {"upload_bps", "uplink_bps", TopologyErrorKind::malformed, 0, "no key 'upload_bps'"},
+        {"[0.025, 0.050", "[0.25, 0.050", TopologyErrorKind::impossible_value, 24, "never fall"},
+        {"0.995, 1.0]", "0.995]", TopologyErrorKind::impossible_value, 24, "end with 1"},
+        {"outbound_degree_cdf = [", "outbound_degree_cdf = 1 #", TopologyErrorKind::malformed, 24,
          "'outbound_degree_cdf' is not an array"},
-        {"outbound_degree_cdf = [", "outbound_degree_cdf = [] #", TopologyFault::malformed, 24,
+        {"outbound_degree_cdf = [", "outbound_degree_cdf = [] #", TopologyErrorKind::malformed, 24,
          "it needs at least one"},
     };
     for (const Refusal& refusal : refusals) {
         SCOPED_TRACE(refusal.what + " -> " + refusal.with);
         const auto model = regions_from_toml(replaced(internet_2019(), refusal.what, refusal.with));
         ASSERT_FALSE(model);
-        EXPECT_EQ(model.error().fault, refusal.fault) << model.error().message;
+        EXPECT_EQ(model.error().fault, refusal.kind) << model.error().message;
         EXPECT_EQ(model.error().line, refusal.line) << model.error().message;
         EXPECT_THAT(model.error().message, HasSubstr(refusal.says));
     }
@@ -161,7 +161,7 @@ TEST(Geographic, LinksAllToAllIfMoreLinksAreWanted) {
     EXPECT_TRUE(geographic(1, model, random));
     EXPECT_FALSE(geographic(0, model, random));
     EXPECT_EQ(geographic(participants_max + 1, model, random).error().fault,
-              TopologyFault::too_large);
+              TopologyErrorKind::too_large);
 }
 
 TEST(Geographic, FollowsFromTheSeedAlone) {

@@ -145,7 +145,7 @@ TEST(Connectivity, NamesThePartsLargestFirst) {
     const Graph graph{10, {{1, 2}, {2, 3}, {3, 4}, {4, 5}, {5, 6}, {6, 7}, {0, 8}}};
     const auto checked = check_connected(graph);
     ASSERT_FALSE(checked);
-    EXPECT_EQ(checked.error().fault, TopologyFault::disconnected);
+    EXPECT_EQ(checked.error().fault, TopologyErrorKind::disconnected);
     EXPECT_EQ(checked.error().message,
               "the network is in 3 parts that cannot reach each other: "
               "7 participants (1, 2, 3, 4, 5, 6, ...); 2 participants (0, 8); 1 participant (9); "
@@ -163,7 +163,7 @@ TEST(Connectivity, NamesPartsByLabelAndOnlySomeIfThereAreMany) {
 }
 
 TEST(Connectivity, RefusesANetworkWithoutParticipants) {
-    EXPECT_EQ(check_connected(Graph{}).error().fault, TopologyFault::disconnected);
+    EXPECT_EQ(check_connected(Graph{}).error().fault, TopologyErrorKind::disconnected);
     EXPECT_TRUE(check_connected(Graph{1, {}}));
 }
 

@@ -18,7 +18,7 @@ using testing::IsEmpty;
 
 struct GraphmlRefusal {
     std::string text;
-    TopologyFault fault;
+    TopologyErrorKind kind;
     std::size_t line;
     std::string says;
 };
@@ -159,7 +159,7 @@ TEST(Graphml, MakesOneLinkOfTwoDirections) {
     EXPECT_THAT(topology->graph.edges(), ElementsAre(Edge{0, 1}, Edge{1, 2}));
     EXPECT_EQ(topology->graph.traits(0).bandwidth, (LinkBandwidth{3'000, 1'000}));
     text.insert(text.find("</graph>"), edge("0", "1"));
-    EXPECT_EQ(topology_from_graphml(text).error().fault, TopologyFault::duplicate_edge);
+    EXPECT_EQ(topology_from_graphml(text).error().fault, TopologyErrorKind::duplicate_edge);
 }
 
 TEST(Graphml, ReadsTheEncodingThatItDeclares) {
@@ -191,53 +191,53 @@ TEST(Graphml, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
     const std::string two = node("a") + node("b");
     const std::string latency_key = R"(<key id="l" for="edge" attr.name="latency_ms" />)";
     const std::vector<GraphmlRefusal> refusals = {
-        {"", TopologyFault::malformed, 1, "no element found"},
-        {"0 1\n", TopologyFault::malformed, 1, "not well-formed"},
-        {"<graphml>\n<graph\n", TopologyFault::malformed, 2, "not well-formed"},
-        {"<svg/>", TopologyFault::malformed, 1, "'svg', not a 'graphml'"},
-        {"<graphml/>", TopologyFault::no_edges, 0, "no graph"},
-        {"<graphml>\n<graph/></graphml>", TopologyFault::malformed, 2, "edgedefault"},
+        {"", TopologyErrorKind::malformed, 1, "no element found"},
+        {"0 1\n", TopologyErrorKind::malformed, 1, "not well-formed"},
+        {"<graphml>\n<graph\n", TopologyErrorKind::malformed, 2, "not well-formed"},
+        {"<svg/>", TopologyErrorKind::malformed, 1, "'svg', not a 'graphml'"},
+        {"<graphml/>", TopologyErrorKind::no_edges, 0, "no graph"},
+        {"<graphml>\n<graph/></graphml>", TopologyErrorKind::malformed, 2, "edgedefault"},
         {"<graphml><graph edgedefault='undirected'/>\n<graph edgedefault='undirected'/></graphml>",
-         TopologyFault::unsupported, 2, "a second graph"},
-        {"<!DOCTYPE g [<!ENTITY a 'x'>]>\n<graphml/>", TopologyFault::unsupported, 1, "DOCTYPE"},
-        {graphml("&nbsp;"), TopologyFault::malformed, 5, "undefined entity"},
-        {graphml(node("a") + "\n" + node("a")), TopologyFault::duplicate_node, 6,
+         TopologyErrorKind::unsupported, 2, "a second graph"},
+        {"<!DOCTYPE g [<!ENTITY a 'x'>]>\n<graphml/>", TopologyErrorKind::unsupported, 1, "DOCTYPE"},
+        {graphml("&nbsp;"), TopologyErrorKind::malformed, 5, "undefined entity"},
+        {graphml(node("a") + "\n" + node("a")), TopologyErrorKind::duplicate_node, 6,
          "'a' was declared on line 5"},
-        {graphml("<node/>"), TopologyFault::malformed, 5, "no id"},
-        {graphml(node("")), TopologyFault::malformed, 5, "cannot be a label"},
-        {graphml(node(std::string(65, 'x'))), TopologyFault::malformed, 5, "1 to 64 bytes"},
-        {graphml(node("&#x9b;31m")), TopologyFault::malformed, 5, "'?31m' cannot be a label"},
-        {graphml(two + "\n" + edge("a", "c")), TopologyFault::unknown_node, 6, "'c'"},
-        {graphml(two + "\n" + edge("b", "b")), TopologyFault::self_loop, 6, "'b' is linked to"},
+        {graphml("<node/>"), TopologyErrorKind::malformed, 5, "no id"},
+        {graphml(node("")), TopologyErrorKind::malformed, 5, "cannot be a label"},
+        {graphml(node(std::string(65, 'x'))), TopologyErrorKind::malformed, 5, "1 to 64 bytes"},
+        {graphml(node("&#x9b;31m")), TopologyErrorKind::malformed, 5, "'?31m' cannot be a label"},
+        {graphml(two + "\n" + edge("a", "c")), TopologyErrorKind::unknown_node, 6, "'c'"},
+        {graphml(two + "\n" + edge("b", "b")), TopologyErrorKind::self_loop, 6, "'b' is linked to"},
         {graphml(two + "\n" + edge("a", "b") + "\n" + edge("b", "a")),
-         TopologyFault::duplicate_edge, 7, "'a' and 'b' was given on line 6"},
-        {graphml(two + "<edge source='a'/>"), TopologyFault::malformed, 5, "source and a target"},
-        {graphml(two + "<edge source='a' target='b' sourceport='p'/>"), TopologyFault::unsupported,
+         TopologyErrorKind::duplicate_edge, 7, "'a' and 'b' was given on line 6"},
+        {graphml(two + "<edge source='a'/>"), TopologyErrorKind::malformed, 5, "source and a target"},
+        {graphml(two + "<edge source='a' target='b' sourceport='p'/>"), TopologyErrorKind::unsupported,
          5, "ports"},
-        {graphml("<hyperedge/>"), TopologyFault::unsupported, 5, "hyperedge"},
-        {graphml("<node id='a'><port name='p'/></node>"), TopologyFault::unsupported, 5, "port"},
-        {graphml("<node id='a'>\n<graph/></node>"), TopologyFault::unsupported, 6,
+        {graphml("<hyperedge/>"), TopologyErrorKind::unsupported, 5, "hyperedge"},
+        {graphml("<node id='a'><port name='p'/></node>"), TopologyErrorKind::unsupported, 5, "port"},
+        {graphml("<node id='a'>\n<graph/></node>"), TopologyErrorKind::unsupported, 6,
          "a graph inside"},
-        {graphml("<nod id='a'/>"), TopologyFault::malformed, 5, "'nod' does not belong"},
-        {graphml(two + edge("a", "b", "\n<data key='q'>1</data>")), TopologyFault::malformed, 6,
+        {graphml("<nod id='a'/>"), TopologyErrorKind::malformed, 5, "'nod' does not belong"},
+        {graphml(two + edge("a", "b", "\n<data key='q'>1</data>")), TopologyErrorKind::malformed, 6,
          "'q' is not declared"},
-        {graphml(two + edge("a", "b", "<data>1</data>")), TopologyFault::malformed, 5, "no key"},
-        {graphml("", "<key/>"), TopologyFault::malformed, 3, "no id"},
-        {graphml("", "<key id='k'/><key id='k'/>"), TopologyFault::malformed, 3, "twice"},
+        {graphml(two + edge("a", "b", "<data>1</data>")), TopologyErrorKind::malformed, 5, "no key"},
+        {graphml("", "<key/>"), TopologyErrorKind::malformed, 3, "no id"},
+        {graphml("", "<key id='k'/><key id='k'/>"), TopologyErrorKind::malformed, 3, "twice"},
         {graphml(two + edge("a", "b", "\n<data key='l'>fast</data>"), latency_key),
-         TopologyFault::not_a_number, 6, "the latency 'fast'"},
+         TopologyErrorKind::not_a_number, 6, "the latency 'fast'"},
         {graphml(two + edge("a", "b", "<data key='l'>-1</data>"), latency_key),
-         TopologyFault::out_of_range, 5, "the latency '-1'"},
+         TopologyErrorKind::out_of_range, 5, "the latency '-1'"},
         {graphml(two + edge("a", "b"),
                  "<key id='b' attr.name='bandwidth_bps'><default>0</default>"
                  "</key>"),
-         TopologyFault::out_of_range, 3, "the bandwidth '0'"},
+         TopologyErrorKind::out_of_range, 3, "the bandwidth '0'"},
     };
     for (const GraphmlRefusal& refusal : refusals) {
         SCOPED_TRACE(refusal.text);
         const auto topology = topology_from_graphml(refusal.text);
         ASSERT_FALSE(topology);
-        EXPECT_EQ(topology.error().fault, refusal.fault) << topology.error().message;
+        EXPECT_EQ(topology.error().fault, refusal.kind) << topology.error().message;
         EXPECT_EQ(topology.error().line, refusal.line) << topology.error().message;
         EXPECT_THAT(topology.error().message, HasSubstr(refusal.says));
     }

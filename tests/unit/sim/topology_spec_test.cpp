@@ -21,6 +21,8 @@ Graph drawn(MadeGraph (*law)(std::uint32_t, std::uint32_t, Random&), std::uint32
     return *law(12, links, random);
 }
 
+static_assert(std::is_same_v<TopologyFault, decltype(TopologyError::fault)>, "released names stay");
+
 TEST(TopologySpec, EachNameGivesItsNetwork) {
     EXPECT_EQ(made("ring", 12)->graph, *ring(12));
     EXPECT_EQ(made("line", 12)->graph, *line(12));
@@ -58,42 +60,42 @@ TEST(TopologySpec, ErrorsSayWhatIsWrongAndWhatToDo) {
     struct Refusal {
         std::string_view spec;
         std::uint32_t participants;
-        TopologyFault fault;
+        TopologyErrorKind kind;
         std::string_view says;
     };
     const std::vector<Refusal> refusals = {
-        {"rng", 10, TopologyFault::unknown_name, "no topology 'rng'; did you mean 'ring'?"},
-        {"erdos", 10, TopologyFault::unknown_name, "did you mean 'erdos-renyi'?"},
-        {"Star", 10, TopologyFault::unknown_name, "did you mean 'star'?"},
-        {"mesh", 10, TopologyFault::unknown_name, "use one of ring, line, star, complete, tree"},
-        {"", 10, TopologyFault::unknown_name, "use one of"},
-        {"ring:3", 10, TopologyFault::malformed, "'ring' takes no values, not 1; write 'ring'"},
-        {"regular", 10, TopologyFault::malformed, "takes 1 value, not 0; write 'regular:8'"},
-        {"watts-strogatz:4", 10, TopologyFault::malformed, "takes 2 values, not 1"},
-        {"regular:", 10, TopologyFault::not_a_number, "'' is not a whole number"},
-        {"regular:many", 10, TopologyFault::not_a_number, "'many' is not a whole number"},
-        {"regular:-3", 10, TopologyFault::not_a_number, "'-3' is not a whole number"},
-        {"regular:3.5", 10, TopologyFault::not_a_number, "'3.5' is not a whole number"},
-        {"regular:4294967296", 10, TopologyFault::not_a_number, "not a whole number"},
-        {"tree:x", 10, TopologyFault::not_a_number, "'x'"},
-        {"barabasi-albert:x", 10, TopologyFault::not_a_number, "'x'"},
-        {"watts-strogatz:x:0.1", 10, TopologyFault::not_a_number, "'x'"},
-        {"watts-strogatz:4:2", 10, TopologyFault::out_of_range, "'2' is not a probability"},
-        {"erdos-renyi:1.5", 10, TopologyFault::out_of_range, "'1.5' is not a probability"},
-        {"erdos-renyi:5%", 10, TopologyFault::out_of_range, "'5%' is not a probability"},
-        {"erdos-renyi:degree=x", 10, TopologyFault::not_a_number, "'x' is not a mean number"},
-        {"erdos-renyi:degree=10", 10, TopologyFault::impossible_value, "use at most 9"},
-        {"regular:3", 5, TopologyFault::impossible_value, "'regular:3': 5 participants cannot"},
-        {"ring", 2, TopologyFault::impossible_value, "it needs 3"},
-        {"tree:0", 2, TopologyFault::impossible_value, "use at least 1"},
-        {"geographic", 10, TopologyFault::impossible_value, "needs a model"},
-        {"erdos-renyi:0.01", 50, TopologyFault::disconnected, "use erdos-renyi:degree="},
+        {"rng", 10, TopologyErrorKind::unknown_name, "no topology 'rng'; did you mean 'ring'?"},
+        {"erdos", 10, TopologyErrorKind::unknown_name, "did you mean 'erdos-renyi'?"},
+        {"Star", 10, TopologyErrorKind::unknown_name, "did you mean 'star'?"},
+        {"mesh", 10, TopologyErrorKind::unknown_name, "use one of ring, line, star, complete, tree"},
+        {"", 10, TopologyErrorKind::unknown_name, "use one of"},
+        {"ring:3", 10, TopologyErrorKind::malformed, "'ring' takes no values, not 1; write 'ring'"},
+        {"regular", 10, TopologyErrorKind::malformed, "takes 1 value, not 0; write 'regular:8'"},
+        {"watts-strogatz:4", 10, TopologyErrorKind::malformed, "takes 2 values, not 1"},
+        {"regular:", 10, TopologyErrorKind::not_a_number, "'' is not a whole number"},
+        {"regular:many", 10, TopologyErrorKind::not_a_number, "'many' is not a whole number"},
+        {"regular:-3", 10, TopologyErrorKind::not_a_number, "'-3' is not a whole number"},
+        {"regular:3.5", 10, TopologyErrorKind::not_a_number, "'3.5' is not a whole number"},
+        {"regular:4294967296", 10, TopologyErrorKind::not_a_number, "not a whole number"},
+        {"tree:x", 10, TopologyErrorKind::not_a_number, "'x'"},
+        {"barabasi-albert:x", 10, TopologyErrorKind::not_a_number, "'x'"},
+        {"watts-strogatz:x:0.1", 10, TopologyErrorKind::not_a_number, "'x'"},
+        {"watts-strogatz:4:2", 10, TopologyErrorKind::out_of_range, "'2' is not a probability"},
+        {"erdos-renyi:1.5", 10, TopologyErrorKind::out_of_range, "'1.5' is not a probability"},
+        {"erdos-renyi:5%", 10, TopologyErrorKind::out_of_range, "'5%' is not a probability"},
+        {"erdos-renyi:degree=x", 10, TopologyErrorKind::not_a_number, "'x' is not a mean number"},
+        {"erdos-renyi:degree=10", 10, TopologyErrorKind::impossible_value, "use at most 9"},
+        {"regular:3", 5, TopologyErrorKind::impossible_value, "'regular:3': 5 participants cannot"},
+        {"ring", 2, TopologyErrorKind::impossible_value, "it needs 3"},
+        {"tree:0", 2, TopologyErrorKind::impossible_value, "use at least 1"},
+        {"geographic", 10, TopologyErrorKind::impossible_value, "needs a model"},
+        {"erdos-renyi:0.01", 50, TopologyErrorKind::disconnected, "use erdos-renyi:degree="},
     };
     for (const Refusal& refusal : refusals) {
         SCOPED_TRACE(refusal.spec);
         const auto topology = made(refusal.spec, refusal.participants);
         ASSERT_FALSE(topology);
-        EXPECT_EQ(topology.error().fault, refusal.fault) << topology.error().message;
+        EXPECT_EQ(topology.error().fault, refusal.kind) << topology.error().message;
         EXPECT_THAT(topology.error().message, HasSubstr(refusal.says));
         EXPECT_EQ(topology.error().line, 0U);
     }

@@ -25,8 +25,8 @@ TEST(TopologyText, RecognisesTheFormat) {
         ASSERT_TRUE(topology) << text << ": " << topology.error().message;
         EXPECT_EQ(*topology, pair);
     }
-    EXPECT_EQ(topology_from_text("").error().fault, TopologyFault::no_edges);
-    EXPECT_EQ(topology_from_text(" \n").error().fault, TopologyFault::no_edges);
+    EXPECT_EQ(topology_from_text("").error().fault, TopologyErrorKind::no_edges);
+    EXPECT_EQ(topology_from_text(" \n").error().fault, TopologyErrorKind::no_edges);
 }
 
 std::string in_utf16(const std::string& text, bool is_marked, bool is_big) {
@@ -83,7 +83,7 @@ TEST(TopologyText, RefusesADisconnectedNetworkAndNamesItsParts) {
     EXPECT_THAT(
         topology_from_text(graphml_text("<node id='ann'/><node id='ben'/>")).error().message,
         HasSubstr("1 participant (ann); 1 participant (ben)"));
-    EXPECT_EQ(topology_from_text(graphml_text("")).error().fault, TopologyFault::disconnected);
+    EXPECT_EQ(topology_from_text(graphml_text("")).error().fault, TopologyErrorKind::disconnected);
 }
 
 }  // namespace

@@ -124,8 +124,8 @@ TEST(UserActions, AreReadFromAScenario) {
     const auto error_of = [&](const std::string& rest) {
         const auto wrong = scenario_from_toml(head + rest, "x.toml");
         if (!wrong) return to_text(wrong.error());
-        const auto sound = check_scenario(*wrong);
-        return sound ? std::string{} : to_text(sound.error());
+        const auto checked = check_scenario(*wrong);
+        return checked ? std::string{} : to_text(checked.error());
     };
     EXPECT_THAT(error_of(""), HasSubstr("this action has no 'kind'"));
     EXPECT_THAT(error_of("kind = \"steal\""), HasSubstr("write one of"));

@@ -40,7 +40,7 @@ NaiveIndex naive_at(const ChainBuilder& builder, const std::optional<BlockHash>&
 }
 
 /// The stored index must be that of the chain that ends with the index's last block.
-void expect_sound(const ChainBuilder& builder, IndexedNode& node) {
+void expect_intact(const ChainBuilder& builder, IndexedNode& node) {
     const Database& database = node.ledger().database();
     const NaiveIndex stored = stored_index(database);
     const NaiveIndex naive = naive_at(builder, IndexReader{database}.tip());
@@ -54,7 +54,7 @@ void expect_complete(const ChainBuilder& builder, IndexedNode& node) {
     ASSERT_TRUE(node.index()->is_complete());
     ASSERT_EQ(node.index()->reader().tip(), node.tip());
     ASSERT_EQ(node.index()->height(), node.height());
-    ASSERT_NO_FATAL_FAILURE(expect_sound(builder, node));
+    ASSERT_NO_FATAL_FAILURE(expect_intact(builder, node));
 }
 
 /// Grows branches on which coinbases mature and are spent before the branch is left.
@@ -128,7 +128,7 @@ void follow_now_and_then(const ChainBuilder& builder, std::uint64_t seed, int& w
             ASSERT_EQ(done, node->index()->is_complete());
         }
         if (random.chance(1, 3)) node->forget(random);
-        ASSERT_NO_FATAL_FAILURE(expect_sound(builder, *node));
+        ASSERT_NO_FATAL_FAILURE(expect_intact(builder, *node));
         if (random.chance(1, 4)) {
             node.reset();
             node =
@@ -179,7 +179,7 @@ TEST(LedgerIndex, RestoresAGenesisCoinWithoutMaturity) {
     IndexedNode node{builder, folder.file("store"), true};
     ASSERT_EQ(node.index()->scan(1), false);
     EXPECT_EQ(node.index()->height(), Height{0});
-    ASSERT_NO_FATAL_FAILURE(expect_sound(builder, node));
+    ASSERT_NO_FATAL_FAILURE(expect_intact(builder, node));
     ASSERT_EQ(node.index()->scan(), true);
     ASSERT_NO_FATAL_FAILURE(expect_complete(builder, node));
 }

@@ -40,7 +40,7 @@ std::map<OutPoint, Coin> unspent(const test::CoinMap& all) {
 
 /// The store must have exactly the coins after its tip, and undo data for exactly the blocks on the
 /// way there.
-void expect_sound(const ChainBuilder& builder, Deployed& node) {
+void expect_intact(const ChainBuilder& builder, Deployed& node) {
     const std::size_t tip = test::numbers_to(builder, node.ledger().tip()).back();
     ASSERT_EQ(coins_in(node), unspent(builder[tip].coins));
     for (std::size_t block = 0; block < builder.size(); ++block) {
@@ -76,7 +76,7 @@ TEST(LedgerStorage, ContainsTheLedgerAfterItsTipThroughForksAndRestarts) {
                 node.reset();
                 node = std::make_unique<Deployed>(builder, folder.file("store"));
             }
-            ASSERT_NO_FATAL_FAILURE(expect_sound(builder, *node));
+            ASSERT_NO_FATAL_FAILURE(expect_intact(builder, *node));
         }
     }
 }
@@ -98,13 +98,13 @@ TEST(LedgerStorage, IsAsItWasWhileAnotherThreadWrites) {
             const BlockHash before = node.tip();
             node.begin_sync();
             if (random.chance(1, 2)) node.forget(random);
-            ASSERT_NO_FATAL_FAILURE(expect_sound(builder, node));
+            ASSERT_NO_FATAL_FAILURE(expect_intact(builder, node));
             ASSERT_EQ(node.ledger().tip(), before);
         }
         const BlockHash last = node.archive().blocks()[node.next_tip()].hash;
         ASSERT_TRUE(node.sync());
         EXPECT_EQ(node.ledger().tip(), last);
-        expect_sound(builder, node);
+        expect_intact(builder, node);
     }
 }
 
@@ -147,7 +147,7 @@ TEST(LedgerStorage, KnowsTheSameAfterARestart) {
     for (std::size_t block = 1; block < builder.size(); ++block) {
         const BlockIndex index = node.loaded()[block - 1];
         EXPECT_EQ(node.archive().blocks()[index].hash, builder[block].hash) << "in the same order";
-        EXPECT_EQ(node.archive().block_fault(index), nullptr);
+        EXPECT_EQ(node.archive().block_violation(index), nullptr);
         EXPECT_EQ(node.archive().sums(index).supply, builder[block].coins.unspent_sum());
         EXPECT_EQ(node.ledger().block(builder[block].hash), builder[block].block);
     }

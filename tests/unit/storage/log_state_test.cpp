@@ -109,9 +109,9 @@ TEST_F(Log, IsWholeHoweverFewBytesAWriteLeavesInItsBlock) {
 
 TEST_F(Log, OpensIfItIsCutOffAroundAnEmptyRecord) {
     make_store_with_first_write_up_to(block_bytes - 7);
-    const Bytes sound = read(log());
+    const Bytes intact = read(log());
     for (std::size_t size = block_bytes - 7; size <= block_bytes + 10; ++size) {
-        write(log(), ByteView{sound}.first(size));
+        write(log(), ByteView{intact}.first(size));
         const auto database = Database::open(store, {.access = Access::read});
         ASSERT_TRUE(database) << size << " bytes: " << database.error().what;
         EXPECT_TRUE(database->get(Family::coins, as_bytes("0")));
@@ -121,9 +121,9 @@ TEST_F(Log, OpensIfItIsCutOffAroundAnEmptyRecord) {
 
 TEST_F(Log, IsDamagedIfAnEmptyRecordIsChanged) {
     make_store_with_first_write_up_to(block_bytes - 7);
-    const Bytes sound = read(log());
+    const Bytes intact = read(log());
     for (std::size_t bit = 8 * (block_bytes - 7); bit < 8 * block_bytes; ++bit) {
-        Bytes changed = sound;
+        Bytes changed = intact;
         changed[bit / 8] ^= static_cast<Byte>(1U << (bit % 8));
         EXPECT_EQ(state_of(changed), LogState::damaged) << "bit " << bit;
     }
@@ -131,9 +131,9 @@ TEST_F(Log, IsDamagedIfAnEmptyRecordIsChanged) {
 
 TEST_F(Log, IsDamagedIfAnyByteIsChanged) {
     make_store(8);
-    const Bytes sound = read(log());
+    const Bytes intact = read(log());
     for (std::size_t turn = 0; turn < turns(); ++turn) {
-        Bytes changed = sound;
+        Bytes changed = intact;
         const std::size_t position = turn % 2 == 0
                                       ? random.below(after_last)
                                       : before_last + random.below(after_last - before_last);
@@ -144,10 +144,10 @@ TEST_F(Log, IsDamagedIfAnyByteIsChanged) {
 
 TEST_F(Log, IsAtMostTornIfItIsCutOffAnywhere) {
     make_store(8);
-    const Bytes sound = read(log());
+    const Bytes intact = read(log());
     for (std::size_t turn = 0; turn < turns(); ++turn) {
-        const std::size_t size = random.below(sound.size());
-        EXPECT_NE(state_of(ByteView{sound}.first(size)), LogState::damaged) << size << " bytes";
+        const std::size_t size = random.below(intact.size());
+        EXPECT_NE(state_of(ByteView{intact}.first(size)), LogState::damaged) << size << " bytes";
     }
 }
 

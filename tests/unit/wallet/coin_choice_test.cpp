@@ -49,7 +49,7 @@ std::uint64_t fee_of_rate(const CoinChoice& choice, const ChoiceOrder& order) {
 }
 
 // Checks what must hold for every choice, no matter how it was found.
-void expect_sound(const CoinChoice& choice, const ChoiceOrder& order) {
+void expect_valid(const CoinChoice& choice, const ChoiceOrder& order) {
     std::set<OutPoint> different;
     for (const SpentCoin& coin : choice.coins) {
         different.insert(coin.coin);
@@ -123,7 +123,7 @@ TEST(CoinChoice, EqualsTheBestOfAllSets) {
             ++refused;
             continue;
         }
-        ASSERT_NO_THROW(expect_sound(*choice, order)) << seed;
+        ASSERT_NO_THROW(expect_valid(*choice, order)) << seed;
         const std::uint64_t window = cost_of_change(order.units_per_byte).value;
         ASSERT_EQ(choice->change == Amount{}, best.least_excess <= window) << seed;
         if (choice->change == Amount{}) {
@@ -150,7 +150,7 @@ TEST(CoinChoice, IsValidWithManyCoins) {
         for (const auto amount : amounts)
             worth_their_fee += amount > input_bytes * order.units_per_byte ? 1 : 0;
         ASSERT_LE(choice->coins.size(), worth_their_fee);
-        ASSERT_NO_THROW(expect_sound(*choice, order)) << seed;
+        ASSERT_NO_THROW(expect_valid(*choice, order)) << seed;
     }
 }
 
@@ -276,7 +276,7 @@ TEST(CoinChoice, TheFeeCanBeTakenFromTheAmount) {
         const auto choice = chosen(amounts, order, seed);
         if (!choice) continue;
         ++chosen_count;
-        ASSERT_NO_THROW(expect_sound(*choice, order)) << seed;
+        ASSERT_NO_THROW(expect_valid(*choice, order)) << seed;
     }
     EXPECT_GT(chosen_count, 20U);
     ChoiceOrder order = pay(182, 1);

@@ -147,16 +147,16 @@ TEST(Keyring, AccountsAndCoinTypesHaveNoKeyInCommon) {
 TEST(Keyring, AcceptsOnlyValidKeys) {
     const Keyring keyring = keyring_of(1, 1);
     AccountKeys keys = keyring.keys();
-    EXPECT_TRUE(is_sound(keys));
+    EXPECT_TRUE(is_valid(keys));
     keys[1].keys.push_back(keys[0].keys.front());
-    EXPECT_FALSE(is_sound(keys));
+    EXPECT_FALSE(is_valid(keys));
     EXPECT_DEATH(Keyring(test_account, 20, keys), "keys of a keyring are valid");
     keys = keyring.keys();
     keys[0].used = static_cast<std::uint32_t>(keys[0].keys.size()) + 1;
-    EXPECT_FALSE(is_sound(keys));
+    EXPECT_FALSE(is_valid(keys));
     keys = keyring.keys();
     keys[1].issued = static_cast<std::uint32_t>(keys[1].keys.size()) + 1;
-    EXPECT_FALSE(is_sound(keys));
+    EXPECT_FALSE(is_valid(keys));
     EXPECT_DEATH(Keyring(test_account, 0), "gap limit");
     EXPECT_DEATH(Keyring(test_account, gap_limit_max + 1), "gap limit");
 }

@@ -187,14 +187,14 @@ TEST(WalletSecret, EverySizeRoundTrips) {
 }
 
 TEST(WalletSecret, OtherBytesAreRefused) {
-    const SecretBuffer sound = encoded_secret(secret_of(1));
+    const SecretBuffer valid = encoded_secret(secret_of(1));
     const auto refused = [&](const std::function<void(SecretBuffer&)>& alter) {
-        SecretBuffer bytes = sound;
+        SecretBuffer bytes = valid;
         alter(bytes);
         const auto read = secret_from_bytes(bytes);
         return !read && read.error() == SecretError::malformed;
     };
-    EXPECT_TRUE(secret_from_bytes(sound));
+    EXPECT_TRUE(secret_from_bytes(valid));
     EXPECT_TRUE(refused([](SecretBuffer& bytes) { bytes.pop_back(); }));
     EXPECT_TRUE(refused([](SecretBuffer& bytes) { bytes.push_back(0); }));
     EXPECT_TRUE(refused([](SecretBuffer& bytes) { bytes[0] = 17; }));

@@ -92,7 +92,7 @@ std::vector<AlteredBlock> alter(const Archive& archive, const BuriedPayment& bur
     return versions;
 }
 
-Result<LedgerAccount, LedgerFault> verify_with(const Archive& archive, BlockIndex tip,
+Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
                                                Height height, const Block& altered) {
     Bytes file;
     const Height top = archive.blocks()[tip].height;

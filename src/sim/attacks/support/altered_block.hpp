@@ -41,7 +41,7 @@ struct AlteredBlock {
 
 /// Returns what `verify_ledger` says of the chain to `tip`, with this block instead of the one at
 /// its height. Takes time linear in the length of the chain.
-[[nodiscard]] Result<LedgerAccount, LedgerFault> verify_with(const Archive& archive, BlockIndex tip,
+[[nodiscard]] Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
                                                              Height height, const Block& altered);
 
 /// Makes the lie with which the tamperer offers the altered block instead of `original`, on the

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/payments/payment_fault.hpp"
+#include "node/payments/payment_blame.hpp"
 
 #include <algorithm>
 
@@ -32,7 +32,7 @@ bool is_harmless(const Refusal& refusal) {
            std::holds_alternative<MissingParents>(refusal);
 }
 
-bool is_senders_fault(const Refusal& refusal) {
+bool is_sender_to_blame(const Refusal& refusal) {
     const auto* invalid = std::get_if<Invalid>(&refusal);
     return invalid != nullptr && !depends_on_chain(invalid->rejection.reason);
 }

@@ -14,10 +14,10 @@ namespace bezant {
 /// Whether the payment itself is fine: it is already known, or its parents are missing.
 [[nodiscard]] bool is_harmless(const Refusal& refusal);
 
-/// Whether no honest participant can have accepted the payment, whatever its chain: the fault is in
-/// the payment or in the coins that it names. Faults that depend on the chain (coins unknown, spent
+/// Whether no honest participant can have accepted the payment, whatever its chain: the violation is in
+/// the payment or in the coins that it names. Violations that depend on the chain (coins unknown, spent
 /// or immature; payment locked) or on our pool are not the sender's.
-[[nodiscard]] bool is_senders_fault(const Refusal& refusal);
+[[nodiscard]] bool is_sender_to_blame(const Refusal& refusal);
 
 /// Whether the signatures were checked before this refusal.
 [[nodiscard]] bool was_verified(const Refusal& refusal);

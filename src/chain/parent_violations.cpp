@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "chain/parent_faults.hpp"
+#include "chain/parent_violations.hpp"
 
 #include "rules/refusal.hpp"
 
