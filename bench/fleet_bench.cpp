@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Measures ten nodes on loopback, each a process: the time until a node answers its first call, the
 // time until all nodes have a new block, the memory of an idle node, and the number of small calls
-// per second. Each figure is printed beside its limit and the figure of Bitcoin Core 28.1 in the
-// same set-up.
+// per second. Each figure is printed beside its target.
 //
 // bench_fleet PROGRAM [BLOCKS]: PROGRAM is `bezant`.
 #include <fmt/format.h>
@@ -47,8 +46,8 @@ double median(std::vector<double> samples) {
 }
 
 void print_row(std::string_view what, double measured, std::string_view unit,
-               std::string_view limit, std::string_view rival) {
-    fmt::print("  {:<44}{:>10.1f} {:<10}{:>12}{:>14}\n", what, measured, unit, limit, rival);
+               std::string_view target) {
+    fmt::print("  {:<44}{:>10.1f} {:<10}{:>12}\n", what, measured, unit, target);
 }
 
 /// Measures the time from the start of a new node's process to its first answer.
@@ -100,16 +99,15 @@ void measure(const std::filesystem::path& program, const std::filesystem::path& 
         Fleet::start(ten.scenario, ten.graph,
                      {.program = program, .folder = folder / "ten", .names = ten.names}));
 
-    fmt::print("  {:<44}{:>10} {:<10}{:>12}{:>14}\n", "", "measured", "", "limit", "Core 28.1");
+    fmt::print("  {:<44}{:>10} {:<10}{:>12}\n", "", "measured", "", "target");
     std::vector<double> memory;
     for (sim::ParticipantId who = 0; who < ten.scenario.participants; ++who)
         memory.push_back(bench::resident_megabytes(fleet->node(who).process_id()));
-    print_row("memory of an idle node, the largest of ten", std::ranges::max(memory), "MB", "< 40",
-              "56");
+    print_row("memory of an idle node, the largest of ten", std::ranges::max(memory), "MB", "< 40");
     print_row("a block known to all ten, 5 hops, median", median(block_delays(*fleet, blocks)),
-              "ms", "< 8", "8.9");
+              "ms", "< 8");
     print_row("small calls over one connection", calls_a_second(fleet->node(miner)), "1/s",
-              "> 10000", "7500");
+              "> 10000");
     fleet->stop();
 
     const Member& member = fleet->preparation().members.front();
@@ -123,8 +121,7 @@ void measure(const std::filesystem::path& program, const std::filesystem::path& 
                                                          .network = fleet->preparation().network,
                                                          .wallet = member.wallet}));
     }
-    print_row("from a start to the first answer, median", median(first_answers), "ms", "< 500",
-              "630");
+    print_row("from a start to the first answer, median", median(first_answers), "ms", "< 500");
 }
 
 }  // namespace

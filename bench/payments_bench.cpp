@@ -106,7 +106,7 @@ public:
         fmt::print("a payment takes a node {:.1f} us of a processor; its signature alone, {:.1f}\n",
                    1e6 * used_ / (count * nodes), each);
         fmt::print(
-            "signatures alone would allow {:.0f} a second; reached {:.2f} of that, limit {:.2f}\n",
+            "signatures alone would allow {:.0f} a second; reached {:.2f} of that, target {:.2f}\n",
             bound, count / submitted_after_ / bound, share_min);
         const bool kept_up = submitted_after_ < 1.02 * static_cast<double>(load_.seconds);
         return confirmed == load_.payments() && kept_up;

@@ -73,7 +73,7 @@ int run() {
     }
     const double base = few.report();
     const double ratio = many.report() / base;
-    fmt::print("ratio {:.2f}, limit {:.2f}\n", ratio, ratio_max);
+    fmt::print("ratio {:.2f}, target {:.2f}\n", ratio, ratio_max);
     return ratio <= ratio_max ? EXIT_SUCCESS : EXIT_FAILURE;
 }
 

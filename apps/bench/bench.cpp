@@ -17,6 +17,7 @@ ExitCode run_speed_bench(const SpeedBench& bench, bool is_json) {
     const Figures figures = bench.measure(!is_json);
     if (!figures) return print_failure(figures.error());
     if (is_json) fmt::print("{}\n", json_text(*figures));
+    if (!is_json) fmt::print("\n{}", bench.legend);
     return ExitCode::good;
 }
 
@@ -28,6 +29,7 @@ ExitCode run_speed_benches(std::span<const SpeedBench> benches, bool is_json) {
         if (!is_json) fmt::print("{}bezant bench {}\n", all.empty() ? "" : "\n", name);
         Figures figures = bench.measure(!is_json);
         if (!figures) return print_failure(figures.error());
+        if (!is_json) fmt::print("\n{}", bench.legend);
         all[name] = *std::move(figures);
     }
     if (is_json) fmt::print("{}\n", json_text(all));

@@ -9,18 +9,15 @@ namespace bezant::apps {
 
 namespace {
 
-// The figures of other simulators were measured on the kind of machine that the limits are for,
-// with two cores.
+// The targets are for a machine with two cores.
 constexpr std::array<BenchCase, 7> cases{{
-    {"relay-600", "internet", 600, 1'000, "", false, RunCost{0.4}, Rival{"SimBlock", {8}}},
-    {"relay-10000", "internet", 10'000, 100, "", false, RunCost{0.9, 400},
-     Rival{"SimBlock", {44, 800}}},
-    {"relay-100000", "internet", 100'000, 30, "", false, std::nullopt, std::nullopt},
-    {"iblock-30-6h", "iblock-30", 0, 0, "6h", false, RunCost{5}, Rival{"iblock", {9.6}}},
-    {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, RunCost{150, 1'000}, Rival{"iblock", {6'006}}},
-    {"iblock-80-10d", "iblock-80", 0, 0, "10d", true, RunCost{300, 1'500},
-     Rival{"iblock", {5'138, 13'200}}},
-    {"ten-thousand", "ten-thousand", 0, 0, "", true, RunCost{2'400}, std::nullopt},
+    {"relay-600", "internet", 600, 1'000, "", false, RunCost{0.4}},
+    {"relay-10000", "internet", 10'000, 100, "", false, RunCost{0.9, 400}},
+    {"relay-100000", "internet", 100'000, 30, "", false, std::nullopt},
+    {"iblock-30-6h", "iblock-30", 0, 0, "6h", false, RunCost{5}},
+    {"iblock-30-7d", "iblock-30", 0, 0, "7d", true, RunCost{150, 1'000}},
+    {"iblock-80-10d", "iblock-80", 0, 0, "10d", true, RunCost{300, 1'500}},
+    {"ten-thousand", "ten-thousand", 0, 0, "", true, RunCost{2'400}},
 }};
 
 }  // namespace

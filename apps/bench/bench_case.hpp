@@ -17,12 +17,6 @@ struct RunCost {
     std::optional<std::uint64_t> megabytes = std::nullopt;  ///< of 1,000,000 bytes
 };
 
-/// Another simulator, and what it takes for the same run.
-struct Rival {
-    std::string_view name;
-    RunCost cost;
-};
-
 /// A run whose speed is measured.
 struct BenchCase {
     std::string_view name;
@@ -32,8 +26,7 @@ struct BenchCase {
     std::string_view duration;   ///< empty: as in the scenario
     bool takes_minutes;          ///< run it only with --only or --all
     /// Without one, a participant and block may take twice as long as in the first case.
-    std::optional<RunCost> limit;
-    std::optional<Rival> rival;
+    std::optional<RunCost> target;
 };
 
 [[nodiscard]] std::span<const BenchCase> bench_cases();

@@ -4,6 +4,7 @@
 #include <boost/json/value.hpp>
 #include <memory>
 #include <optional>
+#include <string_view>
 
 #include "apps/command.hpp"
 
@@ -23,6 +24,7 @@ struct SpeedBench {
     /// Measures what the subcommand's flags ask for. If `prints_table` is set, it prints each row
     /// as soon as it is known.
     std::function<Figures(bool prints_table)> measure;
+    std::string_view legend;  ///< explains the columns, below the table
 };
 
 [[nodiscard]] SpeedBench add_bench_signatures(CLI::App& bench);

@@ -128,7 +128,7 @@ Figures bench_growth(const GrowthOptions& options, bool prints_table) {
     boost::json::array list;
     if (prints_table)
         fmt::print("{:<14}{:>10}{:>10}{:>10}{:>10}{:>9}{:>7}{:>8}{:>8}\n", "", "small", "large",
-                   "CPU s", "CPU s", "times", "limit", "MB", "MB");
+                   "CPU s", "CPU s", "times", "target", "MB", "MB");
     for (const GrowthCase& each : growth_cases) {
         if (!is_chosen(options, each)) continue;
         std::fflush(stdout);
@@ -158,11 +158,14 @@ SpeedBench add_bench_growth(CLI::App& bench) {
         ->option_text("NAME")
         ->check(allow_one_of(case_names_of_growth()));
     app->footer(
-        "Each row compares a run with one that is ten times as large: processor time,\n"
-        "how many times as much the large one took, the limit, and memory.\n"
-        "It shows the median of five such pairs.\n"
+        "Each row compares a run with one that is ten times as large. It shows the\n"
+        "median of five such pairs.\n"
         "Example: bezant bench growth --only blocks");
-    return {app, [options](bool prints_table) { return bench_growth(*options, prints_table); }};
+    return {app, [options](bool prints_table) { return bench_growth(*options, prints_table); },
+            "small, large  size of the two runs\n"
+            "CPU s, MB     seconds of processor time, and most memory in use, of each run\n"
+            "times         CPU s of the large run, divided by those of the small one\n"
+            "target        the most that times should be\n"};
 }
 
 }  // namespace bezant::apps

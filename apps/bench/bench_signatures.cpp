@@ -37,8 +37,8 @@ std::vector<SignedHash> with_tables(std::vector<SignedHash> signatures, Frequent
     return signatures;
 }
 
-/// Returns how many times libsodium's rate a kernel must reach at least, if it has such a limit.
-std::optional<double> limit_of(SignatureKernel kernel) {
+/// Returns how many times libsodium's rate a kernel must reach at least, if it has such a target.
+std::optional<double> target_of(SignatureKernel kernel) {
     if (kernel == SignatureKernel::scalar) return std::nullopt;
     return kernel == SignatureKernel::avx512 ? 6 : 2;
 }
@@ -47,7 +47,7 @@ std::optional<double> limit_of(SignatureKernel kernel) {
 struct SignatureRate {
     std::string_view name;
     double per_second = 0;
-    std::optional<double> limit;
+    std::optional<double> target;
     std::optional<double> with_tables;
 };
 
@@ -68,20 +68,20 @@ std::vector<SignatureRate> measured_signature_rates(double seconds) {
         {"libsodium", rate([&] { return std::ranges::all_of(signatures, does_libsodium_accept); }),
          std::nullopt, std::nullopt}};
     for (const SignatureKernel kernel : available_signature_kernels()) {
-        rates.push_back({to_text(kernel), rate_with(kernel, signatures), limit_of(kernel),
+        rates.push_back({to_text(kernel), rate_with(kernel, signatures), target_of(kernel),
                          rate_with(kernel, frequent)});
     }
     return rates;
 }
 
 void print_rates(std::span<const SignatureRate> rates) {
-    fmt::print("{:<10}{:>15}{:>18}{:>8}{:>22}\n", "", "signatures/s", "times libsodium", "limit",
+    fmt::print("{:<10}{:>15}{:>18}{:>8}{:>22}\n", "", "signatures/s", "times libsodium", "target",
                "of frequent keys, /s");
     for (const SignatureRate& each : rates) {
         fmt::print("{:<10}{:>15.0f}{:>18.2f}", each.name, each.per_second,
                    each.per_second / rates.front().per_second);
         if (each.with_tables) {
-            fmt::print("{:>8}{:>22.0f}", each.limit ? fmt::to_string(*each.limit) : "",
+            fmt::print("{:>8}{:>22.0f}", each.target ? fmt::to_string(*each.target) : "",
                        *each.with_tables);
         }
         fmt::print("\n");
@@ -96,7 +96,7 @@ Figures bench_signatures(double seconds, bool prints_table) {
         list.push_back({{"verifier", each.name},
                         {"signatures_per_second", each.per_second},
                         {"times_libsodium", each.per_second / rates.front().per_second},
-                        {"limit", value_or_null(each.limit)},
+                        {"limit", value_or_null(each.target)},
                         {"frequent_key_signatures_per_second", value_or_null(each.with_tables)}});
     }
     return list;
@@ -110,11 +110,12 @@ SpeedBench add_bench_signatures(CLI::App& bench) {
     const auto seconds = add_seconds_flag(*app);
     app->footer(
         "Each row after the first is an implementation that this processor can run; nodes and\n"
-        "simulations use the last. The limit is the least that it should reach, in times\n"
-        "libsodium; for avx512 on Zen 4 it is 4. The last column is for keys that sign often in\n"
-        "a simulation, and so have a table.\n"
+        "simulations use the last.\n"
         "Example: bezant bench signatures");
-    return {app, [seconds](bool prints_table) { return bench_signatures(*seconds, prints_table); }};
+    return {app, [seconds](bool prints_table) { return bench_signatures(*seconds, prints_table); },
+            "signatures/s      verified per second of processor time, on one core\n"
+            "target            the least times libsodium; for avx512 on Zen 4 it is 4\n"
+            "of frequent keys  the rate for keys that sign often in a simulation\n"};
 }
 
 }  // namespace bezant::apps

@@ -43,30 +43,23 @@ std::vector<std::string> case_names() {
     return names;
 }
 
-/// What a measured run is compared with.
-struct References {
-    std::optional<RunCost> limit;
-    std::optional<Rival> rival;
-};
-
 Result<Measured> run_case(const BenchCase& bench_case, const BenchOptions& options) {
     return run_measured(std::string{bench_case.name},
                         choice_of(bench_case, options.participants, options.blocks));
 }
 
-/// Returns none for a run of another size than its case has. A limit that follows from the first
+/// Returns none for a run of another size than its case has. A target that follows from the first
 /// case takes a run of that case.
-Result<References> references_of(const BenchCase& bench_case, const BenchOptions& options,
-                                  const Measured& measured) {
+Result<std::optional<RunCost>> target_of(const BenchCase& bench_case, const BenchOptions& options,
+                                          const Measured& measured) {
     if (options.participants.value_or(bench_case.participants) != bench_case.participants ||
         options.blocks.value_or(bench_case.blocks) != bench_case.blocks)
-        return References{};
-    if (bench_case.limit) return References{bench_case.limit, bench_case.rival};
+        return std::optional<RunCost>{};
+    if (bench_case.target) return bench_case.target;
     const auto first = run_case(bench_cases().front(), {});
     if (!first) return unexpected{first.error()};
     const auto pairs = static_cast<double>(measured.participants * measured.blocks);
-    return References{RunCost{2 * first->cpu_us_per_participant_block() * pairs / 1e6},
-                      bench_case.rival};
+    return std::optional{RunCost{2 * first->cpu_us_per_participant_block() * pairs / 1e6}};
 }
 
 boost::json::object to_json(const RunCost& cost) {
@@ -74,21 +67,17 @@ boost::json::object to_json(const RunCost& cost) {
     return {{"cpu_seconds", cost.seconds}, {"peak_rss_bytes", value_or_null(bytes)}};
 }
 
-boost::json::object to_json(const Measured& measured, const References& references) {
+boost::json::object to_json(const Measured& measured, const std::optional<RunCost>& target) {
     boost::json::object object = to_json(measured);
-    object["limit"] = value_or_null(
-        references.limit.transform([](const RunCost& limit) { return to_json(limit); }));
-    object["rival"] = nullptr;
-    if (references.rival) {
-        object["rival"] = to_json(references.rival->cost);
-        object["rival"].as_object()["name"] = references.rival->name;
-    }
+    object["limit"] =
+        value_or_null(target.transform([](const RunCost& cost) { return to_json(cost); }));
+    object["rival"] = nullptr;  // released members stay
     return object;
 }
 
-/// Prints a cost below the columns of processor time and memory.
-void print_cost(std::string_view name, const RunCost& cost) {
-    fmt::print("  {:<52}{:>10.3f}", name, cost.seconds);
+/// Prints a target below the columns of processor time and memory.
+void print_target(const RunCost& cost) {
+    fmt::print("  {:<52}{:>10.3f}", "target", cost.seconds);
     if (cost.megabytes) fmt::print("{:>7}", *cost.megabytes);
     fmt::print("\n");
 }
@@ -98,7 +87,7 @@ void print_heading() {
                "blocks", "payments", "wall s", "CPU s", "MB", "M ev/s", "us/p/b", "9/10 ms");
 }
 
-void print_row(const Measured& measured, const References& references) {
+void print_row(const Measured& measured, const std::optional<RunCost>& target) {
     const double rate = measured.wall_seconds > 0
                             ? static_cast<double>(measured.events) / measured.wall_seconds / 1e6
                             : 0;
@@ -109,8 +98,7 @@ void print_row(const Measured& measured, const References& references) {
                static_cast<double>(measured.peak_rss_bytes) / 1e6, rate,
                measured.cpu_us_per_participant_block(), measured.p90_ms);
     const auto blocks = static_cast<double>(std::max<std::uint64_t>(1, measured.blocks));
-    if (references.limit) print_cost("limit", *references.limit);
-    if (references.rival) print_cost(references.rival->name, references.rival->cost);
+    if (target) print_target(*target);
     fmt::print("  half of all have a block after {:.0f} ms; {:.3f} ms of CPU a block\n",
                measured.p50_ms, measured.cpu_seconds * 1e3 / blocks);
 }
@@ -123,10 +111,10 @@ Figures bench_sim(const BenchOptions& options, bool prints_table) {
         std::fflush(stdout);
         const auto measured = run_case(each, options);
         if (!measured) return unexpected{measured.error()};
-        const auto references = references_of(each, options, *measured);
-        if (!references) return unexpected{references.error()};
-        list.push_back(to_json(*measured, *references));
-        if (prints_table) print_row(*measured, *references);
+        const auto target = target_of(each, options, *measured);
+        if (!target) return unexpected{target.error()};
+        list.push_back(to_json(*measured, *target));
+        if (prints_table) print_row(*measured, *target);
     }
     return list;
 }
@@ -134,8 +122,7 @@ Figures bench_sim(const BenchOptions& options, bool prints_table) {
 }  // namespace
 
 SpeedBench add_bench_sim(CLI::App& bench) {
-    CLI::App* app = bench.add_subcommand(
-        "sim", "Measure time and memory of scenarios, next to limits and other simulators");
+    CLI::App* app = bench.add_subcommand("sim", "Measure time and memory of scenarios");
     const auto options = std::make_shared<BenchOptions>();
     app->add_option("--only", options->only,
                     fmt::format("Run only this measurement: {}; may be repeated",
@@ -152,12 +139,15 @@ SpeedBench add_bench_sim(CLI::App& bench) {
         ->check(allow_whole_number(1, 10'000'000));
     app->add_flag("--all", options->all, "Run the measurements that take minutes, too");
     app->footer(
-        "The last columns are: memory, million events per second, microseconds of\n"
-        "processor time per participant and block, and time until 9 of 10 participants\n"
-        "have a block. Other simulators were measured on an AMD EPYC. A run with other numbers\n"
-        "of participants or blocks has no limit.\n"
+        "A run with other numbers of participants or blocks has no target.\n"
         "Example: bezant bench sim --only relay-600");
-    return {app, [options](bool prints_table) { return bench_sim(*options, prints_table); }};
+    return {app, [options](bool prints_table) { return bench_sim(*options, prints_table); },
+            "wall s, CPU s  seconds on the clock, and of processor time\n"
+            "MB             most memory in use\n"
+            "M ev/s         million events per second\n"
+            "us/p/b         microseconds of processor time per participant and block\n"
+            "9/10 ms        simulated time until 9 of 10 participants have a block\n"
+            "target         the most CPU s and MB that the run should take\n"};
 }
 
 }  // namespace bezant::apps

@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""`bezant bench` from its command line: each figure stands beside its limit or rival. No test depends on a speed."""
+"""`bezant bench` from its command line: it prints what it measures, and the targets. No test depends on a speed."""
 import json
 import unittest
 
@@ -11,7 +11,7 @@ class BenchTest(ProgramTest):
     def figures(self, *words):
         return json.loads(self.run_good("bench", *words, "--json"))
 
-    def test_verifiers_stand_beside_libsodium_and_their_limits(self):
+    def test_verifiers_stand_beside_libsodium_and_their_targets(self):
         libsodium, *kernels = self.figures("signatures", "--seconds", 0.01)
         self.assertEqual((libsodium["verifier"], libsodium["limit"]), ("libsodium", None))
         for row in kernels:
@@ -20,18 +20,23 @@ class BenchTest(ProgramTest):
                                    row["signatures_per_second"] / libsodium["signatures_per_second"])
             self.assertGreater(row["frequent_key_signatures_per_second"], 0)
 
-    def test_a_run_stands_beside_its_limit_and_rival(self):
+    def test_a_run_stands_beside_its_target(self):
         [row] = self.figures("sim", "--only", "relay-10000")
         self.assertEqual(row["limit"], {"cpu_seconds": 0.9, "peak_rss_bytes": 400_000_000})
-        self.assertEqual(row["rival"], {"name": "SimBlock", "cpu_seconds": 44, "peak_rss_bytes": 800_000_000})
         table = self.run_good("bench", "sim", "--only", "relay-600")
-        self.assertRegex(table, r"\n  limit +0\.400\n  SimBlock +8\.000\n")
+        self.assertRegex(table, r"\n  target +0\.400\n  half of all")
+        self.assertRegex(table, r"\nus/p/b +microseconds")
 
-    def test_a_run_of_another_size_has_no_limit_and_no_rival(self):
+    def test_figures_of_other_machines_are_not_printed(self):
+        self.assertIsNone(self.figures("sim", "--only", "relay-600")[0]["rival"])
+        for row in self.figures("mine", "--seconds", 0.01):
+            self.assertEqual((row["limit"], row["rival"], row["rival_hashes_per_second"]), (None, None, None))
+
+    def test_a_run_of_another_size_has_no_target(self):
         for flag in ("--blocks", "--participants"):
             [row] = self.figures("sim", "--only", "relay-600", flag, 20)
-            self.assertEqual((row["limit"], row["rival"]), (None, None))
-            self.assertNotIn("SimBlock", self.run_good("bench", "sim", "--only", "relay-600", flag, 20))
+            self.assertIsNone(row["limit"])
+            self.assertNotIn("  target", self.run_good("bench", "sim", "--only", "relay-600", flag, 20))
 
     def test_without_a_subcommand_all_speeds_are_measured(self):
         # A build for debugging takes minutes.
