@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "crypto/signatures/equations.hpp"
-#include "crypto/signatures/open_inverse.hpp"
 #include "crypto/signatures/scalar_curve.hpp"
 
 namespace bezant::signatures {
@@ -10,7 +9,7 @@ namespace {
 /// Returns the encoding of the base point times this number.
 std::array<Byte, 32> encoded_multiple(const Scalar& number) {
     const Fraction point = multiply_base(number);
-    const Limbs inverse = open_inverse(ScalarCurve::canonical(point.z));
+    const Limbs inverse = ScalarCurve::inverse(point.z);
     const Limbs x = ScalarCurve::canonical(ScalarCurve::multiply(point.x, inverse));
     return encoded(ScalarCurve::canonical(ScalarCurve::multiply(point.y, inverse)), x[0] & 1U);
 }
