@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/deque.hpp>
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <cstddef>
 #include <optional>
@@ -8,7 +9,6 @@
 
 #include "base/uint256.hpp"
 #include "chain/fact_index.hpp"
-#include "chain/paged_array.hpp"
 #include "ledger/block.hpp"
 
 namespace bezant {
@@ -79,7 +79,9 @@ private:
         return height.value < trunk_.size() && trunk_[height.value] == block;
     }
 
-    PagedArray<BlockNode, 256> nodes_;
+    boost::container::deque<BlockNode, void,
+                            boost::container::deque_options_t<boost::container::block_size<256>>>
+        nodes_;
     std::vector<Height> heights_{Height{}};         ///< by block
     std::vector<BlockIndex> trunk_{genesis_index};  ///< by height
     boost::unordered_flat_map<BlockHash, BlockIndex, DigestHasher> by_hash_;

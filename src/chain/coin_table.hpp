@@ -1,16 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/container/deque.hpp>
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <vector>
 
 #include "chain/block_tree.hpp"
 #include "chain/dense_map.hpp"
 #include "chain/fact_index.hpp"
-#include "chain/paged_array.hpp"
 #include "rules/coin_view.hpp"
 
 namespace bezant {
@@ -130,7 +131,10 @@ private:
         }
     };
     static_assert(sizeof(Record) == 64, "a coin fills one cache line");
-    using Records = PagedArray<Record, 1024>;
+    /// Boost's own allocator would ignore the alignment.
+    using Records = boost::container::deque<
+        Record, std::allocator<Record>,
+        boost::container::deque_options_t<boost::container::block_size<1024>>>;
 
     /// Hashes outpoints that peers may have invented. It covers all bytes and a secret, so that
     /// outpoints that collide are hard to find.
