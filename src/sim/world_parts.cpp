@@ -78,6 +78,7 @@ void World::Parts::begin() {
 }
 
 void World::Parts::step() {
+    prefetch.advance();
     engine.step();
     workload->update();
     actions.update();
@@ -136,14 +137,6 @@ void World::Parts::sent(ParticipantId from, ParticipantId to, const Message& mes
     const Time start = engine.timeline().start();
     for (Observer* observer : message_observers)
         observer->sent(self, from, to, message, leaves - start, arrives - start);
-}
-
-void World::Parts::prefetch_table(ParticipantId to) const {
-    if (checkers) checkers->delivery().prefetch_table(to);
-}
-
-void World::Parts::prefetch_entry(ParticipantId to) const {
-    if (checkers) checkers->delivery().prefetch_entry(to);
 }
 
 void World::Parts::arriving(ParticipantId from, ParticipantId to, const Message& message,

@@ -11,6 +11,7 @@
 #include "sim/attack.hpp"
 #include "sim/checkers/checkers.hpp"
 #include "sim/engine/engine.hpp"
+#include "sim/engine/event_prefetch.hpp"
 #include "sim/engine/pruning.hpp"
 #include "sim/faults/chaos.hpp"
 #include "sim/faults/faults.hpp"
@@ -54,8 +55,6 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void connection_changed(ParticipantId one, ParticipantId other, bool is_open) override;
     void sent(ParticipantId from, ParticipantId to, const Message& message, Time leaves,
               Time arrives) override;
-    void prefetch_table(ParticipantId to) const override;
-    void prefetch_entry(ParticipantId to) const override;
     void arriving(ParticipantId from, ParticipantId to, const Message& message,
                   std::size_t bytes) override;
     void handled(ParticipantId who) override;
@@ -101,6 +100,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     Measurement measurement;
     std::optional<Checkers> checkers;
     Engine engine;
+    EventPrefetch prefetch{engine, checkers};
     Pruning pruning;
     Faults faults;
     Chaos chaos;

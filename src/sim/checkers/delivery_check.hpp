@@ -35,9 +35,10 @@ public:
     /// Checks that a participant may use this payment.
     [[nodiscard]] CheckResult check_use(ParticipantId who, TransactionIndex payment) const;
 
-    /// These two steps prefetch what is read when a payment reaches the participant.
-    void prefetch_table(ParticipantId who) const { prefetch_line(&known_[who].transactions); }
-    void prefetch_entry(ParticipantId who) const { known_[who].transactions.prefetch_newest(); }
+    /// Returns the transactions that a participant has received or made.
+    [[nodiscard]] const IndexSet& transactions_of(ParticipantId who) const {
+        return known_[who].transactions;
+    }
 
 private:
     using Ids = boost::unordered_flat_set<FullTransactionId, DigestHasher>;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "node/messages/message_facts.hpp"
+#include "sim/engine/event_prefetch.hpp"
 
 namespace bezant::sim {
 
@@ -55,7 +56,6 @@ Engine::Engine(const Scenario& scenario, const Graph& graph, Archive& archive, c
       mining_(make_mining(scenario, archive.parameters(), timeline_, random_)),
       machines_(scenario.participants),
       directory_(scenario.participants),
-      prefetch_(timeline_, machines_, connections_, listener),
       awaited_(scenario.discovery.on) {}
 
 Engine::~Engine() = default;

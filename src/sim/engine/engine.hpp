@@ -13,7 +13,6 @@
 #include "sim/engine/agreement.hpp"
 #include "sim/engine/awaited_events.hpp"
 #include "sim/engine/engine_listener.hpp"
-#include "sim/engine/event_prefetch.hpp"
 #include "sim/engine/machine.hpp"
 #include "sim/engine/timeline.hpp"
 #include "sim/links/address_directory.hpp"
@@ -145,6 +144,7 @@ public:
     void prune_below(BlockIndex block);
 
 private:
+    friend class EventPrefetch;
     class EventEffects;
 
     /// Schedules an event whose content is a `Content` with these members. It is constructed in its
@@ -229,7 +229,6 @@ private:
     std::unique_ptr<Mining> mining_;
     std::vector<Machine> machines_;
     AddressDirectory directory_;
-    EventPrefetch prefetch_;
     AwaitedEvents awaited_;
     std::uint64_t events_ = 0;
     std::uint64_t links_lost_ = 0;

@@ -11,7 +11,6 @@ namespace bezant::sim {
 
 void Engine::step() {
     const auto popped = timeline_.next();
-    prefetch_.advance();
     const ParticipantId who = popped.order.destination();
     if (!popped.has_payload()) {
         if (is_running(who) && popped.order.sequence() > machines_[who].sequence_at_start)

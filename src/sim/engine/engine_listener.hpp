@@ -33,10 +33,6 @@ public:
     /// A participant sends a message. It arrives at this moment, unless the connection ends before.
     virtual void sent(ParticipantId /*from*/, ParticipantId /*to*/, const Message& /*message*/,
                       Time /*leaves*/, Time /*arrives*/) {}
-    /// A payment will soon arrive. These two steps prefetch what the listener reads then.
-    virtual void prefetch_table(ParticipantId /*to*/) const {}
-    virtual void prefetch_entry(ParticipantId /*to*/) const {}
-
     /// A message has arrived whole, and the participant is about to handle it.
     virtual void arriving(ParticipantId from, ParticipantId to, const Message& message,
                           std::size_t bytes) = 0;

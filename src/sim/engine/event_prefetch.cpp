@@ -21,10 +21,15 @@ void prefetch_list_in(const Delivery& delivery) {
 void EventPrefetch::take_steps() const {
     const auto coming = timeline_.coming();
     const auto before = [&](std::size_t steps_left, const auto& step) {
-        const std::size_t at = steps_left * events_per_step - 1;
+        const std::size_t at = steps_left * events_per_step;
         if (at >= coming.size()) return;
         const ParticipantId who = coming[at].order.destination();
         if (who != timeline_.world()) step(coming[at], who, machines_[who]);
+    };
+    // The checkers record each payment that reaches a participant.
+    const auto received_by = [&](ParticipantId who, EventHint hint) -> const IndexSet* {
+        if (hint.topic() != EventHint::Topic::payment || !checkers_) return nullptr;
+        return &checkers_->delivery().transactions_of(who);
     };
     before(4, [&](const auto& event, ParticipantId who, const Machine& machine) {
         prefetch(&machine);
@@ -42,12 +47,12 @@ void EventPrefetch::take_steps() const {
             connections_.prefetch_entry({.who = who, .peer = event.hint.peer()});
         if (event.order.kind() != EventKind::message) return;
         prefetch_list_in(std::get<Delivery>(timeline_.content(event.slot)));
-        if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_table(who);
+        if (const IndexSet* received = received_by(who, event.hint)) prefetch_line(received);
     });
     before(1, [&](const auto& event, ParticipantId who, const Machine& machine) {
         if (!event.hint.offers_payment() || machine.state == nullptr) return;
         prefetch_admission(*machine.state, event.hint);
-        if (event.hint.topic() == EventHint::Topic::payment) listener_.prefetch_entry(who);
+        if (const IndexSet* received = received_by(who, event.hint)) received->prefetch_newest();
     });
 }
 

@@ -2,12 +2,11 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <vector>
 
-#include "sim/engine/engine_listener.hpp"
-#include "sim/engine/machine.hpp"
-#include "sim/engine/timeline.hpp"
-#include "sim/links/connections.hpp"
+#include "sim/checkers/checkers.hpp"
+#include "sim/engine/engine.hpp"
 
 namespace bezant::sim {
 
@@ -21,19 +20,18 @@ class EventPrefetch {
 public:
     /// How many of the coming events the timeline should know.
     [[nodiscard]] static std::size_t events_ahead(std::size_t participants) {
-        return participants < participants_min ? 0 : steps * events_per_step;
+        return participants < participants_min ? 0 : steps * events_per_step + 1;
     }
 
-    /// All must outlive this.
-    EventPrefetch(const Timeline& timeline, const std::vector<Machine>& machines,
-                  const Connections& connections, const EngineListener& listener)
-        : timeline_(timeline),
-          machines_(machines),
-          connections_(connections),
-          listener_(listener),
-          is_on_(events_ahead(machines.size()) > 0) {}
+    /// Both must outlive this.
+    EventPrefetch(const Engine& engine, const std::optional<Checkers>& checkers)
+        : timeline_(engine.timeline()),
+          machines_(engine.machines_),
+          connections_(engine.connections_),
+          checkers_(checkers),
+          is_on_(events_ahead(engine.size()) > 0) {}
 
-    /// Does the next step for each of the coming events; to be called once an event.
+    /// Does the next step for each of the coming events; to be called before each event.
     void advance() const {
         if (is_on_) take_steps();
     }
@@ -48,7 +46,7 @@ private:
     const Timeline& timeline_;
     const std::vector<Machine>& machines_;
     const Connections& connections_;
-    const EngineListener& listener_;
+    const std::optional<Checkers>& checkers_;
     bool is_on_;
 };
 
