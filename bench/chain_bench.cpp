@@ -8,9 +8,9 @@
 #include <memory>
 #include <vector>
 
-#include "base/random.hpp"
-#include "chain/archive.hpp"
-#include "chain/local_chain.hpp"
+#include "core/base/random.hpp"
+#include "core/chain/archive.hpp"
+#include "core/chain/local_chain.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 

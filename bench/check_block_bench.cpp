@@ -6,7 +6,7 @@
 #include <array>
 #include <boost/unordered/unordered_flat_map.hpp>
 
-#include "rules/block_rules.hpp"
+#include "core/rules/block_rules.hpp"
 
 namespace bezant {
 namespace {

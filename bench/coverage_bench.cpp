@@ -12,14 +12,14 @@
 #include <cstdlib>
 #include <span>
 
-#include "base/check.hpp"
-#include "report/measure_law.hpp"
+#include "core/base/check.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/geographic.hpp"
-#include "statistics/sample_mean.hpp"
-#include "sweep/estimate.hpp"
-#include "sweep/parallel.hpp"
-#include "sweep/run.hpp"
+#include "sim/topology/generators/geographic.hpp"
+#include "study/report/measure_law.hpp"
+#include "study/statistics/sample_mean.hpp"
+#include "study/sweep/estimate.hpp"
+#include "study/sweep/parallel.hpp"
+#include "study/sweep/run.hpp"
 
 namespace bezant::sweep {
 namespace {

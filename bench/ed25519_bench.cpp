@@ -2,7 +2,7 @@
 // Signatures made and verified per second on one core.
 #include <benchmark/benchmark.h>
 
-#include "crypto/ed25519.hpp"
+#include "core/crypto/ed25519.hpp"
 
 namespace bezant {
 namespace {

@@ -7,7 +7,7 @@
 
 #include <queue>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 
 namespace bezant::sim {
 namespace {

@@ -14,13 +14,13 @@
 #include <string>
 #include <vector>
 
-#include "base/check.hpp"
 #include "bench/support/good.hpp"
 #include "bench/support/process_usage.hpp"
 #include "bench/support/ten_nodes.hpp"
-#include "fleet/fleet.hpp"
-#include "net/private_file.hpp"
-#include "rpc/command_line.hpp"
+#include "cli/up/fleet/fleet.hpp"
+#include "core/base/check.hpp"
+#include "node/rpc/client/command_line.hpp"
+#include "system/private_file.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace bezant::fleet {
@@ -114,7 +114,7 @@ void measure(const std::filesystem::path& program, const std::filesystem::path& 
     std::vector<double> first_answers;
     for (std::size_t i = 0; i < starts; ++i) {
         const auto fresh = folder / fmt::format("start-{}", i);
-        CHECK(net::make_private_folder(fresh), "the folder can be made");
+        CHECK(system::make_private_folder(fresh), "the folder can be made");
         first_answers.push_back(1e3 *
                                 seconds_to_first_answer({.program = program,
                                                          .folder = fresh,

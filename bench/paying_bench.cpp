@@ -6,11 +6,11 @@
 
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/random.hpp"
-#include "wallet/coin_choice.hpp"
+#include "core/base/check.hpp"
+#include "core/base/random.hpp"
+#include "core/keys/coin_choice.hpp"
 
-namespace bezant::wallet {
+namespace bezant::keys {
 namespace {
 
 std::vector<SpentCoin> random_coins(std::int64_t count) {
@@ -59,4 +59,4 @@ BENCHMARK(choose_among_kept_coins)->Apply(sizes)->Unit(benchmark::kMicrosecond);
 BENCHMARK(choose_among_unordered_coins)->Apply(sizes)->Unit(benchmark::kMicrosecond);
 
 }  // namespace
-}  // namespace bezant::wallet
+}  // namespace bezant::keys

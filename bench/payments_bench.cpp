@@ -18,15 +18,15 @@
 #include <thread>
 #include <vector>
 
-#include "base/check.hpp"
 #include "bench/payments/lanes.hpp"
 #include "bench/support/good.hpp"
 #include "bench/support/process_usage.hpp"
 #include "bench/support/ten_nodes.hpp"
 #include "bench/support/verification.hpp"
-#include "fleet/fleet.hpp"
+#include "cli/up/fleet/fleet.hpp"
+#include "core/base/check.hpp"
+#include "core/text/json.hpp"
 #include "tests/support/temporary_folder.hpp"
-#include "text/json.hpp"
 
 namespace bezant::bench {
 namespace {

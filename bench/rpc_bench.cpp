@@ -7,10 +7,10 @@
 #include <string>
 #include <thread>
 
-#include "base/check.hpp"
-#include "rpc/dispatcher.hpp"
-#include "rpc/http_client.hpp"
-#include "rpc/http_server.hpp"
+#include "core/base/check.hpp"
+#include "node/rpc/client/http_client.hpp"
+#include "node/rpc/dispatcher.hpp"
+#include "node/rpc/http/http_server.hpp"
 #include "tests/support/awaited.hpp"
 #include "tests/support/fake_node.hpp"
 

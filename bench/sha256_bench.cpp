@@ -5,8 +5,8 @@
 
 #include <string>
 
-#include "crypto/hash.hpp"
-#include "crypto/mining_kernel.hpp"
+#include "core/crypto/hash.hpp"
+#include "core/crypto/mining_kernel.hpp"
 
 namespace bezant {
 namespace {

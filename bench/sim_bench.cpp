@@ -3,7 +3,7 @@
 // with a thousand blocks and ten thousand signed payments.
 #include <benchmark/benchmark.h>
 
-#include "sim/topology/generators.hpp"
+#include "sim/topology/generators/generators.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {

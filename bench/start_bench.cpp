@@ -11,7 +11,7 @@
 
 #include "bench/catch_up/chain.hpp"
 #include "bench/support/cost.hpp"
-#include "net/node.hpp"
+#include "node/node.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace bezant::bench {
@@ -30,7 +30,7 @@ public:
         payments_ = chain.payments;
         options_.parameters = chain.parameters;
         options_.folder = folder_.path();
-        options_.participant = net::default_participant_options(chain.parameters);
+        options_.participant = node::default_participant_options(chain.parameters);
         const auto node = start();
         for (const Block& block : chain.blocks) node->handle(BlockSubmitted{Boxed<Block>{block}});
     }
@@ -52,14 +52,15 @@ public:
     }
 
 private:
-    [[nodiscard]] std::unique_ptr<net::Node> start() {
-        return net::Node::start(loop_.get_executor(), options_, *log_, [] {}).value();
+    [[nodiscard]] std::unique_ptr<node::Node> start() {
+        return node::Node::start(loop_.get_executor(), options_, *log_, [] {}).value();
     }
 
     test::TemporaryFolder folder_;
-    std::unique_ptr<net::Log> log_ = net::Log::open(net::LogLevel::off, std::nullopt).value();
+    std::unique_ptr<system::Log> log_ =
+        system::Log::open(system::LogLevel::off, std::nullopt).value();
     boost::asio::io_context loop_{1};
-    net::NodeOptions options_;
+    node::NodeOptions options_;
     std::size_t payments_ = 0;
     std::vector<double> seconds_;
 };

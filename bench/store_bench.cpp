@@ -8,12 +8,12 @@
 #include <cstring>
 #include <filesystem>
 
-#include "base/random.hpp"
-#include "storage/index_draft.hpp"
-#include "storage/stored_ledger.hpp"
+#include "core/base/random.hpp"
+#include "node/store/index/index_draft.hpp"
+#include "node/store/stored_ledger.hpp"
 #include "tests/support/temporary_folder.hpp"
 
-namespace bezant::storage {
+namespace bezant::store {
 namespace {
 
 constexpr std::uint64_t payments_per_block = 1'000;
@@ -206,4 +206,4 @@ void index_of_1000_payments(benchmark::State& state) {
 BENCHMARK(index_of_1000_payments)->Iterations(500)->Unit(benchmark::kMillisecond)->UseRealTime();
 
 }  // namespace
-}  // namespace bezant::storage
+}  // namespace bezant::store

@@ -8,11 +8,11 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "base/check.hpp"
 #include "bench/support/cost.hpp"
-#include "sim/topology/generators.hpp"
-#include "sweep/parallel.hpp"
-#include "sweep/sweep.hpp"
+#include "core/base/check.hpp"
+#include "sim/topology/generators/generators.hpp"
+#include "study/sweep/parallel.hpp"
+#include "study/sweep/sweep.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace bezant::sweep {
@@ -23,8 +23,7 @@ constexpr int rounds = 3;
 constexpr double share_min = 0.9;
 
 /// A run of thirty participants that mine and pay; it takes some hundredths of a second.
-Result<PreparedRun> equal_run(const Plan& /*plan*/, std::uint32_t /*cell*/,
-                                       std::int64_t seed) {
+Result<PreparedRun> equal_run(const Plan& /*plan*/, std::uint32_t /*cell*/, std::int64_t seed) {
     PreparedRun run;
     run.scenario.participants = 30;
     run.scenario.seed = static_cast<std::uint64_t>(seed);

@@ -2,16 +2,14 @@
 # `cmake --install` also installs the layers for extensions of the simulator, with their headers, so that another
 # project finds them with find_package(bezant). Packages of the program leave this component out.
 include(CMakePackageConfigHelpers)
-set(layers base text statistics crypto ledger rules chain mempool node sim report sweep)
+set(layers base text crypto ledger rules chain mempool participant sim statistics report sweep)
 set(folder ${CMAKE_INSTALL_LIBDIR}/cmake/bezant)
 
 list(TRANSFORM layers PREPEND bezant_ OUTPUT_VARIABLE libraries)
 install(TARGETS ${libraries} EXPORT bezant DESTINATION ${CMAKE_INSTALL_LIBDIR} COMPONENT development)
 install(EXPORT bezant FILE bezantTargets.cmake NAMESPACE bezant:: DESTINATION ${folder} COMPONENT development)
-foreach(layer ${layers})
-  install(DIRECTORY src/${layer} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/bezant COMPONENT development
-          FILES_MATCHING PATTERN *.hpp)
-endforeach()
+install(DIRECTORY src/core src/sim src/study compat/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/bezant COMPONENT development
+        FILES_MATCHING PATTERN *.hpp)
 write_basic_package_version_file(${PROJECT_BINARY_DIR}/bezantConfigVersion.cmake COMPATIBILITY SameMajorVersion)
 install(FILES cmake/bezantConfig.cmake cmake/BezantLibraryDependencies.cmake
               ${PROJECT_BINARY_DIR}/bezantConfigVersion.cmake

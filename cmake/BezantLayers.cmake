@@ -1,10 +1,22 @@
 # SPDX-License-Identifier: Apache-2.0
 # A layer is a folder under src/ and the static library made of its .cpp files: bezant_NAME here, bezant::NAME for others.
+# NAME is the last part of the folder's path.
 
-# bezant_layer(NAME [DEPENDS layer...] [LIBRARIES target...])
-function(bezant_layer name)
-  cmake_parse_arguments(LAYER "" "" "DEPENDS;LIBRARIES" ${ARGN})
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/${name}/*.cpp)
+# bezant_sources(RESULT FOLDER [subfolder...]): the .cpp files in and below a folder, but not in these subfolders.
+function(bezant_sources result folder)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
+  foreach(subfolder ${ARGN})
+    file(GLOB_RECURSE others ${folder}/${subfolder}/*.cpp)
+    list(REMOVE_ITEM sources ${others})
+  endforeach()
+  set(${result} ${sources} PARENT_SCOPE)
+endfunction()
+
+# bezant_layer(FOLDER [EXCEPT subfolder...] [DEPENDS name...] [LIBRARIES target...])
+function(bezant_layer folder)
+  cmake_parse_arguments(LAYER "" "" "EXCEPT;DEPENDS;LIBRARIES" ${ARGN})
+  cmake_path(GET folder FILENAME name)
+  bezant_sources(sources ${PROJECT_SOURCE_DIR}/src/${folder} ${LAYER_EXCEPT})
   list(TRANSFORM LAYER_DEPENDS PREPEND bezant_)
   if(sources)
     bezant_units(units ${name} ${PROJECT_SOURCE_DIR}/src ${sources})

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# MPI, where the system has it: a library of its own (src/mpi), which the program loads if mpirun started it. So nobody
+# MPI, where the system has it: a library of its own (src/study/mpi), which the program loads if mpirun started it. So nobody
 # else needs it or waits for it, and packages do not depend on it.
 option(BEZANT_MPI "Sweeps over several machines, if MPI is found" ON)
 
@@ -14,7 +14,7 @@ function(bezant_mpi_library)
   set(MPI_CXX_SKIP_MPICXX ON)  # the C interface is all that we use
   find_package(MPI QUIET COMPONENTS CXX)
   if(MPI_CXX_FOUND)
-    file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/mpi/*.cpp)
+    file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/study/mpi/*.cpp)
     add_library(bezant_mpi MODULE ${sources})
     target_include_directories(bezant_mpi PRIVATE ${PROJECT_SOURCE_DIR}/src)
     target_link_libraries(bezant_mpi PRIVATE MPI::MPI_CXX)

@@ -18,7 +18,7 @@ add_custom_command(
   WORKING_DIRECTORY ${page_folder}
   COMMENT "Bundling the page"
   VERBATIM)
-set(embedding_source ${PROJECT_SOURCE_DIR}/src/page/page_files.cpp)
+set(embedding_source ${PROJECT_SOURCE_DIR}/src/system/http/page_files.cpp)
 bezant_compile_alone(${embedding_source})
 set_source_files_properties(${embedding_source} PROPERTIES OBJECT_DEPENDS "${page_files}" COMPILE_DEFINITIONS
                                                            BEZANT_PAGE_FOLDER="${page_folder}")

@@ -12,7 +12,7 @@ if(NOT BEZANT_SANITIZE)
   target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
 endif()
 
-# Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/server) and not
+# Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/system/http) and not
 # with each file.
 add_library(bezant_asio INTERFACE)
 target_compile_definitions(bezant_asio INTERFACE BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED

@@ -8,7 +8,7 @@ list(JOIN words "" entries)
 file(WRITE ${OUTPUT} "// Made from data/bip39_english.txt by cmake/embed_words.cmake.
 #include <array>
 
-#include \"crypto/mnemonic_words.hpp\"
+#include \"core/crypto/mnemonic_words.hpp\"
 
 namespace bezant {
 

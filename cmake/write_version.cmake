@@ -4,7 +4,7 @@
 cmake_minimum_required(VERSION 3.25)
 
 # What the program is built from. Changes of tests and documents, and files that users leave in a checkout, do not count.
-set(program_paths CMakeLists.txt CMakePresets.json apps cmake data page scenarios src)
+set(program_paths CMakeLists.txt CMakePresets.json cmake data page scenarios src)
 set(commit_digits 10)
 set(change_digits 6)
 
@@ -78,7 +78,7 @@ if(sources STREQUAL "")
   name_archive(sources)
 endif()
 file(CONFIGURE OUTPUT ${OUTPUT} @ONLY CONTENT [[// Made by cmake/write_version.cmake.
-#include "version/version.hpp"
+#include "core/version/version.hpp"
 
 std::string_view bezant::program_version() { return "@RELEASE@+@sources@"; }
 ]])

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "node/forwarding_effects.hpp"
+#include "core/participant/forwarding_effects.hpp"
 #include "sim/topology/topology_spec.hpp"
 #include "sim/world.hpp"
 

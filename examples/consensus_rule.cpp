@@ -8,7 +8,7 @@
 #include <memory>
 #include <utility>
 
-#include "chain/fork_choice.hpp"
+#include "core/chain/fork_choice.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/world.hpp"
 
 namespace bezant {

@@ -4,8 +4,8 @@
 // cannot guess it.
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "node/addresses/address_book_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/addresses/address_book_codec.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;

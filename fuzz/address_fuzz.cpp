@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/check.hpp"
-#include "ledger/address.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/address.hpp"
 
 namespace {
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/check.hpp"
-#include "crypto/bech32m.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/bech32m.hpp"
 
 namespace {
 

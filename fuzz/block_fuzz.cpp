@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a block.
-#include "base/check.hpp"
-#include "ledger/codec.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/codec.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const bezant::ByteView bytes{data, size};

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/edge_list.hpp"
 

@@ -4,16 +4,16 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/random.hpp"
-#include "net/frame_reader.hpp"
+#include "core/base/check.hpp"
+#include "core/base/random.hpp"
+#include "node/peers/frame_reader.hpp"
 
 namespace {
 
 using bezant::Bytes;
 using bezant::ByteView;
-using bezant::net::FrameError;
-using bezant::net::FrameReader;
+using bezant::node::FrameError;
+using bezant::node::FrameReader;
 
 constexpr std::size_t message_bytes_max = 70'000;
 constexpr std::size_t room_max = 4 * message_bytes_max;

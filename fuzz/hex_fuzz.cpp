@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "base/check.hpp"
-#include "base/hex.hpp"
+#include "core/base/check.hpp"
+#include "core/base/hex.hpp"
 
 namespace {
 

@@ -4,8 +4,8 @@
 // guess it.
 #include <vector>
 
-#include "base/check.hpp"
-#include "ledger/ledger_file.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/ledger_file.hpp"
 
 namespace {
 

@@ -2,8 +2,8 @@
 // Checks that any bytes from a peer are either a message or refused, both for an archive that has
 // only the genesis block and for one that has decoded the same bytes before. A complete message
 // encodes to the same bytes.
-#include "base/check.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/messages/message_codec.hpp"
 
 namespace {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <string>
 
-#include "base/check.hpp"
-#include "crypto/mnemonic.hpp"
-#include "crypto/mnemonic_text.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/mnemonic.hpp"
+#include "core/crypto/mnemonic_text.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that any text is either refused, or is an address whose own text is read as the same
 // address.
-#include "base/check.hpp"
-#include "node/addresses/network_address.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/addresses/network_address.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;

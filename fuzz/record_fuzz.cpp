@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <sstream>
 
-#include "base/check.hpp"
-#include "net/record/event_codec.hpp"
-#include "net/record/record_frames.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "node/record/event_codec.hpp"
+#include "node/record/record_frames.hpp"
 
 namespace {
 
@@ -36,11 +36,11 @@ Bytes with_right_checksums(Bytes bytes) {
 }
 
 void check_start(ByteView content) {
-    const auto start = whole(content, net::decode_record_start);
+    const auto start = whole(content, node::decode_record_start);
     if (!start) return;
     Bytes again;
     Encoder out{again};
-    net::encode(out, *start);
+    node::encode(out, *start);
     // This includes the address book: equal books have equal bytes.
     CHECK(std::ranges::equal(again, content), "a start has one encoding");
 }
@@ -49,11 +49,11 @@ void check_end(ByteView content) {
     constexpr std::size_t count_bytes = 8;
     if (content.size() < count_bytes) return;
     content = content.subspan(count_bytes);
-    const auto standing = whole(content, net::decode_standing);
+    const auto standing = whole(content, node::decode_standing);
     if (!standing) return;
     Bytes again;
     Encoder out{again};
-    net::encode(out, *standing);
+    node::encode(out, *standing);
     CHECK(std::ranges::equal(again, content), "a standing has one encoding");
 }
 
@@ -61,18 +61,18 @@ void check_end(ByteView content) {
 /// bytes as they arrived, whatever they decode to.
 void check_event(ByteView content, Archive& archive) {
     Decoder in{content};
-    const net::TimedEvent event = net::decode_event(in, archive);
+    const node::TimedEvent event = node::decode_event(in, archive);
     if (!in.finish() || std::holds_alternative<MessageArrived>(event.event)) return;
     Bytes again;
     Encoder out{again};
-    net::encode_event(out, event.event, event.at, archive);
+    node::encode_event(out, event.event, event.at, archive);
     CHECK(std::ranges::equal(again, content), "an event has one encoding");
 }
 
-void check(const net::Frame& frame, Archive& archive) {
-    if (frame.kind == net::FrameKind::start) check_start(frame.content);
-    if (frame.kind == net::FrameKind::event) check_event(frame.content, archive);
-    if (frame.kind == net::FrameKind::end) check_end(frame.content);
+void check(const node::Frame& frame, Archive& archive) {
+    if (frame.kind == node::FrameKind::start) check_start(frame.content);
+    if (frame.kind == node::FrameKind::event) check_event(frame.content, archive);
+    if (frame.kind == node::FrameKind::end) check_end(frame.content);
 }
 
 }  // namespace
@@ -80,7 +80,7 @@ void check(const net::Frame& frame, Archive& archive) {
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const Bytes bytes = with_right_checksums({data, data + size});
     std::istringstream in{std::string{bytes.begin(), bytes.end()}};
-    auto reader = net::RecordReader::open(in, size);
+    auto reader = node::RecordReader::open(in, size);
     if (!reader) return 0;
     static const Parameters network = *built_in_parameters("local");
     DirectVerifier verifier;

@@ -3,9 +3,9 @@
 // line can show the answer.
 #include <boost/json.hpp>
 
-#include "base/check.hpp"
-#include "rpc/command_line.hpp"
-#include "rpc/dispatcher.hpp"
+#include "core/base/check.hpp"
+#include "node/rpc/client/command_line.hpp"
+#include "node/rpc/dispatcher.hpp"
 #include "tests/support/awaited.hpp"
 #include "tests/support/fake_node.hpp"
 

@@ -4,9 +4,9 @@
 // is a signature as it is, or the seed of a good one, which may be altered in one byte.
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "crypto/reference_verification.hpp"
-#include "crypto/signatures/multiples.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/reference_verification.hpp"
+#include "core/crypto/signatures/multiples.hpp"
 
 namespace {
 

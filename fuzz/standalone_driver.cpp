@@ -13,9 +13,9 @@
 #include <string>
 #include <vector>
 
-#include "base/bytes.hpp"
-#include "base/hex.hpp"
-#include "base/random.hpp"
+#include "core/base/bytes.hpp"
+#include "core/base/hex.hpp"
+#include "core/base/random.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size);
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a record of a node's store. The first byte chooses the kind of record.
-#include "base/check.hpp"
-#include "storage/records.hpp"
+#include "core/base/check.hpp"
+#include "node/store/records.hpp"
 
 namespace {
 
@@ -13,8 +13,7 @@ void try_record(bezant::ByteView bytes, Record (*decode)(bezant::Decoder&)) {
         CHECK(record.error().offset <= bytes.size(), "the offset of an error is inside the input");
         return;
     }
-    CHECK(std::ranges::equal(bezant::storage::bytes_of(*record), bytes),
-          "a record has one encoding");
+    CHECK(std::ranges::equal(bezant::store::bytes_of(*record), bytes), "a record has one encoding");
 }
 
 }  // namespace
@@ -24,13 +23,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     const bezant::ByteView bytes{data + 1, size - 1};
     switch (data[0] % 3) {
         case 0:
-            try_record(bytes, bezant::storage::decode_coin);
+            try_record(bytes, bezant::store::decode_coin);
             break;
         case 1:
-            try_record(bytes, bezant::storage::decode_block_record);
+            try_record(bytes, bezant::store::decode_block_record);
             break;
         default:
-            try_record(bytes, bezant::storage::decode_spent_coins);
+            try_record(bytes, bezant::store::decode_spent_coins);
     }
     return 0;
 }

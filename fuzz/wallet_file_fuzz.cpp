@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a wallet file, whose keyring can be built and whose password check has a bounded cost.
-#include "base/check.hpp"
-#include "wallet/wallet_file.hpp"
+#include "core/base/check.hpp"
+#include "core/keys/wallet_file.hpp"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     using namespace bezant;
@@ -13,7 +13,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             const Hash256 checksum = sha256(bytes);
             bytes.insert(bytes.end(), checksum.bytes.begin(), checksum.bytes.end());
         }
-        const auto file = wallet::wallet_file_from_bytes(bytes);
+        const auto file = keys::wallet_file_from_bytes(bytes);
         if (!file) {
             CHECK(file.error().offset <= bytes.size(),
                   "the offset of an error is inside the input");
@@ -21,7 +21,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         }
         CHECK(encoded(*file) == bytes, "a wallet file has one encoding");
         CHECK(!file->secret || is_acceptable(file->secret->lock.cost), "the cost is bounded");
-        const wallet::Keyring keyring = file->keyring();
+        const keys::Keyring keyring = file->keyring();
         CHECK(keyring.key_count() * PublicKey::size() < bytes.size(), "each key is there once");
     }
     return 0;

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# tests/unit/LAYER/*.cpp is one test program a layer; tests/functional/*_test.py drive the program
+# tests/unit mirrors src, with one test program a layer; tests/functional/*_test.py drive the program
 # from its command line.
 find_package(GTest QUIET)
 find_package(Python3 QUIET COMPONENTS Interpreter)
@@ -31,18 +31,19 @@ target_compile_definitions(bezant_project_file PRIVATE BEZANT_SOURCE_DIR="${PROJ
 target_link_libraries(bezant_project_file PUBLIC GTest::gtest)
 
 add_custom_target(unit_tests)
-function(bezant_unit_tests layer)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/${layer}/*.cpp)
-  if(sources)
-    bezant_units(units test_${layer} ${PROJECT_SOURCE_DIR} ${sources})
-    add_executable(test_${layer} ${units})
-    target_compile_options(test_${layer} PRIVATE ${test_options})
-    target_include_directories(test_${layer} PRIVATE ${PROJECT_SOURCE_DIR})
-    target_link_libraries(test_${layer} PRIVATE bezant_project_file bezant_${layer} GTest::gmock GTest::gtest
-                                                GTest::gtest_main ${RAPIDCHECK_LIBRARY})
-    add_dependencies(unit_tests test_${layer})
-    add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_brief=1)
-  endif()
+# bezant_unit_tests(FOLDER [subfolder...]): the program test_NAME, of the tests in this folder but not in these subfolders.
+function(bezant_unit_tests folder)
+  cmake_path(GET folder FILENAME layer)
+  bezant_sources(sources ${CMAKE_CURRENT_SOURCE_DIR}/unit/${folder} ${ARGN})
+  bezant_units(units test_${layer} ${PROJECT_SOURCE_DIR} ${sources})
+  add_executable(test_${layer} ${units})
+  target_compile_options(test_${layer} PRIVATE ${test_options})
+  target_include_directories(test_${layer} PRIVATE ${PROJECT_SOURCE_DIR})
+  target_link_libraries(test_${layer} PRIVATE bezant_project_file bezant_${layer} ${also_of_${layer}} GTest::gmock
+                                              GTest::gtest GTest::gtest_main ${RAPIDCHECK_LIBRARY})
+  bezant_take_functions_of_layers(test_${layer})
+  add_dependencies(unit_tests test_${layer})
+  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_brief=1)
 endfunction()
 
 # What tests of several layers share beyond headers: the examples of the documents.
@@ -55,31 +56,28 @@ target_link_libraries(bezant_test_support PUBLIC bezant_project_file bezant_ledg
 
 # Each is for another processor, and as slow as a layer would be without optimisation. Vectors of 512 bits are passed
 # only among functions of one file.
-file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/crypto/kernels/*.cpp)
+file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/core/crypto/kernels/*.cpp)
 bezant_compile_alone(${kernels})
 set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
 
-set(tested_layers base text statistics crypto ledger wallet rules chain storage workers mempool node server net mining rpc
-                  sim report fidelity view sweep fleet live)
-foreach(layer ${tested_layers})
-  bezant_unit_tests(${layer})
+foreach(layer ledger keys participant store node stratum)
+  set(also_of_${layer} bezant_test_support)
 endforeach()
-foreach(layer ledger wallet storage node net mining)
-  target_link_libraries(test_${layer} PRIVATE bezant_test_support)
-endforeach()
-
 # A participant with an archive of its own is tested on a store as it will be deployed.
-target_link_libraries(test_node PRIVATE bezant_storage)
+list(APPEND also_of_participant bezant_store)
 # Signatures of a simulated world are verified by workers.
-target_link_libraries(test_workers PRIVATE bezant_sim)
+set(also_of_system bezant_sim)
 
-foreach(layer ${tested_layers})
-  bezant_take_functions_of_layers(test_${layer})
+foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/mempool core/participant sim
+               study/statistics study/report study/fidelity study/sweep web system node/store node/stratum node/rpc cli/view
+               cli/up/fleet cli/up/live)
+  bezant_unit_tests(${folder})
 endforeach()
+bezant_unit_tests(node store stratum rpc)
 
 # The program's allocator, which sanitizers replace.
 if(NOT BEZANT_SANITIZE)
-  add_executable(test_memory memory_test.cpp)
+  add_executable(test_memory unit/cli/common/memory_test.cpp)
   target_compile_options(test_memory PRIVATE ${test_options})
   target_link_libraries(test_memory PRIVATE bezant_simulate_command GTest::gtest GTest::gtest_main)
   bezant_take_functions_of_layers(test_memory)

@@ -11,7 +11,7 @@ from pathlib import Path
 COMPILER = sys.argv.pop(1)
 SOURCES = Path(__file__).resolve().parent.parent / "src"
 PROGRAM = """
-#include "base/prefetch.hpp"
+#include "core/base/prefetch.hpp"
 struct State { char bytes[200]; };
 [[gnu::noinline]] static void load(const State* state) { bezant::prefetch(state); }
 void handle(const State* state) { load(state); }

@@ -9,17 +9,17 @@ import unittest
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-VERSION_FILES = (".gitattributes", "cmake/BezantVersion.cmake", "cmake/write_version.cmake", "src/version/version.hpp")
+VERSION_FILES = (".gitattributes", "cmake/BezantVersion.cmake", "cmake/write_version.cmake", "src/core/version/version.hpp")
 OWN_FILES = {
     "CMakeLists.txt": """cmake_minimum_required(VERSION 3.25)
 project(tiny VERSION 1.2.3 LANGUAGES CXX)
 set(CMAKE_CXX_STANDARD 17)
 include(cmake/BezantVersion.cmake)
-add_executable(tiny apps/main.cpp)
+add_executable(tiny src/cli/main.cpp)
 target_link_libraries(tiny PRIVATE bezant_version)
 """,
-    "apps/main.cpp": """#include <cstdio>
-#include "version/version.hpp"
+    "src/cli/main.cpp": """#include <cstdio>
+#include "core/version/version.hpp"
 int main() { std::puts(bezant::program_version().data()); }
 """,
     "cmake/archive_commit.txt": "# As in a checkout, even if these tests come from an archive.\n$Format:%H$\n",
@@ -84,7 +84,7 @@ class VersionTest(unittest.TestCase):
             for text in ("1 2\n", "2 3\n"):
                 (self.project / name).write_text(text)
                 versions.append(self.version())
-        (self.project / "apps/main.cpp").unlink()
+        (self.project / "src/cli/main.cpp").unlink()
         versions.append(self.version())
         self.assertEqual(len(set(versions)), len(versions))
         for version in versions:
@@ -96,7 +96,7 @@ class VersionTest(unittest.TestCase):
         clean = commit(self.project)
         (self.project / "docs/page.md").write_text("Another page.\n")
         (self.project / "results.csv").write_text("1,2\n")
-        os.utime(self.project / "apps/main.cpp", (0, 0))
+        os.utime(self.project / "src/cli/main.cpp", (0, 0))
         self.assertEqual(self.version(), clean)
 
     def test_a_worktree_has_its_own_commit(self) -> None:

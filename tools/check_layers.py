@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Checks rules that the compiler cannot check: which layers a layer includes, and which functions it uses.
 
-A layer (a folder of src/) includes only itself and the layers that it may include, by full path. Simulations must be
+A layer (a folder under src/) includes only itself and the layers below it, by full path. Simulations must be
 repeatable, so code that takes part in them uses no clock, thread, socket, file or random device. Exceptions are listed
 below with their reasons; one that is no longer needed is an error.
 
@@ -10,30 +10,41 @@ Usage: check_layers.py [ROOT]. Prints a line for each finding, and then exits wi
 """
 import re
 import sys
+from collections import Counter
 from pathlib import Path
 
-# Each layer, with the layers that it may include besides itself.
-IN_ORDER = ["base", "crypto", "ledger", "rules", "chain", "mempool", "node", "sim", "report"]
-MAY_INCLUDE = {layer: set(IN_ORDER[:place]) for place, layer in enumerate(IN_ORDER)}
-MAY_INCLUDE["statistics"] = {"base"}
-MAY_INCLUDE["text"] = {"base"}
-MAY_INCLUDE["version"] = set()
-MAY_INCLUDE["report"] |= {"statistics", "text"}
-MAY_INCLUDE["wallet"] = {*MAY_INCLUDE["ledger"], "ledger"}
-MAY_INCLUDE["storage"] = {*MAY_INCLUDE["chain"], "chain"}
-MAY_INCLUDE["workers"] = MAY_INCLUDE["storage"]
-MAY_INCLUDE["server"] = {*MAY_INCLUDE["node"], "node"}
-MAY_INCLUDE["page"] = {*MAY_INCLUDE["server"], "server"}
-MAY_INCLUDE["view"] = {*MAY_INCLUDE["report"], "report", "server", "page", "version"}
-MAY_INCLUDE["net"] = {*MAY_INCLUDE["server"], "server", "storage", "wallet", "workers"}
-MAY_INCLUDE["mining"] = {*MAY_INCLUDE["net"], "net", "text"}
-MAY_INCLUDE["rpc"] = {*MAY_INCLUDE["mining"], "mining", "page"}
-MAY_INCLUDE["fidelity"] = {*MAY_INCLUDE["sim"], "sim", "statistics"}
-MAY_INCLUDE["sweep"] = {*MAY_INCLUDE["report"], "report", "statistics"}
-MAY_INCLUDE["mpi"] = {"base", "sweep"}
-MAY_INCLUDE["fleet"] = {*MAY_INCLUDE["rpc"], "rpc", "sim"}
-MAY_INCLUDE["live"] = {*MAY_INCLUDE["fleet"], "fleet", *MAY_INCLUDE["view"], "view"}
-TOP_FOLDERS = ["apps", "bench", "examples", "fuzz", "tests"]
+# Each layer, with the layers directly below it. A file belongs to the innermost layer that holds it.
+DIRECTLY_BELOW = {
+    "core/base": [],
+    "core/version": [],
+    "core/text": ["core/base"],
+    "core/crypto": ["core/base"],
+    "core/ledger": ["core/crypto"],
+    "core/keys": ["core/ledger"],
+    "core/rules": ["core/ledger"],
+    "core/chain": ["core/rules"],
+    "core/mempool": ["core/chain"],
+    "core/participant": ["core/mempool"],
+    "sim": ["core/participant", "core/text"],
+    "study/statistics": ["core/base"],
+    "study/report": ["sim", "study/statistics"],
+    "study/fidelity": ["sim", "study/statistics"],
+    "study/sweep": ["study/report"],
+    "study/mpi": ["study/sweep"],
+    "web": ["study/report", "core/version"],
+    "system": ["core/participant"],
+    "node/store": ["core/chain"],
+    "node": ["node/store", "system", "core/keys"],
+    "node/stratum": ["node", "core/text"],
+    "node/rpc": ["node/stratum"],
+    "cli": ["node/rpc", "web", "study/sweep", "study/fidelity"],
+}
+MAY_INCLUDE: dict[str, set[str]] = {}
+for name, below in DIRECTLY_BELOW.items():
+    MAY_INCLUDE[name] = {name}.union(*(MAY_INCLUDE[each] for each in below))
+TOP_FOLDERS = ["bench", "compat", "examples", "fuzz", "tests"]
+# The released examples, which include the forwarding headers of compat/.
+RELEASED = "tests/library/"
 
 # What a deterministic layer must not use: a name for the message, and a pattern.
 OUTSIDE_WORLD = {
@@ -48,8 +59,8 @@ OUTSIDE_WORLD = {
                        r"|\barc4random|\brandombytes_|\bcrypto_\w+(?<!_seed)_keypair\s*\(",
     "the environment": r"\bgetenv\b|\bsetenv\b|<(csignal|signal\.h|clocale|locale)>",
 }
-# The results of these functions differ between mathematics libraries. The layers report, statistics and fidelity may use
-# them, because they only evaluate results.
+# The results of these functions differ between mathematics libraries. The layers that evaluate results may use
+# them.
 TRANSCENDENTAL = {"a transcendental function":
                   r"\b(std::|__builtin_)(log|log2|log10|log1p|exp|exp2|expm1|pow|sin|cos|tan|asin|acos|atan|atan2"
                   r"|sinh|cosh|tanh|cbrt|hypot|erf|erfc|tgamma|lgamma)[fl]?\s*\("}
@@ -59,7 +70,7 @@ EVERYWHERE = {"assert, which release builds drop": r"<(cassert|assert\.h)>|(?<![
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
-    ("src/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
+    ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
@@ -70,6 +81,7 @@ INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]+(["<])([^">]+)[">]', re.MULTIL
 NOT_CODE = re.compile(r'//[^\n]*|/\*.*?\*/|R"(\w*)\(.*?\)\1"|"(?:\\.|[^"\\\n])*"|(?<![0-9a-fA-F])\'(?:\\.|[^\'\\\n])+\'',
                       re.DOTALL)
 LINES_MAX = 500
+FILES_MAX = 40
 
 
 def without_comments_and_literals(text):
@@ -97,6 +109,7 @@ class Checker:
             self.check_source(path)
         for path in self.files("cmake", "tools", "tests", suffixes={".py", ".cmake", ".sh"}):
             self.check_text(path, (self.root / path).read_text())
+        self.check_folders()
         self.check_sodium()
         self.check_cycles()
         for path, name in sorted(set(self.exceptions) - self.needed_exceptions):
@@ -131,6 +144,8 @@ class Checker:
         for match in INCLUDE.finditer(text):
             quote, included = match.groups()
             line, target = line_of(text, match.start()), self.find(included)
+            if not target and path.startswith(RELEASED):
+                target = self.find(f"compat/{included}")
             if target:
                 self.includes[path].append(target)
                 self.check_direction(path, line, target)
@@ -150,26 +165,30 @@ class Checker:
     def check_direction(self, path, line, target):
         here, there = layer_of(path), layer_of(target)
         if here in TOP_FOLDERS:
-            allowed = here != "apps" or there == "apps" or there not in TOP_FOLDERS
-        elif here not in MAY_INCLUDE:
-            return self.report(path, line, f"src/{here} is not one of the layers")
-        else:
-            allowed = there == here or there in MAY_INCLUDE[here]
-        if not allowed:
+            return
+        if here not in MAY_INCLUDE:
+            self.report(path, line, f"src/{here} is not one of the layers")
+        elif there not in MAY_INCLUDE[here]:
             self.report(path, line, f"{here} may not include {there} ({target})")
 
     def check_names(self, path, code):
         if SODIUM.search(code) and not path.startswith("tests/"):
             self.sodium_files.append(path)
-        if layer_of(path) not in ("text", "tests", "fuzz"):
+        if layer_of(path) not in ("core/text", "tests", "fuzz"):
             for match in OWN_JSON.finditer(code):
-                self.report(path, line_of(code, match.start()), f"names {match.group()}: use text/json.hpp")
+                self.report(path, line_of(code, match.start()), f"names {match.group()}: use core/text/json.hpp")
         for name, pattern in forbidden_in(layer_of(path)).items():
             for match in re.finditer(pattern, code):
                 if (path, name) in self.exceptions:
                     self.needed_exceptions.add((path, name))
                 else:
                     self.report(path, line_of(code, match.start()), f"names {name}: {match.group()}")
+
+    def check_folders(self):
+        paths = self.files("src", *TOP_FOLDERS, suffixes={".cpp", ".hpp", ".py"})
+        for folder, count in Counter(path.rpartition("/")[0] for path in paths).items():
+            if count > FILES_MAX:
+                self.report(folder, 1, f"{count} files, more than {FILES_MAX}: make a subfolder")
 
     def check_sodium(self):
         for path in self.sodium_files[1:]:
@@ -194,17 +213,21 @@ class Checker:
 def layer_of(path):
     """The layer of a file under src/, or the top folder of any other."""
     parts = path.split("/")
-    return parts[1] if parts[0] == "src" else parts[0]
+    if parts[0] != "src":
+        return parts[0]
+    inner = "/".join(parts[1:3])
+    return inner if inner in MAY_INCLUDE else parts[1]
 
 
 def forbidden_in(layer):
     forbidden = dict(EVERYWHERE)
-    if layer in (*IN_ORDER, "text", "statistics", "fidelity", "wallet"):
+    is_core = layer.startswith("core")
+    if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web"):
         forbidden |= OUTSIDE_WORLD
-        if layer not in ("report", "statistics", "fidelity"):
-            forbidden |= TRANSCENDENTAL
-        if layer not in ("sim", "report", "fidelity"):
-            forbidden |= STREAMS
+    if is_core or layer == "sim":
+        forbidden |= TRANSCENDENTAL
+    if is_core or layer == "study/statistics":
+        forbidden |= STREAMS
     return forbidden
 
 

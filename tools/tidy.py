@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy on src/ and apps/, and skips files that it has found good before.
+"""Runs clang-tidy on src/, and skips files that it has found good before.
 
 Usage: tidy.py BUILD [--changed] [--cache FOLDER]
 
@@ -25,7 +25,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 CLANG_TIDY = "clang-tidy-19"
-CHECKED_FOLDERS = ("src", "apps")
+CHECKED_FOLDERS = ("src",)
 # Results that were not used for this long are deleted.
 KEPT_SECONDS = 30 * 24 * 3600
 

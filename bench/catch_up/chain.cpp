@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 
@@ -37,8 +37,9 @@ public:
         std::vector<Transaction> payments;
         while (payments.size() < payment_count) payments.push_back(pay());
         const Amount fees{fee.value * payment_count};
-        chain_.blocks.push_back(test::make_block(next_position(chain_.blocks.size()), people_.front(),
-                                                 std::move(payments), fees, chain_.parameters));
+        chain_.blocks.push_back(test::make_block(next_position(chain_.blocks.size()),
+                                                 people_.front(), std::move(payments), fees,
+                                                 chain_.parameters));
         note_coinbase(chain_.blocks.back());
         chain_.payments += payment_count;
     }

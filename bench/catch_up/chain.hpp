@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "bench/support/verification.hpp"
-#include "ledger/block.hpp"
-#include "ledger/parameters.hpp"
+#include "core/ledger/block.hpp"
+#include "core/ledger/parameters.hpp"
 
 namespace bezant::bench {
 

@@ -4,9 +4,9 @@
 #include <chrono>
 #include <memory>
 
-#include "base/check.hpp"
 #include "bench/catch_up/peer.hpp"
-#include "net/node.hpp"
+#include "core/base/check.hpp"
+#include "node/node.hpp"
 #include "tests/support/temporary_folder.hpp"
 
 namespace bezant::bench {
@@ -15,17 +15,17 @@ namespace {
 
 constexpr double patience_seconds = 300;
 
-net::NodeOptions options_of(const LongChain& chain, const std::filesystem::path& folder) {
-    net::NodeOptions options;
+node::NodeOptions options_of(const LongChain& chain, const std::filesystem::path& folder) {
+    node::NodeOptions options;
     options.parameters = chain.parameters;
     options.folder = folder;
-    options.participant = net::default_participant_options(chain.parameters);
+    options.participant = node::default_participant_options(chain.parameters);
     return options;
 }
 
 /// Counts the height of the node's tip from its notices. Asking the node for it would make it flush
 /// its writes first, and so change the measurement.
-class Watcher final : public net::NodeListener {
+class Watcher final : public node::NodeListener {
 public:
     explicit Watcher(std::size_t length) : length_(length) {}
 
@@ -33,8 +33,8 @@ public:
         if (const auto* moved = std::get_if<TipMoved>(&notice))
             height_ += moved->change.connected.size() - moved->change.disconnected.size();
     }
-    void peer_connected(const net::PeerReport&) override {}
-    void peer_gone(const net::PeerReport&) override {}
+    void peer_connected(const node::PeerReport&) override {}
+    void peer_gone(const node::PeerReport&) override {}
 
     [[nodiscard]] bool is_at_end() const { return height_ == length_; }
 
@@ -49,10 +49,10 @@ Cost cost_to_catch_up(const LongChain& chain) {
     const ChainPeer staller{chain, "staller", Vice::stalls};
     const ChainPeer liar{chain, "liar", Vice::lies};
     const test::TemporaryFolder folder;
-    const auto log = net::Log::open(net::LogLevel::off, std::nullopt).value();
+    const auto log = system::Log::open(system::LogLevel::off, std::nullopt).value();
     boost::asio::io_context loop{1};
     const auto node =
-        net::Node::start(loop.get_executor(), options_of(chain, folder.path()), *log, [] {
+        node::Node::start(loop.get_executor(), options_of(chain, folder.path()), *log, [] {
         }).value();
     Watcher watcher{chain.blocks.size()};
     node->add_listener(watcher);

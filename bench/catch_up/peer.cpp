@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "ledger/codec.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/participant/messages/message_codec.hpp"
 #include "tests/support/keys.hpp"
 
 namespace bezant::bench {
@@ -18,17 +18,17 @@ SecretSeed seed_of(std::string_view name) {
     return SecretSeed{std::span<const Byte, 32>{sha256(as_bytes(name)).bytes}};
 }
 
-net::NetworkLimits limits_of(const Parameters& parameters) {
-    net::NetworkLimits limits;
+node::NetworkLimits limits_of(const Parameters& parameters) {
+    node::NetworkLimits limits;
     limits.connection.message_bytes_max = message_bytes_max(parameters);
     return limits;
 }
 
-net::Network::Hooks no_hooks() {
+node::Network::Hooks no_hooks() {
     return {.admits = [](const Host&) { return true; },
-            .opened = [](const net::PeerReport&) {},
-            .closed = [](const net::PeerReport&, std::string_view) {},
-            .dropped = [](const net::PeerReport&, Misconduct) {},
+            .opened = [](const node::PeerReport&) {},
+            .closed = [](const node::PeerReport&, std::string_view) {},
+            .dropped = [](const node::PeerReport&, Misconduct) {},
             .refused = [](const NetworkAddress&, std::string_view) {}};
 }
 

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "bench/catch_up/chain.hpp"
-#include "chain/archive.hpp"
-#include "net/network.hpp"
-#include "node/message.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/message.hpp"
+#include "node/peers/network.hpp"
 
 namespace bezant::bench {
 
@@ -21,7 +21,7 @@ enum class Vice : std::uint8_t {
 };
 
 /// A peer that has the chain and sends it to any node that connects, on a thread of its own.
-class ChainPeer final : private net::PeerEvents {
+class ChainPeer final : private node::PeerEvents {
 public:
     /// The chain must outlive the peer.
     ChainPeer(const LongChain& chain, std::string_view name, Vice vice);
@@ -51,8 +51,8 @@ private:
     bool is_silent_ = false;
 
     boost::asio::io_context loop_{1};
-    net::TlsContext tls_;
-    net::Network network_;
+    node::TlsContext tls_;
+    node::Network network_;
     NetworkAddress address_;
     std::jthread thread_;
 };

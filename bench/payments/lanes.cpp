@@ -5,8 +5,8 @@
 #include <array>
 #include <thread>
 
-#include "base/hex.hpp"
-#include "ledger/codec.hpp"
+#include "core/base/hex.hpp"
+#include "core/ledger/codec.hpp"
 
 namespace bezant::bench {
 

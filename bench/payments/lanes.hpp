@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "bench/support/verification.hpp"
-#include "ledger/parameters.hpp"
+#include "core/ledger/parameters.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 

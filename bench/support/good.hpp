@@ -8,7 +8,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 
 namespace bezant::bench {
 

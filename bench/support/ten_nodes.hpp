@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 

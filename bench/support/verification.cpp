@@ -5,8 +5,8 @@
 #include <atomic>
 #include <thread>
 
-#include "base/check.hpp"
-#include "crypto/reference_verification.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/reference_verification.hpp"
 
 namespace bezant::bench {
 

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "bench/support/cost.hpp"
-#include "crypto/signature_batch.hpp"
+#include "core/crypto/signature_batch.hpp"
 
 namespace bezant::bench {
 

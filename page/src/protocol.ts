@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the program and the page send each other. src/view/ in C++ is the other side. Times are in seconds since the start
+// What the program and the page send each other. src/web/ in C++ is the other side. Times are in seconds since the start
 // of the run, and amounts in the smallest unit (100,000,000 of them are 1 BZT). Participants, blocks and payments are
 // named by their number: their index in `World.participants`, `Part.blocks` and `Part.payments`.
 

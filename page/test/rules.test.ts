@@ -2,11 +2,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ruleOf } from "../src/chain/rules";
+import { ruleOf } from "../src/core/chain/rules";
 
 /** The names of all rules that the program can report, from the sources that spell them. */
 function reportedRules(): string[] {
-  const sources = ["../src/rules/reason.cpp", "../src/mempool/refusal.cpp"].map((path) => readFileSync(path, "utf8"));
+  const sources = ["../src/core/rules/reason.cpp", "../src/core/mempool/refusal.cpp"].map((path) => readFileSync(path, "utf8"));
   return Array.from(sources.join("").matchAll(/"([a-z]+(?:_[a-z]+)+|locked|conflict)"/g), (match) => match[1]);
 }
 

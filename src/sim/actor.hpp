@@ -7,7 +7,7 @@
 #include <span>
 #include <utility>
 
-#include "node/participant.hpp"
+#include "core/participant/participant.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {

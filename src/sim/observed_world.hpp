@@ -5,9 +5,9 @@
 #include <optional>
 #include <vector>
 
-#include "base/time.hpp"
-#include "chain/archive.hpp"
-#include "rules/reason.hpp"
+#include "core/base/time.hpp"
+#include "core/chain/archive.hpp"
+#include "core/rules/reason.hpp"
 #include "sim/observer.hpp"
 #include "sim/scenario.hpp"
 

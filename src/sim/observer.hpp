@@ -3,9 +3,9 @@
 
 #include <cstdint>
 
-#include "chain/fact_index.hpp"
-#include "node/effects.hpp"
-#include "node/event.hpp"
+#include "core/chain/fact_index.hpp"
+#include "core/participant/effects.hpp"
+#include "core/participant/event.hpp"
 
 namespace bezant::sim {
 

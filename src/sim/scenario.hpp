@@ -7,10 +7,10 @@
 #include <string_view>
 #include <vector>
 
-#include "base/amount.hpp"
-#include "base/time.hpp"
-#include "ledger/parameters.hpp"
-#include "node/participant.hpp"
+#include "core/base/amount.hpp"
+#include "core/base/time.hpp"
+#include "core/ledger/parameters.hpp"
+#include "core/participant/participant.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/mining/hash_rate_law.hpp"
 

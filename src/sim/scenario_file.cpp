@@ -7,8 +7,8 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "base/suggestion.hpp"
+#include "core/base/check.hpp"
+#include "core/base/suggestion.hpp"
 #include "sim/scenario/scenario_keys.hpp"
 #include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario/toml_text.hpp"
@@ -53,8 +53,8 @@ private:
 
     template <class Item>
     Result<void> read_tables(const toml::node& node, const std::string& name,
-                                            const std::vector<TableKeyEntry<Item>>& entries,
-                                            std::vector<Item>& list) {
+                             const std::vector<TableKeyEntry<Item>>& entries,
+                             std::vector<Item>& list) {
         const auto wrong = [&](const toml::node& where) {
             return error(where, fmt::format("'{}' must be a list of tables", name),
                          fmt::format("write [[{0}]] above each {0}", name));
@@ -72,8 +72,7 @@ private:
 
     template <class Item>
     Result<void> read_table(const toml::table& table, const std::string& name,
-                                           const std::vector<TableKeyEntry<Item>>& entries,
-                                           Item& item) {
+                            const std::vector<TableKeyEntry<Item>>& entries, Item& item) {
         for (const std::string_view needed : {"kind", "at"}) {
             if (table.contains(needed)) continue;
             return error(table, fmt::format("this {} has no '{}'", name, needed),
@@ -88,11 +87,10 @@ private:
         return {};
     }
 
-    Result<void> take(const Result<void>& outcome,
-                                     std::string_view path, const toml::node& node) const {
+    Result<void> take(const Result<void>& outcome, std::string_view path,
+                      const toml::node& node) const {
         if (outcome) return {};
-        return error(node, fmt::format("wrong value for '{}'", path),
-                     outcome.error().advice);
+        return error(node, fmt::format("wrong value for '{}'", path), outcome.error().advice);
     }
 
     Result<void> unknown(std::string_view path, const toml::node& node) const {
@@ -108,10 +106,10 @@ private:
     }
 
     [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,
-                                                       std::string_view advice) const {
+                                               std::string_view advice) const {
         return unexpected(Error{.where = location_of(node, source_),
-                                        .what = std::move(what),
-                                        .advice = std::string{advice}});
+                                .what = std::move(what),
+                                .advice = std::string{advice}});
     }
 
     Scenario& scenario_;
@@ -177,8 +175,8 @@ std::string scenario_to_toml(Scenario scenario) {
     return text + tables_to_toml("action", action_key_entries(), scenario.actions);
 }
 
-Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
-                                             std::string_view value, std::string_view source) {
+Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::string_view value,
+                              std::string_view source) {
     const std::string where =
         source.empty() ? fmt::format("--set {}={}", key, value) : std::string{source};
     auto table = parse_toml(fmt::format("{} = {}", key, value));
@@ -186,13 +184,12 @@ Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
     if (!table) table = parse_toml(fmt::format("{} = '''{}'''", key, value));
     if (!table) {
         const Error& error = table.error();
-        return unexpected(error.kind == ErrorKind::too_large
-                              ? Error{.where = sim::quoted(where),
-                                              .what = error.what,
-                                              .advice = error.advice}
-                              : Error{.where = where,
-                                              .what = "this is not KEY=VALUE",
-                                              .advice = "write for example --set link.loss=0.01"});
+        return unexpected(
+            error.kind == ErrorKind::too_large
+                ? Error{.where = sim::in_quotes(where), .what = error.what, .advice = error.advice}
+                : Error{.where = where,
+                        .what = "this is not KEY=VALUE",
+                        .advice = "write for example --set link.loss=0.01"});
     }
     auto done = Reader{scenario, where}.read(*table);
     if (!done) done.error().where = where;

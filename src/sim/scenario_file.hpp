@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/scenario.hpp"
 
 namespace bezant::sim {
@@ -29,8 +29,7 @@ struct ScenarioKey {
 
 /// Reads a scenario. `source` is its name in errors, such as the name of a file. Does not check
 /// whether the values fit each other; check_scenario does.
-[[nodiscard]] Result<Scenario> scenario_from_toml(std::string_view text,
-                                                                 std::string_view source);
+[[nodiscard]] Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source);
 
 /// Returns whether this key of a scenario was given a value, or has one that is not its default.
 /// There must be such a key.
@@ -42,8 +41,7 @@ struct ScenarioKey {
 /// Changes one key of a scenario, as `--set KEY=VALUE` does. The value is written as in TOML, but
 /// quotes may be left out. `source` is its name in errors; without one that is "--set KEY=VALUE".
 [[nodiscard]] Result<void> set_scenario_key(Scenario& scenario, std::string_view key,
-                                                           std::string_view value,
-                                                           std::string_view source = {});
+                                            std::string_view value, std::string_view source = {});
 
 /// Returns the line on which a scenario's text sets a key; nothing if it does not.
 [[nodiscard]] std::optional<std::size_t> line_of_key(std::string_view text, std::string_view key);

@@ -6,10 +6,10 @@
 #include <string>
 #include <vector>
 
-#include "base/amount.hpp"
-#include "base/strong_integer.hpp"
-#include "base/time.hpp"
-#include "ledger/identifiers.hpp"
+#include "core/base/amount.hpp"
+#include "core/base/strong_integer.hpp"
+#include "core/base/time.hpp"
+#include "core/ledger/identifiers.hpp"
 
 namespace bezant::sim {
 

@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
-#include "base/result.hpp"
-#include "base/time.hpp"
-#include "chain/archive.hpp"
-#include "node/participant.hpp"
-#include "rules/signature_verifier.hpp"
+#include "core/base/result.hpp"
+#include "core/base/time.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/participant.hpp"
+#include "core/rules/signature_verifier.hpp"
 #include "sim/attack.hpp"
 #include "sim/faults/run_failure.hpp"
 #include "sim/links/connected_peer.hpp"

@@ -7,7 +7,7 @@
 #include <optional>
 #include <vector>
 
-#include "rules/signature_verifier.hpp"
+#include "core/rules/signature_verifier.hpp"
 #include "sim/attack.hpp"
 #include "sim/checkers/checkers.hpp"
 #include "sim/engine/engine.hpp"

@@ -4,8 +4,8 @@
 import shutil
 import unittest
 
-from program import ENVIRONMENT
-from wallet_nodes import WalletNodesTest
+from support.program import ENVIRONMENT
+from support.wallet_nodes import WalletNodesTest
 
 
 class AddressesTest(WalletNodesTest):

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from program import TIMEOUT_SECONDS, USAGE, ProgramTest, bezant
+from support.program import TIMEOUT_SECONDS, USAGE, ProgramTest, bezant
 
 
 class BenchTest(ProgramTest):

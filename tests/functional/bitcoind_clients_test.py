@@ -10,9 +10,9 @@ from base64 import b64encode
 from contextlib import closing
 from decimal import Decimal
 
-from nodes import PATIENCE_SECONDS, wait_until
-from program import SOURCE, USAGE, bezant
-from wallet_nodes import WalletNodesTest
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import SOURCE, USAGE, bezant
+from support.wallet_nodes import WalletNodesTest
 
 CLIENTS = SOURCE / "tests/clients"
 SYSTEM_PYTHON = "/usr/bin/python3"  # Debian's packages are for this one

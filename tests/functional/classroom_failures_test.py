@@ -12,8 +12,8 @@ The tests read the program's ledger file with an independent reader, ledger_read
 import json
 import unittest
 
-from ledger_reader import CHECKSUM_BYTES, double_sha256, merkle_root, read_ledger, sha256
-from program import CHECK_FAILED, ProgramTest, bezant
+from support.ledger_reader import CHECKSUM_BYTES, double_sha256, merkle_root, read_ledger, sha256
+from support.program import CHECK_FAILED, ProgramTest, bezant
 
 UNITS_PER_BEZANT = 10**8
 SEEDS = range(1, 6)

@@ -8,9 +8,9 @@ import subprocess
 import sys
 import unittest
 
-from nodes import PATIENCE_SECONDS, wait_until
-from program import ProgramTest
-from wallet_nodes import WalletNodesTest
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import ProgramTest
+from support.wallet_nodes import WalletNodesTest
 
 CRASHES = (signal.SIGABRT, signal.SIGSEGV)
 # Root may read the memory of all processes. Without this capability it may not, like any user.

@@ -24,11 +24,11 @@ import unittest
 from contextlib import closing
 from decimal import Decimal
 
-from miners import RpcMiner
-from nodes import Node, wait_until
-from power_cut import Disk
-from program import GOOD, bezant
-from wallet_nodes import WalletNodesTest
+from support.miners import RpcMiner
+from support.nodes import Node, wait_until
+from support.power_cut import Disk
+from support.program import GOOD, bezant
+from support.wallet_nodes import WalletNodesTest
 
 KILLS = int(os.environ.get("BEZANT_KILLS", max(2, 10 * int(os.environ.get("BEZANT_SEEDS", 100)) // 100)))
 SEED = int(os.environ.get("SEED", time.time_ns() % 2**32))

@@ -10,8 +10,8 @@ import subprocess
 import unittest
 
 import yaml
-from nodes import Node, wait_until
-from program import SOURCE, ProgramTest
+from support.nodes import Node, wait_until
+from support.program import SOURCE, ProgramTest
 
 DEPLOY = SOURCE / "deploy"
 PORT = 7333

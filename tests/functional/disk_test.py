@@ -16,8 +16,8 @@ import subprocess
 import time
 import unittest
 
-from nodes import Node, wait_until
-from program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
+from support.nodes import Node, wait_until
+from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
 
 SHARE = int(os.environ.get("BEZANT_SEEDS", 100)) / 100
 SEED = int(os.environ.get("SEED", time.time_ns() % 2**32))

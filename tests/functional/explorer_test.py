@@ -6,8 +6,8 @@ import http.client
 import json
 import unittest
 
-from nodes import Node, wait_until
-from program import ProgramTest
+from support.nodes import Node, wait_until
+from support.program import ProgramTest
 
 
 class ExplorerTest(ProgramTest):

@@ -5,7 +5,7 @@ import codecs
 import json
 import unittest
 
-from program import INPUT, USAGE, ProgramTest, bezant
+from support.program import INPUT, USAGE, ProgramTest, bezant
 
 RING = 'name = "Ringstraße"\nparticipants = 5\ntopology.generator = "ring"\nworkload.rounds = 1\n'
 

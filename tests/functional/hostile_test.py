@@ -26,15 +26,15 @@ import unittest
 from pathlib import Path
 
 import stranger as st
-from miners import RpcMiner
-from nodes import Node, wait_until
-from program import bezant
-from stranger import Stranger
+from support.miners import RpcMiner
+from support.nodes import Node, wait_until
+from support.program import bezant
+from support.stranger import Stranger
 
 SEED = int(os.environ.get("SEED", time.time_ns() % 2**32))
 SHARE = min(1.0, int(os.environ.get("BEZANT_SEEDS", 100)) / 100)
 IS_CAMPAIGN = int(os.environ.get("BEZANT_SEEDS", 100)) > 100
-# The length of the honest chain, and of a branch whose work is too low to be kept (depth_kept_max, node/limits.hpp).
+# The length of the honest chain, and of a branch whose work is too low to be kept (depth_kept_max, core/participant/limits.hpp).
 HONEST_BLOCKS = 2_200 if IS_CAMPAIGN else 300
 WEAK_HEADERS = HONEST_BLOCKS - 144 - 57
 # docs/design/network.md, "What strangers can make a node hold".
@@ -42,7 +42,7 @@ STRANGER_BYTES_MAX = 22 << 20
 SHARED_BYTES_MAX = 32 << 20
 # A program with sanitizers reserves more address space than this; its memory is not checked.
 SANITIZERS_BYTES_MIN = 1 << 40
-# From node/limits.hpp: how many useless messages a peer may send at once and per second, how many of them a message
+# From core/participant/limits.hpp: how many useless messages a peer may send at once and per second, how many of them a message
 # with headers of low work counts for, and how many headers without a known parent a peer may send.
 CREDIT_MESSAGES, CREDIT_A_SECOND, WEAK_HEADERS_COST = 20_000, 1_000, 20
 FIRST_MESSAGE_MAX = 1_024

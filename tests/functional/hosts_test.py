@@ -9,10 +9,10 @@ import time
 import unittest
 from pathlib import Path
 
-import hosts
-from nodes import Node, wait_until
-from program import SOURCE, ProgramTest
-from wallet_nodes import rpc_result
+from support import hosts
+from support.nodes import Node, wait_until
+from support.program import SOURCE, ProgramTest
+from support.wallet_nodes import rpc_result
 
 PORT = 7000
 PARTITION_SECONDS = 60
@@ -47,7 +47,7 @@ class HostsTest(ProgramTest):
         words = [f"{low}:{high}:{self.hosts.gate(low)}:{self.port(low, high)}:{self.hosts.address(high)}:{PORT}"
                  for low, high in edges()]
         process = subprocess.Popen([*self.hosts.inside(self.hosts.switch), sys.executable,
-                                    str(Path(__file__).with_name("bad_links.py")), *words],
+                                    str(Path(__file__).parent / "support/bad_links.py"), *words],
                                    stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True)
         self.addCleanup(process.communicate)
         self.assertEqual(process.stdout.readline(), "ready\n")

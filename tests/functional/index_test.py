@@ -6,9 +6,9 @@ import unittest
 from collections import defaultdict
 from decimal import Decimal
 
-from nodes import wait_until
-from program import INPUT, bezant
-from wallet_nodes import WalletNodesTest, rpc_result
+from support.nodes import wait_until
+from support.program import INPUT, bezant
+from support.wallet_nodes import WalletNodesTest, rpc_result
 
 INDEXED = r"up to height \d+ are in the index"
 

@@ -10,7 +10,7 @@ import tomllib
 import unittest
 from pathlib import Path
 
-from program import SOURCE, ProgramTest
+from support.program import SOURCE, ProgramTest
 
 BUILD = Path(os.environ["BEZANT"]).parent
 TEXTS = ("share/man/man1/bezant.1.gz", "share/bash-completion/completions/bezant", "share/zsh/vendor-completions/_bezant",

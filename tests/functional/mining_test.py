@@ -7,9 +7,9 @@ import signal
 import unittest
 import urllib.request
 
-from miners import RpcMiner, StratumMiner
-from nodes import Node
-from program import GOOD, USAGE, ProgramTest, bezant
+from support.miners import RpcMiner, StratumMiner
+from support.nodes import Node
+from support.program import GOOD, USAGE, ProgramTest, bezant
 
 
 class MiningTest(ProgramTest):

@@ -9,8 +9,8 @@ import socket
 import subprocess
 import unittest
 
-from nodes import PATIENCE_SECONDS, Node, wait_until
-from program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
+from support.nodes import PATIENCE_SECONDS, Node, wait_until
+from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
 
 
 class NodeTest(ProgramTest):

@@ -10,11 +10,11 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from decimal import Decimal
 
-from middleman import Middleman
-from miners import RpcMiner
-from nodes import PATIENCE_SECONDS, wait_until
-from program import ENVIRONMENT, GOOD, INPUT, USAGE, bezant
-from wallet_nodes import WalletNodesTest
+from support.middleman import Middleman
+from support.miners import RpcMiner
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, bezant
+from support.wallet_nodes import WalletNodesTest
 
 
 class PaymentTest(WalletNodesTest):

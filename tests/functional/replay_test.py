@@ -9,9 +9,9 @@ import shutil
 import unittest
 from decimal import Decimal
 
-from nodes import wait_until
-from program import ENVIRONMENT, INPUT, bezant
-from wallet_nodes import WalletNodesTest
+from support.nodes import wait_until
+from support.program import ENVIRONMENT, INPUT, bezant
+from support.wallet_nodes import WalletNodesTest
 
 
 # Possible endings of the record of a killed node.

@@ -9,7 +9,7 @@ import unittest
 import xml.etree.ElementTree as ElementTree
 from html.parser import HTMLParser
 
-from program import ENVIRONMENT, USAGE, ProgramTest
+from support.program import ENVIRONMENT, USAGE, ProgramTest
 
 
 class Page(HTMLParser):

@@ -5,9 +5,9 @@ import json
 import signal
 import unittest
 
-from nodes import Node
-from program import GOOD, bezant
-from wallet_nodes import WalletNodesTest
+from support.nodes import Node
+from support.program import GOOD, bezant
+from support.wallet_nodes import WalletNodesTest
 
 ELSEWHERE = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
 NO_PAYOUT = "start the node with --wallet FILE or --payout ADDRESS"

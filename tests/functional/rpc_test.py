@@ -7,7 +7,7 @@ import json
 import threading
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant
 
 COOKIE = "__cookie__:" + "5e" * 32
 

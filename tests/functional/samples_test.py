@@ -7,9 +7,9 @@ import signal
 import unittest
 from decimal import Decimal
 
-from nodes import Node, wait_until
-from program import INPUT, SOURCE, ProgramTest, bezant
-from wallet_nodes import rpc_result
+from support.nodes import Node, wait_until
+from support.program import INPUT, SOURCE, ProgramTest, bezant
+from support.wallet_nodes import rpc_result
 
 SAMPLES = SOURCE / "tests/samples"
 # Members that depend on the time of the call.

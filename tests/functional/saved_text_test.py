@@ -6,7 +6,7 @@ import os
 import subprocess
 import unittest
 
-from program import GOOD, INPUT, TIMEOUT_SECONDS, ProgramTest
+from support.program import GOOD, INPUT, TIMEOUT_SECONDS, ProgramTest
 
 PASSWORD = "grüne Wiese 🐎"
 

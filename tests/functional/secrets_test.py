@@ -11,9 +11,9 @@ import re
 import struct
 import unittest
 
-from nodes import wait_until
-from program import SOURCE, bezant
-from wallet_nodes import WalletNodesTest
+from support.nodes import wait_until
+from support.program import SOURCE, bezant
+from support.wallet_nodes import WalletNodesTest
 
 PASSWORD, WRONG_PASSWORD, PASSPHRASE = "correct horse", "staple battery", "of the words, a part"
 TEST_COIN_TYPE = 1

@@ -4,7 +4,7 @@
 import json
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
 
 
 class SimulateTest(ProgramTest):

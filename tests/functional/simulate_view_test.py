@@ -10,8 +10,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from nodes import PATIENCE_SECONDS, wait_until
-from program import GOOD, ProgramTest
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import GOOD, ProgramTest
 
 NO_NONCE = ["network.hashes_per_block=1000000000000000", "mining.hash_rate=1000000000000"]
 SECRET = "swordfish marlin"

@@ -11,9 +11,9 @@ import time
 import unittest
 
 import stranger as st
-from miners import RpcMiner, double_sha256
-from nodes import Node, wait_until
-from program import SOURCE, ProgramTest
+from support.miners import RpcMiner, double_sha256
+from support.nodes import Node, wait_until
+from support.program import SOURCE, ProgramTest
 
 PAYEE = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
 

@@ -7,7 +7,7 @@ import shutil
 import signal
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, bezant
 from sweep_test import PLAN, SCENARIO, STOP, SweepCase
 
 SHORT_PLAN = PLAN.replace("seeds = 8", "seeds = 4")

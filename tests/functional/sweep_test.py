@@ -16,7 +16,7 @@ import time
 import unittest
 from contextlib import closing
 
-from program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, TIMEOUT_SECONDS, USAGE, ProgramTest, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, TIMEOUT_SECONDS, USAGE, ProgramTest, bezant
 
 PLAN = """
 name = "small"

@@ -8,7 +8,7 @@ import shutil
 import subprocess
 import unittest
 
-from program import SOURCE, USAGE, ProgramTest
+from support.program import SOURCE, USAGE, ProgramTest
 
 COMMANDS = ("simulate", "sweep", "verify", "node", "replay", "rpc", "wallet", "completions", "man", "config", "help")
 

@@ -9,8 +9,8 @@ import subprocess
 import unittest
 from pathlib import Path
 
-from nodes import PATIENCE_SECONDS, wait_until
-from program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest
 
 # A hash rate that gives a block about every second.
 QUICK = ["--set", "mining.hash_rate=10000"]

@@ -10,8 +10,8 @@ import unittest
 import urllib.error
 import urllib.request
 
-from nodes import PATIENCE_SECONDS, wait_until
-from program import GOOD, USAGE, ProgramTest
+from support.nodes import PATIENCE_SECONDS, wait_until
+from support.program import GOOD, USAGE, ProgramTest
 from up_test import QUICK, nodes_of
 
 COIN = 100_000_000

@@ -6,7 +6,7 @@ import resource
 import subprocess
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
 
 
 class VerifyTest(ProgramTest):

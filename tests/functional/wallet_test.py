@@ -10,7 +10,7 @@ import struct
 import subprocess
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, TIMEOUT_SECONDS, ProgramTest
+from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, TIMEOUT_SECONDS, ProgramTest
 
 WORDS = "legal winner thank year wave sausage worth useful legal winner thank yellow"
 # docs/formats.md, "Wallet file": the first key of these words on a test network.

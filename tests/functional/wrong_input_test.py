@@ -7,7 +7,7 @@ import random
 import re
 import unittest
 
-from program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
+from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
 
 HEAD = 'name = "x"\nparticipants = 3\n'
 RING = HEAD + '[topology]\ngenerator = "ring"\n'

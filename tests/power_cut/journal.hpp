@@ -14,9 +14,9 @@
 namespace bezant::test {
 
 /// What a process does to the files of one folder, in order, in a file beside it: so a test can say
-/// afterwards what a disk would hold if power had failed (tests/functional/power_cut.py reads it).
-/// An entry is written after what it tells of was done. `lock` is held from before until after, so
-/// at most one deed of a process that is killed is not in its journal.
+/// afterwards what a disk would hold if power had failed (tests/functional/support/power_cut.py
+/// reads it). An entry is written after what it tells of was done. `lock` is held from before until
+/// after, so at most one deed of a process that is killed is not in its journal.
 ///
 /// Each entry is a head of 32 bytes (kind, nothing, inode, offset, length of the first and of the
 /// second text, of 4, 4, 8, 8, 4 and 4 bytes, as this machine writes them), and the two texts.

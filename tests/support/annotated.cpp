@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstdio>
 
-#include "base/hex.hpp"
+#include "core/base/hex.hpp"
 
 namespace bezant {
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-#include "base/bytes.hpp"
-#include "ledger/block.hpp"
-#include "ledger/parameters.hpp"
+#include "core/base/bytes.hpp"
+#include "core/ledger/block.hpp"
+#include "core/ledger/parameters.hpp"
 
 namespace bezant {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::test {
 

@@ -5,9 +5,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/check.hpp"
-#include "ledger/block.hpp"
-#include "ledger/parameters.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/block.hpp"
+#include "core/ledger/parameters.hpp"
 #include "tests/support/keys.hpp"
 
 namespace bezant::test {

@@ -4,8 +4,8 @@
 #include <array>
 #include <cstdint>
 
-#include "ledger/codec.hpp"
-#include "rules/reason.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/rules/reason.hpp"
 #include "tests/support/chain_builder.hpp"
 
 namespace bezant::test {

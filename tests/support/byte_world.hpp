@@ -9,10 +9,10 @@
 #include <string>
 #include <vector>
 
-#include "base/check.hpp"
-#include "chain/archive.hpp"
-#include "node/messages/message_codec.hpp"
-#include "node/participant.hpp"
+#include "core/base/check.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "core/participant/participant.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 

@@ -9,9 +9,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/random.hpp"
-#include "rules/block_rules.hpp"
+#include "core/base/check.hpp"
+#include "core/base/random.hpp"
+#include "core/rules/block_rules.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/coin_map.hpp"
 #include "tests/support/keys.hpp"
@@ -29,10 +29,10 @@ public:
         BlockHash hash;
         std::size_t parent = 0;  ///< the genesis block is its own parent
         Height height{};
-        std::uint64_t work = 0;           ///< number of blocks, since all have the same target
-        CoinMap coins;                    ///< after the block, or after its parent if it is invalid
-        BlockEffect effect;               ///< of a valid block
-        std::optional<Rejection> violation;   ///< the rule that the block itself breaks
+        std::uint64_t work = 0;  ///< number of blocks, since all have the same target
+        CoinMap coins;           ///< after the block, or after its parent if it is invalid
+        BlockEffect effect;      ///< of a valid block
+        std::optional<Rejection> violation;  ///< the rule that the block itself breaks
         std::optional<std::size_t> root;  ///< the first invalid block from genesis to here, if any
         bool bad_header = false;
 
@@ -78,8 +78,8 @@ public:
         // Some miners claim less than they may. Sums are right modulo 2^64.
         const std::uint64_t most = subsidy_at(height, parameters_).value + fees;
         const std::uint64_t unclaimed = random_.chance(1, 4) ? random_.below(most + 1) : 0;
-        return add(parent, make_block(position_on(parent), miner(), payments, Amount{fees - unclaimed},
-                                      parameters_));
+        return add(parent, make_block(position_on(parent), miner(), payments,
+                                      Amount{fees - unclaimed}, parameters_));
     }
 
     /// Adds a block that breaks one of several rules.

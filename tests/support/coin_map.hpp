@@ -3,8 +3,8 @@
 
 #include <map>
 
-#include "rules/block_rules.hpp"
-#include "rules/coin_view.hpp"
+#include "core/rules/block_rules.hpp"
+#include "core/rules/coin_view.hpp"
 
 namespace bezant::test {
 

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/check.hpp"
-#include "net/stored_participant.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "node/driver/stored_participant.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -139,18 +139,18 @@ private:
         void start() {
             life.reset();
             ++lives_;
-            storage::DatabaseOptions database;
+            store::DatabaseOptions database;
             database.synced = false;
             auto ledger =
-                storage::StoredLedger::open(folder_.path(), world_.parameters_, database).value();
-            net::ParticipantStart start{
+                store::StoredLedger::open(folder_.path(), world_.parameters_, database).value();
+            node::ParticipantStart start{
                 .signer = std::make_unique<SigningKey>(Person{std::to_string(number_)}.key),
                 .options = world_.settings_.options,
                 .seed = 1'000 * number_ + lives_,
                 .peers = {AddressBook{AddressSecret{}, AddressBookLimits{}, AddressRealm::internet},
                           {}}};
-            life = net::StoredParticipant::open(std::move(ledger), world_.parameters_,
-                                                std::move(start))
+            life = node::StoredParticipant::open(std::move(ledger), world_.parameters_,
+                                                 std::move(start))
                        .value();
             world_.happen(number_, Started{});
         }
@@ -184,7 +184,7 @@ private:
         void dial(const NetworkAddress&) override {}
 
         std::map<PeerId, End> ends;
-        std::unique_ptr<net::StoredParticipant> life;
+        std::unique_ptr<node::StoredParticipant> life;
 
     private:
         DeployedWorld& world_;

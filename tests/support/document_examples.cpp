@@ -5,7 +5,7 @@
 
 #include <sstream>
 
-#include "base/hex.hpp"
+#include "core/base/hex.hpp"
 #include "tests/support/project_file.hpp"
 
 namespace bezant {

@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "crypto/ed25519.hpp"
+#include "core/crypto/ed25519.hpp"
 
 namespace bezant {
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "ledger/block.hpp"
-#include "ledger/parameters.hpp"
+#include "core/ledger/block.hpp"
+#include "core/ledger/parameters.hpp"
 
 namespace bezant {
 

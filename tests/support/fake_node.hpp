@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "net/running_node.hpp"
+#include "node/running_node.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 
@@ -16,7 +16,7 @@ namespace bezant::test {
 /// A node without network, disk and clock: one participant on an archive in memory, with coins of 1
 /// BZT in the genesis block of the network `local`. Requests to connect, ban and so on are only
 /// recorded.
-class FakeNode final : public net::RunningNode {
+class FakeNode final : public node::RunningNode {
 public:
     explicit FakeNode(std::size_t coins = 10)
         : archive_(parameters_with(coins), verifier_),
@@ -30,7 +30,7 @@ public:
         handle(Started{});
     }
 
-    [[nodiscard]] const net::NodeAbout& about() const override { return about_; }
+    [[nodiscard]] const node::NodeAbout& about() const override { return about_; }
     [[nodiscard]] Time now() const override { return now_; }
     [[nodiscard]] const Participant& participant() const override { return participant_; }
     [[nodiscard]] const Archive& archive() const override { return archive_; }
@@ -47,7 +47,7 @@ public:
         return archive_.find_coin(outpoint);
     }
     void handle(const Event& event) override { participant_.handle(event, now_, effects_); }
-    [[nodiscard]] std::vector<net::PeerReport> peers() const override { return neighbours; }
+    [[nodiscard]] std::vector<node::PeerReport> peers() const override { return neighbours; }
     void keep_dialling(const NetworkAddress& address) override {
         dials.push_back(address);
         dialled_.push_back(address);
@@ -60,21 +60,23 @@ public:
     bool disconnect(PeerId peer) override {
         return std::erase_if(neighbours, [&](const auto& each) { return each.id == peer; }) != 0;
     }
-    [[nodiscard]] std::vector<net::BanReport> bans() const override { return bans_; }
+    [[nodiscard]] std::vector<node::BanReport> bans() const override { return bans_; }
     void ban(const Host& host, Duration length) override {
         bans_.push_back({.host = host, .since = now_, .until = now_ + length});
     }
     bool lift_ban(const Host& host) override {
         return std::erase_if(bans_, [&](const auto& each) { return each.host == host; }) != 0;
     }
-    [[nodiscard]] net::MiningReport mining() const override {
+    [[nodiscard]] node::MiningReport mining() const override {
         return {.threads = threads_, .hashes_per_second = 1'000.0 * threads_};
     }
-    net::NodeWallet* wallet() override { return nullptr; }
-    const storage::LedgerIndex* index() override { return kept_index; }
+    node::NodeWallet* wallet() override { return nullptr; }
+    const store::LedgerIndex* index() override { return kept_index; }
     void mine(unsigned threads) override { threads_ = threads; }
-    void add_listener(net::NodeListener& listener) override { listeners.push_back(&listener); }
-    void remove_listener(net::NodeListener& listener) override { std::erase(listeners, &listener); }
+    void add_listener(node::NodeListener& listener) override { listeners.push_back(&listener); }
+    void remove_listener(node::NodeListener& listener) override {
+        std::erase(listeners, &listener);
+    }
     void stop() override { stopped = true; }
 
     // What a test can let happen.
@@ -114,8 +116,8 @@ public:
                             {{Amount{spend.coin.amount.value - fee.value}, to.owner}},
                             archive_.parameters());
     }
-    net::PeerReport& neighbour(std::uint32_t id, const NetworkAddress& address) {
-        net::PeerReport peer;
+    node::PeerReport& neighbour(std::uint32_t id, const NetworkAddress& address) {
+        node::PeerReport peer;
         peer.id = PeerId{id};
         peer.address = address;
         peer.connected_at = now_;
@@ -124,10 +126,10 @@ public:
 
     const Person owner{"owner"};
     const Person miner{"miner"};
-    std::vector<net::PeerReport> neighbours;
+    std::vector<node::PeerReport> neighbours;
     std::vector<NetworkAddress> dials;  ///< all addresses that the node was asked to connect to
-    std::vector<net::NodeListener*> listeners;
-    const storage::LedgerIndex* kept_index = nullptr;
+    std::vector<node::NodeListener*> listeners;
+    const store::LedgerIndex* kept_index = nullptr;
     bool stopped = false;
 
 private:
@@ -144,7 +146,7 @@ private:
         void stop_mining() override {}
         void charge(Verification /*work*/) override {}
         void notice(const Notice& notice) override {
-            for (net::NodeListener* listener : node_.listeners)
+            for (node::NodeListener* listener : node_.listeners)
                 listener->noticed(notice, node_.now_);
         }
         void dial(const NetworkAddress& /*address*/) override {}
@@ -177,13 +179,13 @@ private:
     Archive archive_;
     Participant participant_;
     Sink effects_;
-    net::NodeAbout about_;
+    node::NodeAbout about_;
     Time now_ = from_unix_seconds(1'767'230'000);
     bool met_ = false;
     std::uint32_t blocks_ = 0;
     unsigned threads_ = 0;
     std::vector<NetworkAddress> dialled_;
-    std::vector<net::BanReport> bans_;
+    std::vector<node::BanReport> bans_;
 };
 
 }  // namespace bezant::test

@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-#include "crypto/ed25519.hpp"
-#include "crypto/hash.hpp"
-#include "ledger/transaction.hpp"
+#include "core/crypto/ed25519.hpp"
+#include "core/crypto/hash.hpp"
+#include "core/ledger/transaction.hpp"
 
 namespace bezant::test {
 

@@ -7,7 +7,7 @@
 #include <optional>
 #include <string>
 
-#include "node/addresses/network_address.hpp"
+#include "core/participant/addresses/network_address.hpp"
 
 namespace bezant::test {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "base/random.hpp"
-#include "node/addresses/address_book.hpp"
+#include "core/base/random.hpp"
+#include "core/participant/addresses/address_book.hpp"
 
 namespace bezant::test {
 

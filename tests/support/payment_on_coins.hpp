@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "rules/transaction_rules.hpp"
+#include "core/rules/transaction_rules.hpp"
 
 namespace bezant::test {
 

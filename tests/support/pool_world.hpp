@@ -4,10 +4,10 @@
 #include <functional>
 #include <vector>
 
-#include "chain/archive.hpp"
-#include "chain/local_chain.hpp"
-#include "mempool/block_template.hpp"
-#include "mempool/mempool.hpp"
+#include "core/chain/archive.hpp"
+#include "core/chain/local_chain.hpp"
+#include "core/mempool/block_template.hpp"
+#include "core/mempool/mempool.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 

@@ -6,10 +6,10 @@
 #include <type_traits>
 #include <vector>
 
-#include "base/hex.hpp"
-#include "ledger/codec.hpp"
-#include "node/effects.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/hex.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/participant/effects.hpp"
+#include "core/participant/messages/message_codec.hpp"
 
 namespace bezant::test {
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <vector>
 
-#include "ledger/codec.hpp"
-#include "rules/block_rules.hpp"
-#include "rules/reason.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/rules/block_rules.hpp"
+#include "core/rules/reason.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/coin_map.hpp"
 #include "tests/support/keys.hpp"
@@ -119,7 +119,7 @@ private:
                 payments.push_back(make_payment(spends, {{bezants(7), carol.owner}}, rules));
             }
             const BlockPosition position{block_hash(blocks.back().header), Height{at},
-                                   now - 10 * (height.value - 1 - at), rules.target_limit};
+                                         now - 10 * (height.value - 1 - at), rules.target_limit};
             blocks.push_back(make_block(position, miner, std::move(payments), {}, rules));
             if (at != 5) continue;
             blocks.back().transactions.front().outputs = {{bezants(7), alice.owner}};

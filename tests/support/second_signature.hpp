@@ -4,8 +4,8 @@
 #include <array>
 #include <string_view>
 
-#include "base/hex.hpp"
-#include "base/uint256.hpp"
+#include "core/base/hex.hpp"
+#include "core/base/uint256.hpp"
 #include "tests/support/block_builder.hpp"
 
 namespace bezant::test {

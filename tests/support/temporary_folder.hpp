@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <string>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::test {
 

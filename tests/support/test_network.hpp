@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "base/check.hpp"
-#include "chain/archive.hpp"
-#include "ledger/codec.hpp"
-#include "node/participant.hpp"
+#include "core/base/check.hpp"
+#include "core/chain/archive.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/participant/participant.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/keys.hpp"
 #include "tests/support/recorded_effects.hpp"

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/attacks/support/branch_miner.hpp"
-#include "sim/attacks/support/odds.hpp"
+#include "sim/attacks/theory/odds.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/world.hpp"
 

@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 
 #include "sim/attacks/support/branch_miner.hpp"
-#include "sim/attacks/support/delayed_race.hpp"
-#include "sim/attacks/support/odds.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/delayed_race.hpp"
+#include "sim/attacks/theory/odds.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {

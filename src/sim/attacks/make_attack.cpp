@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/attacks/double_spend.hpp"
 #include "sim/attacks/eclipse.hpp"
 #include "sim/attacks/empty_blocks.hpp"

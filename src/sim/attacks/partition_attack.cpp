@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "sim/attacks/support/odds.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/odds.hpp"
 #include "sim/topology/graph_distance.hpp"
 #include "sim/world.hpp"
 

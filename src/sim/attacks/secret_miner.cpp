@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/forwarding_effects.hpp"
+#include "core/participant/forwarding_effects.hpp"
 
 namespace bezant::sim {
 

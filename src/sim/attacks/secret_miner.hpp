@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "crypto/ed25519.hpp"
+#include "core/crypto/ed25519.hpp"
 #include "sim/actor.hpp"
 #include "sim/attacks/support/audience.hpp"
 

@@ -6,10 +6,10 @@
 #include <utility>
 
 #include "sim/attacks/make_attack.hpp"
-#include "sim/attacks/support/best_strategy.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/support/strategic_miner.hpp"
+#include "sim/attacks/theory/best_strategy.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {

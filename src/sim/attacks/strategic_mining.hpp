@@ -6,11 +6,11 @@
 #include <vector>
 
 #include "sim/attack.hpp"
-#include "sim/attacks/support/mining_strategy.hpp"
-#include "sim/attacks/support/odds.hpp"
 #include "sim/attacks/support/story.hpp"
 #include "sim/attacks/support/tie_census.hpp"
 #include "sim/attacks/support/tie_network.hpp"
+#include "sim/attacks/theory/mining_strategy.hpp"
+#include "sim/attacks/theory/odds.hpp"
 
 namespace bezant::sim {
 

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -60,8 +60,8 @@ void Tamper::woken(AttackControl& control, std::uint64_t tag) {
 }
 
 void Tamper::offer(AttackControl& control, const AlteredBlock& version) {
-    story_.tell(control.world().elapsed(), fmt::format("{} sends the block with {}",
-                                                       named(settings_.attacker), version.what));
+    story_.tell(control.world().elapsed(),
+                fmt::format("{} sends the block with {}", named(settings_.attacker), version.what));
     verify_file(control, version);
     lie_ = lie_of(control.archive(), true_tip_, buried_->block, version.block);
     newcomer_->reconnect_to_attacker(control);

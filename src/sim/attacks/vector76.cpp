@@ -6,9 +6,9 @@
 #include <array>
 
 #include "sim/attacks/support/branch_miner.hpp"
-#include "sim/attacks/support/odds.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/support/tie_network.hpp"
+#include "sim/attacks/theory/odds.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "node/forwarding_effects.hpp"
+#include "core/participant/forwarding_effects.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/world.hpp"

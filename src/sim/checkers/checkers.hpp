@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "node/participant.hpp"
+#include "core/participant/participant.hpp"
 #include "sim/checkers/count_allowance.hpp"
 #include "sim/checkers/delivery_check.hpp"
 #include "sim/checkers/ledger_audit.hpp"

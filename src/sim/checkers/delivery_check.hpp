@@ -6,9 +6,9 @@
 #include <span>
 #include <vector>
 
-#include "chain/index_set.hpp"
-#include "chain/local_chain.hpp"
-#include "node/message.hpp"
+#include "core/chain/local_chain.hpp"
+#include "core/chain/tables/index_set.hpp"
+#include "core/participant/message.hpp"
 #include "sim/checkers/check_failure.hpp"
 #include "sim/observer.hpp"
 

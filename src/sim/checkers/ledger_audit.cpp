@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "base/check.hpp"
-#include "base/hex.hpp"
+#include "core/base/check.hpp"
+#include "core/base/hex.hpp"
 
 namespace bezant::sim {
 

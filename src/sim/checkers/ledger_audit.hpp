@@ -6,9 +6,9 @@
 #include <utility>
 #include <vector>
 
-#include "chain/archive.hpp"
-#include "chain/index_set.hpp"
-#include "rules/coin_view.hpp"
+#include "core/chain/archive.hpp"
+#include "core/chain/tables/index_set.hpp"
+#include "core/rules/coin_view.hpp"
 #include "sim/checkers/check_failure.hpp"
 #include "sim/checkers/count_allowance.hpp"
 

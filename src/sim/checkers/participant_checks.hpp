@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "chain/archive.hpp"
-#include "chain/local_chain.hpp"
-#include "mempool/mempool.hpp"
-#include "node/participant.hpp"
+#include "core/chain/archive.hpp"
+#include "core/chain/local_chain.hpp"
+#include "core/mempool/mempool.hpp"
+#include "core/participant/participant.hpp"
 #include "sim/checkers/check_failure.hpp"
 #include "sim/checkers/ledger_audit.hpp"
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "chain/block_tree.hpp"
+#include "core/chain/block_tree.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {

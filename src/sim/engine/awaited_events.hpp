@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <variant>
 
-#include "node/visit_inline.hpp"
+#include "core/participant/visit_inline.hpp"
 #include "sim/engine/event_content.hpp"
 
 namespace bezant::sim {

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "node/messages/message_facts.hpp"
+#include "core/participant/messages/message_facts.hpp"
 #include "sim/engine/event_prefetch.hpp"
 
 namespace bezant::sim {
@@ -65,7 +65,8 @@ const Participant* Engine::participant(ParticipantId who) const {
 }
 
 bool Engine::is_honest(ParticipantId who) const {
-    return is_running(who) && (machines_[who].state != nullptr || machines_[who].actor->is_honest());
+    return is_running(who) &&
+           (machines_[who].state != nullptr || machines_[who].actor->is_honest());
 }
 
 void Engine::switch_mining(bool on) {

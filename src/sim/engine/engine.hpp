@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "chain/archive.hpp"
+#include "core/chain/archive.hpp"
 #include "sim/engine/agreement.hpp"
 #include "sim/engine/awaited_events.hpp"
 #include "sim/engine/engine_listener.hpp"
@@ -63,8 +63,12 @@ public:
     [[nodiscard]] const Timeline& timeline() const { return timeline_; }
     [[nodiscard]] Archive& archive() const { return archive_; }
     [[nodiscard]] const Agreement& agreement() const { return agreement_; }
-    [[nodiscard]] std::uint32_t size() const { return static_cast<std::uint32_t>(machines_.size()); }
-    [[nodiscard]] bool is_running(ParticipantId who) const { return machines_[who].actor != nullptr; }
+    [[nodiscard]] std::uint32_t size() const {
+        return static_cast<std::uint32_t>(machines_.size());
+    }
+    [[nodiscard]] bool is_running(ParticipantId who) const {
+        return machines_[who].actor != nullptr;
+    }
     /// Null while the participant does not run.
     [[nodiscard]] Actor* actor(ParticipantId who) const { return machines_[who].actor.get(); }
     /// Null while it does not run, and for an actor without a participant inside.

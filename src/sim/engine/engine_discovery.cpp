@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "node/addresses/address_book_codec.hpp"
+#include "core/participant/addresses/address_book_codec.hpp"
 #include "sim/engine/engine.hpp"
 
 namespace bezant::sim {

@@ -2,8 +2,8 @@
 // How events reach participants.
 #include <utility>
 
-#include "node/messages/message_codec.hpp"
-#include "node/visit_inline.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "core/participant/visit_inline.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/engine/event_effects.hpp"
 

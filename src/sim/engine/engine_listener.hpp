@@ -5,7 +5,7 @@
 #include <memory>
 #include <span>
 
-#include "node/effects.hpp"
+#include "core/participant/effects.hpp"
 #include "sim/actor.hpp"
 #include "sim/engine/event_content.hpp"
 #include "sim/observer.hpp"

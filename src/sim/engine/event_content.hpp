@@ -6,8 +6,8 @@
 #include <cstdint>
 #include <variant>
 
-#include "node/addresses/network_address.hpp"
-#include "node/event.hpp"
+#include "core/participant/addresses/network_address.hpp"
+#include "core/participant/event.hpp"
 #include "sim/engine/event_order.hpp"
 #include "sim/links/open_connections.hpp"
 

@@ -3,9 +3,9 @@
 
 #include <utility>
 
-#include "node/messages/message_codec.hpp"
-#include "node/visit_inline.hpp"
-#include "rules/header_rules.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "core/participant/visit_inline.hpp"
+#include "core/rules/header_rules.hpp"
 
 namespace bezant::sim {
 namespace {

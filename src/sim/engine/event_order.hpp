@@ -4,8 +4,8 @@
 #include <compare>
 #include <cstdint>
 
-#include "base/check.hpp"
-#include "base/time.hpp"
+#include "core/base/check.hpp"
+#include "core/base/time.hpp"
 
 namespace bezant::sim {
 

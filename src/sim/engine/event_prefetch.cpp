@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/engine/event_prefetch.hpp"
 
-#include "base/prefetch.hpp"
-#include "node/prefetching.hpp"
+#include "core/base/prefetch.hpp"
+#include "core/participant/prefetching.hpp"
 
 namespace bezant::sim {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <span>
 
-#include "base/check.hpp"
-#include "node/event_hint.hpp"
+#include "core/base/check.hpp"
+#include "core/participant/event_hint.hpp"
 #include "sim/engine/event_order.hpp"
 #include "sim/engine/radix_heap.hpp"
 #include "sim/engine/slab.hpp"

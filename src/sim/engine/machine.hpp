@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "base/prefetch.hpp"
-#include "base/time.hpp"
+#include "core/base/prefetch.hpp"
+#include "core/base/time.hpp"
 #include "sim/actor.hpp"
 #include "sim/engine/event_content.hpp"
 #include "sim/engine/inbox.hpp"

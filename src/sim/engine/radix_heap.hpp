@@ -8,8 +8,8 @@
 #include <span>
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/prefetch.hpp"
+#include "core/base/check.hpp"
+#include "core/base/prefetch.hpp"
 #include "sim/engine/tick_sort.hpp"
 
 namespace bezant::sim {

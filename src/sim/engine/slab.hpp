@@ -8,7 +8,7 @@
 #include <memory>
 #include <vector>
 
-#include "base/prefetch.hpp"
+#include "core/base/prefetch.hpp"
 
 namespace bezant::sim {
 
@@ -48,7 +48,8 @@ private:
     static constexpr Slot chunk_size = 1024;
     /// A value that is longer than a cache line begins with one, so that it lies in as few as
     /// possible.
-    struct alignas(sizeof(Value) > cache_line_bytes ? cache_line_bytes : alignof(Value)) AlignedValue {
+    struct alignas(sizeof(Value) > cache_line_bytes ? cache_line_bytes
+                                                    : alignof(Value)) AlignedValue {
         Value value{};
     };
     using Chunk = std::array<AlignedValue, chunk_size>;

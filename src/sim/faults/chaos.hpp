@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/faults/faults.hpp"
 
 namespace bezant::sim {

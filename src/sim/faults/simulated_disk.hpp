@@ -4,8 +4,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/bytes.hpp"
-#include "chain/storage.hpp"
+#include "core/base/bytes.hpp"
+#include "core/chain/storage.hpp"
 
 namespace bezant::sim {
 

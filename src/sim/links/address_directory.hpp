@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "node/addresses/network_address.hpp"
+#include "core/participant/addresses/network_address.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {
@@ -14,7 +14,7 @@ namespace bezant::sim {
 /// The addresses of a simulated Internet, and the participants that answer there. At first each
 /// participant has one address, in a network group of its own as long as there are enough groups.
 /// They are public IPv4 addresses, so that participants treat them as in the real world
-/// (node/addresses/network_address.hpp).
+/// (core/participant/addresses/network_address.hpp).
 class AddressDirectory {
 public:
     /// The number of network groups that the first addresses are spread over: 11.0 to 90.255. The

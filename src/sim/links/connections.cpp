@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::sim {
 

@@ -7,8 +7,8 @@
 #include <span>
 #include <vector>
 
-#include "base/prefetch.hpp"
-#include "node/event.hpp"
+#include "core/base/prefetch.hpp"
+#include "core/participant/event.hpp"
 #include "sim/links/connected_peer.hpp"
 #include "sim/links/link.hpp"
 #include "sim/links/open_connections.hpp"
@@ -111,7 +111,7 @@ private:
         std::array<PeerId, 2> peers;           ///< the last connection's number at each end
         std::array<LinkQuality, 2> qualities;  ///< from the lower end, from the higher
         bool used = false;                     ///< whether there has been a connection
-        ParticipantId dialler = 0;              ///< the end that asked for the last connection
+        ParticipantId dialler = 0;             ///< the end that asked for the last connection
     };
 
     EdgeIndex add_link(Edge ends, const LinkTraits& traits, Random& random);

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "base/fixed_point.hpp"
-#include "base/wide.hpp"
+#include "core/base/check.hpp"
+#include "core/base/fixed_point.hpp"
+#include "core/base/wide.hpp"
 
 namespace bezant::sim {
 

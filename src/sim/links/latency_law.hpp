@@ -4,8 +4,8 @@
 #include <array>
 #include <cstdint>
 
-#include "base/random.hpp"
-#include "base/time.hpp"
+#include "core/base/random.hpp"
+#include "core/base/time.hpp"
 
 namespace bezant::sim {
 

@@ -5,8 +5,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "base/random.hpp"
-#include "base/time.hpp"
+#include "core/base/random.hpp"
+#include "core/base/time.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/wide.hpp"
+#include "core/base/check.hpp"
+#include "core/base/wide.hpp"
 
 namespace bezant::sim {
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <span>
 
-#include "ledger/parameters.hpp"
+#include "core/ledger/parameters.hpp"
 #include "sim/scenario.hpp"
 
 namespace bezant::sim {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "node/effects.hpp"
+#include "core/participant/effects.hpp"
 #include "sim/links/open_connections.hpp"
 #include "sim/observer.hpp"
 #include "sim/topology/graph.hpp"

@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/check.hpp"
-#include "base/prefetch.hpp"
-#include "node/event.hpp"
+#include "core/base/check.hpp"
+#include "core/base/prefetch.hpp"
+#include "core/participant/event.hpp"
 #include "sim/links/link.hpp"
 #include "sim/observer.hpp"
 

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 #include "sim/scenario.hpp"
 
 namespace bezant::sim {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "base/fixed_point.hpp"
-#include "base/wide.hpp"
+#include "core/base/fixed_point.hpp"
+#include "core/base/wide.hpp"
 
 namespace bezant::sim {
 

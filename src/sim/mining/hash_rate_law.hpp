@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 
 namespace bezant::sim {
 

@@ -6,8 +6,8 @@
 #include <optional>
 #include <vector>
 
-#include "ledger/parameters.hpp"
-#include "node/effects.hpp"
+#include "core/ledger/parameters.hpp"
+#include "core/participant/effects.hpp"
 #include "sim/engine/timeline.hpp"
 #include "sim/mining/hash_rate.hpp"
 

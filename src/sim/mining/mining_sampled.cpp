@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/mining/mining.hpp"
 
 namespace bezant::sim {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "ledger/mining_work.hpp"
+#include "core/base/check.hpp"
+#include "core/ledger/mining_work.hpp"
 
 namespace bezant::sim {
 

@@ -4,9 +4,9 @@
 #include <cstdint>
 #include <optional>
 
-#include "base/time.hpp"
-#include "crypto/mining_kernel.hpp"
-#include "node/effects.hpp"
+#include "core/base/time.hpp"
+#include "core/crypto/mining_kernel.hpp"
+#include "core/participant/effects.hpp"
 #include "sim/mining/hash_rate.hpp"
 
 namespace bezant::sim {

@@ -19,10 +19,10 @@ struct RelayBlock {
     RelayBlockIndex parent = 0;
     std::uint32_t height = 0;
     ParticipantId miner = 0;
-    std::uint64_t found_us = 0;          ///< since the start
-    std::uint32_t half_us = 0;           ///< from then until half of the participants had it
-    std::uint32_t nine_tenths_us = 0;    ///< from then until nine in ten participants had it
-    std::uint32_t tips = 0;              ///< participants that have it as their tip
+    std::uint64_t found_us = 0;         ///< since the start
+    std::uint32_t half_us = 0;          ///< from then until half of the participants had it
+    std::uint32_t nine_tenths_us = 0;   ///< from then until nine in ten participants had it
+    std::uint32_t tips = 0;             ///< participants that have it as their tip
     std::optional<std::uint32_t> slot;  ///< of its RelayedBlock, while it is under way
 };
 

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/mixer.hpp"
-#include "base/random.hpp"
+#include "core/base/mixer.hpp"
+#include "core/base/random.hpp"
 #include "sim/engine/radix_heap.hpp"
 #include "sim/relay/relay_block.hpp"
 #include "sim/relay/relay_event.hpp"
@@ -134,7 +134,7 @@ private:
     std::vector<RelayBlock> blocks_;
     std::vector<RelayedBlock> relayed_;  ///< by slot
     std::vector<std::uint32_t> free_slots_;
-    std::vector<std::uint32_t> used_slots_;   ///< in the order in which their blocks were found
+    std::vector<std::uint32_t> used_slots_;    ///< in the order in which their blocks were found
     std::vector<Local> locals_;                ///< by participant
     std::vector<RelayBlockIndex> tip_blocks_;  ///< all present tips, and some earlier ones
     RelayBlockIndex best_ = 0;

@@ -25,12 +25,12 @@ enum class RelayEventKind : std::uint8_t {
 class RelayEvent {
 public:
     static constexpr unsigned slot_bits = 13;  ///< for the slot of a block under way
-    static constexpr unsigned end_bits = 24;    ///< for the number of a participant
+    static constexpr unsigned end_bits = 24;   ///< for the number of a participant
     static constexpr std::size_t slots_max = std::size_t{1} << slot_bits;
 
     RelayEvent() = default;
-    RelayEvent(std::uint64_t at_us, RelayEventKind kind, std::uint32_t block_slot,
-               ParticipantId to, ParticipantId from)
+    RelayEvent(std::uint64_t at_us, RelayEventKind kind, std::uint32_t block_slot, ParticipantId to,
+               ParticipantId from)
         : at_us_(at_us),
           what_(static_cast<std::uint64_t>(kind) << (slot_bits + 2 * end_bits) |
                 static_cast<std::uint64_t>(block_slot) << (2 * end_bits) |

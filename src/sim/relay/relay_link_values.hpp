@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"

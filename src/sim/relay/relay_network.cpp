@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/links/measured_graph.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/geographic.hpp"
+#include "sim/topology/generators/geographic.hpp"
 
 namespace bezant::sim {
 
@@ -38,8 +38,8 @@ RelayNetwork::RelayNetwork(const Topology& topology, const RegionModel& regions,
     const Random random{scenario.seed};
     const bool by_region = follows_regions(topology, scenario);
     make_profiles(by_region ? regions_of(topology, regions, random.stream("relay"))
-                                 : std::vector<std::uint32_t>(topology.graph.node_count()),
-                       scenario.relay, random.stream("relay"));
+                            : std::vector<std::uint32_t>(topology.graph.node_count()),
+                  scenario.relay, random.stream("relay"));
     link_participants(topology.graph);
     if (by_region) {
         connect_regions(regions, scenario.link.latency_law);
@@ -96,21 +96,22 @@ Topology RelayNetwork::measured(Topology network, const Scenario& scenario) cons
         return network;
     }
     network.regions.clear();
-    for (ParticipantId who = 0; who < size(); ++who) network.regions.push_back(profiles_[who].region);
+    for (ParticipantId who = 0; who < size(); ++who)
+        network.regions.push_back(profiles_[who].region);
     network.bandwidths = bandwidths_;
     return network;
 }
 
 void RelayNetwork::make_profiles(std::span<const std::uint32_t> regions,
-                                      const RelaySettings& settings, const Random& random) {
+                                 const RelaySettings& settings, const Random& random) {
     Random compact_random = random.stream("compact");
     Random churn_random = random.stream("churn");
     profiles_.resize(regions.size() + 1);
     for (ParticipantId who = 0; who < size(); ++who) {
         profiles_[who] = {.first_link = 0,
-                        .region = static_cast<std::uint8_t>(regions[who]),
-                        .compact = compact_random.chance(settings.compact_share, one_million),
-                        .churning = churn_random.chance(settings.churning_share, one_million)};
+                          .region = static_cast<std::uint8_t>(regions[who]),
+                          .compact = compact_random.chance(settings.compact_share, one_million),
+                          .churning = churn_random.chance(settings.churning_share, one_million)};
     }
 }
 

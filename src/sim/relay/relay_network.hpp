@@ -5,7 +5,7 @@
 #include <span>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/links/link.hpp"
 #include "sim/observer.hpp"
@@ -36,7 +36,8 @@ private:
 /// A participant's region, links, and way of receiving blocks. They are used together, so they lie
 /// together in memory.
 struct RelayProfile {
-    std::uint32_t first_link = 0;  ///< index of its first link; the last is before the next profile's
+    std::uint32_t first_link =
+        0;  ///< index of its first link; the last is before the next profile's
     std::uint8_t region = 0;
     bool compact = false;   ///< sends and reads compact blocks
     bool churning = false;  ///< comes and goes, so that its pool lacks more payments
@@ -108,13 +109,13 @@ private:
     std::vector<std::uint32_t> regions_of(const Topology& topology, const RegionModel& regions,
                                           const Random& random);
     void make_profiles(std::span<const std::uint32_t> regions, const RelaySettings& settings,
-                            const Random& random);
+                       const Random& random);
     void link_participants(const Graph& graph);
 
     std::size_t regions_;
     std::vector<LatencyLaw> laws_;               ///< by sender's region and receiver's region
     std::vector<std::uint64_t> bandwidths_bps_;  ///< by sender's region and receiver's region
-    std::vector<RelayProfile> profiles_;             ///< by participant, and one more as the end
+    std::vector<RelayProfile> profiles_;         ///< by participant, and one more as the end
     std::vector<RelayLink> links_;
     std::vector<ParticipantBandwidth> bandwidths_;  ///< by participant; empty: those of the regions
     RelayLinkValues link_values_;

@@ -2,7 +2,7 @@
 // When a block is no longer under way.
 #include <algorithm>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/relay/relay_engine.hpp"
 
 namespace bezant::sim {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 #include "sim/summary.hpp"
 
 namespace bezant::sim {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/wide.hpp"
+#include "core/base/wide.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/mining/mining.hpp"

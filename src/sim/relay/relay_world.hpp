@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "base/random.hpp"
-#include "base/result.hpp"
+#include "core/base/random.hpp"
+#include "core/base/result.hpp"
 #include "sim/faults/run_failure.hpp"
 #include "sim/relay/relay_engine.hpp"
 #include "sim/relay/relay_network.hpp"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/results/compact_counts.hpp"
 
-#include "node/messages/message_codec.hpp"
+#include "core/participant/messages/message_codec.hpp"
 
 namespace bezant::sim {
 

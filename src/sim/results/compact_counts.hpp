@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 
-#include "chain/archive.hpp"
-#include "node/message.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/message.hpp"
 #include "sim/summary.hpp"
 
 namespace bezant::sim {

@@ -4,7 +4,7 @@
 #include <variant>
 #include <vector>
 
-#include "node/visit_inline.hpp"
+#include "core/participant/visit_inline.hpp"
 
 namespace bezant::sim {
 

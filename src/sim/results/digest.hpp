@@ -3,9 +3,9 @@
 
 #include <string>
 
-#include "base/mixer.hpp"
-#include "chain/archive.hpp"
-#include "node/event.hpp"
+#include "core/base/mixer.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/event.hpp"
 #include "sim/engine/event_order.hpp"
 
 namespace bezant::sim {

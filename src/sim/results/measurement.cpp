@@ -110,7 +110,8 @@ std::uint64_t Measurement::blocks_invalid() const {
     boost::unordered_flat_set<std::uint32_t> invalid;
     for (const BlockHistory& history : histories_) {
         const BlockIndex parent = archive_.blocks()[history.block].parent;
-        if (history.violation || invalid.contains(parent.value)) invalid.insert(history.block.value);
+        if (history.violation || invalid.contains(parent.value))
+            invalid.insert(history.block.value);
     }
     return invalid.size();
 }

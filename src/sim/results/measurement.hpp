@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "chain/archive.hpp"
-#include "node/effects.hpp"
+#include "core/chain/archive.hpp"
+#include "core/participant/effects.hpp"
 #include "sim/results/compact_counts.hpp"
 #include "sim/results/quantiles.hpp"
 #include "sim/summary.hpp"

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 
 namespace bezant::sim {
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {

@@ -21,12 +21,12 @@ public:
 
     void need(bool holds, std::string_view key, std::string what, std::string advice) {
         if (holds || !outcome_) return;
-        outcome_ = unexpected(Error{
-            .where = fmt::format("scenario {}, {}",
-                                 scenario_.name.empty() ? "(no name)" : scenario_.name, key),
-            .what = std::move(what),
-            .advice = std::move(advice),
-            .key = std::string{key}});
+        outcome_ = unexpected(
+            Error{.where = fmt::format("scenario {}, {}",
+                                       scenario_.name.empty() ? "(no name)" : scenario_.name, key),
+                  .what = std::move(what),
+                  .advice = std::move(advice),
+                  .key = std::string{key}});
     }
 
     [[nodiscard]] Outcome outcome() const { return outcome_; }

@@ -7,8 +7,8 @@
 #include <array>
 #include <ranges>
 
-#include "base/suggestion.hpp"
-#include "base/wide.hpp"
+#include "core/base/suggestion.hpp"
+#include "core/base/wide.hpp"
 #include "sim/topology/probability.hpp"
 
 namespace bezant::sim {

@@ -10,9 +10,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/amount.hpp"
-#include "base/result.hpp"
-#include "base/time.hpp"
+#include "core/base/amount.hpp"
+#include "core/base/result.hpp"
+#include "core/base/time.hpp"
 #include "sim/scenario.hpp"
 
 namespace bezant::sim {

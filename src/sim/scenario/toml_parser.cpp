@@ -59,9 +59,9 @@ private:
 
 unexpected<Error> beyond_toml_limits(std::size_t line, std::string what) {
     return unexpected(Error{.what = std::move(what),
-                                .advice = "no setting needs that; check that it is the right text",
-                                .line = line,
-.kind = ErrorKind::too_large});
+                            .advice = "no setting needs that; check that it is the right text",
+                            .line = line,
+                            .kind = ErrorKind::too_large});
 }
 
 Result<void> check_toml_limits(std::string_view text) {
@@ -92,10 +92,9 @@ Result<toml::table> parse_toml(std::string_view text) {
     try {
         return toml::parse(text);
     } catch (const toml::parse_error& error) {
-        return unexpected(
-            Error{.what = fmt::format("this is not TOML: {}", error.description()),
-                      .advice = "https://toml.io describes the format",
-.line = error.source().begin.line});
+        return unexpected(Error{.what = fmt::format("this is not TOML: {}", error.description()),
+                                .advice = "https://toml.io describes the format",
+                                .line = error.source().begin.line});
     }
 }
 

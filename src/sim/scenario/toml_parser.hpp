@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 
 namespace bezant::sim {
 

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/graph.hpp"
 #include "sim/topology/topology_error.hpp"
 

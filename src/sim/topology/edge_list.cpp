@@ -32,7 +32,7 @@ Result<NodeIndex, TopologyError> parse_participant(std::string_view text, std::s
     if (negative || !is_whole_number(text)) {
         return refuse(
             negative ? TopologyErrorKind::out_of_range : TopologyErrorKind::not_a_number, line,
-            fmt::format("{} is not a participant; number them 0, 1, 2 and so on", quoted(text)));
+            fmt::format("{} is not a participant; number them 0, 1, 2 and so on", in_quotes(text)));
     }
     NodeIndex node = 0;
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), node);
@@ -40,7 +40,7 @@ Result<NodeIndex, TopologyError> parse_participant(std::string_view text, std::s
         return refuse(TopologyErrorKind::too_large, line,
                       fmt::format("participant {} is too large a number; there are at most {}, "
                                   "numbered from 0",
-                                  quoted(text), participants_max));
+                                  in_quotes(text), participants_max));
     }
     return node;
 }
@@ -175,7 +175,7 @@ private:
         if (count < 2 || count > columns_.count_max()) {
             return refuse(TopologyErrorKind::malformed, row.line,
                           fmt::format("{} instead of an edge; {}",
-                                      count < 2 ? quoted(row.field(0)) + " alone"
+                                      count < 2 ? in_quotes(row.field(0)) + " alone"
                                                 : fmt::format("{} fields", count),
                                       expected_line));
         }

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cstddef>
 
-#include "base/text_encoding.hpp"
+#include "core/base/text_encoding.hpp"
 
 namespace bezant::sim {
 
@@ -33,7 +33,7 @@ std::string_view opening(std::string_view text) {
 
 }  // namespace
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
     const std::string_view shown = opening(text);
     std::string result = "'";
     for (std::size_t at = 0; at < shown.size();) {

@@ -8,7 +8,7 @@ namespace bezant::sim {
 
 /// Quotes text from outside so that it is safe to print. Cuts it after about 40 bytes, and shows
 /// control characters and malformed UTF-8 as '?'.
-[[nodiscard]] std::string quoted(std::string_view text);
+[[nodiscard]] std::string in_quotes(std::string_view text);
 
 /// Returns the text without blanks and line ends around it.
 [[nodiscard]] std::string_view trimmed(std::string_view text);

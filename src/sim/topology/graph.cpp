@@ -5,7 +5,7 @@
 #include <numeric>
 #include <utility>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::sim {
 

@@ -8,7 +8,7 @@
 #include <span>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 
 namespace bezant::sim {
 

@@ -13,7 +13,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "base/text_encoding.hpp"
+#include "core/base/text_encoding.hpp"
 #include "sim/topology/graphml_reader.hpp"
 
 namespace bezant::sim {

@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string_view>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/link_attributes.hpp"
 #include "sim/topology/topology.hpp"
 #include "sim/topology/topology_error.hpp"

@@ -7,7 +7,7 @@
 #include <charconv>
 #include <utility>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/topology/foreign_text.hpp"
 
 namespace bezant::sim {
@@ -60,8 +60,9 @@ GraphmlReader::Entered GraphmlReader::enter(std::string_view name, XmlAttributes
     if (parent == Element::document) return enter_graphml(name);
     if (name == "NodeLabel" && !node_.empty()) return Element::node_label;  // of yEd
     // Descriptions, and elements that other programs keep for themselves, are skipped.
-    if (parent == Element::skipped || parent == Element::key_default || parent == Element::edge_data ||
-        parent == Element::node_data || parent == Element::node_label || name == "desc") {
+    if (parent == Element::skipped || parent == Element::key_default ||
+        parent == Element::edge_data || parent == Element::node_data ||
+        parent == Element::node_label || name == "desc") {
         return Element::skipped;
     }
     if (parent == Element::graphml && name == "key") return enter_key(attributes);
@@ -79,7 +80,7 @@ GraphmlReader::Entered GraphmlReader::enter_graphml(std::string_view name) const
     if (name == "graphml") return Element::graphml;
     return refuse(
         TopologyErrorKind::malformed,
-        fmt::format("the document is a {}, not a 'graphml'; give a GraphML file", quoted(name)));
+        fmt::format("the document is a {}, not a 'graphml'; give a GraphML file", in_quotes(name)));
 }
 
 GraphmlReader::Entered GraphmlReader::enter_key(XmlAttributes attributes) {
@@ -87,9 +88,9 @@ GraphmlReader::Entered GraphmlReader::enter_key(XmlAttributes attributes) {
     if (!id) return refuse(TopologyErrorKind::malformed, "a <key> has no id; give it one");
     key_ = key_of(attributes);
     if (!keys_.emplace(*id, key_).second) {
-        return refuse(
-            TopologyErrorKind::malformed,
-            fmt::format("the key {} is declared twice; give each an id of its own", quoted(*id)));
+        return refuse(TopologyErrorKind::malformed,
+                      fmt::format("the key {} is declared twice; give each an id of its own",
+                                  in_quotes(*id)));
     }
     return Element::key;
 }
@@ -121,7 +122,8 @@ GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
     const auto from = attributes.find("source");
     const auto to = attributes.find("target");
     if (!from || !to) {
-        return refuse(TopologyErrorKind::malformed, "an <edge> needs a source and a target; add them");
+        return refuse(TopologyErrorKind::malformed,
+                      "an <edge> needs a source and a target; add them");
     }
     if (attributes.find("directed").value_or("false") != "false") network_.merge_directions();
     if (attributes.find("sourceport") || attributes.find("targetport")) {
@@ -141,7 +143,7 @@ GraphmlReader::Entered GraphmlReader::enter_edge_data(XmlAttributes attributes) 
     if (key == keys_.end()) {
         return refuse(
             TopologyErrorKind::malformed,
-            fmt::format("the key {} is not declared; declare it before the graph", quoted(*id)));
+            fmt::format("the key {} is not declared; declare it before the graph", in_quotes(*id)));
     }
     key_ = key->second;
     return Element::edge_data;
@@ -159,17 +161,18 @@ GraphmlReader::Entered GraphmlReader::refuse_element(std::string_view name) cons
         return refuse(TopologyErrorKind::unsupported, "a graph inside a graph; flatten it");
     }
     if (name == "hyperedge") {
-        return refuse(TopologyErrorKind::unsupported, "a hyperedge; replace it by edges between pairs");
+        return refuse(TopologyErrorKind::unsupported,
+                      "a hyperedge; replace it by edges between pairs");
     }
     if (name == "port") return refuse(TopologyErrorKind::unsupported, "a port; remove it");
     return refuse(TopologyErrorKind::malformed,
-                  fmt::format("an element {} does not belong here; remove it", quoted(name)));
+                  fmt::format("an element {} does not belong here; remove it", in_quotes(name)));
 }
 
 void GraphmlReader::text(std::string_view piece) {
     const Element element = elements_.back();
-    if (element == Element::key_default || element == Element::edge_data || element == Element::node_data ||
-        element == Element::node_label)
+    if (element == Element::key_default || element == Element::edge_data ||
+        element == Element::node_data || element == Element::node_label)
         text_ += piece;
 }
 
@@ -215,11 +218,11 @@ void GraphmlReader::close_node() {
     const auto upload = number(Fact::upload);
     const auto download = number(Fact::download);
     network_.locate(node_,
-                   region && *region < region_numbers_max
-                       ? std::optional{static_cast<std::uint32_t>(*region)}
-                       : std::nullopt,
-                   upload && download ? std::optional{ParticipantBandwidth{*upload, *download}}
-                                      : std::nullopt);
+                    region && *region < region_numbers_max
+                        ? std::optional{static_cast<std::uint32_t>(*region)}
+                        : std::nullopt,
+                    upload && download ? std::optional{ParticipantBandwidth{*upload, *download}}
+                                       : std::nullopt);
     node_.clear();
 }
 

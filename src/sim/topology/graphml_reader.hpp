@@ -10,7 +10,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/labelled_graph.hpp"
 #include "sim/topology/link_attributes.hpp"
 #include "sim/topology/topology.hpp"
@@ -89,7 +89,8 @@ private:
     [[nodiscard]] Entered enter_edge_data(XmlAttributes attributes);
     [[nodiscard]] Entered enter_node_data(XmlAttributes attributes);
     [[nodiscard]] Entered refuse_element(std::string_view name) const;
-    [[nodiscard]] unexpected<TopologyError> refuse(TopologyErrorKind kind, std::string message) const;
+    [[nodiscard]] unexpected<TopologyError> refuse(TopologyErrorKind kind,
+                                                   std::string message) const;
 
     [[nodiscard]] Key key_of(XmlAttributes attributes) const;
     void close_node();

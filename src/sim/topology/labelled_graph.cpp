@@ -9,7 +9,7 @@
 #include <optional>
 #include <utility>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/topology/duplicate_edge.hpp"
 #include "sim/topology/foreign_text.hpp"
 
@@ -60,7 +60,7 @@ LabelledGraph::Status LabelledGraph::declare(std::string_view label, std::size_t
     if (declared_lines_[*node] != 0) {
         return refuse(TopologyErrorKind::duplicate_node, line,
                       fmt::format("the node {} was declared on line {}; give each an id of its own",
-                                  quoted(label), declared_lines_[*node]));
+                                  in_quotes(label), declared_lines_[*node]));
     }
     declared_lines_[*node] = line;
     return {};
@@ -73,7 +73,7 @@ void LabelledGraph::name(std::string_view label, std::string name) {
 }
 
 void LabelledGraph::locate(std::string_view label, std::optional<std::uint32_t> region,
-                          std::optional<ParticipantBandwidth> bandwidth) {
+                           std::optional<ParticipantBandwidth> bandwidth) {
     const auto node = numbers_.find(std::string{label});
     CHECK(node != numbers_.end(), "the participant is declared");
     locations_[node->second] = {region, bandwidth};
@@ -98,7 +98,7 @@ LabelledGraph::Status LabelledGraph::link(std::string_view from, std::string_vie
     if (*one == *other) {
         return refuse(
             TopologyErrorKind::self_loop, line,
-            fmt::format("the node {} is linked to itself; remove the edge", quoted(from)));
+            fmt::format("the node {} is linked to itself; remove the edge", in_quotes(from)));
     }
     if (edges_.size() == edges_max) {
         return refuse(TopologyErrorKind::too_large, line,
@@ -120,7 +120,7 @@ Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view label
         return refuse(TopologyErrorKind::malformed, line,
                       fmt::format("the id {} cannot be a label; use 1 to {} bytes without control "
                                   "characters",
-                                  quoted(label), label_bytes_max));
+                                  in_quotes(label), label_bytes_max));
     }
     if (labels_.size() == participants_max) {
         return refuse(
@@ -143,7 +143,7 @@ LabelledGraph::Status LabelledGraph::check_declared() const {
         return refuse(TopologyErrorKind::unknown_node, first_lines_[node],
                       fmt::format("the edge names a node {} that is not declared; declare it or "
                                   "correct the name",
-                                  quoted(labels_[node])));
+                                  in_quotes(labels_[node])));
     }
     return {};
 }
@@ -152,11 +152,11 @@ LabelledGraph::Status LabelledGraph::check_duplicates() const {
     const auto found = first_duplicate(edges_);
     if (!found) return {};
     const auto [low, high] = edges_[found->repeated];
-    return refuse(
-        TopologyErrorKind::duplicate_edge, edge_lines_[found->repeated],
-        fmt::format("the edge between {} and {} was given on line {}; links go both "
-                    "ways, so give each once",
-                    quoted(labels_[low]), quoted(labels_[high]), edge_lines_[found->original]));
+    return refuse(TopologyErrorKind::duplicate_edge, edge_lines_[found->repeated],
+                  fmt::format("the edge between {} and {} was given on line {}; links go both "
+                              "ways, so give each once",
+                              in_quotes(labels_[low]), in_quotes(labels_[high]),
+                              edge_lines_[found->original]));
 }
 
 /// Makes one link of two that join the same pair in opposite directions. Links that repeat a
@@ -225,7 +225,8 @@ void LabelledGraph::add_locations(Topology& topology) const {
     if (locations_.empty()) return;
     if (std::ranges::all_of(locations_, [](const Location& at) { return at.region.has_value(); }))
         for (const Location& at : locations_) topology.regions.push_back(*at.region);
-    if (std::ranges::all_of(locations_, [](const Location& at) { return at.bandwidth.has_value(); }))
+    if (std::ranges::all_of(locations_,
+                            [](const Location& at) { return at.bandwidth.has_value(); }))
         for (const Location& at : locations_) topology.bandwidths.push_back(*at.bandwidth);
 }
 

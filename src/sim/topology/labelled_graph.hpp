@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/topology.hpp"
 #include "sim/topology/topology_error.hpp"
 
@@ -44,7 +44,7 @@ public:
     /// Says where a declared participant is, and how fast its connection is. These count only if
     /// they are known of all.
     void locate(std::string_view label, std::optional<std::uint32_t> region,
-               std::optional<ParticipantBandwidth> bandwidth);
+                std::optional<ParticipantBandwidth> bandwidth);
 
     /// Links two participants. In `traits` the first one counts as the lower end.
     Status link(std::string_view from, std::string_view to, std::size_t line, LinkTraits traits);

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/graph.hpp"
 #include "sim/topology/topology_error.hpp"
 

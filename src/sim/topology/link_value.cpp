@@ -53,14 +53,14 @@ Result<Duration, TopologyError> link_latency_from_text(std::string_view text, st
         return unexpected(TopologyError{
             TopologyErrorKind::not_a_number, line,
             fmt::format("the latency {} is not a number; write milliseconds, such as 12.5",
-                        quoted(text))});
+                        in_quotes(text))});
     }
     // The comparison is written in this way so that NaN is refused too.
     if (!(*value_us >= 0 && *value_us <= static_cast<double>(link_latency_ms_max) * 1'000)) {
         return unexpected(
             TopologyError{TopologyErrorKind::out_of_range, line,
                           fmt::format("the latency {} is out of range; write 0 to {} milliseconds",
-                                      quoted(text), link_latency_ms_max)});
+                                      in_quotes(text), link_latency_ms_max)});
     }
     return Duration{static_cast<std::int64_t>(*value_us + 0.5)};
 }
@@ -72,7 +72,7 @@ Result<std::uint64_t, TopologyError> link_bandwidth_from_text(std::string_view t
         return unexpected(TopologyError{
             TopologyErrorKind::not_a_number, line,
             fmt::format("the bandwidth {} is not a number; write bits a second, such as 1000000",
-                        quoted(text))});
+                        in_quotes(text))});
     }
     const bool in_range = *value >= 1 && *value <= static_cast<double>(link_bandwidth_bps_max);
     const auto whole = in_range ? static_cast<std::uint64_t>(*value) : 0;
@@ -81,7 +81,7 @@ Result<std::uint64_t, TopologyError> link_bandwidth_from_text(std::string_view t
             TopologyErrorKind::out_of_range, line,
             fmt::format("the bandwidth {} is out of range; write a whole number of bits a second, "
                         "1 to {}",
-                        quoted(text), link_bandwidth_bps_max)});
+                        in_quotes(text), link_bandwidth_bps_max)});
     }
     return whole;
 }

@@ -5,8 +5,8 @@
 #include <cstdint>
 #include <string_view>
 
-#include "base/result.hpp"
-#include "base/time.hpp"
+#include "core/base/result.hpp"
+#include "core/base/time.hpp"
 #include "sim/topology/topology_error.hpp"
 
 namespace bezant::sim {

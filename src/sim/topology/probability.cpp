@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/topology/probability.hpp"
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::sim {
 

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 
 namespace bezant::sim {
 

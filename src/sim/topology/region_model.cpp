@@ -23,7 +23,8 @@ using Status = Result<void, TopologyError>;
 template <class Value>
 using Read = Result<Value, TopologyError>;
 
-unexpected<TopologyError> refuse(TopologyErrorKind kind, const toml::node& at, std::string message) {
+unexpected<TopologyError> refuse(TopologyErrorKind kind, const toml::node& at,
+                                 std::string message) {
     return unexpected(TopologyError{kind, at.source().begin.line, std::move(message)});
 }
 
@@ -208,7 +209,7 @@ Status read_latencies(const toml::table& table, RegionModel& model) {
                 TopologyErrorKind::impossible_value, *(**rows).get(i),
                 fmt::format("the latency between {} and {} depends on the direction; "
                             "links go both ways, so give one value",
-                            quoted(model.regions[i].name), quoted(model.regions[j].name)));
+                            in_quotes(model.regions[i].name), in_quotes(model.regions[j].name)));
         }
     }
     return {};

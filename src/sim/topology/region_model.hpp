@@ -7,8 +7,8 @@
 #include <string_view>
 #include <vector>
 
-#include "base/result.hpp"
-#include "base/time.hpp"
+#include "core/base/result.hpp"
+#include "core/base/time.hpp"
 #include "sim/topology/topology_error.hpp"
 
 namespace bezant::sim {

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 
 namespace bezant::sim {
 
@@ -34,8 +34,8 @@ using TopologyFault = TopologyErrorKind;
 /// What is wrong with a topology, where, and what to do about it.
 struct TopologyError {
     TopologyErrorKind fault{};  ///< the kind, under its released name
-    std::size_t line = 0;  ///< from 1; 0 if no single line is wrong
-    std::string message;   ///< says what is wrong and what to do, without a full stop
+    std::size_t line = 0;       ///< from 1; 0 if no single line is wrong
+    std::string message;        ///< says what is wrong and what to do, without a full stop
 };
 
 [[nodiscard]] inline unexpected<TopologyError> refuse(TopologyErrorKind kind, std::size_t line,

@@ -11,10 +11,10 @@
 #include <utility>
 #include <vector>
 
-#include "base/suggestion.hpp"
+#include "core/base/suggestion.hpp"
 #include "sim/topology/foreign_text.hpp"
-#include "sim/topology/generators.hpp"
-#include "sim/topology/geographic.hpp"
+#include "sim/topology/generators/generators.hpp"
+#include "sim/topology/generators/geographic.hpp"
 
 namespace bezant::sim {
 
@@ -49,7 +49,7 @@ Result<std::uint32_t, TopologyError> count_from(std::string_view text) {
     const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), count);
     if (error == std::errc{} && end == text.data() + text.size()) return count;
     return refuse(TopologyErrorKind::not_a_number,
-                  fmt::format("{} is not a whole number; write one, such as 4", quoted(text)));
+                  fmt::format("{} is not a whole number; write one, such as 4", in_quotes(text)));
 }
 
 Result<Probability, TopologyError> probability_from(std::string_view text) {
@@ -58,7 +58,7 @@ Result<Probability, TopologyError> probability_from(std::string_view text) {
     return refuse(TopologyErrorKind::out_of_range,
                   fmt::format("{} is not a probability; write 0 to 1 with up to 9 decimals, such "
                               "as 0.05",
-                              quoted(text)));
+                              in_quotes(text)));
 }
 
 /// Returns the probability with which pairs must be linked to get this mean number of links.
@@ -69,14 +69,14 @@ Result<Probability, TopologyError> probability_from_degree(std::string_view text
     if (!degree_billionths) {
         return refuse(
             TopologyErrorKind::not_a_number,
-            fmt::format("{} is not a mean number of links; write one, such as 8", quoted(text)));
+            fmt::format("{} is not a mean number of links; write one, such as 8", in_quotes(text)));
     }
     const std::uint64_t others = participants > 1 ? participants - 1 : 1;
     const std::uint64_t billionths = (*degree_billionths + others / 2) / others;
     if (billionths > Probability::one) {
         return refuse(TopologyErrorKind::impossible_value,
                       fmt::format("{} participants cannot have {} links on average; use at most {}",
-                                  participants, quoted(text), others));
+                                  participants, in_quotes(text), others));
     }
     return Probability{static_cast<std::uint32_t>(billionths)};
 }
@@ -191,7 +191,7 @@ TopologyError unknown_name(std::string_view name) {
     for (const std::string_view each : names)
         known += (known.empty() ? "" : ", ") + std::string{each};
     return {TopologyErrorKind::unknown_name, 0,
-            fmt::format("there is no topology {}; {}", quoted(name),
+            fmt::format("there is no topology {}; {}", in_quotes(name),
                         meant ? fmt::format("did you mean '{}'?", *meant) : "use one of " + known)};
 }
 
@@ -222,7 +222,7 @@ Result<Topology, TopologyError> topology_from_spec(std::string_view spec,
         return unexpected(wrong_value_count(*generator, parts.size()));
     }
     auto made = generator->make({std::move(parts), participants, random, regions});
-    if (!made) made.error().message = fmt::format("{}: {}", quoted(spec), made.error().message);
+    if (!made) made.error().message = fmt::format("{}: {}", in_quotes(spec), made.error().message);
     return made;
 }
 

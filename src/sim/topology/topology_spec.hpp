@@ -5,8 +5,8 @@
 #include <span>
 #include <string_view>
 
-#include "base/random.hpp"
-#include "base/result.hpp"
+#include "core/base/random.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/region_model.hpp"
 #include "sim/topology/topology.hpp"
 #include "sim/topology/topology_error.hpp"

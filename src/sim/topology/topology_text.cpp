@@ -7,7 +7,7 @@
 #include <string>
 #include <utility>
 
-#include "base/text_encoding.hpp"
+#include "core/base/text_encoding.hpp"
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/graphml.hpp"

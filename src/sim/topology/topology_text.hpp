@@ -3,7 +3,7 @@
 
 #include <string_view>
 
-#include "base/result.hpp"
+#include "core/base/result.hpp"
 #include "sim/topology/link_attributes.hpp"
 #include "sim/topology/topology.hpp"
 #include "sim/topology/topology_error.hpp"

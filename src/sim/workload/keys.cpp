@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "crypto/hash.hpp"
-#include "ledger/codec.hpp"
+#include "core/crypto/hash.hpp"
+#include "core/ledger/codec.hpp"
 
 namespace bezant::sim {
 

@@ -3,8 +3,8 @@
 
 #include <cstdint>
 
-#include "crypto/ed25519.hpp"
-#include "crypto/key_derivation.hpp"
+#include "core/crypto/ed25519.hpp"
+#include "core/crypto/key_derivation.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {

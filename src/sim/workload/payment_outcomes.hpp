@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "chain/archive.hpp"
+#include "core/chain/archive.hpp"
 #include "sim/summary.hpp"
 
 namespace bezant::sim {

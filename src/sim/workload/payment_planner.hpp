@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "base/amount.hpp"
-#include "base/random.hpp"
+#include "core/base/amount.hpp"
+#include "core/base/random.hpp"
 #include "sim/observer.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"

@@ -4,7 +4,7 @@
 #include <functional>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 #include "sim/workload/payment_planner.hpp"
 
 namespace bezant::sim {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 
 namespace bezant::sim {
 

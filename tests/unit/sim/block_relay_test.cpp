@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "node/messages/message_codec.hpp"
+#include "core/participant/messages/message_codec.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/sim/scenarios.hpp"
 

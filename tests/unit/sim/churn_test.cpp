@@ -7,7 +7,7 @@
 
 #include "sim/scenario_file.hpp"
 #include "tests/seeds.hpp"
-#include "tests/unit/sim/attack_run.hpp"
+#include "tests/unit/sim/attacks/attack_run.hpp"
 
 namespace bezant::sim {
 namespace {

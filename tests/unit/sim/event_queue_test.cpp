@@ -6,7 +6,7 @@
 #include <set>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant::sim {

@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "node/blocks/compact_block.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/participant/blocks/compact_block.hpp"
+#include "core/participant/messages/message_codec.hpp"
 #include "tests/unit/sim/start.hpp"
 #include "tests/unit/sim/test_ledger.hpp"
 

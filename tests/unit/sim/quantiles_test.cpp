@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "tests/seeds.hpp"
 
 namespace bezant::sim {

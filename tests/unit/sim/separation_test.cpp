@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 
 #include "tests/seeds.hpp"
-#include "tests/unit/sim/attack_run.hpp"
+#include "tests/unit/sim/attacks/attack_run.hpp"
 
 namespace bezant::sim {
 namespace {

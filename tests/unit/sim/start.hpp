@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 
 namespace bezant::sim::test {
 

@@ -5,7 +5,7 @@
 
 #include <vector>
 
-#include "chain/archive.hpp"
+#include "core/chain/archive.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/workload/keys.hpp"
 

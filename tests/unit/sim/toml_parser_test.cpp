@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/region_model.hpp"
 

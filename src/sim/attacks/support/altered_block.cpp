@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/attacks/support/altered_block.hpp"
 
-#include "base/check.hpp"
-#include "crypto/mining_kernel.hpp"
-#include "ledger/codec.hpp"
-#include "ledger/ledger_file.hpp"
-#include "ledger/mining_work.hpp"
-#include "node/messages/message_codec.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/mining_kernel.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/ledger/ledger_file.hpp"
+#include "core/ledger/mining_work.hpp"
+#include "core/participant/messages/message_codec.hpp"
 
 namespace bezant::sim {
 
@@ -93,7 +93,7 @@ std::vector<AlteredBlock> alter(const Archive& archive, const BuriedPayment& bur
 }
 
 Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
-                                               Height height, const Block& altered) {
+                                                   Height height, const Block& altered) {
     Bytes file;
     const Height top = archive.blocks()[tip].height;
     LedgerWriter writer{archive.parameters(), top.value, [&](ByteView bytes) {

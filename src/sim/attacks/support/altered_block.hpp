@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "chain/archive.hpp"
-#include "chain/ledger_verification.hpp"
-#include "crypto/ed25519.hpp"
+#include "core/chain/archive.hpp"
+#include "core/chain/ledger_verification.hpp"
+#include "core/crypto/ed25519.hpp"
 #include "sim/attacks/deceiver.hpp"
 
 namespace bezant::sim {
@@ -41,8 +41,9 @@ struct AlteredBlock {
 
 /// Returns what `verify_ledger` says of the chain to `tip`, with this block instead of the one at
 /// its height. Takes time linear in the length of the chain.
-[[nodiscard]] Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive, BlockIndex tip,
-                                                             Height height, const Block& altered);
+[[nodiscard]] Result<LedgerAccount, LedgerViolation> verify_with(const Archive& archive,
+                                                                 BlockIndex tip, Height height,
+                                                                 const Block& altered);
 
 /// Makes the lie with which the tamperer offers the altered block instead of `original`, on the
 /// chain to `tip`: all headers up to it, of which the earlier ones are true. Takes time linear in

@@ -5,7 +5,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/random.hpp"
+#include "core/base/random.hpp"
 #include "sim/topology/connectivity.hpp"
 
 namespace bezant::sim {

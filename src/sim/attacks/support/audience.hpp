@@ -3,8 +3,8 @@
 
 #include <vector>
 
-#include "node/effects.hpp"
-#include "node/event.hpp"
+#include "core/participant/effects.hpp"
+#include "core/participant/event.hpp"
 
 namespace bezant::sim {
 

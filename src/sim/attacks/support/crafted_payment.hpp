@@ -4,8 +4,8 @@
 #include <optional>
 #include <vector>
 
-#include "chain/archive.hpp"
-#include "crypto/ed25519.hpp"
+#include "core/chain/archive.hpp"
+#include "core/crypto/ed25519.hpp"
 
 namespace bezant::sim {
 

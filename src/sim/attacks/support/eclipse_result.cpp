@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/attacks/support/eclipse_model.hpp"
+#include "sim/attacks/theory/eclipse_model.hpp"
 #include "sim/results/wording.hpp"
 
 namespace bezant::sim {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "node/addresses/address_buckets.hpp"
+#include "core/participant/addresses/address_buckets.hpp"
 #include "sim/attacks/support/eclipse_view.hpp"
 #include "sim/summary.hpp"
 

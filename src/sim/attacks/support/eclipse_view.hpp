@@ -6,8 +6,8 @@
 #include <set>
 #include <vector>
 
-#include "base/random.hpp"
-#include "node/addresses/address_book.hpp"
+#include "core/base/random.hpp"
+#include "core/participant/addresses/address_book.hpp"
 #include "sim/observer.hpp"
 
 namespace bezant::sim {

@@ -3,7 +3,7 @@
 
 #include <array>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/attacks/support/crafted_payment.hpp"
 
 namespace bezant::sim {

@@ -6,8 +6,8 @@
 #include <span>
 #include <string_view>
 
-#include "chain/archive.hpp"
-#include "crypto/ed25519.hpp"
+#include "core/chain/archive.hpp"
+#include "core/crypto/ed25519.hpp"
 
 namespace bezant::sim {
 

@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "base/check.hpp"
-#include "mempool/block_template.hpp"
-#include "node/forwarding_effects.hpp"
-#include "node/limits.hpp"
+#include "core/base/check.hpp"
+#include "core/mempool/block_template.hpp"
+#include "core/participant/forwarding_effects.hpp"
+#include "core/participant/limits.hpp"
 
 namespace bezant::sim {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "crypto/ed25519.hpp"
+#include "core/crypto/ed25519.hpp"
 #include "sim/attacks/deceiver.hpp"
 #include "sim/attacks/inflate.hpp"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/attacks/support/honest_clocks.hpp"
 
-#include "rules/header_rules.hpp"
+#include "core/rules/header_rules.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/world.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "node/forwarding_effects.hpp"
+#include "core/participant/forwarding_effects.hpp"
 
 namespace bezant::sim {
 

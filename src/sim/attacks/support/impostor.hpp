@@ -29,7 +29,8 @@ struct ImpostorPlan {
 /// everybody but the victim. It dials the victim from many addresses, and answers wherever the
 /// victim dials it. The victim gets no addresses but the impostor's, and no blocks that are hidden
 /// from it. When the victim asks for headers, the impostor answers with the last block that the
-/// victim announced, so that its chain does not seem to lag behind (node/peers/lagging_peers.hpp).
+/// victim announced, so that its chain does not seem to lag behind
+/// (core/participant/peers/lagging_peers.hpp).
 class Impostor final : public Actor {
 public:
     /// The plan belongs to the attack, which may change it at any time. It must outlive the actor.

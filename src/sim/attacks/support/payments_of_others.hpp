@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <set>
 
-#include "chain/fact_index.hpp"
+#include "core/chain/fact_index.hpp"
 
 namespace bezant::sim {
 

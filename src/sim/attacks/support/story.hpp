@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "base/time.hpp"
+#include "core/base/time.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/summary.hpp"
 

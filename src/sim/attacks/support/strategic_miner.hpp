@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "sim/attacks/secret_miner.hpp"
-#include "sim/attacks/support/mining_strategy.hpp"
+#include "sim/attacks/theory/mining_strategy.hpp"
 
 namespace bezant::sim {
 

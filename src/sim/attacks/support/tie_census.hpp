@@ -5,7 +5,7 @@
 #include <optional>
 #include <span>
 
-#include "chain/fact_index.hpp"
+#include "core/chain/fact_index.hpp"
 #include "sim/observer.hpp"
 #include "sim/scenario.hpp"
 

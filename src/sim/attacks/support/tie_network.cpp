@@ -5,20 +5,20 @@
 #include <utility>
 #include <vector>
 
-#include "base/check.hpp"
+#include "core/base/check.hpp"
 #include "sim/attacks/support/roles.hpp"
 
 namespace bezant::sim {
 
 namespace {
 
-constexpr Duration to_middle = milliseconds(20);
+constexpr Duration latency_to_middle = milliseconds(20);
 constexpr Duration to_near_miners = milliseconds(1);
 // Latency from the middle to the attacker. A block and its rival start from the finder or from the
 // middle. On the way to the others the block's three messages take 60 ms. The rival's, once its
 // header has been heard, take 90 ms to the middle and 3 ms to a near miner. With any latency
 // between 20 and 60 ms both orders are kept; this one is as far from both limits as possible.
-constexpr Duration to_attacker = milliseconds(30);
+constexpr Duration latency_to_attacker = milliseconds(30);
 
 /// How the others' hash rate is distributed: equally among the near miners, and equally among the
 /// rest.
@@ -67,7 +67,8 @@ void make_split_network(Scenario& scenario, Graph& graph,
         traits.push_back({.latency = latency, .bandwidth = {}});
     };
     for (ParticipantId who = 0; who < scenario.participants; ++who)
-        if (who != middle) link(who, middle, who == attacker ? to_attacker : to_middle);
+        if (who != middle)
+            link(who, middle, who == attacker ? latency_to_attacker : latency_to_middle);
     for (const ParticipantId who : near_miners) link(who, attacker, to_near_miners);
     graph = Graph{scenario.participants, std::move(edges), std::move(traits)};
     scenario.link.jitter = {};

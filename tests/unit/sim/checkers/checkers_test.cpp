@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "node/blocks/compact_block.hpp"
+#include "core/participant/blocks/compact_block.hpp"
 #include "sim/actor.hpp"
 #include "sim/attack.hpp"
 #include "tests/unit/sim/checkers/name_of.hpp"

@@ -14,7 +14,7 @@
 #include "sim/relay/relay_engine.hpp"
 #include "sim/results/measurement.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/geographic.hpp"
+#include "sim/topology/generators/geographic.hpp"
 #include "tests/unit/sim/scenarios.hpp"
 
 namespace bezant::sim {

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "node/messages/message_codec.hpp"
+#include "core/participant/messages/message_codec.hpp"
 #include "sim/relay/relay_world.hpp"
 #include "sim/topology/graph_distance.hpp"
 #include "tests/seeds.hpp"

@@ -8,8 +8,8 @@
 #include <set>
 
 #include "sim/scenario_file.hpp"
-#include "sim/topology/generators.hpp"
-#include "sim/topology/geographic.hpp"
+#include "sim/topology/generators/generators.hpp"
+#include "sim/topology/generators/geographic.hpp"
 #include "tests/unit/sim/scenarios.hpp"
 
 namespace bezant::sim {

@@ -7,8 +7,8 @@
 #include "sim/relay/chain_growth.hpp"
 #include "sim/relay/relay_world.hpp"
 #include "sim/scenario_file.hpp"
-#include "sim/topology/generators.hpp"
-#include "sim/topology/geographic.hpp"
+#include "sim/topology/generators/generators.hpp"
+#include "sim/topology/generators/geographic.hpp"
 #include "sim/topology/topology_text.hpp"
 #include "tests/unit/sim/scenarios.hpp"
 

@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/client/node_call.hpp"
+
+#include <fmt/format.h>
+
+#include <chrono>
+#include <filesystem>
+#include <thread>
+
+#include "cli/common/flag_values.hpp"
+#include "cli/node/node_options.hpp"
+#include "core/base/check.hpp"
+#include "node/rpc/client/address_file.hpp"
+#include "node/rpc/client/command_line.hpp"
+#include "node/rpc/client/default_port.hpp"
+#include "node/rpc/client/host_text.hpp"
+#include "node/rpc/http/cookie.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr Duration answer_wait_max = seconds(900);
+
+std::filesystem::path data_folder(const NodeLocation& location) {
+    return location.data.empty() ? default_data_folder(location.network)
+                                 : std::filesystem::path{location.data};
+}
+
+/// The node's address: from the flags, otherwise from the file that the node writes to its folder.
+rpc::CallTarget target_of(const NodeLocation& location, const std::string& cookie) {
+    rpc::CallTarget target{.host = "127.0.0.1",
+                           .port = rpc::default_port(location.network).value_or(0),
+                           .cookie = cookie};
+    if (const auto written = rpc::AddressFile::read(data_folder(location))) {
+        target.host = rpc::to_text(written->host);
+        target.port = written->port;
+    }
+    if (!location.host.empty()) target.host = location.host;
+    if (location.port != 0) target.port = location.port;
+    return target;
+}
+
+/// The kind of an error that a node answers with.
+ErrorKind kind_of(rpc::ErrorCode code) {
+    using enum rpc::ErrorCode;
+    switch (code) {
+        case verify_error:
+        case verify_rejected:
+        case already_in_chain:
+            return ErrorKind::check;
+        case method_not_found:
+        case invalid_params:
+        case type_error:
+            return ErrorKind::usage;
+        case internal_error:
+            return ErrorKind::environment;
+        default:
+            return ErrorKind::input;
+    }
+}
+
+unexpected<Error> environment(std::string what, std::string advice) {
+    return unexpected{environment_error(std::move(what), std::move(advice))};
+}
+
+Result<rpc::HttpClient> connect(const NodeLocation& location) {
+    const auto cookie = rpc::read_cookie(data_folder(location));
+    if (!cookie) {
+        return environment(cookie.error().what,
+                           "check that the node is running, and name its folder with --data");
+    }
+    auto node = rpc::HttpClient::connect(target_of(location, *cookie), answer_wait_max);
+    if (node) return *std::move(node);
+    return environment(node.error().what,
+                       "check that the node is running, and name its port with --port");
+}
+
+}  // namespace
+
+void add_node_location(CLI::App& app, NodeLocation& location) {
+    constexpr const char* group = "Which node";
+    const auto option = [&app](const char* name, auto& value, const char* type, const char* help) {
+        return app.add_option(name, value, help)->option_text(type)->group(group);
+    };
+    option("--network", location.network, "NAME",
+           "Network of the node: main, test, local or classroom (default: local)")
+        ->check(allow_one_of({"main", "test", "local", "classroom"}));
+    option("--data", location.data, "FOLDER",
+           "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
+        ->envname(data_variable);
+    option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
+    option("--port", location.port, "PORT", "Port for calls (default: read from its folder)")
+        ->check(allow_whole_number(0, UINT16_MAX));
+    option("--wait", location.wait, "SECONDS",
+           "Time to wait for a node that is still starting (default: 0)")
+        ->check(allow_whole_number(0, 3'600));
+}
+
+Result<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
+    auto node = connect(location);
+    while (!node && std::chrono::steady_clock::now() < end) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+        node = connect(location);
+    }
+    return node;
+}
+
+Result<std::string> send_request(rpc::HttpClient& node, const std::string& request) {
+    const auto reply = node.post(request);
+    if (!reply) {
+        return environment(reply.error().what,
+                           "the node may have carried out the call: check before you repeat it");
+    }
+    if (reply->status == 401)
+        return environment("the node refused the cookie",
+                           "name the folder of this node with --data");
+    auto answer = rpc::readable(reply->body);
+    if (!answer)
+        return environment(
+            fmt::format("the server that answered is not a node (HTTP status {})", reply->status),
+            "name the node's address with --host and --port");
+    if (!reply->warning.empty()) print_warning(reply->warning);
+    if (!answer->error) return std::move(answer->text);
+    return unexpected{Error{.what = fmt::format("{} ({})", answer->error->message,
+                                                static_cast<int>(answer->error->code)),
+                            .kind = kind_of(answer->error->code)}};
+}
+
+Result<std::string> call(rpc::HttpClient& node, std::string_view method,
+                         std::span<const std::string> words) {
+    return send_request(node, rpc::request_of_words(method, words));
+}
+
+Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
+                               std::span<const std::string> words) {
+    const auto request = rpc::request_of_named_words(method, words);
+    CHECK(request, "each word is of the form NAME=VALUE");
+    return send_request(node, *request);
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "cli/common/failure.hpp"
+#include "node/rpc/client/http_client.hpp"
+
+namespace bezant::cli {
+
+/// The flags by which commands find a running node.
+struct NodeLocation {
+    std::string network = "local";
+    std::string data;
+    std::string host;
+    std::uint16_t port = 0;
+    std::uint32_t wait = 0;
+};
+void add_node_location(CLI::App& app, NodeLocation& location);
+
+/// Connects to a running node. With --wait, it tries again until the node answers or the time is
+/// up.
+[[nodiscard]] Result<rpc::HttpClient> connect_to_node(const NodeLocation& location);
+
+/// Sends a JSON-RPC request and returns the result as text: a string without its quotes, anything
+/// else as JSON over several lines. An error of the node becomes a failure with a fitting exit
+/// code.
+[[nodiscard]] Result<std::string> send_request(rpc::HttpClient& node, const std::string& request);
+
+/// Calls a method with arguments written as on a command line.
+[[nodiscard]] Result<std::string> call(rpc::HttpClient& node, std::string_view method,
+                                       std::span<const std::string> words = {});
+/// Calls a method with arguments of the form NAME=VALUE.
+[[nodiscard]] Result<std::string> call_named(rpc::HttpClient& node, std::string_view method,
+                                             std::span<const std::string> words);
+
+}  // namespace bezant::cli

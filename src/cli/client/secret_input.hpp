@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "cli/common/failure.hpp"
+#include "core/crypto/secret.hpp"
+
+namespace bezant::cli {
+
+/// Asks for a secret on the terminal, without showing what is typed. Fails if there is no terminal,
+/// and after Ctrl-C.
+[[nodiscard]] Result<SecretBuffer> ask_secretly(std::string_view question);
+
+// Files and standard input may be in UTF-8 or UTF-16, as editors save them. The results are in
+// UTF-8.
+
+/// Reads the first line of a file, without its end.
+[[nodiscard]] Result<SecretBuffer> read_secret_file(const std::string& path);
+
+/// Reads standard input to its end or, from a terminal, to the end of the line; at most 4,096
+/// bytes.
+[[nodiscard]] Result<SecretBuffer> read_secret_input();
+
+/// The passwords to try on a wallet, in this order. They come from the first line of the file or,
+/// without a file name, from the terminal. There are two if the line is not plain UTF-8: the text
+/// converted to UTF-8, and the unchanged bytes, which are the password of wallets made by programs
+/// that did not convert.
+[[nodiscard]] Result<std::vector<SecretBuffer>> passwords_from(const std::string& file);
+/// Reads a new password from the file or, without a file name, asks for it twice. It is not empty.
+[[nodiscard]] Result<SecretBuffer> new_password_from(const std::string& file);
+
+/// Asks a question on the terminal, and returns whether the answer is yes. False without a
+/// terminal.
+[[nodiscard]] bool confirm(std::string_view question);
+
+/// Writes a secret to standard output without a buffer that would keep a copy.
+void print_secret(ByteView text);
+
+}  // namespace bezant::cli

@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <vector>
+
+namespace bezant::cli {
+
+// CLI11 takes a value in brackets apart at its commas, so an array in JSON would arrive in pieces.
+// It leaves a value alone that ends in something else than a bracket.
+
+/// The words of a command line as CLI11 reads them, the last one first and without the program's
+/// name. In those of `bezant rpc`, a space follows each value in brackets.
+[[nodiscard]] std::vector<std::string> words_for_parser(int argc, const char* const* argv);
+
+/// Removes the space that `words_for_parser` added.
+[[nodiscard]] std::string without_added_space(std::string word);
+
+}  // namespace bezant::cli

@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <span>
+
+// The main functions need only this declaration of CLI11. Including its header would add 10 seconds
+// to their compilation.
+namespace CLI {  // NOLINT(readability-identifier-naming): the library's name
+class App;
+}
+
+namespace bezant::cli {
+
+struct Command;
+
+/// Adds a subcommand with its flags to a program.
+using AddCommand = Command (*)(CLI::App& program);
+
+[[nodiscard]] Command add_simulate(CLI::App& program);
+[[nodiscard]] Command add_sweep(CLI::App& program);
+[[nodiscard]] Command add_bench(CLI::App& program);
+[[nodiscard]] Command add_verify(CLI::App& program);
+[[nodiscard]] Command add_up(CLI::App& program);
+[[nodiscard]] Command add_node(CLI::App& program);
+[[nodiscard]] Command add_wallet(CLI::App& program);
+[[nodiscard]] Command add_replay(CLI::App& program);
+[[nodiscard]] Command add_rpc(CLI::App& program);
+// These subcommands print texts about the program. They keep a reference to it.
+[[nodiscard]] Command add_manual(CLI::App& program);
+[[nodiscard]] Command add_completions(CLI::App& program);
+[[nodiscard]] Command add_config(CLI::App& program);
+
+/// Parses the command line, runs the subcommand that it names, and returns the exit code. A wrong
+/// command line is explained on standard error.
+[[nodiscard]] int run_program(int argc, char** argv, std::span<const AddCommand> commands);
+
+}  // namespace bezant::cli

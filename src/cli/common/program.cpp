@@ -1,0 +1,190 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#ifdef BEZANT_MIMALLOC
+#include <mimalloc.h>
+#endif
+
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <exception>
+#include <memory>
+#include <new>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "cli/common/bracketed_words.hpp"
+#include "cli/common/command.hpp"
+#include "cli/common/flag_values.hpp"
+#include "cli/common/known_words.hpp"
+#include "cli/common/terminal.hpp"
+#include "cli/common/usage_error.hpp"
+#include "core/version/version.hpp"
+#include "study/report/wrapped_text.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr const char* footer =
+    "Exit codes:\n"
+    "  0  success\n"
+    "  1  a check failed, such as a ledger that breaks a rule\n"
+    "  2  the command line is wrong\n"
+    "  3  a file or a scenario is wrong\n"
+    "  4  something outside the program failed, such as a disk or a connection\n"
+    "\n"
+    "'bezant help COMMAND' explains a command. Try: bezant simulate";
+
+/// Prints --help: descriptions are wrapped to fit the terminal, and options show only a placeholder
+/// for their value.
+class HelpFormatter final : public CLI::Formatter {
+public:
+    HelpFormatter() {
+        label("Positionals", "Arguments");
+        label("SUBCOMMAND", "COMMAND");
+    }
+
+    std::string make_group(std::string group, bool is_positional,
+                           std::vector<const CLI::Option*> options) const override {
+        const bool is_first = is_positional || group == "Options";
+        const std::string text = Formatter::make_group(std::move(group), is_positional, options);
+        return is_first ? text
+                        : text.substr(1);  // CLI11 would leave two empty lines between groups
+    }
+    std::string make_option_name(const CLI::Option* option, bool /*is_positional*/) const override {
+        return shown_name(*option);
+    }
+    std::string make_option_opts(const CLI::Option* option) const override {
+        const std::string& placeholder = option->get_option_text();
+        return placeholder.empty() || option->get_positional() ? "" : " " + placeholder;
+    }
+    std::string make_option_desc(const CLI::Option* option) const override {
+        return wrapped(option->get_description());
+    }
+    std::string make_subcommand(const CLI::App* command) const override {
+        const std::string lead = fmt::format("  {:<{}}", command->get_name(), column_width_ - 2);
+        return report::wrapped(style_, lead, command->get_description());
+    }
+
+private:
+    /// Lines that fit the right column. CLI11 indents all but the first.
+    std::string wrapped(const std::string& text) const {
+        report::TextStyle column = style_;
+        column.columns -= column_width_;
+        std::string lines = report::wrapped(column, "", text);
+        lines.pop_back();  // the newline at the end
+        return lines;
+    }
+
+    report::TextStyle style_ = output_style(Colour::never);
+};
+
+/// Makes the program end with a message, and not abort, when the memory runs out.
+void handle_lack_of_memory() {
+    std::set_new_handler(
+        [] { exit_without_memory("give the program more memory, or a smaller task"); });
+#ifdef BEZANT_MIMALLOC
+    // mimalloc's operator new aborts without calling the handler.
+    mi_register_error(
+        [](int error, void* /*argument*/) {
+            thread_local bool is_handling = false;  // the handler may allocate, too
+            if (error == ENOMEM && !std::exchange(is_handling, true)) std::get_new_handler()();
+        },
+        nullptr);
+#endif
+}
+
+Result<void> print_help(const CLI::App& program, std::span<const std::string> words) {
+    const auto command = command_called(program, words);
+    if (!command) return unexpected{command.error()};
+    const auto& [app, name, rest] = *command;
+    if (!rest.empty()) {
+        return unexpected{usage_error(fmt::format("'{}' has no command '{}'", name, rest.front()),
+                                      fmt::format("'{} --help' explains it", name))};
+    }
+    // App::help would explain the command that was parsed, which is `help`.
+    fmt::print("{}", app->get_formatter()->make_help(app, name, CLI::AppFormatMode::Normal));
+    return {};
+}
+
+Command add_help(CLI::App& program) {
+    CLI::App* app = program.add_subcommand("help", "Explain the program, or one of its commands");
+    const auto words = std::make_shared<std::vector<std::string>>();
+    app->add_option("command", *words, "Command to explain (default: list all commands)");
+    app->footer("Example: bezant help simulate");
+    return {app, [&program, words] { return exit_code_of(print_help(program, *words)); }};
+}
+
+/// Checks the values of flags that need none, as in --json=false, in a command and all below it.
+void check_switches(CLI::App& app) {
+    const ValueCheck check = allow("true or false, or no value", [](const std::string& text) {
+        bool value = false;
+        return CLI::detail::lexical_cast(text, value);
+    });
+    for (CLI::Option* option : app.get_options()) {
+        if (option->get_items_expected_max() == 0) option->check(check);
+    }
+    for (CLI::App* command : app.get_subcommands({})) check_switches(*command);
+}
+
+ExitCode run_command(int argc, char** argv, std::span<const AddCommand> known) {
+    CLI::App program{"Bezant: a distributed cryptocurrency, simulated or on a real network",
+                     "bezant"};
+    program.formatter(std::make_shared<HelpFormatter>());  // subcommands inherit it and the group
+    program.group("Commands");
+    program.set_version_flag("--version", fmt::format("bezant {}", program_version()));
+    program.require_subcommand(1);
+    program.footer(footer);
+    std::vector<Command> commands;
+    for (const AddCommand add : known) commands.push_back(add(program));
+    commands.push_back(add_help(program));
+    check_switches(program);
+    try {
+        program.parse(words_for_parser(argc, argv));
+    } catch (const CLI::ParseError& error) {
+        if (error.get_exit_code() == 0) {  // --help, --version
+            program.exit(error);
+            return ExitCode::good;
+        }
+        print_usage_error(program, error, std::vector<std::string>{argv + 1, argv + argc});
+        return ExitCode::usage;
+    }
+    for (const Command& command : commands) {
+        if (command.app->parsed()) return command.run();
+    }
+    return ExitCode::usage;
+}
+
+}  // namespace
+
+void print_error(std::string_view what, std::string_view advice) {
+    std::fflush(stdout);
+    fmt::print(stderr, "bezant: error: {}\n", what);
+    if (!advice.empty()) fmt::print(stderr, "  {}\n", advice);
+}
+
+void print_warning(std::string_view what) {
+    std::fflush(stdout);
+    fmt::print(stderr, "bezant: warning: {}\n", what);
+}
+
+void exit_without_memory(const char* advice) {
+    std::fflush(stdout);
+    std::fprintf(stderr, "bezant: error: there is not enough memory\n  %s\n", advice);
+    std::_Exit(static_cast<int>(ExitCode::environment));
+}
+
+int run_program(int argc, char** argv, std::span<const AddCommand> commands) {
+    handle_lack_of_memory();
+    try {
+        return static_cast<int>(run_command(argc, argv, commands));
+    } catch (const std::exception& error) {  // from a library: an unknown locale, for example
+        print_error(error.what());
+        return static_cast<int>(ExitCode::environment);
+    }
+}
+
+}  // namespace bezant::cli

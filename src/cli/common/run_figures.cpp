@@ -1,0 +1,96 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/common/run_figures.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+
+#include "cli/common/flag_values.hpp"
+#include "cli/common/scenario_flags.hpp"
+#include "core/base/hex.hpp"
+#include "core/version/version.hpp"
+#include "sim/scenario_file.hpp"
+#include "system/files.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+Error unwritable(std::string what) {
+    return environment_error(std::move(what), "choose a file in a folder that you can write");
+}
+
+Result<void> check_writable(const std::filesystem::path& path) {
+    const bool was_there = std::filesystem::exists(path);
+    if (!std::ofstream{path, std::ios::app})
+        return unexpected(unwritable(fmt::format("cannot write {}", path.string())));
+    if (!was_there) std::filesystem::remove(path);
+    return {};
+}
+
+std::string chart_name(const std::string& plot) {
+    return std::filesystem::path{plot}.stem().string();
+}
+
+Error no_such_chart(const std::string& plot, std::span<const std::string_view> names) {
+    std::string advice = names.empty() ? "there is none" : "name the file as one of:";
+    for (const std::string_view name : names) advice += fmt::format(" {}.svg", name);
+    return usage_error(fmt::format("--plot {}: there is no such chart", plot), std::move(advice));
+}
+
+}  // namespace
+
+void add_figure_flags(CLI::App& app, FigureChoice& choice) {
+    app.add_option("--report", choice.report,
+                   "Write a report for a browser or a printer: one HTML file")
+        ->option_text("FILE.html")
+        ->check(allow_name_of("file"));
+    app.add_option("--plot", choice.plots,
+                   "Write the chart that the file is named after, such as propagation.svg; may be "
+                   "repeated")
+        ->option_text("CHART.svg")
+        ->allow_extra_args(false)
+        ->check(allow_name_of("file"));
+}
+
+Result<void> check_figures(const FigureChoice& choice, std::span<const std::string_view> names) {
+    for (const std::string& plot : choice.plots) {
+        const bool is_known =
+            names.empty() || std::ranges::find(names, chart_name(plot)) != names.end();
+        if (!is_known) return unexpected(no_such_chart(plot, names));
+        if (auto good = check_writable(plot); !good) return good;
+    }
+    return choice.report.empty() ? Result<void>{} : check_writable(choice.report);
+}
+
+Result<void> write_plots(const FigureChoice& choice, std::span<const report::Chart> charts) {
+    for (const std::string& plot : choice.plots) {
+        const auto chart = std::ranges::find(charts, chart_name(plot), &report::Chart::name);
+        if (chart == charts.end()) {
+            std::vector<std::string_view> names;
+            for (const report::Chart& known : charts) names.emplace_back(known.name);
+            return unexpected(no_such_chart(plot, names));
+        }
+        if (auto done = system::write_file(plot, as_bytes(report::svg_file(*chart))); !done)
+            return unexpected(unwritable(done.error().what));
+    }
+    return {};
+}
+
+Result<void> write_report(const FigureChoice& choice, std::string_view page) {
+    if (choice.report.empty()) return {};
+    if (auto done = system::write_file(choice.report, as_bytes(page)); !done)
+        return unexpected(unwritable(done.error().what));
+    return {};
+}
+
+report::RunSource source_of(const sim::ScenarioChoice& choice, const sim::LoadedScenario& loaded) {
+    return {.command = command_of(choice),
+            .version = std::string{program_version()},
+            .scenario = sim::scenario_to_toml(loaded.scenario),
+            .sources = to_hex(loaded.source.view())};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/scenario/scenario_source.hpp"
+#include "study/report/text_style.hpp"
+
+namespace bezant::cli {
+
+/// Prints the head of a run's report: the scenario, remarks on it, and a drawing of the network.
+/// `names` are the names of all participants, by id.
+void print_opening(const report::TextStyle& style, const sim::LoadedScenario& loaded,
+                   const std::vector<std::string>& names);
+
+}  // namespace bezant::cli

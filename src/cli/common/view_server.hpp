@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <boost/asio/io_context.hpp>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <thread>
+
+#include "cli/common/failure.hpp"
+#include "system/http/http_server.hpp"
+#include "system/http/http_service.hpp"
+
+namespace bezant::cli {
+
+/// Whether and where a command shows its network in a browser.
+struct ViewOptions {
+    bool on = false;
+    std::optional<std::uint16_t> port;  ///< left out: 7390, or any other if that is taken
+};
+
+/// Adds the flags --view and --view-port.
+void add_view_flags(CLI::App& app, ViewOptions& options);
+
+/// Serves the page on this machine, prints its address and opens it in a browser, if there is one.
+/// Returns when the user ends the program.
+[[nodiscard]] Result<void> serve_page(std::unique_ptr<system::HttpService> site,
+                                      const ViewOptions& options);
+
+/// Serves the page on a thread of its own, for as long as this object exists.
+class PageThread {
+public:
+    /// Also prints the page's address and opens it in a browser, if there is one.
+    [[nodiscard]] static Result<std::unique_ptr<PageThread>> start(
+        std::unique_ptr<system::HttpService> site, const ViewOptions& options);
+    PageThread(const PageThread&) = delete;
+    PageThread& operator=(const PageThread&) = delete;
+    ~PageThread();
+
+private:
+    PageThread() = default;
+
+    boost::asio::io_context loop_{1};
+    std::unique_ptr<system::HttpServer> server_;
+    std::jthread thread_;
+};
+
+}  // namespace bezant::cli

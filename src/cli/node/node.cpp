@@ -1,0 +1,226 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+#include <spdlog/logger.h>
+#include <unistd.h>
+
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/posix/stream_descriptor.hpp>
+#include <boost/asio/signal_set.hpp>
+#include <boost/asio/steady_timer.hpp>
+#include <chrono>
+#include <csignal>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/client/core_files.hpp"
+#include "cli/common/command.hpp"
+#include "cli/common/memory.hpp"
+#include "cli/node/config_file.hpp"
+#include "cli/node/miner_key_warning.hpp"
+#include "cli/node/node_options.hpp"
+#include "cli/node/service_manager.hpp"
+#include "cli/wallet/wallet_access.hpp"
+#include "node/node.hpp"
+#include "node/rpc/client/address_file.hpp"
+#include "node/rpc/http/cookie.hpp"
+#include "node/rpc/http/http_server.hpp"
+#include "node/stratum/stratum_server.hpp"
+#include "system/entropy.hpp"
+#include "system/log.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// Stops the node at the first signal. A second signal ends the process at once.
+void stop_on_signal(boost::asio::signal_set& signals, node::Node& node) {
+    signals.async_wait([&](const boost::system::error_code& cancelled, int) {
+        if (cancelled) return;
+        signals.clear();
+        node.stop();
+    });
+}
+
+/// Stops a node when standard input ends. What it reads is ignored.
+class InputEnd {
+public:
+    InputEnd(boost::asio::io_context& loop, node::Node& node) : input_(loop), node_(node) {}
+
+    [[nodiscard]] Result<void> watch() {
+        boost::system::error_code error;
+        input_.assign(::dup(STDIN_FILENO), error);
+        if (!error) input_.native_non_blocking(true, error);
+        if (error) {
+            return unexpected{environment_error(
+                fmt::format("--until-input-ends: cannot wait for standard input: {}",
+                            error.message()),
+                "connect standard input to a pipe")};
+        }
+        read();
+        return {};
+    }
+
+private:
+    void read() {
+        input_.async_read_some(boost::asio::buffer(ignored_),
+                               [this](const boost::system::error_code& error, std::size_t) {
+                                   if (error == boost::asio::error::operation_aborted) return;
+                                   if (!error) return read();
+                                   node_.stop();
+                               });
+    }
+
+    boost::asio::posix::stream_descriptor input_;
+    node::Node& node_;
+    std::array<char, 256> ignored_{};
+};
+
+void reopen_log_on_signal(boost::asio::signal_set& signals, system::Log& log) {
+    signals.async_wait([&](const boost::system::error_code& cancelled, int) {
+        if (cancelled) return;
+        log.reopen();
+        reopen_log_on_signal(signals, log);
+    });
+}
+
+/// The server that answers calls, and the files in the node's folder by which callers find it.
+struct RpcService {
+    rpc::Cookie cookie;
+    std::unique_ptr<system::HttpServer> server;
+    rpc::AddressFile address;
+};
+
+/// Starts the server for mining programs, and logs where it listens. Null without options.
+Result<std::unique_ptr<stratum::StratumServer>> start_stratum(
+    boost::asio::io_context& loop, node::Node& node,
+    const std::optional<stratum::StratumServerOptions>& options, const system::Log& log) {
+    if (!options) return nullptr;
+    auto server = stratum::StratumServer::start(loop, node, *options);
+    if (!server) {
+        return unexpected{
+            environment_error(server.error().what, "choose another address with --stratum-listen")};
+    }
+    for (const NetworkAddress& address : (*server)->addresses())
+        log.of(system::LogCategory::mining).info("stratum at {}", to_text(address));
+    return *std::move(server);
+}
+
+/// Starts the server for calls and for the page, and logs where a browser finds the page. Null
+/// without options. The cookie is made here.
+Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, node::Node& node,
+                                              const std::optional<rpc::HttpServerOptions>& options,
+                                              rpc::AccessRules access, const system::Log& log) {
+    if (!options) return nullptr;
+    const std::filesystem::path folder = node.about().data_folder;
+    std::array<Byte, 32> secret{};
+    system::fill_with_entropy(secret);
+    auto cookie = rpc::Cookie::write(folder, secret);
+    if (!cookie) return unexpected{environment_error(cookie.error().what)};
+    access.cookie = cookie->text();
+    auto server = rpc::serve_node(loop, node, access, *options);
+    if (!server) {
+        return unexpected{
+            environment_error(server.error().what, "choose another address with --rpc-listen")};
+    }
+    auto address = rpc::AddressFile::write(folder, (*server)->addresses().front());
+    if (!address) return unexpected{address.error()};
+    log.of(system::LogCategory::rpc)
+        .info("see the ledger in a browser: http://{}/", to_text((*server)->addresses().front()));
+    return std::make_unique<RpcService>(*std::move(cookie), *std::move(server),
+                                        *std::move(address));
+}
+
+/// Reads the wallet of --wallet. It receives the rewards of mining unless --payout names an
+/// address.
+Result<void> add_wallet(const NodeFlags& flags, node::NodeOptions& options) {
+    if (flags.wallet_file.empty()) return {};
+    auto file = read_wallet(flags.wallet_file);
+    if (!file) return unexpected{file.error()};
+    const keys::Keyring keyring = file->keyring();
+    const auto path = keyring.next_unused(keys::KeyBranch::receiving);
+    if (!options.participant.payout && path)
+        options.participant.payout = public_key_hash(keyring.public_key(*path));
+    options.wallet = node::WalletSource{.path = flags.wallet_file, .file = *std::move(file)};
+    return {};
+}
+
+/// Returns freed memory to the system at regular intervals while the loop runs.
+void return_memory_regularly(boost::asio::steady_timer& timer) {
+    constexpr std::chrono::seconds interval{1};
+    timer.expires_after(interval);
+    timer.async_wait([&timer](const auto& cancelled) {
+        if (cancelled) return;
+        return_freed_memory();
+        return_memory_regularly(timer);
+    });
+}
+
+ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
+    keep_freed_memory_for({});  // what the start frees is not needed again
+    if (!flags.config_file.empty()) {
+        if (const auto read = read_config_file(app, flags.config_file); !read)
+            return print_failure(read.error());
+    }
+    if (!flags.core_files) {
+        if (const auto forbidden = forbid_core_files(); !forbidden)
+            return print_failure(forbidden.error());
+    }
+    auto options = node_options(flags);
+    if (!options) return print_failure(options.error());
+    auto rpc = rpc_options(flags, options->parameters);
+    if (!rpc) return print_failure(rpc.error());
+    const auto users = rpc_users(flags);
+    if (!users) return print_failure(users.error());
+    const auto stratum = stratum_options(flags, options->parameters);
+    if (!stratum) return print_failure(stratum.error());
+    if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
+    const auto log = system::Log::open(log_level(flags), log_file(flags));
+    if (!log) return print_failure(log.error());
+    // Declared before the node, so that pending handlers are destroyed after it.
+    boost::asio::io_context loop{1};
+    // From here on signals are queued until the loop runs.
+    boost::asio::signal_set stop_signals{loop, SIGINT, SIGTERM};
+    boost::asio::signal_set reopen_signals{loop, SIGHUP};
+    const auto node =
+        node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
+    if (!node) return print_failure(node.error());
+    // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
+    MinerKeyWarning miner_key_warning{**node, **log};
+    const bool mines = options->mining_threads != 0 || stratum->has_value();
+    if (mines && !options->participant.payout) miner_key_warning.warn_of_missing_payout();
+    const auto stratum_server = start_stratum(loop, **node, *stratum, **log);
+    if (!stratum_server) return print_failure(stratum_server.error());
+    if (*rpc && *stratum_server) (*rpc)->workers = &(*stratum_server)->workers();
+    const auto service = start_rpc(
+        loop, **node, *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, **log);
+    if (!service) return print_failure(service.error());
+    stop_on_signal(stop_signals, **node);
+    InputEnd input_end{loop, **node};
+    if (flags.until_input_ends) {
+        if (const auto watched = input_end.watch(); !watched) return print_failure(watched.error());
+    }
+    reopen_log_on_signal(reopen_signals, **log);
+    keep_freed_memory_for(std::chrono::milliseconds{25});
+    boost::asio::steady_timer memory_timer{loop};
+    return_memory_regularly(memory_timer);
+    notify_ready();
+    loop.run();
+    return ExitCode::good;
+}
+
+}  // namespace
+
+Command add_node(CLI::App& program) {
+    CLI::App* app = program.add_subcommand(
+        "node", "Run a node: join a network, keep its ledger on disk, mine, and answer calls");
+    const auto flags = std::make_shared<NodeFlags>();
+    add_node_flags(*app, *flags);
+    app->footer(
+        "Ctrl-C or SIGTERM stops the node.\n"
+        "Example: bezant node --network local --data one --listen 127.0.0.1:7001");
+    return {app, [app, flags] { return run_node(*app, *flags); }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,412 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/node/node_options.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <charconv>
+#include <cstdlib>
+
+#include "cli/common/flag_values.hpp"
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
+#include "core/ledger/ledger_file.hpp"
+#include "core/ledger/target.hpp"
+#include "core/version/version.hpp"
+#include "node/rpc/client/default_port.hpp"
+#include "system/files.hpp"
+#include "system/http/endpoint.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+using boost::asio::ip::tcp;
+using node::NodeOptions;
+
+std::optional<std::uint16_t> port_in(std::string_view digits) {
+    std::uint16_t port = 0;
+    const auto [end, error] = std::from_chars(digits.begin(), digits.end(), port);
+    return error == std::errc{} && end == digits.end() ? std::optional{port} : std::nullopt;
+}
+
+/// Resolves "HOST:PORT" by the operating system.
+Result<NetworkAddress> look_up(const char* flag, const std::string& text) {
+    const std::size_t colon = text.rfind(':');
+    const auto port = colon == text.npos ? std::nullopt : port_in(text.substr(colon + 1));
+    if (!port || colon == 0) {
+        return unexpected{
+            usage_error(fmt::format("{}: {} is not an address", flag, text),
+                        "write it as 192.0.2.1:7333, [2001:db8::1]:7333 or name:7333")};
+    }
+    boost::asio::io_context loop;
+    tcp::resolver resolver{loop};
+    boost::system::error_code failure;
+    const auto found = resolver.resolve(text.substr(0, colon), "", failure);
+    if (!failure && !found.empty()) {
+        NetworkAddress address = system::address_of(found.begin()->endpoint());
+        address.port = *port;
+        return address;
+    }
+    return unexpected{
+        environment_error(fmt::format("cannot find the address of {}: {}", text, failure.message()),
+                          "check the name and DNS, or write an IP address, as in 192.0.2.1:7333")};
+}
+
+Result<NetworkAddress> address(const char* flag, const std::string& text) {
+    if (const auto parsed = network_address_from_text(text)) return *parsed;
+    return look_up(flag, text);
+}
+
+Result<std::vector<NetworkAddress>> addresses(const char* flag,
+                                              const std::vector<std::string>& texts) {
+    std::vector<NetworkAddress> result;
+    for (const std::string& text : texts) {
+        const auto parsed = address(flag, text);
+        if (!parsed) return unexpected{parsed.error()};
+        result.push_back(*parsed);
+    }
+    return result;
+}
+
+Result<std::vector<PublicKey>> keys(const std::vector<std::string>& texts) {
+    std::vector<PublicKey> result;
+    for (const std::string& text : texts) {
+        const auto key = fixed_from_hex<PublicKey>(text);
+        if (!key) {
+            return unexpected{usage_error(
+                fmt::format("--allow-peer: {} is not the key of a node", text),
+                "write the 64 hexadecimal digits that the other node logs when it starts")};
+        }
+        result.push_back(*key);
+    }
+    return result;
+}
+
+/// Addresses to listen at without encryption. One that other machines can reach is refused unless
+/// `allow_remote` is set by `remote_flag`.
+Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
+                                                       const std::vector<std::string>& texts,
+                                                       bool allow_remote, const char* remote_flag) {
+    auto listen = addresses(flag, texts);
+    if (!listen || allow_remote) return listen;
+    const auto remote = std::ranges::find_if_not(*listen, [](const NetworkAddress& address) {
+        return system::endpoint_of(address).address().is_loopback();
+    });
+    if (remote == listen->end()) return listen;
+    return unexpected{
+        usage_error(fmt::format("{}: remote access is not enabled for {}", flag, to_text(*remote)),
+                    fmt::format("add {}, or listen at 127.0.0.1", remote_flag))};
+}
+
+/// Where a node listens by default: on a public network for all machines, otherwise for this one.
+std::vector<NetworkAddress> default_listening(const Parameters& parameters) {
+    const std::uint16_t port = node::default_port(parameters);
+    if (parameters.schedule == TargetSchedule::asert)
+        return {{.host = ipv4_host(0, 0, 0, 0), .port = port}, {.host = Host{}, .port = port}};
+    return {{.host = ipv4_host(127, 0, 0, 1), .port = port}};
+}
+
+/// The maximum hash rate, or nothing for no maximum. On a network with a fixed target a processor
+/// would find blocks all the time, so by default it is limited to one block per block interval.
+std::optional<double> hash_rate(const NodeFlags& flags, const Parameters& parameters) {
+    if (flags.hash_rate > 0) return flags.hash_rate;
+    if (parameters.schedule != TargetSchedule::fixed) return std::nullopt;
+    const auto target = target_from_compact(parameters.target_limit);
+    return work_of_target(*target).to_double() / parameters.block_interval_seconds;
+}
+
+/// Checks the value of --network without reading a file. Returns the error, or an empty text.
+std::string no_such_network(const std::string& name) {
+    if (built_in_parameters(name) || std::filesystem::is_regular_file(name)) return {};
+    return fmt::format(
+        "there is no network or file {}; write main, test, local, classroom, or the name of a "
+        "ledger file (.bzt)",
+        name);
+}
+
+Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
+    if (flags.payout.empty()) return {};
+    const auto owner = owner_of_address(flags.payout, options.parameters.address_prefix);
+    if (!owner) {
+        return unexpected{
+            usage_error(fmt::format("--payout {}: {}", flags.payout, owner.error().text),
+                        "write an address of this network")};
+    }
+    options.participant.payout = *owner;
+    return {};
+}
+
+Result<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
+    const auto listen = addresses("--listen", flags.listen);
+    if (!listen) return unexpected{listen.error()};
+    options.listen_at = *listen;
+    if (listen->empty() && !flags.no_listen)
+        options.listen_at = default_listening(options.parameters);
+    const auto connect = addresses("--connect", flags.connect);
+    if (!connect) return unexpected{connect.error()};
+    options.dial = *connect;
+    if (flags.advertise.empty()) return {};
+    const auto advertised = address("--advertise", flags.advertise);
+    if (!advertised) return unexpected{advertised.error()};
+    options.participant.advertised_address = *advertised;
+    return {};
+}
+
+/// Returns a function that adds an option with its placeholder and help text to a group of --help.
+auto option_adder(CLI::App& app, const char* group) {
+    return [&app, group](const char* name, auto& value, const char* type, const char* meaning) {
+        CLI::Option* const added =
+            app.add_option(name, value, meaning)->option_text(type)->group(group);
+        // An amount of 0 stands for no value, so it is no default to be shown.
+        if constexpr (std::is_floating_point_v<std::remove_cvref_t<decltype(value)>>) return added;
+        return added->capture_default_str();
+    };
+}
+
+void add_general_flags(CLI::App& app, NodeFlags& flags) {
+    const auto option = option_adder(app, "Options");
+    option("--network", flags.network, "NAME|FILE",
+           "Network to join: main, test, local or classroom; or a ledger file (.bzt), to join the "
+           "network of that ledger (default: local)")
+        ->check(no_such_network);
+    option("--data", flags.folder, "FOLDER",
+           "Folder for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
+        ->envname(data_variable);
+    option("--wallet", flags.wallet_file, "FILE",
+           "Wallet file (.bzw) of this node: it shows the wallet's balance and pays from it");
+    app.add_flag("--index", flags.index,
+                 "Keep an index of all transactions and addresses, so that calls can look them up");
+    option("--config", flags.config_file, "FILE",
+           "Read flags from a TOML file, as in: network = \"local\". The command line takes "
+           "precedence. 'bezant config' prints an example");
+}
+
+void add_connection_flags(CLI::App& app, NodeFlags& flags) {
+    constexpr const char* group = "Connections with peers";
+    const auto option = option_adder(app, group);
+    option("--listen", flags.listen, "ADDRESS",
+           "Accept connections at this address; may be repeated (default: the network's own port, "
+           "on main and test for all machines, otherwise for this one)")
+        ->allow_extra_args(false);
+    app.add_flag("--no-listen", flags.no_listen, "Accept no connections")->group(group);
+    option("--connect", flags.connect, "ADDRESS",
+           "Connect to this peer, and again whenever the connection is lost; may be repeated")
+        ->allow_extra_args(false);
+    option("--allow-peer", flags.allowed_peers, "KEY",
+           "Connect only with nodes that have this key; may be repeated (default: all nodes)")
+        ->allow_extra_args(false);
+    option("--advertise", flags.advertise, "ADDRESS",
+           "Tell peers that this node can be reached at this address");
+    option("--outbound", flags.outbound, "NUMBER",
+           "Number of outbound connections to peers that the node chooses itself (default: 8)")
+        ->check(allow_whole_number(0, 1'000));
+    option("--inbound", flags.inbound, "NUMBER", "Maximum inbound connections (default: 117)")
+        ->check(allow_whole_number(0, 10'000));
+}
+
+void add_mining_flags(CLI::App& app, NodeFlags& flags) {
+    const auto option = option_adder(app, "Mining");
+    option("--mine", flags.mining_threads, "THREADS", "Mine with this many threads (default: 0)")
+        ->check(allow_whole_number(0, 1'024));
+    option("--hash-rate", flags.hash_rate, "NUMBER",
+           "Maximum hashes per second of all mining threads together (default: no maximum on main "
+           "and test, otherwise enough for one block in each block interval)")
+        ->check(allow_number(0.001, 1e15));
+    option("--payout", flags.payout, "ADDRESS",
+           "Address that receives the rewards of mining (default: the wallet, or without one the "
+           "node's miner.key, from which 'bezant rpc collectrewards' pays)");
+}
+
+void add_rpc_flags(CLI::App& app, NodeFlags& flags) {
+    constexpr const char* group = "Calls from programs (JSON-RPC, REST, metrics)";
+    const auto option = option_adder(app, group);
+    option("--rpc-listen", flags.rpc_listen, "ADDRESS",
+           "Answer calls at this address; may be repeated (default: 127.0.0.1, at the network's "
+           "own port)")
+        ->allow_extra_args(false);
+    app.add_flag("--no-rpc", flags.no_rpc, "Answer no calls")->group(group);
+    app.add_flag("--rpc-allow-remote", flags.rpc_allow_remote,
+                 "Allow --rpc-listen to serve other machines. Nothing is encrypted")
+        ->group(group);
+    option("--rpc-host", flags.rpc_hosts, "NAME",
+           "Answer calls that use this host name for this machine; may be repeated")
+        ->allow_extra_args(false);
+    option("--rpc-user", flags.rpc_users, "USER",
+           "Let this user call with a password, besides those who can read the cookie; may be "
+           "repeated. 'bezant rpc --make-user NAME' prints the value")
+        ->allow_extra_args(false);
+    option("--rpc-idle-time", flags.rpc_idle_seconds, "SECONDS",
+           "Close connections that send no request for this long (default: 30)")
+        ->check(allow_whole_number(1, 86'400));
+}
+
+void add_stratum_flags(CLI::App& app, NodeFlags& flags) {
+    constexpr const char* group = "Mining programs (Stratum v1)";
+    const auto option = option_adder(app, group);
+    app.add_flag("--stratum", flags.stratum,
+                 "Give work to mining programs on this machine, at the network's own port")
+        ->group(group);
+    option("--stratum-listen", flags.stratum_listen, "ADDRESS",
+           "Give work to mining programs at this address instead; may be repeated")
+        ->allow_extra_args(false);
+    app.add_flag("--stratum-allow-remote", flags.stratum_allow_remote,
+                 "Allow --stratum-listen to serve other machines. Nothing is encrypted")
+        ->group(group);
+    option("--stratum-difficulty", flags.stratum_difficulty, "NUMBER",
+           "Difficulty of shares, rounded down to a power of two (default: chosen for each mining "
+           "program by its speed)")
+        ->check(allow_number(1e-10, 1e18));
+}
+
+void add_log_flags(CLI::App& app, NodeFlags& flags) {
+    constexpr const char* group = "Log, record and process";
+    const auto option = option_adder(app, group);
+    option("--log", flags.log_level, "LEVEL",
+           "Lowest level to log: debug, info, warning, error or off (default: info)")
+        ->check(allow_one_of(std::vector<std::string>{system::log_level_names.begin(),
+                                                      system::log_level_names.end()}));
+    option("--log-file", flags.log_file, "FILE",
+           "Write the log to this file (default: standard error). SIGHUP reopens the file");
+    option("--record", flags.record_file, "FILE",
+           "Record everything that enters this node, for 'bezant replay'. If the file exists, the "
+           "record goes to FILE.2, and so on");
+    app.add_flag("--until-input-ends", flags.until_input_ends,
+                 "Stop when standard input ends, so that the node ends with the program that "
+                 "started it")
+        ->group(group);
+    app.add_flag("--core-files", flags.core_files,
+                 "Allow core files after a crash. They contain keys and passwords")
+        ->group(group);
+}
+
+}  // namespace
+
+Result<NodeOptions> node_options(const NodeFlags& flags) {
+    NodeOptions options;
+    auto parameters = network_named(flags.network);
+    if (!parameters) return unexpected{parameters.error()};
+    options.parameters = *std::move(parameters);
+    options.version = program_version();
+    options.folder = flags.folder.empty() ? default_data_folder(options.parameters.name)
+                                          : std::filesystem::path{flags.folder};
+    options.participant = node::default_participant_options(options.parameters);
+    options.participant.outbound_slots = flags.outbound;
+    options.participant.inbound_slots = flags.inbound;
+    options.hashes_per_second = hash_rate(flags, options.parameters);
+    options.mining_threads = flags.mining_threads;
+    options.index = flags.index;
+    if (!flags.record_file.empty()) options.record = flags.record_file;
+    if (auto added = add_addresses(flags, options); !added) return unexpected{added.error()};
+    if (auto added = add_payout(flags, options); !added) return unexpected{added.error()};
+    if (!flags.allowed_peers.empty()) {
+        const auto allowed = keys(flags.allowed_peers);
+        if (!allowed) return unexpected{allowed.error()};
+        options.allowed_peers = *allowed;
+    }
+    return options;
+}
+
+Result<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flags,
+                                                          const Parameters& parameters) {
+    if (flags.no_rpc) return std::nullopt;
+    rpc::HttpServerOptions options;
+    const auto listen = addresses_in_clear("--rpc-listen", flags.rpc_listen, flags.rpc_allow_remote,
+                                           "--rpc-allow-remote");
+    if (!listen) return unexpected{listen.error()};
+    options.addresses = *listen;
+    if (options.addresses.empty()) {
+        options.addresses = {{.host = ipv4_host(127, 0, 0, 1),
+                              .port = rpc::default_port(parameters.name).value_or(0)}};
+    }
+    options.allow_remote = flags.rpc_allow_remote;
+    options.head_wait_max = seconds(flags.rpc_idle_seconds);
+    return options;
+}
+
+Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags) {
+    std::vector<rpc::RpcUser> users;
+    for (const std::string& text : flags.rpc_users) {
+        const auto user = rpc::rpc_user_from_text(text);
+        if (!user) {
+            return unexpected{
+                usage_error("--rpc-user: expected the form NAME:SALT$HASH",
+                            "'bezant rpc --make-user NAME' prints it; on a command line, "
+                            "write it in single quotes")};
+        }
+        users.push_back(*user);
+    }
+    return users;
+}
+
+Result<Parameters> network_named(const std::string& name) {
+    if (auto built_in = built_in_parameters(name)) return *std::move(built_in);
+    const auto refused = [&](const std::string& why) {
+        return unexpected{
+            usage_error(fmt::format("--network {}: {}", name, why),
+                        "write main, test, local, classroom, or the name of a ledger file "
+                        "(.bzt)")};
+    };
+    auto file = system::InputFile::open(name);
+    if (!file) return refused(file.error().what);
+    const auto damaged = [&](const DecodeError& error) {
+        return refused(file->error() ? file->error()->what : to_text(error));
+    };
+    auto ledger = LedgerReader::open(file->source());
+    if (!ledger) return damaged(ledger.error());
+    while (ledger->blocks_left() > 0) {
+        if (const auto block = ledger->next_block(); !block) return damaged(block.error());
+    }
+    if (const auto whole = ledger->check_trailer(); !whole) return damaged(whole.error());
+    return ledger->parameters();
+}
+
+Result<std::optional<stratum::StratumServerOptions>> stratum_options(const NodeFlags& flags,
+                                                                     const Parameters& parameters) {
+    if (!flags.stratum && flags.stratum_listen.empty()) return std::nullopt;
+    stratum::StratumServerOptions options;
+    const auto listen = addresses_in_clear("--stratum-listen", flags.stratum_listen,
+                                           flags.stratum_allow_remote, "--stratum-allow-remote");
+    if (!listen) return unexpected{listen.error()};
+    options.addresses = *listen;
+    if (options.addresses.empty()) {
+        options.addresses = {
+            {.host = ipv4_host(127, 0, 0, 1), .port = stratum::default_stratum_port(parameters)}};
+    }
+    options.allow_remote = flags.stratum_allow_remote;
+    if (flags.stratum_difficulty > 0)
+        options.difficulty = stratum::ShareDifficulty::at_most(flags.stratum_difficulty);
+    return options;
+}
+
+system::LogLevel log_level(const NodeFlags& flags) {
+    const auto found = std::ranges::find(system::log_level_names, flags.log_level);
+    return static_cast<system::LogLevel>(found - system::log_level_names.begin());
+}
+
+std::optional<std::filesystem::path> log_file(const NodeFlags& flags) {
+    if (flags.log_file.empty()) return std::nullopt;
+    return flags.log_file;
+}
+
+std::filesystem::path default_data_folder(std::string_view network) {
+    const char* const home = std::getenv("HOME");
+    return std::filesystem::path{home != nullptr ? home : "."} / ".bezant" / network;
+}
+
+void add_node_flags(CLI::App& app, NodeFlags& flags) {
+    const ParticipantOptions defaults =
+        node::default_participant_options(*built_in_parameters("main"));
+    flags.outbound = defaults.outbound_slots;
+    flags.inbound = defaults.inbound_slots;
+    add_general_flags(app, flags);
+    add_connection_flags(app, flags);
+    add_mining_flags(app, flags);
+    add_rpc_flags(app, flags);
+    add_stratum_flags(app, flags);
+    add_log_flags(app, flags);
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/common/failure.hpp"
+#include "node/node.hpp"
+#include "node/rpc/http/http_server.hpp"
+#include "node/stratum/stratum_server.hpp"
+#include "system/log.hpp"
+
+namespace bezant::cli {
+
+/// The flags of `bezant node`, as the user wrote them.
+struct NodeFlags {
+    std::string network = "local";
+    std::string folder;
+    std::vector<std::string> listen;
+    bool no_listen = false;
+    std::vector<std::string> connect;
+    std::vector<std::string> allowed_peers;
+    std::string advertise;
+    std::size_t outbound = 0;
+    std::size_t inbound = 0;
+    unsigned mining_threads = 0;
+    double hash_rate = 0;
+    std::string wallet_file;
+    bool index = false;
+    std::string payout;
+    std::vector<std::string> rpc_listen;
+    bool no_rpc = false;
+    bool rpc_allow_remote = false;
+    std::vector<std::string> rpc_hosts;
+    std::vector<std::string> rpc_users;
+    std::uint32_t rpc_idle_seconds = 30;
+    bool stratum = false;
+    std::vector<std::string> stratum_listen;
+    bool stratum_allow_remote = false;
+    double stratum_difficulty = 0;
+    std::string log_level = "info";
+    std::string log_file;
+    std::string record_file;
+    std::string config_file;
+    bool until_input_ends = false;
+    bool core_files = false;
+};
+
+/// Adds the flags of `bezant node` to a command.
+void add_node_flags(CLI::App& app, NodeFlags& flags);
+
+/// The parameters of the network that --network names: a built-in one, or that of a ledger file.
+/// The file is read to its end and must be whole.
+[[nodiscard]] Result<Parameters> network_named(const std::string& name);
+
+/// Converts the flags to the options of a node. Resolves host names: if one is not found, the exit
+/// code is `environment`, because it may be found later.
+[[nodiscard]] Result<node::NodeOptions> node_options(const NodeFlags& flags);
+/// The options of the server that answers calls; nothing with --no-rpc.
+[[nodiscard]] Result<std::optional<rpc::HttpServerOptions>> rpc_options(
+    const NodeFlags& flags, const Parameters& parameters);
+/// Who may call with a password. An error does not quote what was given, which may be a password.
+[[nodiscard]] Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags);
+/// The options of the server for mining programs; nothing unless a flag asks for it.
+[[nodiscard]] Result<std::optional<stratum::StratumServerOptions>> stratum_options(
+    const NodeFlags& flags, const Parameters& parameters);
+[[nodiscard]] system::LogLevel log_level(const NodeFlags& flags);
+[[nodiscard]] std::optional<std::filesystem::path> log_file(const NodeFlags& flags);
+
+/// The environment variable that names a node's folder if --data does not.
+inline constexpr const char* data_variable = "BEZANT_DATA";
+
+/// The default folder of a node of this network: ~/.bezant/NETWORK.
+[[nodiscard]] std::filesystem::path default_data_folder(std::string_view network);
+
+}  // namespace bezant::cli

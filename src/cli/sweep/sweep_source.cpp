@@ -1,0 +1,156 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/sweep/sweep_source.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "core/base/suggestion.hpp"
+#include "core/text/shell_word.hpp"
+#include "sim/scenario/scenario_source.hpp"
+#include "sim/scenario/toml_parser.hpp"
+#include "sim/scenario/toml_text.hpp"
+#include "sim/scenario_file.hpp"
+#include "study/sweep/plan_file.hpp"
+#include "system/files.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::string_view plan_ending = ".sweep.toml";
+
+Error no_such_plan(const std::string& name) {
+    const auto plans = built_in_plans();
+    std::vector<std::string_view> candidates;
+    std::string advice = "built-in plans:";
+    for (const PlanHelp& plan : plans) {
+        candidates.emplace_back(plan.name);
+        advice += " " + plan.name;
+    }
+    if (const auto near = nearest(name, candidates))
+        advice = fmt::format("did you mean {}?", *near);
+    return input_error(fmt::format("there is no plan or file '{}'", name), advice);
+}
+
+struct PlanText {
+    std::string text;
+    std::string name;  ///< for errors
+    std::filesystem::path folder;
+};
+
+Result<PlanText> read_plan(const std::string& name) {
+    const std::string built_in = name + std::string{plan_ending};
+    if (const auto text = sim::built_in_file(built_in))
+        return PlanText{std::string{*text}, built_in, {}};
+    if (!std::filesystem::exists(name)) return unexpected(no_such_plan(name));
+    if (std::filesystem::is_directory(name)) {
+        return unexpected(
+            input_error(fmt::format("{} is a folder, not a plan", name),
+                        fmt::format("'bezant sweep --show {}' prints the results that it holds",
+                                    shell_word(name))));
+    }
+    auto text = read_text(system::read_file, name, sim::toml_bytes_max);
+    if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
+    return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
+}
+
+/// The scenario of a plan: the name of a built-in one, or a file relative to the plan's folder.
+std::string scenario_of(const sweep::Plan& plan, const std::filesystem::path& folder) {
+    if (sim::built_in_file(plan.scenario + ".toml")) return plan.scenario;
+    return (folder / plan.scenario).string();
+}
+
+/// Loads the scenario of one run, with the settings of its cell.
+Result<sim::LoadedScenario> load_run(const sweep::Plan& plan, const std::filesystem::path& folder,
+                                     std::uint32_t cell, std::int64_t seed) {
+    sim::ScenarioChoice choice;
+    choice.scenario = scenario_of(plan, folder);
+    choice.seed = std::to_string(seed);
+    for (const auto& [key, value] : plan.settings_of(cell))
+        choice.settings.push_back(fmt::format("{}={}", key, value));
+    return sim::load_scenario(choice, {.files = system::read_file});
+}
+
+/// Reads a plan with the changes of the flags. A failure is blamed on the flags if the plan and its
+/// first run are good without them.
+Result<sweep::Plan> changed_plan(const PlanText& source, const SweepChoice& choice) {
+    const auto plain = sweep::plan_from_toml(source.text, source.name);
+    auto plan = sweep::plan_from_toml(source.text, source.name,
+                                      {.seeds = choice.seeds, .settings = choice.settings});
+    if (!plan && !plain) return unexpected(plain.error());
+    if (!plan) {
+        // The limit on runs is checked for the whole plan, so its error does not name the flag.
+        if (choice.seeds && plan.error().where.starts_with(source.name))
+            plan.error().where = "--seeds " + *choice.seeds;
+        return unexpected(as_kind(ErrorKind::usage, plan.error()));
+    }
+    if (plain && !choice.settings.empty()) {
+        const auto first = load_run(*plan, source.folder, 0, plan->first_seed);
+        if (!first && load_run(*plain, source.folder, 0, plain->first_seed))
+            return unexpected(first.error());
+    }
+    return *std::move(plan);
+}
+
+/// A function that prepares one run.
+sweep::Preparation preparation(const std::filesystem::path& folder) {
+    return [folder](const sweep::Plan& plan, std::uint32_t cell,
+                    std::int64_t seed) -> Result<sweep::PreparedRun> {
+        auto loaded = load_run(plan, folder, cell, seed);
+        // The settings of a cell stand in the plan, not on the command line.
+        if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
+        std::vector<sim::IdleKey> idle;
+        for (const sim::IdleSetting& setting : loaded->idle) idle.push_back(setting.what);
+        return sweep::PreparedRun{std::move(loaded->scenario), std::move(loaded->topology),
+                                  std::move(loaded->regions), loaded->source, std::move(idle)};
+    };
+}
+
+/// Returns the command `bezant sweep` with this choice, for a shell.
+std::string sweep_command_of(const SweepChoice& choice) {
+    std::string command = "bezant sweep " + shell_word(choice.file);
+    if (choice.seeds) command += " --seeds " + shell_word(*choice.seeds);
+    for (const std::string& setting : choice.settings) command += " --set " + shell_word(setting);
+    return command;
+}
+
+}  // namespace
+
+std::vector<PlanHelp> built_in_plans() {
+    std::vector<PlanHelp> plans;
+    for (const sim::BuiltInFile& file : sim::built_in_files()) {
+        if (!file.name.ends_with(plan_ending)) continue;
+        const auto plan = sweep::plan_from_toml(file.text, file.name);
+        if (plan) plans.push_back({plan_name(std::string{file.name}), plan->description});
+    }
+    return plans;
+}
+
+std::string plan_name(const std::string& file) {
+    std::filesystem::path name = std::filesystem::path{file}.filename();
+    if (name.extension() == ".toml") name = name.stem();
+    if (name.extension() == ".sweep") name = name.stem();
+    return name.string();
+}
+
+Result<sweep::Task> load_sweep(const SweepChoice& choice) {
+    const auto source = read_plan(choice.file);
+    if (!source) return unexpected(source.error());
+    auto plan = changed_plan(*source, choice);
+    if (!plan) return unexpected(plan.error());
+    if (const auto table = sim::table_from_toml(source->text, {}); table && table->empty()) {
+        print_warning(fmt::format("{} is empty: this runs the scenario {} {} times", source->name,
+                                  plan->scenario, plan->seeds));
+    }
+    return sweep::Task{.plan = *std::move(plan),
+                       .prepare = preparation(source->folder),
+                       .folder = {},
+                       .version = {},
+                       .threads = 1,
+                       .report = {},
+                       .source = {.command = sweep_command_of(choice), .plan = source->text}};
+}
+
+}  // namespace bezant::cli

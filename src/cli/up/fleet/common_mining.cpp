@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/up/fleet/common_mining.hpp"
+
+#include <array>
+#include <optional>
+#include <string>
+
+#include "core/base/hex.hpp"
+#include "sim/mining/hash_rate.hpp"
+
+namespace bezant::fleet {
+
+namespace {
+
+using sim::ParticipantId;
+
+/// How long a tie may last after mining was stopped; then mining resumes.
+constexpr Duration quiet_wait_max = seconds(2);
+
+Result<void> set_mining(Fleet& fleet, bool on) {
+    const auto rates = sim::hash_rates(fleet.world().scenario());
+    for (ParticipantId who = 0; who < rates.size(); ++who) {
+        if (rates[who].per_million_seconds == 0) continue;
+        const auto done = fleet.call(who, "setmining", std::array{std::string{on ? "1" : "0"}});
+        if (!done) return unexpected{done.error()};
+    }
+    return {};
+}
+
+/// Returns whether all nodes have the same tip, by their events and by their own answers. No node
+/// may be mining.
+Result<bool> is_quiet(Fleet& fleet) {
+    const ObservedFleet& world = fleet.world();
+    if (world.agreement().tips() != 1) return false;
+    const BlockNode& tip = world.archive().blocks()[world.common_tip()];
+    const std::string expected = to_hex_reversed(tip.hash.view());
+    for (ParticipantId who = 0; who < world.size(); ++who) {
+        const auto best = fleet.call(who, "getbestblockhash");
+        if (!best) return unexpected{best.error()};
+        if (*best != expected) return false;
+    }
+    return true;
+}
+
+/// Waits until all nodes are on the same block. Returns false if they are in a tie, which only
+/// another block can end.
+Result<bool> wait_for_quiet(Fleet& fleet) {
+    std::optional<Error> failure;
+    const auto quiet = fleet.wait_until(
+        [&] {
+            const auto so = is_quiet(fleet);
+            if (!so) failure = so.error();
+            return !so || *so;
+        },
+        "all are on one block", quiet_wait_max);
+    if (failure) return unexpected{*failure};
+    if (quiet) return true;
+    if (quiet.error().kind != ErrorKind::check || fleet.world().agreement().tips() == 1)
+        return unexpected{quiet.error()};
+    return false;
+}
+
+}  // namespace
+
+Result<void> mine_above(Fleet& fleet, Height height, const std::function<bool()>& is_enough) {
+    const auto agree = [&] { return is_enough() && fleet.world().all_agree_above(height); };
+    while (true) {
+        if (auto begun = set_mining(fleet, true); !begun) return begun;
+        if (auto agreed = fleet.wait_until(agree, "all agree", std::nullopt); !agreed)
+            return agreed;
+        if (auto ended = set_mining(fleet, false); !ended) return ended;
+        const auto quiet = wait_for_quiet(fleet);
+        if (!quiet) return unexpected{quiet.error()};
+        if (*quiet) return {};
+    }
+}
+
+}  // namespace bezant::fleet

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/up/fleet/fleet.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <chrono>
+#include <csignal>
+#include <thread>
+#include <utility>
+
+#include "core/base/hex.hpp"
+#include "core/ledger/codec.hpp"
+#include "core/text/json.hpp"
+#include "sim/mining/hash_rate.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::fleet {
+
+namespace {
+
+using sim::ParticipantId;
+
+/// Time limits for operations that take milliseconds, unless the machine is busy.
+constexpr Duration start_wait_max = seconds(60);
+constexpr Duration end_wait_max = seconds(10);
+/// How often a condition is checked while no node reports an event.
+constexpr std::chrono::milliseconds look_interval{10};
+constexpr double microhertz = 1e-6;
+
+std::chrono::microseconds as_chrono(Duration span) {
+    return std::chrono::microseconds{span.microseconds};
+}
+
+/// Returns the port in `localaddresses` of a reply to getnetworkinfo.
+std::optional<std::int64_t> port_in(std::string_view network_info) {
+    boost::system::error_code error;
+    const boost::json::value info = json_or_null(network_info);
+    const boost::json::value* port = info.find_pointer("/localaddresses/0/port", error);
+    if (port == nullptr || !port->is_int64()) return std::nullopt;
+    return port->get_int64();
+}
+
+}  // namespace
+
+Result<std::unique_ptr<Fleet>> Fleet::start(const sim::Scenario& scenario, const sim::Graph& graph,
+                                            const FleetOptions& options) {
+    auto preparation = prepare(scenario, options.names, options.folder, options.others);
+    if (!preparation) return unexpected{preparation.error()};
+    std::unique_ptr<Fleet> fleet{new Fleet{scenario, *std::move(preparation)}};
+    if (auto launched = fleet->launch(options); !launched) return unexpected{launched.error()};
+    if (auto connected = fleet->connect(graph); !connected) return unexpected{connected.error()};
+    return fleet;
+}
+
+Fleet::Fleet(const sim::Scenario& scenario, Preparation preparation)
+    : preparation_(std::move(preparation)),
+      started_at_(system::time_of_day()),
+      world_(scenario, preparation_, started_at_) {
+    signals_.add(SIGINT);
+    signals_.add(SIGTERM);
+    signals_.async_wait([this](const boost::system::error_code& cancelled, int) {
+        if (!cancelled) failure_ = Error{.what = "interrupted", .kind = ErrorKind::interrupted};
+    });
+}
+
+Fleet::~Fleet() { stop(); }
+
+Result<void> Fleet::launch(const FleetOptions& options) {
+    const auto rates = sim::hash_rates(world_.scenario());
+    for (ParticipantId who = 0; who < world_.size(); ++who) {
+        const Member& member = preparation_.members[who];
+        auto node = NodeProcess::start(
+            {.program = options.program,
+             .folder = member.folder,
+             .network = preparation_.network,
+             .wallet = member.wallet,
+             .hashes_per_second =
+                 static_cast<double>(rates[who].per_million_seconds) * microhertz});
+        if (!node) return unexpected{node.error()};
+        nodes_.push_back(*std::move(node));
+    }
+    for (ParticipantId who = 0; who < world_.size(); ++who) {
+        const auto answers = [&] {
+            const auto so = nodes_[who].answers();
+            if (!so) failure_ = so.error();
+            return so && *so;
+        };
+        if (auto ready = wait_until(answers, "all nodes answer", start_wait_max); !ready)
+            return ready;
+        if (!options.listens) continue;
+        if (auto listening = listen(who); !listening) return listening;
+    }
+    return {};
+}
+
+Result<void> Fleet::listen(ParticipantId who) {
+    auto stream = rpc::EventClient::connect(
+        loop_.get_executor(), nodes_[who].answers_at(),
+        {.told = [this, who](std::string_view event) { on_event(who, event); },
+         .ended =
+             [this](const std::string& why) {
+                 if (!is_ending_ && !failure_) failure_ = environment_error(why);
+             }});
+    if (!stream) return unexpected{stream.error()};
+    streams_.push_back(*std::move(stream));
+    return {};
+}
+
+Result<void> Fleet::connect(const sim::Graph& graph) {
+    std::vector<std::string> addresses;
+    for (ParticipantId who = 0; who < world_.size(); ++who) {
+        const auto info = call(who, "getnetworkinfo");
+        if (!info) return unexpected{info.error()};
+        addresses.push_back(fmt::format("127.0.0.1:{}", port_in(*info).value_or(0)));
+    }
+    for (const sim::Edge& edge : graph.edges()) {
+        const auto called =
+            call(edge.low, "addnode", std::array{addresses[edge.high], std::string{"add"}});
+        if (!called) return unexpected{called.error()};
+    }
+    return wait_for_links(graph);
+}
+
+Result<void> Fleet::wait_for_links(const sim::Graph& graph) {
+    for (ParticipantId who = 0; who < world_.size(); ++who) {
+        const auto is_linked = [&] {
+            const auto count = call(who, "getconnectioncount");
+            if (!count) failure_ = count.error();
+            return count && *count == std::to_string(graph.degree(who));
+        };
+        if (auto linked = wait_until(is_linked, "all nodes are connected", start_wait_max); !linked)
+            return linked;
+    }
+    return {};
+}
+
+Result<std::string> Fleet::call(ParticipantId who, std::string_view method,
+                                std::span<const std::string> words) {
+    auto answer = nodes_[who].call(method, words);
+    if (!answer) return unexpected{answer.error()};
+    return *std::move(answer);
+}
+
+Result<void> Fleet::call_all(std::string_view method, std::span<const std::string> words) {
+    for (ParticipantId who = 0; who < world_.size(); ++who) {
+        if (auto called = call(who, method, words); !called) return unexpected{called.error()};
+    }
+    return {};
+}
+
+void Fleet::on_event(ParticipantId who, std::string_view event) {
+    const auto reported = reported_event_from(event);
+    if (!reported || failure_) return;
+    const auto processed = world_.process(
+        who, *reported, [this, who](const BlockHash& hash) { return fetch(who, hash); });
+    if (!processed) failure_ = check_error(processed.error().what);
+    if (processed && watcher_) watcher_(who, *reported);
+}
+
+Result<Block> Fleet::fetch(ParticipantId who, const BlockHash& hash) {
+    const std::string shown = to_hex_reversed(hash.view());
+    const auto answer = nodes_[who].call("getblock", std::array{shown, std::string{"0"}});
+    if (!answer) return unexpected{answer.error()};
+    if (const auto bytes = from_hex(*answer)) {
+        if (auto block = block_from_bytes(*bytes)) return *std::move(block);
+    }
+    return unexpected{
+        check_error(fmt::format("participant {} did not return block {}", who, shown))};
+}
+
+std::optional<Error> Fleet::first_failure() {
+    if (failure_) return failure_;
+    for (NodeProcess& node : nodes_) {
+        if (auto ended = node.end()) return environment_error(*ended);
+    }
+    return std::nullopt;
+}
+
+Result<void> Fleet::wait_until(const std::function<bool()>& is_so, std::string_view what,
+                               std::optional<Duration> wait_max) {
+    const auto begun = std::chrono::steady_clock::now();
+    while (true) {
+        const bool so = is_so();
+        if (auto failure = first_failure()) return unexpected{*failure};
+        if (so) return {};
+        if (wait_max && std::chrono::steady_clock::now() - begun > as_chrono(*wait_max)) {
+            return unexpected{check_error(fmt::format("timed out waiting until {}", what))};
+        }
+        loop_.run_one_for(look_interval);
+    }
+}
+
+Result<void> Fleet::pause(Duration length) {
+    const auto end = std::chrono::steady_clock::now() + as_chrono(length);
+    return wait_until([end] { return std::chrono::steady_clock::now() >= end; }, "time passes",
+                      std::nullopt);
+}
+
+Duration Fleet::elapsed() const { return system::time_of_day() - started_at_; }
+
+void Fleet::stop() {
+    is_ending_ = true;
+    streams_.clear();
+    for (NodeProcess& node : nodes_) node.ask_to_end();
+    const auto end = std::chrono::steady_clock::now() + as_chrono(end_wait_max);
+    for (NodeProcess& node : nodes_) {
+        while (!node.has_ended() && std::chrono::steady_clock::now() < end)
+            std::this_thread::sleep_for(look_interval);
+    }
+    nodes_.clear();
+}
+
+}  // namespace bezant::fleet

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/up/live/nodes_site.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/view/site.hpp"
+#include "system/http/page_file.hpp"
+#include "web/choice.hpp"
+#include "web/start_json.hpp"
+#include "web/target.hpp"
+
+namespace bezant::live {
+
+namespace {
+
+constexpr std::uint64_t only_run = 1;
+
+Result<void> check_payment(const sim::Action& action, std::uint32_t participants) {
+    if (action.kind != sim::ActionKind::pay)
+        return unexpected(input_error("real nodes mine by themselves", "pay, and they will"));
+    if (action.participant >= participants || action.payee >= participants)
+        return unexpected(input_error("there is no such participant",
+                                      fmt::format("choose one from 0 to {}", participants - 1)));
+    if (action.amount == Amount{})
+        return unexpected(input_error("the amount is zero", "pay more than nothing"));
+    return {};
+}
+
+}  // namespace
+
+std::optional<system::HttpResponse> NodesSite::refuse(const system::RequestHead& head) const {
+    return cli::refuse_strangers(head);
+}
+
+boost::asio::awaitable<system::HttpResponse> NodesSite::answer(const system::RequestHead& head,
+                                                               std::string_view body) {
+    if (head.method == "GET") co_return read(head.target);
+    if (web::path_of(head.target) == "/api/run") co_return act(body);
+    co_return cli::failure_response(404,
+                                    input_error("real nodes cannot do that", "use a simulation"));
+}
+
+system::HttpResponse NodesSite::read(std::string_view target) const {
+    const std::string_view path = web::path_of(target);
+    if (auto file = system::page_file(path)) return *std::move(file);
+    if (path == "/api/start") {
+        const web::Choice choice{
+            .scenario = nodes_.scenario, .settings = {}, .faults = {}, .actions = {}};
+        return cli::json_response(web::start_in_json(choice, web::WorldKind::nodes));
+    }
+    if (path != "/api/run")
+        return cli::failure_response(404, input_error("there is nothing at this path", "open /"));
+    if (web::number_of(target, "run") != 1)
+        return cli::failure_response(404,
+                                     input_error("real nodes have only run 1", "reload the page"));
+    return cli::json_response(nodes_.recording->part(web::seen_in(target)));
+}
+
+system::HttpResponse NodesSite::act(std::string_view text) const {
+    const auto choice = web::choice_from_json(text);
+    if (!choice) return cli::failure_response(400, choice.error());
+    if (!choice->faults.empty())
+        return cli::failure_response(
+            400,
+            input_error("real nodes cannot be crashed or cut off from here", "use a simulation"));
+    for (const sim::Action& action : choice->actions)
+        if (auto checked = check_payment(action, nodes_.participants); !checked)
+            return cli::failure_response(400, checked.error());
+    std::ranges::for_each(choice->actions, nodes_.pay);
+    return cli::run_response(only_run);
+}
+
+}  // namespace bezant::live

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <sys/types.h>
+
+#include <boost/asio/awaitable.hpp>
+#include <cstddef>
+#include <optional>
+#include <string_view>
+
+#include "cli/view/run_worker.hpp"
+
+namespace bezant::cli {
+
+/// A run in a child process. So it can be cancelled at any point of its work, and neither its time,
+/// its memory nor its failure harms the server.
+class RunProcess {
+public:
+    /// Forks the process, and returns at once. The calling process must have no other thread.
+    explicit RunProcess(const RunOrder& order);
+    RunProcess(const RunProcess&) = delete;
+    RunProcess& operator=(const RunProcess&) = delete;
+    ~RunProcess() { cancel(); }
+
+    /// Passes a request on, after those that came before it are answered. An empty target waits
+    /// until the run is built, and gives status 200 or the refusal. This object and the arguments
+    /// must exist until the reply is there.
+    [[nodiscard]] boost::asio::awaitable<web::Reply> ask(std::string_view target,
+                                                         std::string_view body);
+
+    /// Kills the process. Requests that wait for it get a failure.
+    void cancel();
+
+private:
+    [[nodiscard]] boost::asio::awaitable<std::optional<web::Reply>> exchange(
+        std::string_view target, std::string_view body) const;
+    /// Kills the process and waits for it. Returns its status, as waitpid gives it.
+    int end_process() const;
+    [[nodiscard]] web::Reply reply_after_loss(int status) const;
+
+    pid_t process_ = 0;
+    int socket_ = -1;
+    std::size_t memory_bytes_max_;
+    std::optional<web::Reply> last_word_;  ///< what every request gets once there is no process
+    std::size_t requests_ = 0;             ///< that have come
+    std::size_t replies_ = 0;              ///< that they have got
+};
+
+}  // namespace bezant::cli

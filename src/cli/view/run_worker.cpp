@@ -1,0 +1,90 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/view/run_worker.hpp"
+
+#include <poll.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+
+#include <cstdlib>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <utility>
+
+#include "cli/view/mutex_exclusion.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+std::size_t most_resident_bytes() {
+    rusage usage{};
+    getrusage(RUSAGE_SELF, &usage);
+    return static_cast<std::size_t>(usage.ru_maxrss) * 1'024;
+}
+
+/// Ends the process if the server is gone or the memory is used up, whatever other threads do.
+[[noreturn]] void watch_over_worker(int socket, std::size_t memory_bytes_max) {
+    constexpr int interval_milliseconds = 50;
+    pollfd hang_up{.fd = socket, .events = 0, .revents = 0};
+    while (most_resident_bytes() <= memory_bytes_max) {
+        if (poll(&hang_up, 1, interval_milliseconds) > 0) std::_Exit(0);
+    }
+    std::_Exit(worker_out_of_memory);
+}
+
+// A worker handles no signal, so these two fail only if the server is gone.
+void receive_or_exit(int socket, void* buffer, std::size_t bytes) {
+    for (std::size_t done = 0; done < bytes;) {
+        const ssize_t count = recv(socket, static_cast<char*>(buffer) + done, bytes - done, 0);
+        if (count <= 0) std::_Exit(0);
+        done += static_cast<std::size_t>(count);
+    }
+}
+
+void send_or_exit(int socket, const void* buffer, std::size_t bytes) {
+    for (std::size_t done = 0; done < bytes;) {
+        const ssize_t count =
+            send(socket, static_cast<const char*>(buffer) + done, bytes - done, MSG_NOSIGNAL);
+        if (count <= 0) std::_Exit(0);
+        done += static_cast<std::size_t>(count);
+    }
+}
+
+using Replier = std::function<web::Reply(std::string_view target, std::string_view body)>;
+
+[[noreturn]] void answer_requests(int socket, const Replier& reply_to) {
+    for (;;) {
+        RequestSizes sizes;
+        receive_or_exit(socket, &sizes, sizeof sizes);
+        std::string text(sizes.target + sizes.body, ' ');
+        receive_or_exit(socket, text.data(), text.size());
+        const std::string_view request = text;
+        const web::Reply reply =
+            reply_to(request.substr(0, sizes.target), request.substr(sizes.target));
+        const ReplyHead head{.status = reply.status,
+                             .form = std::to_underlying(reply.form),
+                             .body_bytes = reply.body.size()};
+        send_or_exit(socket, &head, sizeof head);
+        send_or_exit(socket, reply.body.data(), reply.body.size());
+    }
+}
+
+}  // namespace
+
+void work_on_run(int socket, const RunOrder& order) noexcept {
+    std::thread{watch_over_worker, socket, order.memory_bytes_max}.detach();
+    auto setup = order.load();
+    if (!setup) {
+        answer_requests(socket, [&](std::string_view, std::string_view) {
+            return web::failure_reply(400, setup.error());
+        });
+    }
+    web::SimulatedRun run{*std::move(setup), mutex_exclusion()};
+    std::thread{[&run] { run.simulate(); }}.detach();
+    answer_requests(socket, [&run](std::string_view target, std::string_view body) {
+        return target.empty() ? web::Reply{} : web::reply_about(run, target, body);
+    });
+}
+
+}  // namespace bezant::cli

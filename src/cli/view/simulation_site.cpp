@@ -1,0 +1,131 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/view/simulation_site.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+#include <vector>
+
+#include "cli/view/site.hpp"
+#include "system/http/page_file.hpp"
+#include "web/alteration_json.hpp"
+#include "web/start_json.hpp"
+#include "web/target.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// Those of one page: the run that it shows, one to compare it with, and some to go back to.
+constexpr std::size_t runs_max = 8;
+/// Runs that are being built. They replace no other run, since they may be refused.
+constexpr std::size_t builds_max = 4;
+
+system::HttpResponse nothing_there() {
+    return failure_response(404, input_error("there is nothing at this path", "open /"));
+}
+
+system::HttpResponse run_is_gone() {
+    return failure_response(404, input_error("this run is no longer kept", "reload the page"));
+}
+
+system::HttpResponse response_of(web::Reply reply) {
+    system::HttpResponse response = json_response(std::move(reply.body));
+    response.status = reply.status;
+    if (reply.form == web::Reply::Form::svg) response.content_type = "image/svg+xml";
+    if (reply.form == web::Reply::Form::csv) response.content_type = "text/csv; charset=utf-8";
+    if (reply.form == web::Reply::Form::report) {
+        response.content_type = "text/html; charset=utf-8";
+        response.more_headers = {{"Content-Disposition", "attachment; filename=\"bezant.html\""}};
+    }
+    return response;
+}
+
+}  // namespace
+
+SimulationSite::SimulationSite(web::Choice first, Loader loader, std::size_t memory_bytes_max)
+    : first_(std::move(first)), loader_(std::move(loader)), memory_bytes_max_(memory_bytes_max) {}
+
+std::optional<system::HttpResponse> SimulationSite::refuse(const system::RequestHead& head) const {
+    return refuse_strangers(head);
+}
+
+boost::asio::awaitable<system::HttpResponse> SimulationSite::answer(const system::RequestHead& head,
+                                                                    std::string_view body) {
+    const std::string_view path = web::path_of(head.target);
+    const std::uint64_t run = web::number_of(head.target, "run");
+    const std::uint64_t page = web::number_of(head.target, "page");
+    if (head.method == "GET") {
+        if (auto file = system::page_file(path)) co_return *std::move(file);
+        if (path == "/api/start")
+            co_return json_response(web::start_in_json(first_, web::WorldKind::simulation));
+        if (path.starts_with("/api/")) co_return co_await ask_run(run, head.target, body);
+    } else if (path == "/api/run") {
+        co_return co_await start_run(body, page);
+    } else if (path == "/api/alter") {
+        const auto request = web::alteration_from_json(body);
+        if (!request) co_return failure_response(400, request.error());
+        co_return co_await ask_run(request->run, path, body);
+    } else if (path == "/api/cancel") {
+        cancel(run);
+        if (page != 0) cancel_runs_of(page);
+        co_return json_response("{}");
+    }
+    co_return nothing_there();
+}
+
+void SimulationSite::close() {
+    while (!runs_.empty()) cancel(runs_.begin()->first);
+}
+
+boost::asio::awaitable<system::HttpResponse> SimulationSite::start_run(std::string_view text,
+                                                                       std::uint64_t page) {
+    const auto choice = web::choice_from_json(text);
+    if (!choice) co_return failure_response(400, choice.error());
+    keep_newest(builds_max - 1, false);
+    const std::uint64_t number = ++last_run_;
+    const RunOrder order{.load = [&] { return loader_(*choice); },
+                         .memory_bytes_max = memory_bytes_max_};
+    runs_.emplace(number, Kept{.process = std::make_shared<RunProcess>(order), .page = page});
+    system::HttpResponse built = co_await ask_run(number, std::string_view{}, std::string_view{});
+    if (built.status != 200) {
+        cancel(number);
+        co_return built;
+    }
+    keep_newest(runs_max - 1, true);
+    if (const auto found = runs_.find(number); found != runs_.end()) found->second.is_built = true;
+    co_return run_response(number);
+}
+
+boost::asio::awaitable<system::HttpResponse> SimulationSite::ask_run(std::uint64_t number,
+                                                                     std::string_view target,
+                                                                     std::string_view body) {
+    const auto found = runs_.find(number);
+    if (found == runs_.end()) co_return run_is_gone();
+    const std::shared_ptr<RunProcess> run = found->second.process;
+    web::Reply reply = co_await run->ask(target, body);
+    co_return response_of(std::move(reply));
+}
+
+void SimulationSite::cancel(std::uint64_t number) {
+    const auto found = runs_.find(number);
+    if (found == runs_.end()) return;
+    found->second.process->cancel();
+    runs_.erase(found);
+}
+
+void SimulationSite::cancel_runs_of(std::uint64_t page) {
+    std::vector<std::uint64_t> numbers;
+    for (const auto& [number, run] : runs_)
+        if (run.page == page) numbers.push_back(number);
+    for (const std::uint64_t number : numbers) cancel(number);
+}
+
+void SimulationSite::keep_newest(std::size_t count, bool are_built) {
+    std::vector<std::uint64_t> numbers;
+    for (const auto& [number, run] : runs_)
+        if (run.is_built == are_built) numbers.push_back(number);
+    for (std::size_t i = 0; i + count < numbers.size(); ++i) cancel(numbers[i]);
+}
+
+}  // namespace bezant::cli

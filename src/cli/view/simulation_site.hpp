@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "cli/view/run_process.hpp"
+#include "core/base/result.hpp"
+#include "system/http/http_service.hpp"
+#include "web/choice.hpp"
+
+namespace bezant::cli {
+
+/// The most memory that one run may use.
+inline constexpr std::size_t run_memory_bytes_max = 2'000'000'000;
+
+/// Serves the page and the runs that its visitors ask for; page/src/protocol.ts describes the
+/// requests. It keeps the last runs, and cancels older ones. Each lives in a RunProcess, so the
+/// program must have no other thread.
+class SimulationSite final : public system::HttpService {
+public:
+    /// Loads the scenario and network of a choice. It is called in the run's process.
+    using Loader = std::function<Result<web::RunSetup>(const web::Choice&)>;
+
+    /// The page begins with `first`.
+    SimulationSite(web::Choice first, Loader loader,
+                   std::size_t memory_bytes_max = run_memory_bytes_max);
+
+    [[nodiscard]] std::optional<system::HttpResponse> refuse(
+        const system::RequestHead& head) const override;
+    [[nodiscard]] boost::asio::awaitable<system::HttpResponse> answer(
+        const system::RequestHead& head, std::string_view body) override;
+    void close() override;
+
+private:
+    struct Kept {
+        std::shared_ptr<RunProcess> process;  ///< requests that wait for the run share it
+        std::uint64_t page = 0;               ///< the number that its page has chosen, or 0
+        bool is_built = false;
+    };
+
+    [[nodiscard]] boost::asio::awaitable<system::HttpResponse> start_run(std::string_view text,
+                                                                         std::uint64_t page);
+    [[nodiscard]] boost::asio::awaitable<system::HttpResponse> ask_run(std::uint64_t number,
+                                                                       std::string_view target,
+                                                                       std::string_view body);
+    /// Ends and forgets the run with this number, if there is one.
+    void cancel(std::uint64_t number);
+    void cancel_runs_of(std::uint64_t page);
+    /// Cancels all but the newest of the runs that are built, or of those that are being built.
+    void keep_newest(std::size_t count, bool are_built);
+
+    web::Choice first_;
+    Loader loader_;
+    std::size_t memory_bytes_max_;
+    std::uint64_t last_run_ = 0;
+    std::map<std::uint64_t, Kept> runs_;  ///< by number
+};
+
+}  // namespace bezant::cli

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/payment_flags.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/client/node_answer.hpp"
+#include "cli/common/flag_values.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+bool is_amount(std::string_view text) {
+    return amount_from_text(text).value_or(Amount{}) > Amount{};
+}
+
+}  // namespace
+
+void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
+    app.add_option("address", flags.address, "Address to pay to")->required();
+    app.add_option("amount", flags.amount,
+                   "Amount in BZT, such as 1.5; or 'all', for everything that can be spent now")
+        ->required();
+    app.add_option("--fee-rate", flags.fee_rate,
+                   "Fee for each byte of the payment, in units of 0.00000001 BZT (default: 2)")
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(0, UINT32_MAX));
+    app.add_flag("--fee-included", flags.fee_included,
+                 "Take the fee from the amount, so that the payee gets less");
+    app.add_option("--max-fee", flags.max_fee,
+                   "Refuse the payment if its fee is higher, in BZT (default: 0.1)")
+        ->option_text("AMOUNT")
+        ->check(
+            allow("an amount of BZT above 0 with at most eight decimals, such as 0.1", is_amount));
+    add_node_location(app, flags.location);
+}
+
+Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
+    if (flags.amount != "all" && !is_amount(flags.amount)) {
+        return unexpected{
+            usage_error(fmt::format("'{}' is not an amount that can be paid", flags.amount),
+                        "write a number with at most eight decimals, such as 1.5, or 'all'")};
+    }
+    return std::vector<std::string>{"address=" + flags.address, "amount=" + flags.amount,
+                                    fmt::format("fee_rate={}", flags.fee_rate),
+                                    fmt::format("subtractfeefromamount={}", flags.fee_included),
+                                    "max_fee=" + flags.max_fee};
+}
+
+Result<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
+    const json::value object = json_or_null(answer);
+    const auto amount = amount_in(object, "amount");
+    const auto fee = amount_in(object, "fee");
+    if (!amount || !fee) return not_understood(method);
+    return PaymentCost{.amount = *amount, .fee = *fee};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "cli/common/command.hpp"
+
+namespace bezant::cli {
+
+// Each function adds a subcommand to `bezant wallet`.
+
+// These create a wallet file.
+[[nodiscard]] Command add_wallet_create(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_restore(CLI::App& wallet);
+
+// These read a wallet file and need no password.
+[[nodiscard]] Command add_wallet_show(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_address(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_export(CLI::App& wallet);
+
+// These sign, and check signatures.
+[[nodiscard]] Command add_wallet_sign(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_sign_message(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_verify_message(CLI::App& wallet);
+
+// These use the wallet of a running node.
+[[nodiscard]] Command add_wallet_balance(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_send(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_prepare(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_history(CLI::App& wallet);
+
+}  // namespace bezant::cli

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant wallet create` and `restore`.
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdio>
+#include <memory>
+
+#include "cli/client/secret_input.hpp"
+#include "cli/common/flag_values.hpp"
+#include "cli/wallet/wallet_access.hpp"
+#include "cli/wallet/wallet_commands.hpp"
+#include "cli/wallet/wallet_network.hpp"
+#include "core/base/check.hpp"
+#include "core/crypto/key_derivation.hpp"
+#include "core/crypto/mnemonic.hpp"
+#include "core/ledger/address.hpp"
+#include "system/entropy.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+struct MakingFlags {
+    std::string path;
+    NetworkFlags network;
+    std::uint32_t account = 0;
+    std::size_t words = 12;
+    std::string password_file;
+    std::string passphrase_file;
+};
+
+constexpr std::size_t few_words = 12;
+constexpr std::size_t many_words = 24;
+constexpr std::size_t bytes_of_few_words = 16;
+constexpr std::size_t bytes_of_many_words = 32;
+
+Result<SecretBuffer> passphrase_from(const std::string& file) {
+    if (file.empty()) return SecretBuffer{};
+    auto passphrase = read_secret_file(file);
+    if (!passphrase) return passphrase;
+    if (!is_mnemonic_passphrase(as_text(*passphrase)) ||
+        passphrase->size() > keys::passphrase_bytes_max) {
+        return unexpected{
+            input_error("the passphrase is longer than 128 characters, or has others "
+                        "than printable ASCII",
+                        "choose another one")};
+    }
+    return passphrase;
+}
+
+/// Writes a wallet file for the secret, encrypted by a new password.
+Result<void> make(const MakingFlags& flags, const keys::WalletSecret& secret,
+                  const WalletNetwork& network) {
+    const auto password = new_password_from(flags.password_file);
+    if (!password) return unexpected{password.error()};
+    keys::Keyring keyring{
+        {.coin_type = keys::coin_type_of(network.address_prefix), .account = flags.account}};
+    CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
+    const SealLock lock{.cost = seal_cost_default,
+                        .salt = system::random_bytes<SealSalt>(),
+                        .nonce = system::random_bytes<SealNonce>()};
+    const auto file =
+        keys::make_wallet_file(network.genesis, keyring, secret, as_text(*password), lock);
+    if (!file) {
+        return unexpected{environment_error(std::string{keys::to_text(file.error())},
+                                            "close other programs and try again")};
+    }
+    if (auto written = write_wallet(flags.path, *file, system::Existing::keep); !written)
+        return written;
+    fmt::print("{}: a wallet on network {}, account {}\n", flags.path, network.name, flags.account);
+    return {};
+}
+
+void show_words(const SecretBuffer& entropy) {
+    fmt::print(
+        "These words are the wallet. Write them down, and show them to nobody: they are not shown\n"
+        "again, and whoever has them has the money.\n\n");
+    print_secret(mnemonic_phrase(entropy));
+    fmt::print("\n\n");
+}
+
+Result<void> create(const MakingFlags& flags) {
+    const WalletNetwork network = network_of(flags.network);
+    auto passphrase = passphrase_from(flags.passphrase_file);
+    if (!passphrase) return unexpected{passphrase.error()};
+    SecretBuffer entropy(flags.words == few_words ? bytes_of_few_words : bytes_of_many_words);
+    system::fill_with_entropy(entropy);
+    const SecretBuffer shown = entropy;
+    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, network); !made)
+        return made;
+    show_words(shown);
+    return {};
+}
+
+/// Names the wrong word only if it was typed: words from a file must not end up in error logs.
+Error bad_words(const MnemonicError& error, bool typed) {
+    if (typed || error.reason != MnemonicReason::unknown_word)
+        return input_error(error.text, "compare the words with your notes");
+    return input_error(fmt::format("word {} is not in the word list of BIP 39", error.word_number),
+                       "type the words on a terminal to see the nearest word of the list");
+}
+
+Result<void> restore(const MakingFlags& flags) {
+    const WalletNetwork network = network_of(flags.network);
+    const bool typed = ::isatty(STDIN_FILENO) == 1;
+    if (typed) fmt::print(stderr, "Words: ");
+    const auto words = read_secret_input();
+    if (!words) return unexpected{words.error()};
+    auto entropy = mnemonic_entropy(as_text(*words));
+    if (!entropy) return unexpected{bad_words(entropy.error(), typed)};
+    auto passphrase = passphrase_from(flags.passphrase_file);
+    if (!passphrase) return unexpected{passphrase.error()};
+    return make(flags, {std::move(*entropy), std::move(*passphrase)}, network);
+}
+
+void add_making_flags(CLI::App& app, MakingFlags& flags) {
+    app.add_option("file", flags.path, "Wallet file to write (.bzw); must not exist")->required();
+    add_network_flags(app, flags.network);
+    app.add_option(
+           "--account", flags.account,
+           "Number of the account: each has its own keys from the same seed phrase (default: 0)")
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(0, child_index_end - 1));
+    app.add_option("--password-file", flags.password_file,
+                   "Read the password from the first line of this file instead of asking for it")
+        ->option_text("FILE");
+    app.add_option("--passphrase-file", flags.passphrase_file,
+                   "Read a passphrase from the first line of this file. The seed phrase restores "
+                   "the wallet "
+                   "only together with it (default: none)")
+        ->option_text("FILE");
+}
+
+}  // namespace
+
+Command add_wallet_create(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand(
+        "create", "Create a wallet and print its seed phrase (BIP 39 mnemonic)");
+    const auto flags = std::make_shared<MakingFlags>();
+    add_making_flags(*app, *flags);
+    app->add_option("--words", flags->words,
+                    "Number of words in the seed phrase: 12 or 24 (default: 12)")
+        ->option_text("NUMBER")
+        ->check(allow_one_of({std::to_string(few_words), std::to_string(many_words)}));
+    app->footer("Example: bezant wallet create my.bzw --network local");
+    return {app, [flags] { return exit_code_of(create(*flags)); }};
+}
+
+Command add_wallet_restore(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand(
+        "restore", "Restore a wallet from its seed phrase (BIP 39 mnemonic), on standard input");
+    const auto flags = std::make_shared<MakingFlags>();
+    add_making_flags(*app, *flags);
+    app->footer(
+        "Use the same network, account and passphrase as when the wallet was created.\n"
+        "Example: bezant wallet restore my.bzw --network local");
+    return {app, [flags] { return exit_code_of(restore(*flags)); }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/wallet_network.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+
+#include "cli/common/flag_values.hpp"
+#include "core/base/hex.hpp"
+#include "core/keys/key_path.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::array built_in_names{"main", "test", "local", "classroom"};
+
+WalletNetwork built_in(const char* name) {
+    const Parameters parameters = built_in_parameters(name).value();
+    return {parameters.name, parameters.genesis_hash, parameters.address_prefix};
+}
+
+bool is_genesis(const std::string& text) {
+    return text.empty() || fixed_from_hex_reversed<BlockHash>(text).has_value();
+}
+
+}  // namespace
+
+void add_network_flags(CLI::App& app, NetworkFlags& flags) {
+    const std::string preset = flags.name.empty() ? "all that fit the address" : flags.name;
+    app.add_option("--network", flags.name,
+                   fmt::format("Network: main, test, local or classroom (default: {})", preset))
+        ->option_text("NAME")
+        ->check(allow_one_of({"main", "test", "local", "classroom"}));
+    app.add_option("--genesis", flags.genesis,
+                   "Hash of the genesis block, for a network of your own (default: that of the "
+                   "network)")
+        ->option_text("HASH")
+        ->check(allow("64 hexadecimal digits, as 'bezant verify' prints them", is_genesis));
+}
+
+WalletNetwork network_of(const NetworkFlags& flags) {
+    WalletNetwork network = built_in(flags.name.c_str());
+    if (flags.genesis.empty()) return network;
+    network.genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis).value();
+    if (network.genesis != built_in(flags.name.c_str()).genesis)
+        network.name = fmt::format("like {}, with genesis {}", flags.name, flags.genesis);
+    return network;
+}
+
+WalletNetwork network_of(const keys::WalletFile& file) {
+    std::string prefix;
+    for (const char* name : built_in_names) {
+        WalletNetwork network = built_in(name);
+        if (network.genesis == file.genesis) return network;
+        if (keys::coin_type_of(network.address_prefix) == file.account.coin_type)
+            prefix = network.address_prefix;
+    }
+    return {fmt::format("with genesis {}", to_hex_reversed(file.genesis.view())), file.genesis,
+            prefix};
+}
+
+std::vector<WalletNetwork> networks_with_prefix(std::string_view prefix) {
+    std::vector<WalletNetwork> networks;
+    for (const char* name : built_in_names) {
+        WalletNetwork network = built_in(name);
+        if (network.address_prefix == prefix) networks.push_back(std::move(network));
+    }
+    return networks;
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,201 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant wallet sign`, `sign-message` and `verify-message`.
+#include <fmt/format.h>
+
+#include <memory>
+
+#include "cli/client/secret_input.hpp"
+#include "cli/wallet/wallet_access.hpp"
+#include "cli/wallet/wallet_commands.hpp"
+#include "cli/wallet/wallet_network.hpp"
+#include "core/base/hex.hpp"
+#include "core/keys/signed_message.hpp"
+#include "core/keys/signing.hpp"
+#include "core/ledger/address.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+struct SigningFlags {
+    std::string path;
+    std::string password_file;
+    std::string payment;
+    std::string out;
+    bool yes = false;
+    std::string address;
+    std::string signature;
+    std::string text;
+    NetworkFlags network;
+};
+
+Result<keys::UnsignedPayment> read_payment(const std::string& path) {
+    const auto bytes = read_small_file(path, "name a payment of 'bezant wallet prepare'");
+    if (!bytes) return unexpected{bytes.error()};
+    auto payment = keys::unsigned_payment_from_bytes(*bytes);
+    if (!payment && payment.error().reason == DecodeReason::bad_magic) {
+        payment = keys::unsigned_payment_from_text(
+            {reinterpret_cast<const char*>(bytes->data()), bytes->size()});
+    }
+    if (payment) return std::move(*payment);
+    return unexpected{
+        input_error(fmt::format("{} is not a whole payment: {}", path, to_text(payment.error())),
+                    "it may be another kind of file, or damaged by a copy")};
+}
+
+void show_payment(const keys::UnsignedPayment& payment, const keys::WalletFile& file) {
+    const WalletNetwork network = network_of(file);
+    const keys::Keyring keyring = file.keyring();
+    const auto line = [&](std::string_view label, const Output& output) {
+        fmt::print("  {:<9}{:>18} BZT  {}{}\n", label, to_text(output.amount),
+                   address_of(output.owner, network.address_prefix),
+                   keyring.path_of(output.owner) ? "  (this wallet)" : "");
+    };
+    for (const Output& coin : payment.spent) line("spends", coin);
+    for (const Output& output : payment.transaction.outputs) line("pays", output);
+    const auto fee = keys::fee_of(payment);
+    fmt::print("  {:<9}{:>18} BZT\n", "fee", fee ? to_text(*fee) : "negative");
+}
+
+Result<void> refuse_unsigned() {
+    return unexpected{usage_error("not signed, because you did not confirm it",
+                                  "answer y, or add --yes to sign without a question")};
+}
+
+Result<void> write_signed(const std::string& out, keys::UnsignedPayment payment,
+                          const keys::SignedPayment& done) {
+    if (done.is_complete()) {
+        const std::string text = to_hex(encoded(done.transaction)) + "\n";
+        if (auto written = write_durably(out, as_bytes(text), system::Existing::keep); !written)
+            return written;
+        fmt::print("{}: the signed transaction; send it with 'bezant rpc sendrawtransaction'\n",
+                   out);
+        return {};
+    }
+    payment.transaction = done.transaction;
+    if (auto written = write_durably(out, encoded(payment), system::Existing::keep); !written)
+        return written;
+    fmt::print("{}: signed for {} of {} coins; the owners of the others must sign it too\n", out,
+               done.signed_inputs, payment.spent.size());
+    return {};
+}
+
+Result<void> sign(const SigningFlags& flags) {
+    const auto file = read_wallet(flags.path);
+    if (!file) return unexpected{file.error()};
+    auto payment = read_payment(flags.payment);
+    if (!payment) return unexpected{payment.error()};
+    show_payment(*payment, *file);
+    if (!flags.yes && !confirm("Sign it? [y/N] ")) return refuse_unsigned();
+    const auto keyring = unlock_keyring(*file, flags.password_file);
+    if (!keyring) return unexpected{keyring.error()};
+    const auto done = keys::sign(*payment, *keyring, file->genesis);
+    if (!done) {
+        return unexpected{input_error(std::string{keys::to_text(done.error())},
+                                      "ask for a new payment where this one was prepared")};
+    }
+    return write_signed(flags.out, std::move(*payment), *done);
+}
+
+Result<PublicKeyHash> owner_from(const std::string& address, std::string_view prefix) {
+    const auto owner = owner_of_address(address, prefix);
+    if (owner) return *owner;
+    return unexpected{input_error(owner.error().text, "copy the whole address")};
+}
+
+Result<void> sign_text(const SigningFlags& flags) {
+    const auto file = read_wallet(flags.path);
+    if (!file) return unexpected{file.error()};
+    const auto owner = owner_from(flags.address, network_of(*file).address_prefix);
+    if (!owner) return unexpected{owner.error()};
+    const auto path = file->keyring().path_of(*owner);
+    if (!path) {
+        return unexpected{input_error("the address does not belong to this wallet",
+                                      "'bezant wallet address FILE --list' lists its addresses")};
+    }
+    const auto keyring = unlock_keyring(*file, flags.password_file);
+    if (!keyring) return unexpected{keyring.error()};
+    fmt::print("{}\n", keys::to_hex_text(keys::sign_message(keyring->signing_key(*path), flags.text,
+                                                            file->genesis)));
+    return {};
+}
+
+/// The networks to check the signature for: the one that was named, or all that fit the address.
+std::vector<WalletNetwork> networks_for(const SigningFlags& flags) {
+    if (flags.network.name.empty())
+        return networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
+    return {network_of(flags.network)};
+}
+
+Result<void> verify_text(const SigningFlags& flags) {
+    const auto networks = networks_for(flags);
+    const std::string prefix = networks.empty() ? "bzt" : networks.front().address_prefix;
+    const auto owner = owner_from(flags.address, prefix);
+    if (!owner) return unexpected{owner.error()};
+    const auto proof = keys::message_proof_from_text(flags.signature);
+    if (!proof) {
+        return unexpected{
+            input_error("the signature is not 192 hexadecimal digits", "copy the whole signature")};
+    }
+    for (const WalletNetwork& network : networks) {
+        if (!keys::is_signed_by(*owner, flags.text, network.genesis, *proof)) continue;
+        fmt::print("good: the owner of {} signed this text, for network {}\n", flags.address,
+                   network.name);
+        return {};
+    }
+    return unexpected{
+        check_error("the owner of this address did not sign this text",
+                    "if it was signed for another network, name that with --network or "
+                    "--genesis")};
+}
+
+void add_wallet_flags(CLI::App& app, SigningFlags& flags) {
+    app.add_option("file", flags.path, "Wallet file (.bzw)")->required();
+    app.add_option("--password-file", flags.password_file,
+                   "Read the password from the first line of this file instead of asking for it")
+        ->option_text("FILE");
+}
+
+}  // namespace
+
+Command add_wallet_sign(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand("sign", "Sign a payment of 'bezant wallet prepare'");
+    const auto flags = std::make_shared<SigningFlags>();
+    add_wallet_flags(*app, *flags);
+    app->add_option("payment", flags->payment, "Unsigned payment (.bzu)")->required();
+    app->add_option(
+           "out", flags->out,
+           "File to write; must not exist. It gets the signed transaction in hexadecimal or, "
+           "if other wallets must sign too, the payment for them")
+        ->required();
+    app->add_flag("--yes", flags->yes, "Sign without asking for confirmation");
+    app->footer("Example: bezant wallet sign my.bzw payment.bzu signed.hex");
+    return {app, [flags] { return exit_code_of(sign(*flags)); }};
+}
+
+Command add_wallet_sign_message(CLI::App& wallet) {
+    CLI::App* app =
+        wallet.add_subcommand("sign-message", "Sign a text, to prove that an address is yours");
+    const auto flags = std::make_shared<SigningFlags>();
+    add_wallet_flags(*app, *flags);
+    app->add_option("address", flags->address, "Address of this wallet")->required();
+    app->add_option("text", flags->text, "Text to sign")->required();
+    app->footer("Example: bezant wallet sign-message my.bzw ADDRESS \"I am Alice.\"");
+    return {app, [flags] { return exit_code_of(sign_text(*flags)); }};
+}
+
+Command add_wallet_verify_message(CLI::App& wallet) {
+    CLI::App* app =
+        wallet.add_subcommand("verify-message", "Check that the owner of an address signed a text");
+    const auto flags = std::make_shared<SigningFlags>();
+    flags->network.name.clear();
+    app->add_option("address", flags->address, "Address of the owner")->required();
+    app->add_option("signature", flags->signature, "Signature that sign-message printed")
+        ->required();
+    app->add_option("text", flags->text, "Text that was signed")->required();
+    add_network_flags(*app, flags->network);
+    app->footer("Example: bezant wallet verify-message ADDRESS SIGNATURE \"I am Alice.\"");
+    return {app, [flags] { return exit_code_of(verify_text(*flags)); }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/base/file_reader.hpp"
+
+#include <utility>
+
+#include "core/base/text_encoding.hpp"
+
+namespace bezant {
+
+Result<std::string> read_text(const FileReader& files, const std::string& path,
+                              std::size_t bytes_max) {
+    const auto bytes = files(path, bytes_max);
+    if (!bytes) return unexpected(bytes.error());
+    std::string text = text_in_utf8({reinterpret_cast<const char*>(bytes->data()), bytes->size()});
+    if (const auto line = first_line_not_in_utf8(text)) {
+        return unexpected(input_error(path + ":" + std::to_string(*line) +
+                                      ": this text is neither UTF-8 nor UTF-16; save it as UTF-8"));
+    }
+    return text;
+}
+
+Error oversized_file(const std::string& path, std::size_t bytes_max) {
+    return {.what = path + " is larger than " + std::to_string(bytes_max) + " bytes",
+            .kind = ErrorKind::too_large};
+}
+
+Error file_problem(const Error& error, std::string advice) {
+    if (error.kind == ErrorKind::forbidden)
+        advice = "name the file on the command line, or in the scenario file that is named there";
+    return input_error(error.what, std::move(advice));
+}
+
+}  // namespace bezant

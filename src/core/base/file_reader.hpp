@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <string>
+
+#include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
+
+namespace bezant {
+
+/// Gives the bytes of a file, if it has at most `bytes_max`. Code that may not touch a disk gets
+/// one of these. Its errors name the file.
+using FileReader = std::function<Result<Bytes>(const std::string& path, std::size_t bytes_max)>;
+
+/// Reads a text in UTF-8 or UTF-16, and returns it in UTF-8 without a byte order mark. The error of
+/// a text in another encoding names its first such line.
+[[nodiscard]] Result<std::string> read_text(const FileReader& files, const std::string& path,
+                                            std::size_t bytes_max);
+
+/// Returns the folder of a file with its last slash, or an empty text if the path names none.
+[[nodiscard]] inline std::string folder_part(const std::string& path) {
+    return path.substr(0, path.rfind('/') + 1);
+}
+
+/// Returns the path of a file whose name is absolute, or relative to what `folder_part` returned.
+[[nodiscard]] inline std::string path_from(const std::string& folder, const std::string& name) {
+    return name.starts_with('/') ? name : folder + name;
+}
+
+/// The error of a file that has more than `bytes_max` bytes.
+[[nodiscard]] Error oversized_file(const std::string& path, std::size_t bytes_max);
+
+/// The error of a file that a scenario names, with this advice or that for a forbidden file.
+[[nodiscard]] Error file_problem(const Error& error, std::string advice);
+
+}  // namespace bezant

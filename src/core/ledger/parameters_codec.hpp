@@ -1,0 +1,27 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string_view>
+
+#include "core/ledger/codec.hpp"
+#include "core/ledger/parameters.hpp"
+
+namespace bezant {
+
+/// Bounds for parameters from outside.
+inline constexpr std::size_t network_name_bytes_max = 32;
+inline constexpr std::size_t address_prefix_bytes_max = 16;
+inline constexpr std::uint32_t block_bytes_least = 1'000;
+inline constexpr std::uint32_t block_bytes_most = 64'000'000;
+
+/// Returns the first field with an invalid value, named as in docs/formats.md, or nothing if the
+/// parameters are valid. Section "Parameters" there defines valid values.
+[[nodiscard]] std::optional<std::string_view> invalid_field(const Parameters& parameters);
+
+void encode(Encoder& out, const Parameters& parameters);
+
+/// Reads parameters. An invalid field fails with bad_value.
+[[nodiscard]] Parameters decode_parameters(Decoder& in);
+
+}  // namespace bezant

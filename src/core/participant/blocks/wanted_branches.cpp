@@ -1,0 +1,64 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/participant/blocks/wanted_branches.hpp"
+
+#include <algorithm>
+#include <ranges>
+
+#include "core/participant/participant_state.hpp"
+
+namespace bezant {
+
+namespace {
+
+bool is_wanted_branch(const ParticipantState& self, BlockIndex last) {
+    const BlockTree& blocks = self.archive.blocks();
+    return !self.chain.is_connected(last) && blocks[last].work >= blocks[self.chain.tip()].work &&
+           !self.chain.violation(last);
+}
+
+/// Returns the height of the branch's first block that is not connected. All connected blocks come
+/// before it.
+std::uint32_t first_gap_height(const ParticipantState& self, BlockIndex last) {
+    const BlockTree& blocks = self.archive.blocks();
+    const Height fork = blocks[blocks.fork_point(last, self.chain.tip())].height;
+    const auto heights = std::views::iota(fork.value + 1, blocks[last].height.value + 1);
+    return *std::ranges::partition_point(heights, [&](std::uint32_t height) {
+        return self.chain.is_connected(blocks.ancestor(last, Height{height}));
+    });
+}
+
+}  // namespace
+
+std::vector<BlockIndex> wanted_branches(ParticipantState& self) {
+    const BlockTree& blocks = self.archive.blocks();
+    std::vector<BlockIndex> wanted;
+    const auto consider = [&](BlockIndex last) {
+        const auto leads_to = [&](BlockIndex other) { return blocks.is_ancestor(last, other); };
+        if (is_wanted_branch(self, last) && std::ranges::none_of(wanted, leads_to))
+            wanted.push_back(last);
+    };
+    consider(self.chain.best_header());
+    for (const Peer& peer : self.peers.greeted())
+        std::ranges::for_each(peer.known_branches.tips(), consider);
+    return wanted;
+}
+
+BranchGap gap_of(const ParticipantState& self, BlockIndex last) {
+    const BlockTree& blocks = self.archive.blocks();
+    const std::uint32_t first = first_gap_height(self, last);
+    const std::uint32_t end = first + static_cast<std::uint32_t>(body_window_max);
+    const Height top{std::min(blocks[last].height.value, end - 1)};
+    BranchGap gap;
+    for (BlockIndex block = blocks.ancestor(last, top); !self.chain.is_connected(block);
+         block = blocks[block].parent) {
+        if (self.chain.has_body(block)) {
+            ++gap.waiting;
+        } else {
+            gap.missing.push_back(block);
+        }
+    }
+    std::ranges::reverse(gap.missing);
+    return gap;
+}
+
+}  // namespace bezant

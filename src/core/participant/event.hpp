@@ -1,0 +1,103 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <variant>
+#include <vector>
+
+#include "core/base/amount.hpp"
+#include "core/base/boxed.hpp"
+#include "core/base/strong_integer.hpp"
+#include "core/base/time.hpp"
+#include "core/ledger/block.hpp"
+#include "core/participant/addresses/network_address.hpp"
+#include "core/participant/message.hpp"
+
+namespace bezant {
+
+/// Identifies a connected peer. The driver chooses the number and never reuses it.
+struct PeerIdTag;
+using PeerId = StrongInteger<PeerIdTag, std::uint32_t>;
+
+enum class TimerKind : std::uint8_t {
+    announce_payments,  ///< send the payments gathered for a peer
+    request_timeout,    ///< check whether a peer has answered a request in time
+    ping,               ///< check whether a peer is alive
+    refresh_template,   ///< update the payments and the time of the block being mined
+    fee_floor,          ///< tell a peer the current fee floor of the pool
+    tend_peers,         ///< check whether to dial more peers
+    send_addresses,     ///< send the addresses gathered for a peer
+};
+
+struct Timer {
+    TimerKind kind{};
+    PeerId peer;  ///< unused for refresh_template and tend_peers
+
+    friend auto operator<=>(const Timer&, const Timer&) = default;
+};
+
+/// A user's order to pay an amount to a key.
+struct PayOrder {
+    std::uint64_t order = 0;  ///< chosen by the user; the notice of the outcome repeats it
+    PublicKeyHash to;
+    Amount amount;
+    Amount fee;
+};
+
+// Events: everything that can happen to a participant.
+struct Started {};
+struct PeerConnected {
+    PeerId peer;
+    bool outbound = false;  ///< this participant dialled the peer
+    /// The address that was dialled or that the peer dialled from. Without it, addresses from this
+    /// peer are ignored.
+    std::optional<NetworkAddress> address{};
+};
+struct PeerDisconnected {
+    PeerId peer;
+};
+struct MessageArrived {
+    PeerId peer;
+    Message message;
+};
+struct TimerFired {
+    Timer timer;
+};
+struct MiningSwitched {
+    bool on = false;
+};
+/// A nonce with which the header of this mining job meets its target.
+struct NonceFound {
+    std::uint64_t job = 0;
+    std::uint32_t nonce = 0;
+};
+/// This participant finds a block now, on a network with sampled proof of work.
+struct BlockGranted {};
+struct PaymentOrdered {
+    PayOrder order;
+};
+/// A user submits a transaction made elsewhere. It is relayed like a local payment.
+struct PaymentSubmitted {
+    TransactionIndex payment = no_transaction;
+};
+/// A dialled address did not answer in time. The driver chooses the time limit.
+struct DialFailed {
+    NetworkAddress address;
+};
+/// A user, a file or a name service gives addresses of participants.
+struct AddressesGiven {
+    std::vector<NetworkAddress> addresses;
+};
+
+/// A user submits a block made elsewhere. It is treated like a block mined here. The event holds
+/// the block itself, so that a refused one leaves no trace in the archive.
+struct BlockSubmitted {
+    Boxed<Block> block;
+};
+
+using Event = std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
+                           MiningSwitched, NonceFound, BlockGranted, PaymentOrdered,
+                           PaymentSubmitted, DialFailed, AddressesGiven, BlockSubmitted>;
+
+}  // namespace bezant

@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "node/driver/driver.hpp"
+#include "node/node_index.hpp"
+#include "node/node_log.hpp"
+#include "node/peers/ban_list.hpp"
+#include "node/peers/network.hpp"
+#include "node/peers/tls_context.hpp"
+#include "node/running_node.hpp"
+#include "node/wallet/node_wallet.hpp"
+#include "system/log.hpp"
+
+namespace bezant::node {
+
+struct NodeOptions {
+    Parameters parameters;
+    std::string version;           ///< of the program
+    std::filesystem::path folder;  ///< created if it does not exist
+    std::vector<NetworkAddress> listen_at;
+    std::vector<NetworkAddress> dial;  ///< addresses to which connections are kept up
+    std::optional<std::vector<PublicKey>> allowed_peers;  ///< by default all peers are allowed
+    ParticipantOptions participant{};
+    NetworkLimits limits{};
+    std::optional<double> hashes_per_second{};
+    /// File for the record of what enters the participant.
+    std::optional<std::filesystem::path> record{};
+    unsigned mining_threads = 0;
+    std::optional<WalletSource> wallet{};
+    bool index = false;  ///< keep an index of transactions and addresses
+    Duration ban_length = seconds(86'400);
+};
+
+/// Returns the options of a participant in the real world, which also relays compact blocks, opens
+/// connections by itself and keeps an address book.
+[[nodiscard]] ParticipantOptions default_participant_options(const Parameters& parameters);
+
+/// Returns the port at which this network's nodes listen by default.
+[[nodiscard]] std::uint16_t default_port(const Parameters& parameters);
+
+/// A node: a participant with its disk, connections and miner. It lives on the executor's one
+/// thread.
+class Node final : public RunningNode {
+public:
+    /// Opens the data folder and starts to listen. Connections are opened once the event loop runs.
+    /// `log` must outlive the node. `stopped` is called after everything has been closed.
+    [[nodiscard]] static Result<std::unique_ptr<Node>> start(
+        const boost::asio::any_io_executor& executor, const NodeOptions& options,
+        const system::Log& log, std::function<void()> stopped);
+    ~Node() override;
+
+    [[nodiscard]] const NodeAbout& about() const override { return about_; }
+    [[nodiscard]] Time now() const override;
+    [[nodiscard]] const Participant& participant() const override;
+    [[nodiscard]] const Archive& archive() const override;
+    std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) override {
+        return driver_->ledger().spent_by(archive().blocks()[block].hash);
+    }
+    void load(BlockIndex block) override { driver_->load(block); }
+    void verify_together(std::span<const Transaction> payments) override {
+        driver_->verify_together(payments);
+    }
+    TransactionIndex add_transaction(Transaction transaction) override {
+        return driver_->add_transaction(std::move(transaction));
+    }
+    std::optional<CoinIndex> find_coin(const OutPoint& outpoint) override {
+        return driver_->find_coin(outpoint);
+    }
+    void handle(const Event& event) override { driver_->handle(event); }
+
+    [[nodiscard]] std::vector<PeerReport> peers() const override { return network_->peers(); }
+    void keep_dialling(const NetworkAddress& address) override;
+    void dial_once(const NetworkAddress& address) override;
+    bool stop_dialling(const NetworkAddress& address) override;
+    [[nodiscard]] std::vector<NetworkAddress> dialled() const override;
+    bool disconnect(PeerId peer) override;
+
+    [[nodiscard]] std::vector<BanReport> bans() const override;
+    void ban(const Host& host, Duration length) override;
+    bool lift_ban(const Host& host) override;
+
+    [[nodiscard]] NodeWallet* wallet() override;
+    [[nodiscard]] const store::LedgerIndex* index() override;
+
+    [[nodiscard]] MiningReport mining() const override { return driver_->mining(); }
+    void mine(unsigned threads) override { driver_->mine(threads); }
+
+    void add_listener(NodeListener& listener) override { driver_->add_listener(listener); }
+    void remove_listener(NodeListener& listener) override { driver_->remove_listener(listener); }
+
+    void stop() override;
+
+private:
+    Node(const boost::asio::any_io_executor& executor, const NodeOptions& options,
+         const system::Log& log, const SecretSeed& identity, std::unique_ptr<Driver> driver,
+         std::function<void()> stopped);
+
+    [[nodiscard]] Result<void> begin(const NodeOptions& options);
+    [[nodiscard]] Network::Hooks hooks();
+    void punish(const PeerReport& peer, Misconduct why);
+    void save_again_later();
+    void close();
+
+    boost::asio::any_io_executor executor_;
+    NodeAbout about_;
+    Duration ban_length_;
+    std::function<void()> stopped_;
+    TlsContext tls_;
+    std::unique_ptr<Driver> driver_;
+    BanList bans_;
+    NodeLog log_;
+    std::unique_ptr<Network> network_;
+    std::optional<NodeIndex> index_;
+    std::unique_ptr<NodeWallet> wallet_;
+    boost::asio::steady_timer saving_;
+    Lifetime lifetime_;
+    bool is_closed_ = false;
+};
+
+}  // namespace bezant::node

@@ -1,0 +1,179 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/node_log.hpp"
+
+#include <spdlog/logger.h>
+
+#include <cstdlib>
+
+#include "core/base/hex.hpp"
+#include "core/participant/payments/payment_blame.hpp"
+
+namespace bezant::node {
+
+namespace {
+
+std::string key_text(const PublicKey& key) { return to_hex(key.view()); }
+
+/// "23 h 59 min", without the sign.
+std::string hours_text(Duration span) {
+    const std::int64_t minutes = std::abs(span.microseconds) / seconds(60).microseconds;
+    return std::to_string(minutes / 60) + " h " + std::to_string(minutes % 60) + " min";
+}
+
+std::string sender_text(const std::optional<PeerId>& from) {
+    return from ? " of peer " + std::to_string(from->value) : "";
+}
+
+/// A peer that is to blame is disconnected. Other refusals cost it nothing, so they could fill the
+/// log.
+spdlog::level::level_enum level_of(const PaymentRefused& notice) {
+    if (is_sender_to_blame(notice.refusal)) return spdlog::level::warn;
+    return notice.from || is_harmless(notice.refusal) ? spdlog::level::debug : spdlog::level::info;
+}
+
+}  // namespace
+
+void NodeLog::noticed(const Notice& notice, Time) {
+    std::visit([this](const auto& kind) { write(kind); }, notice);
+}
+
+void NodeLog::started(const NodeAbout& about, Height height) const {
+    spdlog::logger& log = log_.of(system::LogCategory::node);
+    log.info("bezant {} on network {}, {} blocks in {}", about.version, archive_.parameters().name,
+             height.value, about.data_folder);
+    log.info("this node's key is {}", key_text(about.identity));
+    for (const NetworkAddress& address : about.listens_at)
+        log.info("listening at {}", to_text(address));
+}
+
+void NodeLog::stopped() const { log_.of(system::LogCategory::node).info("stopped"); }
+
+void NodeLog::recording_started(const Recorder& recorder) const {
+    log_.of(system::LogCategory::node)
+        .info("recording all events of this node in {}: share the file only with people you trust",
+              recorder.file().string());
+}
+
+void NodeLog::lost_last_write() const {
+    log_.of(system::LogCategory::node)
+        .warn(
+            "the last write to the store was incomplete, as after a power failure: its blocks are "
+            "downloaded again");
+}
+
+void NodeLog::indexed(Height height) const {
+    log_.of(system::LogCategory::chain)
+        .info("all transactions and addresses up to height {} are in the index", height.value);
+}
+
+void NodeLog::recording_ended(const Recorder& recorder) const {
+    log_.of(system::LogCategory::node)
+        .info("recorded {} events in {}, digest {}", recorder.events(), recorder.file().string(),
+              to_hex(recorder.mix().view()));
+}
+
+void NodeLog::peer_connected(const PeerReport& peer) {
+    log_.of(system::LogCategory::network)
+        .info("peer {} connected: {} {}, key {}", peer.id.value, peer.outbound ? "to" : "from",
+              to_text(peer.address), key_text(peer.identity));
+}
+
+void NodeLog::closed(const PeerReport& peer, std::string_view why) const {
+    log_.of(system::LogCategory::network).info("peer {} disconnected: {}", peer.id.value, why);
+}
+
+void NodeLog::refused(const NetworkAddress& address, std::string_view why) const {
+    log_.of(system::LogCategory::network).debug("no connection with {}: {}", to_text(address), why);
+}
+
+void NodeLog::banned(const PeerReport& peer, Misconduct why) const {
+    log_.of(system::LogCategory::network)
+        .warn("banned the host of {}: {}", to_text(peer.address), to_text(why));
+}
+
+void NodeLog::warn(const WalletNotice& notice) const {
+    log_.of(system::LogCategory::wallet)
+        .warn("{}", bezant::node::to_text(notice, archive_.parameters().address_prefix));
+}
+
+void NodeLog::write(const TipMoved& notice) const {
+    spdlog::logger& log = log_.of(system::LogCategory::chain);
+    const TipChange& change = notice.change;
+    if (!change.disconnected.empty()) {
+        log.warn("reorganisation: {} blocks undone, {} connected", change.disconnected.size(),
+                 change.connected.size());
+    }
+    log.info("tip {} at height {}, {} payments confirmed", name_of_block(change.to),
+             archive_.blocks()[change.to].height.value, notice.pool.confirmed.size());
+}
+
+void NodeLog::write(const BlockMined& notice) const {
+    log_.of(system::LogCategory::mining).info("mined block {}", name_of_block(notice.block));
+}
+
+void NodeLog::write(const BlockRefused& notice) const {
+    log_.of(system::LogCategory::chain)
+        .warn("block {} refused: {}", name_of_block(notice.block), to_text(notice.rejection));
+}
+
+void NodeLog::write(const SubmissionRefused& notice) const {
+    log_.of(system::LogCategory::mining)
+        .warn("submitted block {} refused: {}", to_hex_reversed(notice.block.view()),
+              notice.rejection != nullptr ? to_text(*notice.rejection) : "it is already known");
+}
+
+void NodeLog::write(const BlockLeftStale& notice) const {
+    log_.of(system::LogCategory::chain)
+        .info("block {} is stale: its branch has no more work than the tip",
+              name_of_block(notice.block));
+}
+
+// Payments are frequent, so their ids are formatted only if debug lines are written.
+
+void NodeLog::write(const PaymentAccepted& notice) const {
+    spdlog::logger& log = log_.of(system::LogCategory::pool);
+    if (!log.should_log(spdlog::level::debug)) return;
+    log.debug("payment {} accepted", name_of_payment(notice.payment));
+}
+
+void NodeLog::write(const PaymentRefused& notice) const {
+    spdlog::logger& log = log_.of(system::LogCategory::pool);
+    const auto level = level_of(notice);
+    if (!log.should_log(level)) return;
+    log.log(level, "payment {}{} refused: {}", name_of_payment(notice.payment),
+            sender_text(notice.from), full_text(notice.refusal));
+}
+
+void NodeLog::write(const DataRefused& notice) const {
+    log_.of(system::LogCategory::network)
+        .log(notice.is_routine ? spdlog::level::debug : spdlog::level::warn, "{}{} refused: {}",
+             notice.what, sender_text(notice.from), full_text(notice.refusal));
+}
+
+void NodeLog::write(const DoubleSpendAttempted& notice) const {
+    log_.of(system::LogCategory::pool)
+        .warn("double spend attempted{}: payment {} spends a coin that payment {} spends, too",
+              notice.pays_us ? " AGAINST THIS WALLET" : "", name_of_payment(notice.offered),
+              name_of_payment(notice.held));
+}
+
+void NodeLog::write(const ClockDiffers& notice) const {
+    spdlog::logger& log = log_.of(system::LogCategory::node);
+    const std::int64_t ahead = notice.peers_ahead.microseconds;
+    if (ahead == 0) return log.info("this machine's clock agrees with those of the peers again");
+    log.warn(
+        "this machine's clock is {} {} those of the peers, so {}: set the clock, or theirs if this "
+        "one is right",
+        hours_text(notice.peers_ahead), ahead > 0 ? "behind" : "ahead of",
+        ahead > 0 ? "new blocks are refused here" : "they refuse new blocks from here");
+}
+
+std::string NodeLog::name_of_block(BlockIndex block) const {
+    return to_hex_reversed(archive_.blocks()[block].hash.view());
+}
+
+std::string NodeLog::name_of_payment(TransactionIndex payment) const {
+    return to_hex_reversed(archive_.transactions()[payment].id.view());
+}
+
+}  // namespace bezant::node

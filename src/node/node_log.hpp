@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "node/record/recorder.hpp"
+#include "node/running_node.hpp"
+#include "node/wallet/live_wallet.hpp"
+#include "system/log.hpp"
+
+namespace bezant::node {
+
+/// Writes a node's events to its log.
+class NodeLog final : public NodeListener {
+public:
+    /// Both arguments must outlive the log.
+    NodeLog(const system::Log& log, const Archive& archive) : log_(log), archive_(archive) {}
+
+    void noticed(const Notice& notice, Time now) override;
+    void peer_connected(const PeerReport& peer) override;
+    /// Does nothing: `closed` logs the same event with its reason.
+    void peer_gone(const PeerReport&) override {}
+
+    void started(const NodeAbout& about, Height height) const;
+    void stopped() const;
+    void recording_started(const Recorder& recorder) const;
+    /// Logs that the previous run's last write was incomplete and has been discarded.
+    void lost_last_write() const;
+    void recording_ended(const Recorder& recorder) const;
+    void indexed(Height height) const;
+    void closed(const PeerReport& peer, std::string_view why) const;
+    void refused(const NetworkAddress& address, std::string_view why) const;
+    /// Logs a notice of the wallet as a warning, because the owner may be losing money.
+    void warn(const WalletNotice& notice) const;
+    void banned(const PeerReport& peer, Misconduct why) const;
+
+private:
+    void write(const TipMoved& notice) const;
+    void write(const BlockMined& notice) const;
+    void write(const BlockRefused& notice) const;
+    void write(const BlockLeftStale& notice) const;
+    void write(const PaymentAccepted& notice) const;
+    void write(const PaymentRefused& notice) const;
+    void write(const DoubleSpendAttempted& notice) const;
+    void write(const OrderPaid&) const {}
+    void write(const OrderFailed&) const {}
+    void write(const PeerDropped&) const {}
+    void write(const SubmissionRefused& notice) const;
+    void write(const ClockDiffers& notice) const;
+    void write(const DataRefused& notice) const;
+
+    [[nodiscard]] std::string name_of_block(BlockIndex block) const;
+    [[nodiscard]] std::string name_of_payment(TransactionIndex payment) const;
+
+    const system::Log& log_;
+    const Archive& archive_;
+};
+
+}  // namespace bezant::node

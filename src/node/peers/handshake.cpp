@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/peers/handshake.hpp"
+
+#include <netinet/tcp.h>
+#include <sys/socket.h>
+
+#include <boost/asio/as_tuple.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+namespace bezant::node {
+
+using boost::asio::as_tuple;
+using boost::asio::use_awaitable;
+using boost::asio::ip::tcp;
+
+namespace {
+
+/// Limit on unsent bytes in the system's buffer. Messages there cannot be overtaken any more
+/// (SendQueue), and without a limit it holds megabytes.
+[[maybe_unused]] constexpr int unsent_bytes_max = 131'072;
+
+/// Sets this limit if the system supports it. Otherwise payments delay blocks for longer.
+void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
+#ifdef TCP_NOTSENT_LOWAT
+    (void)::setsockopt(socket.native_handle(), IPPROTO_TCP, TCP_NOTSENT_LOWAT, &unsent_bytes_max,
+                       sizeof(unsent_bytes_max));
+#endif
+}
+
+}  // namespace
+
+Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbound,
+                            Duration limit) {
+    boost::system::error_code ignored;
+    socket.set_option(tcp::no_delay{true}, ignored);
+    socket.set_option(tcp::socket::keep_alive{true}, ignored);
+    bound_unsent_bytes(socket);
+    TlsStream stream = context.stream(std::move(socket));
+    const auto role = outbound ? TlsStream::client : TlsStream::server;
+    {
+        const Deadline deadline{stream.next_layer(), limit};
+        const auto [failure] = co_await stream.async_handshake(role, as_tuple(use_awaitable));
+        if (failure) co_return unexpected{environment_error(failure.message())};
+    }
+    const auto identity = peer_identity(stream);
+    if (!identity) co_return unexpected{environment_error("it does not speak Bezant's protocol")};
+    if (*identity == context.identity()) co_return unexpected{environment_error("it is this node")};
+    co_return OpenStream{.stream = std::move(stream), .identity = *identity};
+}
+
+Task<Handshake> dial(TlsContext& context, tcp::endpoint endpoint, Duration connect_limit,
+                     Duration handshake_limit) {
+    tcp::socket socket{co_await boost::asio::this_coro::executor};
+    {
+        const Deadline deadline{socket, connect_limit};
+        const auto [failure] = co_await socket.async_connect(endpoint, as_tuple(use_awaitable));
+        if (failure) co_return unexpected{environment_error(failure.message())};
+    }
+    co_return co_await shake_hands(context, std::move(socket), true, handshake_limit);
+}
+
+}  // namespace bezant::node

@@ -1,0 +1,329 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/peers/network.hpp"
+
+#include <algorithm>
+#include <boost/asio/as_tuple.hpp>
+#include <boost/asio/use_awaitable.hpp>
+
+#include "system/http/endpoint.hpp"
+#include "system/http/listen.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::node {
+
+using system::address_of;
+using system::DualStack;
+using system::endpoint_of;
+using system::open_acceptor;
+
+using boost::asio::any_io_executor;
+using boost::asio::as_tuple;
+using boost::asio::use_awaitable;
+using boost::asio::ip::tcp;
+
+namespace {
+
+/// Pause after a failure to accept, such as too many open files: a connection may end meanwhile.
+constexpr Duration accept_pause = milliseconds(100);
+
+Task<> pause(Duration length) {
+    boost::asio::steady_timer timer{co_await boost::asio::this_coro::executor, real(length)};
+    co_await timer.async_wait(as_tuple(use_awaitable));
+}
+
+}  // namespace
+
+Network::Network(const any_io_executor& executor, TlsContext& tls, const NetworkLimits& limits,
+                 PeerEvents& events, Hooks hooks)
+    : executor_(executor), tls_(tls), limits_(limits), events_(events), hooks_(std::move(hooks)) {}
+
+Network::~Network() { close(); }
+
+Result<void> Network::listen(const std::vector<NetworkAddress>& addresses) {
+    for (const NetworkAddress& address : addresses) {
+        if (auto listening = listen_at(address); !listening) {
+            acceptors_.clear();
+            return listening;
+        }
+    }
+    for (const auto& acceptor : acceptors_) run([this, acceptor] { return accept_all(acceptor); });
+    return {};
+}
+
+Result<void> Network::listen_at(const NetworkAddress& address) {
+    auto acceptor = open_acceptor(executor_, address, DualStack::off);
+    if (!acceptor) {
+        return unexpected{environment_error(
+            acceptor.error().what,
+            "another node may be running there: stop it, or choose another address")};
+    }
+    acceptors_.push_back(std::make_shared<Acceptor>(*std::move(acceptor)));
+    return {};
+}
+
+std::vector<NetworkAddress> Network::listens_at() const {
+    std::vector<NetworkAddress> addresses;
+    for (const auto& acceptor : acceptors_)
+        addresses.push_back(address_of(acceptor->local_endpoint()));
+    return addresses;
+}
+
+void Network::close() {
+    lifetime_.end();
+    boost::system::error_code ignored;
+    for (const auto& acceptor : acceptors_) acceptor->close(ignored);
+    acceptors_.clear();
+    for (const auto& [peer, connection] : connections_) connection->close();
+    connections_.clear();
+    for (const auto& leaving : leaving_)
+        if (const auto connection = leaving.lock()) connection->close();
+    leaving_.clear();
+    for (const auto& [address, redial] : redials_) redial->timer.cancel();
+    redials_.clear();
+}
+
+Task<> Network::accept_all(std::shared_ptr<Acceptor> acceptor) {
+    const auto open = lifetime_.watch();
+    while (*open) {
+        tcp::socket socket{executor_};
+        tcp::endpoint from;
+        const auto [failure] =
+            co_await acceptor->async_accept(socket, from, as_tuple(use_awaitable));
+        if (!*open) co_return;
+        if (failure)
+            co_await pause(accept_pause);
+        else
+            admit(std::move(socket), address_of(from));
+    }
+}
+
+void Network::admit(Socket socket, const NetworkAddress& from) {
+    const std::string_view reason = reason_to_refuse_inbound(from);
+    if (!reason.empty()) return hooks_.refused(from, reason);
+    greeting_.push_back(from);
+    // The socket is passed by value, so that it lives in the coroutine's frame.
+    run([this, from, taken = std::move(socket)]() mutable {
+        return accept_peer(std::move(taken), from);
+    });
+}
+
+std::string_view Network::reason_to_refuse_inbound(const NetworkAddress& from) const {
+    if (!hooks_.admits(from.host)) return "its host is banned";
+    InboundAddresses inbound{.greeting = greeting_, .connected = {}};
+    for (const auto& [peer, connection] : connections_) {
+        const PeerReport& about = connection->about();
+        if (!about.outbound) inbound.connected.push_back(about.address);
+    }
+    for (const auto& leaving : leaving_)
+        if (const auto connection = leaving.lock())
+            inbound.connected.push_back(connection->about().address);
+    return reason_to_refuse(from, inbound, limits_.inbound);
+}
+
+Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
+    const auto open = lifetime_.watch();
+    auto greeted = co_await shake_hands(tls_, std::move(socket), false, limits_.handshake_time_max);
+    if (!*open) co_return;
+    greeting_.erase(std::ranges::find(greeting_, from));
+    if (greeted)
+        add(*std::move(greeted), from, false);
+    else
+        hooks_.refused(from, greeted.error().what);
+}
+
+void Network::dial(const NetworkAddress& address) {
+    run([this, address] { return dial_and_report(address); });
+}
+
+Task<> Network::dial_and_report(NetworkAddress address) {
+    const auto open = lifetime_.watch();
+    const auto peer = co_await try_to_dial(address);
+    if (*open && !peer) events_.dial_failed(address);
+}
+
+Task<std::optional<PeerId>> Network::try_to_dial(NetworkAddress address) {
+    const auto open = lifetime_.watch();
+    if (!hooks_.admits(address.host)) {
+        hooks_.refused(address, "its host is banned");
+        co_return std::nullopt;
+    }
+    auto dialled = co_await node::dial(tls_, endpoint_of(address), limits_.connect_time_max,
+                                       limits_.handshake_time_max);
+    if (!*open) co_return std::nullopt;
+    if (dialled) co_return add(*std::move(dialled), address, true);
+    hooks_.refused(address, dialled.error().what);
+    co_return std::nullopt;
+}
+
+void Network::keep_dialling(const NetworkAddress& address) {
+    const auto [entry, added] = redials_.try_emplace(address);
+    if (!added) return;
+    entry->second = std::make_shared<Redial>(executor_, address);
+    run([this, redial = entry->second] { return dial_again(redial); });
+}
+
+void Network::dial_once(const NetworkAddress& address) {
+    run([this, address]() -> Task<> { (void)co_await try_to_dial(address); });
+}
+
+bool Network::stop_dialling(const NetworkAddress& address) {
+    const auto found = redials_.find(address);
+    if (found == redials_.end()) return false;
+    found->second->is_over = true;
+    found->second->timer.cancel();
+    redials_.erase(found);
+    return true;
+}
+
+std::vector<NetworkAddress> Network::dialled() const {
+    std::vector<NetworkAddress> addresses;
+    for (const auto& [address, redial] : redials_) addresses.push_back(address);
+    return addresses;
+}
+
+Task<> Network::dial_again(std::shared_ptr<Redial> redial) {
+    const auto open = lifetime_.watch();
+    RedialPace pace{limits_.redial};
+    while (!redial->is_over) {
+        std::optional<Duration> stood;
+        redial->peer = co_await try_to_dial(redial->address);
+        if (!*open || redial->is_over) co_return;
+        if (redial->peer && connections_.contains(*redial->peer)) {
+            const auto began = std::chrono::steady_clock::now();
+            redial->timer.expires_at(boost::asio::steady_timer::time_point::max());
+            co_await redial->timer.async_wait(as_tuple(use_awaitable));
+            if (!*open || redial->is_over) co_return;
+            stood = passed(std::chrono::steady_clock::now() - began);
+        }
+        redial->timer.expires_after(real(pace.delay_after(stood)));
+        co_await redial->timer.async_wait(as_tuple(use_awaitable));
+        if (!*open) co_return;
+    }
+}
+
+std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& address,
+                                   bool outbound) {
+    const auto twin = std::ranges::find_if(connections_, [&](const auto& entry) {
+        return entry.second->about().identity == stream.identity;
+    });
+    if (twin != connections_.end()) {
+        if (!should_replace(*twin->second, outbound)) {
+            hooks_.refused(address, "already connected to this node");
+            return std::nullopt;
+        }
+        close_connection(twin->first, "replaced by another connection with the same node");
+    }
+    const PeerId peer{next_peer_++};
+    Connection::Owner& owner = *this;
+    const auto connection =
+        std::make_shared<Connection>(std::move(stream.stream),
+                                     PeerReport{.id = peer,
+                                                .address = address,
+                                                .outbound = outbound,
+                                                .identity = stream.identity,
+                                                .connected_at = system::time_of_day()},
+                                     limits_.connection, owner);
+    connections_.emplace(peer, connection);
+    connection->start();
+    hooks_.opened(connection->about());
+    events_.connected({.peer = peer, .outbound = outbound, .address = address});
+    return peer;
+}
+
+/// Returns whether a second connection with the same peer replaces the first, by the rule in
+/// docs/formats.md, "Frames".
+bool Network::should_replace(const Connection& old, bool new_is_outbound) const {
+    if (old.about().outbound == new_is_outbound) return true;
+    const bool ours_stays = tls_.identity() < old.about().identity;
+    return ours_stays == new_is_outbound;
+}
+
+void Network::send(PeerId peer, ByteView message) {
+    const auto found = connections_.find(peer);
+    if (found != connections_.end()) found->second->send(message);
+}
+
+void Network::send_block(PeerId peer, BlockIndex block) {
+    const auto found = connections_.find(peer);
+    if (found != connections_.end()) found->second->send_block(block);
+}
+
+void Network::send_payment(PeerId peer, const FullTransactionId& payment) {
+    const auto found = connections_.find(peer);
+    if (found != connections_.end()) found->second->send_payment(payment);
+}
+
+void Network::send_pong(PeerId peer, ByteView message) {
+    const auto found = connections_.find(peer);
+    if (found != connections_.end()) found->second->send_pong(message);
+}
+
+void Network::disconnect(PeerId peer, Misconduct why) {
+    const auto found = connections_.find(peer);
+    if (found == connections_.end()) return;
+    const std::shared_ptr<Connection> connection = found->second;
+    if (why == Misconduct::no_room)
+        evict(connection);
+    else
+        connection->close();
+    forget(*connection, to_text(why));
+    hooks_.dropped(connection->about(), why);
+}
+
+void Network::evict(const std::shared_ptr<Connection>& connection) {
+    std::erase_if(leaving_, [](const auto& other) { return other.expired(); });
+    leaving_.push_back(connection);
+    connection->leave();
+}
+
+bool Network::close_connection(PeerId peer, std::string_view why) {
+    const auto found = connections_.find(peer);
+    if (found == connections_.end()) return false;
+    const std::shared_ptr<Connection> connection = found->second;
+    connection->close();
+    ended(*connection, why);
+    return true;
+}
+
+void Network::close_connections_with(const Host& host, std::string_view why) {
+    for (const PeerReport& peer : peers()) {
+        if (peer.address.host == host) close_connection(peer.id, why);
+    }
+}
+
+std::vector<PeerReport> Network::peers() const {
+    std::vector<PeerReport> reports;
+    for (const auto& [peer, connection] : connections_) reports.push_back(connection->about());
+    return reports;
+}
+
+const PeerReport* Network::find(PeerId peer) const {
+    const auto found = connections_.find(peer);
+    return found == connections_.end() ? nullptr : &found->second->about();
+}
+
+void Network::forget(const Connection& connection, std::string_view why) {
+    const PeerId peer = connection.about().id;
+    connections_.erase(peer);
+    for (const auto& [address, redial] : redials_) {
+        if (redial->peer == peer) redial->timer.cancel();
+    }
+    hooks_.closed(connection.about(), why);
+}
+
+void Network::arrived(Connection& connection, ByteView message) {
+    events_.arrived(connection.about().id, message);
+}
+
+Bytes Network::block_message(BlockIndex block) { return events_.block_message(block); }
+
+Bytes Network::payment_message(const FullTransactionId& payment) {
+    return events_.payment_message(payment);
+}
+
+void Network::ended(Connection& connection, std::string_view why) {
+    forget(connection, why);
+    events_.disconnected(connection.about().id);
+}
+
+}  // namespace bezant::node

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <boost/asio/ip/tcp.hpp>
+#include <functional>
+#include <map>
+#include <memory>
+#include <vector>
+
+#include "node/driver/peer_ports.hpp"
+#include "node/lifetime.hpp"
+#include "node/peers/connection.hpp"
+#include "node/peers/handshake.hpp"
+#include "node/peers/inbound_limits.hpp"
+#include "node/peers/redial.hpp"
+#include "node/peers/tls_context.hpp"
+
+namespace bezant::node {
+
+/// Limits on the number of connections and on the time to establish one.
+struct NetworkLimits {
+    ConnectionLimits connection{};
+    InboundLimits inbound{};
+    Duration connect_time_max = seconds(5);
+    Duration handshake_time_max = seconds(10);
+    RedialDelays redial{};
+};
+
+/// All connections of a node: accepts and opens them, performs handshakes, and numbers the peers.
+/// Everything runs on the executor's one thread.
+class Network final : public PeerLinks, private Connection::Owner {
+public:
+    /// Callbacks that decide whether a host may connect, and that report what happens.
+    struct Hooks {
+        std::function<bool(const Host&)> admits;
+        std::function<void(const PeerReport&)> opened;
+        std::function<void(const PeerReport&, std::string_view why)> closed;
+        std::function<void(const PeerReport&, Misconduct why)> dropped;  ///< after `closed`
+        std::function<void(const NetworkAddress&, std::string_view why)> refused;
+    };
+
+    /// All arguments must outlive the network.
+    Network(const boost::asio::any_io_executor& executor, TlsContext& tls,
+            const NetworkLimits& limits, PeerEvents& events, Hooks hooks);
+    ~Network() override;
+
+    /// Listens at all of these addresses, or at none if one fails. Port 0 takes a free port.
+    [[nodiscard]] Result<void> listen(const std::vector<NetworkAddress>& addresses);
+    /// The addresses at which it listens, with the actual ports.
+    [[nodiscard]] std::vector<NetworkAddress> listens_at() const;
+    /// Closes all connections and stops listening.
+    void close();
+
+    void send(PeerId peer, ByteView message) override;
+    void send_block(PeerId peer, BlockIndex block) override;
+    void send_payment(PeerId peer, const FullTransactionId& payment) override;
+    void send_pong(PeerId peer, ByteView message) override;
+    void disconnect(PeerId peer, Misconduct why) override;
+    void dial(const NetworkAddress& address) override;
+
+    // These carry out an operator's requests; see node/running_node.hpp.
+    void keep_dialling(const NetworkAddress& address);
+    void dial_once(const NetworkAddress& address);
+    bool stop_dialling(const NetworkAddress& address);
+    [[nodiscard]] std::vector<NetworkAddress> dialled() const;
+    /// Closes a connection and reports it as disconnected. Returns false if there is no such peer.
+    bool close_connection(PeerId peer, std::string_view why);
+    void close_connections_with(const Host& host, std::string_view why);
+
+    [[nodiscard]] std::vector<PeerReport> peers() const;
+    [[nodiscard]] const PeerReport* find(PeerId peer) const;
+
+private:
+    using Acceptor = boost::asio::ip::tcp::acceptor;
+    using Socket = boost::asio::ip::tcp::socket;
+
+    /// Starts a coroutine, unless the network is gone when its turn comes.
+    template <class Coroutine>
+    void run(Coroutine coroutine) {
+        spawn(executor_,
+              [open = lifetime_.watch(), begin = std::move(coroutine)]() mutable -> Task<> {
+                  if (*open) co_await begin();
+              });
+    }
+
+    [[nodiscard]] Result<void> listen_at(const NetworkAddress& address);
+    Task<> accept_all(std::shared_ptr<Acceptor> acceptor);
+    void admit(Socket socket, const NetworkAddress& from);
+    [[nodiscard]] std::string_view reason_to_refuse_inbound(const NetworkAddress& from) const;
+    Task<> accept_peer(Socket socket, NetworkAddress from);
+    Task<> dial_and_report(NetworkAddress address);
+    Task<> dial_again(std::shared_ptr<Redial> redial);
+    Task<std::optional<PeerId>> try_to_dial(NetworkAddress address);
+
+    std::optional<PeerId> add(OpenStream stream, const NetworkAddress& address, bool outbound);
+    void evict(const std::shared_ptr<Connection>& connection);
+    [[nodiscard]] bool should_replace(const Connection& old, bool new_is_outbound) const;
+    void forget(const Connection& connection, std::string_view why);
+
+    void arrived(Connection& connection, ByteView message) override;
+    [[nodiscard]] Bytes block_message(BlockIndex block) override;
+    [[nodiscard]] Bytes payment_message(const FullTransactionId& payment) override;
+    void ended(Connection& connection, std::string_view why) override;
+
+    boost::asio::any_io_executor executor_;
+    TlsContext& tls_;
+    NetworkLimits limits_;
+    PeerEvents& events_;
+    Hooks hooks_;
+    std::vector<std::shared_ptr<Acceptor>> acceptors_;
+    std::map<PeerId, std::shared_ptr<Connection>> connections_;
+    std::map<NetworkAddress, std::shared_ptr<Redial>> redials_;
+    std::vector<std::weak_ptr<Connection>> leaving_;  ///< being evicted
+    std::uint32_t next_peer_ = 1;
+    std::vector<NetworkAddress> greeting_;  ///< inbound connections in their handshake
+    /// Coroutines check after each wait whether the network is still open.
+    Lifetime lifetime_;
+};
+
+}  // namespace bezant::node

@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/rpc/fee_estimate.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <functional>
+#include <vector>
+
+namespace bezant::rpc {
+
+namespace {
+
+constexpr std::uint64_t bytes_per_kilobyte = 1'000;
+
+std::vector<WaitingPayment> payments_in(const Mempool& pool) {
+    std::vector<WaitingPayment> waiting;
+    for (const TransactionIndex payment : pool.payments()) {
+        const PoolEntry* const entry = pool.entry(payment);
+        waiting.push_back({.rate = entry->fee.value / entry->bytes, .bytes = entry->bytes});
+    }
+    return waiting;
+}
+
+}  // namespace
+
+std::uint64_t highest_rate_left_out(std::vector<WaitingPayment> waiting, std::uint64_t room) {
+    std::ranges::sort(waiting, std::greater{}, &WaitingPayment::rate);
+    for (const WaitingPayment& payment : waiting) {
+        if (payment.bytes > room) return payment.rate;
+        room -= payment.bytes;
+    }
+    return 0;
+}
+
+Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::uint32_t blocks) {
+    if (blocks == 0 || blocks > fee_target_max) {
+        return fail(ErrorCode::invalid_parameter,
+                    fmt::format("parameter 'conf_target': got {}, expected 1 to {}", blocks,
+                                fee_target_max));
+    }
+    const Mempool& pool = node.participant().mempool();
+    const std::uint64_t room = std::uint64_t{blocks} * node.archive().parameters().block_bytes_max;
+    const std::uint64_t floor = pool.fee_floor().value / bytes_per_kilobyte + 1;
+    const std::uint64_t left_out =
+        pool.bytes() <= room ? 0 : highest_rate_left_out(payments_in(pool), room);
+    return std::max({fee_rate_default, pool.fee_floor() > Amount{} ? floor : 0,
+                     left_out > 0 ? left_out + 1 : 0});
+}
+
+}  // namespace bezant::rpc

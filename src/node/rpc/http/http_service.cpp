@@ -1,0 +1,183 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/rpc/http/http_service.hpp"
+
+#include <algorithm>
+#include <boost/beast/websocket/rfc6455.hpp>
+
+#include "core/text/json.hpp"
+#include "node/rpc/http/event_session.hpp"
+#include "node/rpc/http/metrics.hpp"
+#include "node/rpc/http/rest.hpp"
+#include "system/http/access.hpp"
+#include "system/http/page_file.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+constexpr std::string_view json_type = "application/json";
+constexpr std::string_view start_path = "/api/start";
+/// What a program asks that only gets the path for long polling.
+constexpr std::string_view getwork_request = R"({"method":"getwork","params":[],"id":0})";
+
+HttpResponse refusal(unsigned status, std::string_view why) {
+    return {.status = status, .body = std::string{why} + "\n"};
+}
+
+HttpResponse response_with(const json::object& body) {
+    return {.content_type = json_type, .body = json_text(body) + "\n"};
+}
+
+/// What the page asks first: it then knows that it shows a node, and which.
+HttpResponse start_of(const node::RunningNode& node) {
+    return response_with({{"kind", "node"},
+                          {"version", node.about().version},
+                          {"network", node.archive().parameters().name}});
+}
+
+HttpResponse wrong_method(std::string_view allowed) {
+    HttpResponse response = refusal(405, "this path does not allow this method");
+    response.allow = allowed;
+    return response;
+}
+
+bool has_arguments(const json::value& call) {
+    const json::value& params = member_of(call, "params");
+    if (const auto* list = array_in(params)) return !list->empty();
+    if (const auto* named = params.if_object()) return !named->empty();
+    return !params.is_null();
+}
+
+/// Whether this is a call of getwork without a solution. A solution must not wait.
+bool asks_for_work(std::string_view request) {
+    const auto call = json_from_text(request, json_depth_max);
+    return call && text_in(*call, "method") == "getwork" && !has_arguments(*call);
+}
+
+/// The path of a request. Monitoring programs may add a query to these two paths, which changes
+/// nothing.
+std::string_view path_of(std::string_view target) {
+    const std::string_view path = target.substr(0, target.find('?'));
+    return path == "/metrics" || path == "/health" ? path : target;
+}
+
+bool is_read_only(std::string_view target) {
+    return target == "/metrics" || target == "/health" || target == start_path ||
+           target.starts_with("/rest/") || (target != "/" && system::page_file(target));
+}
+
+}  // namespace
+
+HttpService::HttpService(node::RunningNode& node, const AccessRules& access,
+                         const stratum::WorkerBook* workers, const EventLimits& events)
+    : node_(node),
+      hosts_(access.hosts),
+      authorization_(system::basic_authorization(access.cookie)),
+      users_(access.users),
+      workers_(workers),
+      event_limits_(events),
+      dispatcher_(node, statistics_, workers),
+      feed_(std::make_shared<EventFeed>(node)),
+      traffic_(node, statistics_) {}
+
+void HttpService::close() {
+    traffic_.detach();
+    feed_->detach();
+    dispatcher_.close();
+}
+
+bool HttpService::is_upgrade(const system::UpgradeRequest& request) const {
+    return request.target() == events_path && boost::beast::websocket::is_upgrade(request);
+}
+
+boost::asio::awaitable<void> HttpService::upgrade(
+    boost::beast::tcp_stream stream, system::UpgradeRequest request,
+    std::shared_ptr<system::Connections> connections) {
+    EventSource source{.feed = feed_,
+                       .connections = std::move(connections),
+                       .events_waiting_max = event_limits_.waiting_max,
+                       .events_behind_max = event_limits_.behind_max};
+    co_await serve_events(std::move(stream), std::move(request), std::move(source));
+}
+
+bool HttpService::is_authorized(const RequestHead& head) const {
+    if (!head.authorization) return false;
+    if (system::equal_in_constant_time(*head.authorization, authorization_)) return true;
+    const auto named = system::user_and_password_in(*head.authorization);
+    return named && std::ranges::any_of(
+                        users_, [&](const RpcUser& known) { return is_named_by(known, *named); });
+}
+
+/// The refusal of a request that a web page may have made its reader's browser send.
+std::optional<HttpResponse> HttpService::refuse_page(const RequestHead& head) const {
+    if (!head.host && !head.is_http_1_0) return refusal(400, "the Host header is missing");
+    if (head.host && !system::is_trusted_host(*head.host, hosts_)) {
+        return refusal(403,
+                       "this node does not answer to the name in the Host header; start it with "
+                       "--rpc-host NAME");
+    }
+    if (head.origin && !system::is_own_origin(*head.origin, head.host.value_or("")))
+        return refusal(403, "web pages of other origins may not call this node");
+    return std::nullopt;
+}
+
+std::optional<HttpResponse> HttpService::refuse(const RequestHead& head) const {
+    if (auto refused = refuse_page(head)) return refused;
+    if (head.target == "/" && head.method == "GET") return std::nullopt;
+    if (is_read_only(path_of(head.target)))
+        return head.method == "GET" ? std::nullopt : std::optional{wrong_method("GET")};
+    if (head.target != "/" && head.target != events_path && head.target != long_poll_path)
+        return refusal(404, "there is nothing at this path");
+    if (head.target == events_path && head.method != "GET") return wrong_method("GET");
+    if (head.target == "/" && head.method != "POST") return wrong_method("GET, POST");
+    if (head.target == long_poll_path && head.method != "GET" && head.method != "POST")
+        return wrong_method("GET, POST");
+    if (is_authorized(head)) return std::nullopt;
+    HttpResponse response =
+        refusal(401, "the node's cookie, or a user's name and password, is missing or wrong");
+    response.asks_for_authorization = true;
+    return response;
+}
+
+boost::asio::awaitable<HttpResponse> HttpService::answer(const RequestHead& head,
+                                                         std::string_view body) {
+    if (head.target == "/" && head.method == "POST") co_return co_await answer_call(body);
+    if (head.target == long_poll_path) co_return co_await answer_long_poll(body);
+    co_return read(path_of(head.target));
+}
+
+HttpResponse HttpService::read(std::string_view target) const {
+    if (target == events_path) return refusal(426, "events are sent only over a WebSocket");
+    if (auto file = system::page_file(target)) return *std::move(file);
+    if (target == start_path) return start_of(node_);
+    if (target == "/health") return response_with({{"status", "ok"}});
+    if (target == "/metrics")
+        return {.content_type = "text/plain; version=0.0.4; charset=utf-8",
+                .body = metrics_text(node_, statistics_, workers_)};
+    auto found = answer_rest(node_, target);
+    if (!found) return refusal(found.error().status, found.error().message);
+    return {.content_type = found->content_type, .body = std::move(found->body)};
+}
+
+boost::asio::awaitable<HttpResponse> HttpService::answer_call(std::string_view body) {
+    Dispatcher::Reply reply = co_await dispatcher_.answer(body);
+    HttpResponse response;
+    if (reply.afterwards.stop_node) response.afterwards = [this] { node_.stop(); };
+    response.more_headers = std::move(reply.afterwards.headers);
+    response.status = reply.text ? 200 : 204;
+    if (reply.text) response.content_type = json_type;
+    if (reply.text) response.body = *std::move(reply.text) + "\n";
+    co_return response;
+}
+
+/// Answers a call as `answer_call` does. If it asks for work by getwork, it waits first.
+boost::asio::awaitable<HttpResponse> HttpService::answer_long_poll(std::string_view body) {
+    const std::string_view request = body.empty() ? getwork_request : body;
+    if (asks_for_work(request)) {
+        const bool is_open = co_await dispatcher_.wait_for_tip();
+        if (!is_open) co_return refusal(503, "the node is stopping");
+    }
+    co_return co_await answer_call(request);
+}
+
+}  // namespace bezant::rpc

@@ -1,0 +1,85 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <boost/asio/awaitable.hpp>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "node/rpc/dispatcher.hpp"
+#include "node/rpc/http/event_feed.hpp"
+#include "node/rpc/http/rpc_user.hpp"
+#include "node/rpc/limits.hpp"
+#include "node/rpc/statistics.hpp"
+#include "node/rpc/traffic_counter.hpp"
+#include "node/running_node.hpp"
+#include "system/http/http_service.hpp"
+
+namespace bezant::rpc {
+
+using system::HttpResponse;
+using system::RequestHead;
+
+/// The path of the WebSocket for events.
+inline constexpr std::string_view events_path = "/events";
+
+/// Rules about who may call.
+struct AccessRules {
+    std::string cookie;                ///< USER:PASSWORD, the content of the cookie file
+    std::vector<std::string> hosts{};  ///< host names of this machine besides localhost
+    std::vector<RpcUser> users{};      ///< who may call with a password instead of the cookie
+};
+
+/// How subscribers to events are treated that do not read them.
+struct EventLimits {
+    /// A subscriber is disconnected if more events than this wait for it ...
+    std::size_t waiting_max = events_waiting_max;
+    /// ... for longer than this.
+    Duration behind_max = events_behind_max;
+};
+
+/// Decides what each HTTP request to a node is answered.
+class HttpService final : public system::HttpService {
+public:
+    /// `workers` must outlive the service. So must the node, unless `close` is called before the
+    /// node is destroyed.
+    HttpService(node::RunningNode& node, const AccessRules& access,
+                const stratum::WorkerBook* workers = nullptr, const EventLimits& events = {});
+
+    [[nodiscard]] std::optional<HttpResponse> refuse(const RequestHead& head) const override;
+
+    /// Whether the request has the right cookie, or the name and password of a user.
+    [[nodiscard]] bool is_authorized(const RequestHead& head) const override;
+
+    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,
+                                                              std::string_view body) override;
+
+    /// Whether the request is for a WebSocket with events.
+    [[nodiscard]] bool is_upgrade(const system::UpgradeRequest& request) const override;
+    [[nodiscard]] boost::asio::awaitable<void> upgrade(
+        boost::beast::tcp_stream stream, system::UpgradeRequest request,
+        std::shared_ptr<system::Connections> connections) override;
+
+    void close() override;
+
+private:
+    [[nodiscard]] std::optional<HttpResponse> refuse_page(const RequestHead& head) const;
+    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_call(std::string_view body);
+    [[nodiscard]] boost::asio::awaitable<HttpResponse> answer_long_poll(std::string_view body);
+    [[nodiscard]] HttpResponse read(std::string_view target) const;
+
+    node::RunningNode& node_;
+    std::vector<std::string> hosts_;
+    std::string authorization_;
+    std::vector<RpcUser> users_;
+    const stratum::WorkerBook* workers_;
+    EventLimits event_limits_;
+    Statistics statistics_;
+    Dispatcher dispatcher_;
+    std::shared_ptr<EventFeed> feed_;
+    TrafficCounter traffic_;
+};
+
+}  // namespace bezant::rpc

@@ -1,0 +1,112 @@
+// SPDX-License-Identifier: Apache-2.0
+// One payment to several addresses.
+#include <fmt/format.h>
+
+#include "node/rpc/index_lookup.hpp"
+#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/methods/groups.hpp"
+#include "node/rpc/methods/payment_order.hpp"
+#include "node/rpc/methods/wallet_lookup.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+Result<std::vector<Output>, RpcError> outputs_of(const Call& call, const json::object& amounts) {
+    std::vector<Output> outputs;
+    for (const auto& [address, value] : amounts) {
+        const auto owner = owner_named(call.node, address);
+        if (!owner) {
+            return fail(ErrorCode::invalid_address_or_key,
+                        fmt::format("parameter 'amounts': {}", owner.error().message));
+        }
+        const auto amount = payable_amount(value);
+        if (!amount) {
+            return fail(ErrorCode::type_error,
+                        fmt::format("parameter 'amounts': the amount for {} is not {}",
+                                    std::string_view{address}, to_text(ParameterType::amount)));
+        }
+        outputs.push_back({.amount = *amount, .owner = *owner});
+    }
+    if (!outputs.empty()) return outputs;
+    return fail(ErrorCode::invalid_parameter, "parameter 'amounts': got no address");
+}
+
+/// Whether the fee is taken from the amount, which is possible only with a single payee.
+Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::object& amounts) {
+    const std::vector<std::string> payers = call.arguments.texts(4);
+    if (payers.empty()) return keys::AmountMeaning::paid;
+    if (amounts.size() == 1 && payers.size() == 1 && amounts.contains(payers.front()))
+        return keys::AmountMeaning::spent;
+    return fail(ErrorCode::invalid_parameter,
+                "parameter 'subtractfeefrom': the fee can be taken from an amount only if it is "
+                "the only one, and its address is given here");
+}
+
+Result<node::SendOrder, RpcError> order_for_many(const Call& call) {
+    if (auto refused = refuse_label(call, 0)) return unexpected{*std::move(refused)};
+    const json::object& amounts = call.arguments.object(1);
+    auto outputs = outputs_of(call, amounts);
+    if (!outputs) return unexpected{outputs.error()};
+    const auto meaning = meaning_of(call, amounts);
+    if (!meaning) return unexpected{meaning.error()};
+    node::SendOrder order{.outputs = *std::move(outputs),
+                          .units_per_byte = call.arguments.number(8),
+                          .fee_max = call.arguments.amount(10),
+                          .meaning = *meaning};
+    if (auto refused = apply_wishes(call, 5, order)) return unexpected{*std::move(refused)};
+    return order;
+}
+
+Answer send_many(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto order = order_for_many(call);
+    if (!order) return unexpected{order.error()};
+    const auto paid = pay(call, **wallet, *order);
+    if (!paid) return unexpected{paid.error()};
+    const std::string id = shown_hash(paid->payment);
+    if (!call.arguments.flag(9)) return json::value(id);
+    return json::object{{"txid", id}, {"amount", in_json(paid->paid)}, {"fee", in_json(paid->fee)}};
+}
+
+std::vector<Parameter> parameters_for_many() {
+    using enum ParameterType;
+    const std::vector<Parameter> one = payment_parameters();
+    std::vector<Parameter> parameters{
+        {"dummy", text, "only \"\", as in bitcoind"},
+        {"amounts", object, "an amount in BZT for each address: {\"ADDRESS\": AMOUNT, …}"},
+        {"minconf", number, "ignored; bitcoind has it", "null"},
+        {"comment", text, "ignored; bitcoind has it", "null"},
+        {"subtractfeefrom", texts,
+         "the address from whose amount the fee is taken; possible only if it is the only one",
+         "[]"}};
+    for (const Parameter& wish : wish_parameters()) parameters.push_back(wish);
+    parameters.push_back(one.at(2));  // fee_rate
+    parameters.push_back({"verbose", boolean, "whether to return an object", "false"});
+    parameters.push_back(one.at(4));  // max_fee
+    return parameters;
+}
+
+std::vector<ErrorCase> errors_for_many() {
+    std::vector<ErrorCase> errors = payment_errors();
+    errors.push_back({ErrorCode::wallet_unlock_needed, "the wallet is locked"});
+    errors.push_back({ErrorCode::invalid_parameter,
+                      "there is no address, or the fee cannot be taken from the amounts"});
+    errors.push_back(no_replacing);
+    errors.push_back(no_labels);
+    return errors;
+}
+
+}  // namespace
+
+std::vector<Method> wallet_paying_many_methods() {
+    return {{"sendmany", "Wallet",
+             "Pays several addresses by one payment from the wallet, which must be unlocked",
+             parameters_for_many(),
+             "As sendtoaddress returns it; `amount` is the sum. If the call returns an error, "
+             "nothing is paid.",
+             errors_for_many(), R"('""' '{"tbzt1example": 1.5, "tbzt1other": 0.25}')", send_many}};
+}
+
+}  // namespace bezant::rpc

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <boost/json.hpp>
+
+#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/methods/groups.hpp"
+#include "node/rpc/methods/payment_order.hpp"
+#include "node/rpc/methods/wallet_lookup.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+Answer quote_payment(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto order = order_of(call);
+    if (!order) return unexpected{order.error()};
+    const auto choice = (*wallet)->quote(*order);
+    if (!choice) return unexpected{send_error(**wallet, *order, choice.error())};
+    return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
+}
+
+/// The sum that the unsigned payment pays to this owner.
+Amount paid_to(const PublicKeyHash& owner, const keys::UnsignedPayment& payment) {
+    Amount sum;
+    for (const Output& output : payment.transaction.outputs)
+        if (output.owner == owner) node::add(sum, output.amount);
+    return sum;
+}
+
+Answer prepare_payment(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto order = order_of(call);
+    if (!order) return unexpected{order.error()};
+    const auto payment = (*wallet)->prepare(*order);
+    if (!payment) return unexpected{send_error(**wallet, *order, payment.error())};
+    return json::object{{"amount", in_json(paid_to(order->outputs.front().owner, *payment))},
+                        {"fee", in_json(keys::fee_of(*payment).value_or(Amount{}))},
+                        {"payment", keys::to_hex_text(*payment)}};
+}
+
+}  // namespace
+
+std::vector<Method> wallet_preparing_methods() {
+    constexpr std::string_view group = "Wallet";
+    return {
+        {"preparepayment", group,
+         "Makes an unsigned payment, which another machine can sign (`bezant wallet sign`). The "
+         "wallet may be locked, or have no secrets",
+         payment_parameters(),
+         "An object: `amount` (paid, in BZT), `fee` (BZT), `payment` in hexadecimal digits "
+         "([format](formats.md#unsigned-payment)). Its coins are not reserved: another payment may "
+         "spend them until sendrawtransaction has accepted the signed payment.",
+         payment_errors(), "tbzt1example 1.5", prepare_payment},
+        {"quotepayment", group,
+         "Returns the amount and the fee that sendtoaddress would pay, without paying",
+         payment_parameters(),
+         "An object: `amount` (paid, in BZT), `fee` (BZT). sendtoaddress pays the same, unless a "
+         "block or another payment comes in between.",
+         payment_errors(), "tbzt1example all", quote_payment},
+    };
+}
+
+}  // namespace bezant::rpc

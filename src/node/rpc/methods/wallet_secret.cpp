@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
+#include <boost/json.hpp>
+
+#include "node/rpc/methods/groups.hpp"
+#include "node/rpc/methods/wallet_lookup.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+/// bitcoind's MAX_SLEEP_TIME of walletpassphrase.
+constexpr std::uint32_t unlocked_seconds_max = 100'000'000;
+
+Answer get_wallet_info(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const node::LiveWallet& live = (*wallet)->live();
+    const std::uint32_t end = live.next_height().value;
+    json::object object{{"keypoolsize", live.keyring().key_count()},
+                        {"private_keys_enabled", live.file().secret.has_value()},
+                        {"scanned_height", end == 0 ? 0 : end - 1},
+                        {"scanning", !live.is_complete()},
+                        {"warnings", warnings_of(live)}};
+    object["unlocked_until"] =
+        live.locks_at() ? json::value(unix_seconds(*live.locks_at())) : json::value(0);
+    return object;
+}
+
+boost::asio::awaitable<Answer> wallet_passphrase(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) co_return unexpected{wallet.error()};
+    const std::uint32_t length = call.arguments.number(1);
+    if (length == 0 || length > unlocked_seconds_max) {
+        co_return fail(ErrorCode::invalid_parameter,
+                       fmt::format("parameter 'timeout': got {}, expected 1 to {} seconds", length,
+                                   unlocked_seconds_max));
+    }
+    const keys::WalletFile file = (*wallet)->live().file();
+    const std::string password = call.arguments.text(0);
+    const auto seed =
+        co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
+    if (!seed) co_return json::value(nullptr);
+    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
+    const auto unlocked = (*wallet)->unlock(**seed, call.node.now(), seconds(length));
+    if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
+    co_return json::value(nullptr);
+}
+
+Answer wallet_lock(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    (*wallet)->lock();
+    return json::value(nullptr);
+}
+
+}  // namespace
+
+std::vector<Method> wallet_secret_methods() {
+    using enum ParameterType;
+    constexpr std::string_view group = "Wallet";
+    return {
+        {"getwalletinfo",
+         group,
+         "Returns the state of the wallet",
+         {},
+         "An object: `keypoolsize` (number of keys that the wallet watches), "
+         "`private_keys_enabled` (false: a watch-only wallet, which has no secrets), "
+         "`scanned_height` (height of the last block that was scanned), `scanning` (whether there "
+         "are blocks left to scan), `warnings` (as in getbalances), `unlocked_until` (seconds "
+         "since 1970; 0: locked).",
+         {no_wallet},
+         "",
+         get_wallet_info},
+        {"walletlock",
+         group,
+         "Locks the wallet: wipes its secret from memory",
+         {},
+         "Null.",
+         {no_wallet},
+         "",
+         wallet_lock},
+        {"walletpassphrase",
+         group,
+         "Unlocks the wallet for some time, so that it can pay",
+         {{"passphrase", secret, "the wallet's password"},
+          {"timeout", number, "time in seconds, from 1 to 100000000"}},
+         "Null.",
+         {no_wallet,
+          {ErrorCode::wallet_passphrase_incorrect, "the password is wrong"},
+          {ErrorCode::invalid_parameter, "`timeout` is not from 1 to 100000000"}},
+         "secret 60",
+         wallet_passphrase},
+    };
+}
+
+}  // namespace bezant::rpc

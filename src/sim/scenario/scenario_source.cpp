@@ -1,0 +1,473 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/scenario/scenario_source.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+#include <vector>
+
+#include "core/base/random.hpp"
+#include "core/base/suggestion.hpp"
+#include "core/text/shell_word.hpp"
+#include "sim/results/wording.hpp"
+#include "sim/scenario/participant_names.hpp"
+#include "sim/scenario/toml_parser.hpp"
+#include "sim/scenario_file.hpp"
+#include "sim/topology/edge_list.hpp"
+#include "sim/topology/region_model.hpp"
+#include "sim/topology/topology_spec.hpp"
+#include "sim/topology/topology_text.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+constexpr std::string_view stand_in_topology = "barabasi-albert:2";
+
+std::string text_of(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
+
+bool is_scenario(const BuiltInFile& file) {
+    return file.name.ends_with(".toml") && file.text.find("[workload]") != file.text.npos;
+}
+
+Error no_such_scenario(const std::string& name) {
+    std::vector<std::string> names;
+    for (const BuiltInFile& file : built_in_files()) {
+        if (is_scenario(file)) names.emplace_back(file.name.substr(0, file.name.size() - 5));
+    }
+    const std::vector<std::string_view> candidates{names.begin(), names.end()};
+    std::string advice = "built-in scenarios:";
+    for (const std::string& known : names) advice += " " + known;
+    if (const auto near = nearest(name, candidates)) {
+        advice = fmt::format("did you mean {}?", *near);
+    }
+    return input_error(fmt::format("there is no scenario or file '{}'", name), advice);
+}
+
+struct Source {
+    FileReader files;
+    std::string text;
+    std::string folder;  ///< file names in the scenario are relative to it
+    std::string name;    ///< for errors
+    bool is_built_in = false;
+};
+
+Result<Source> read_source(const std::string& name, const FileReader& files) {
+    if (const auto text = built_in_file(name + ".toml")) {
+        return Source{files, std::string{*text}, {}, name + ".toml", true};
+    }
+    auto text = read_text(files, name, toml_bytes_max);
+    if (text) return Source{files, *std::move(text), folder_part(name), name};
+    if (text.error().kind == ErrorKind::missing) return unexpected(no_such_scenario(name));
+    if (text.error().kind == ErrorKind::forbidden)
+        return unexpected(input_error(fmt::format("there is no scenario '{}'", name),
+                                      "choose one that is built in, or the command line's"));
+    return unexpected(input_error(text.error().what, "name a scenario: a TOML file"));
+}
+
+/// A key of the scenario that the command line sets.
+struct Setting {
+    std::string key;
+    std::string value;
+    std::string written;  ///< how the user wrote it, for errors: "--seed 7"
+};
+using Settings = std::vector<Setting>;
+
+/// All keys that the command line sets. Later ones override earlier ones.
+Result<Settings> settings_of(const ScenarioChoice& choice) {
+    Settings settings;
+    const auto flag = [&](std::string_view name, std::string_view key, const auto& value) {
+        if (value)
+            settings.push_back({std::string{key}, *value, fmt::format("--{} {}", name, *value)});
+    };
+    flag("seed", "seed", choice.seed);
+    flag("participants", "participants", choice.participants);
+    flag("rounds", "workload.rounds", choice.rounds);
+    flag("pow", "network.proof_of_work", choice.proof_of_work);
+    flag("attack", "attack.kind", choice.attack);
+    for (const std::string& setting : choice.settings) {
+        const std::size_t sign = setting.find('=');
+        if (sign == std::string::npos) {
+            return unexpected(input_error(fmt::format("--set {}: this is not KEY=VALUE", setting),
+                                          "write for example --set link.loss=0.01"));
+        }
+        settings.push_back({setting.substr(0, sign), setting.substr(sign + 1), "--set " + setting});
+    }
+    return settings;
+}
+
+Result<void> apply(Scenario& scenario, const Settings& settings) {
+    for (const Setting& setting : settings) {
+        const auto done = set_scenario_key(scenario, setting.key, setting.value, setting.written);
+        if (!done) return unexpected(done.error());
+    }
+    return {};
+}
+
+/// Returns the flag that sets a key, or null.
+const Setting* flag_of(std::string_view key, const Settings& settings) {
+    const auto set = std::ranges::find(settings.rbegin(), settings.rend(), key, &Setting::key);
+    return set == settings.rend() ? nullptr : &*set;
+}
+
+/// Returns the flag or the line of the file that sets a key.
+std::string location_of(std::string_view key, const Source& source, const Settings& settings) {
+    if (const Setting* flag = flag_of(key, settings)) return flag->written;
+    const auto line = line_of_key(source.text, key);
+    return line ? fmt::format("{}:{}", source.name, *line) : source.name;
+}
+
+/// Names the flag or the line of the file that set the wrong key.
+Error located(const Error& error, const Source& source, const Settings& settings) {
+    return input_error(
+        fmt::format("{}: {}: {}", location_of(error.key, source, settings), error.key, error.what),
+        error.advice);
+}
+
+/// Returns the settings that change nothing. Those of built-in scenarios are there for users who
+/// change other keys, so they are left out.
+std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Source& source,
+                                       const Settings& settings, Runner runner) {
+    std::vector<IdleSetting> idle;
+    for (const IdleKey& key : idle_keys(loaded.scenario, loaded.topology, runner)) {
+        const Setting* flag = flag_of(key.key, settings);
+        if (flag == nullptr && source.is_built_in) continue;
+        const std::string location = location_of(key.key, source, settings);
+        idle.push_back(
+            {flag != nullptr ? location : fmt::format("{}: {}", location, key.key), key});
+    }
+    return idle;
+}
+
+/// Takes the network of the flag --topology, if there is one. If only the number of participants
+/// was changed and the scenario's network is a file, a generated network replaces it, with a
+/// remark.
+void choose_topology(Scenario& scenario, const ScenarioChoice& choice, bool changes_number,
+                     std::vector<std::string>& remarks) {
+    if (choice.topology) {
+        const bool is_generator = !choice.topology->empty() && names_generator(*choice.topology);
+        scenario.topology.generator = is_generator ? *choice.topology : "";
+        scenario.topology.file = is_generator ? "" : *choice.topology;
+    } else if (changes_number && !scenario.topology.file.empty()) {
+        scenario.topology.generator = scenario.participants > 2 ? stand_in_topology : "line";
+        remarks.push_back(fmt::format(
+            "the scenario's network file, {}, is made for another number of "
+            "participants; using {} for {}",
+            scenario.topology.file, scenario.topology.generator, scenario.participants));
+        scenario.topology.file.clear();
+    }
+}
+
+/// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
+/// kind of file, for errors.
+Result<std::string> named_text(const FileReader& files, const std::string& name,
+                               const std::string& folder, const std::string& what,
+                               std::size_t bytes_max) {
+    const auto path = path_from(folder, name);
+    const auto bytes = files(path, bytes_max);
+    if (bytes) return text_of(*bytes);
+    const Error& error = bytes.error();
+    const auto built_in = built_in_file(name);
+    if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden))
+        return std::string{*built_in};
+    if (error.kind != ErrorKind::missing)
+        return unexpected(file_problem(error, fmt::format("name a {} file", what)));
+    std::string advice = "give the name of a file";
+    if (what == "network") {
+        advice = "name a file, or one of these generators:";
+        for (const auto& help : generator_help()) advice += fmt::format(" {}", help.example);
+    }
+    return unexpected(input_error(fmt::format("there is no {} file '{}'", what, path), advice));
+}
+
+bool needs_regions(const Scenario& scenario) {
+    return scenario.model == Model::relay || scenario.topology.generator == "geographic";
+}
+
+Result<RegionModel> read_regions(const Scenario& scenario, const Source& source, Sha256& texts) {
+    const std::string& name = scenario.topology.regions;
+    const auto text = named_text(source.files, name, source.folder, "regions", toml_bytes_max);
+    if (!text) return unexpected(text.error());
+    texts.update(as_bytes(*text));
+    auto read = regions_from_toml(*text);
+    if (!read) return unexpected(input_error(describe(read.error(), name)));
+    return *std::move(read);
+}
+
+Result<Topology> generated(const Scenario& scenario, const std::optional<RegionModel>& regions) {
+    Random random = Random{scenario.seed}.stream("topology");
+    auto made = topology_from_spec(scenario.topology.generator, scenario.participants, random,
+                                   regions ? &*regions : nullptr);
+    if (!made) return unexpected(input_error(describe(made.error(), "topology")));
+    return *std::move(made);
+}
+
+Result<Topology> from_file(const Scenario& scenario, const Source& source, bool named_by_flag,
+                           Sha256& texts) {
+    const std::string& name = scenario.topology.file;
+    const auto text = named_text(source.files, name, named_by_flag ? "" : source.folder, "network",
+                                 edge_list_bytes_max);
+    if (!text) return unexpected(text.error());
+    texts.update(as_bytes(*text));
+    auto read = topology_from_text(*text, {.latency = scenario.topology.latency_attribute,
+                                           .bandwidth = scenario.topology.bandwidth_attribute});
+    if (!read) return unexpected(input_error(describe(read.error(), name)));
+    return *std::move(read);
+}
+
+/// Whether the network says how many participants there are: where a flag or a sweep chooses a
+/// network file, unless one also sets their number; otherwise where nothing sets it.
+bool follows_network(const Scenario& scenario, const ScenarioChoice& choice,
+                     const Settings& settings) {
+    if (flag_of("participants", settings) != nullptr) return false;
+    const auto& given = scenario.keys_given;
+    return choice.topology || flag_of("topology.file", settings) != nullptr ||
+           std::ranges::find(given, "participants") == given.end();
+}
+
+/// Checks that a network's participants are in regions of the model, if they are in regions.
+Result<void> check_regions(const LoadedScenario& loaded) {
+    const auto& regions = loaded.topology.regions;
+    const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
+    const auto beyond =
+        std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
+    if (beyond == regions.end()) return {};
+    return unexpected(
+        input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
+                                loaded.scenario.topology.file, *beyond,
+                                loaded.scenario.topology.regions, count - 1),
+                    "set topology.regions to the file with which the network was made"));
+}
+
+/// Checks that the scenario fits its network.
+Result<void> check_network(const Scenario& scenario, const Topology& topology) {
+    const std::uint32_t nodes = topology.graph.node_count();
+    if (nodes != scenario.participants) {
+        return unexpected(
+            Error{.what = fmt::format("the network has {} participants, the scenario {}", nodes,
+                                      scenario.participants),
+                  .advice = "change --participants or --topology",
+                  .key = "participants"});
+    }
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        const Fault& fault = scenario.faults[i];
+        if (!fault.neighbour || fault.participants.empty()) continue;
+        const auto [one, other] = std::pair{fault.participants.front(), *fault.neighbour};
+        if (one >= nodes || other >= nodes || topology.graph.has_edge(one, other)) continue;
+        return unexpected(Error{
+            .what = fmt::format("there is no link between participants {} and {}", one, other),
+            .advice = "name two participants that are linked",
+            .key = fmt::format("fault[{}].neighbour", i)});
+    }
+    return {};
+}
+
+/// Doubts about latencies of many seconds that were written without a unit: milliseconds are usual.
+std::vector<std::string> doubts_about(const Scenario& scenario, const Source& source,
+                                      const Settings& settings) {
+    constexpr Duration unlikely = seconds(10);
+    std::vector<std::string> doubts;
+    const auto check = [&](std::string_view key, Duration value) {
+        if (value < unlikely) return;
+        const Setting* flag = flag_of(key, settings);
+        const std::string text =
+            flag == nullptr ? source.text : fmt::format("{} = {}", key, flag->value);
+        if (!has_bare_number(text, key)) return;
+        const std::int64_t count = value.microseconds / seconds(1).microseconds;
+        doubts.push_back(
+            fmt::format("{}: {} is {} seconds, so a run takes long; for milliseconds "
+                        "write \"{} ms\"",
+                        location_of(key, source, settings), key, count, count));
+    };
+    check("link.latency_min", scenario.link.latency_min);
+    check("link.latency_max", scenario.link.latency_max);
+    check("link.jitter", scenario.link.jitter);
+    return doubts;
+}
+
+/// Reads the participants' names. Their number is that of the participants, unless a flag, the
+/// scenario or its own network gives one. Returns whether it changed that number.
+Result<bool> take_names(LoadedScenario& loaded, const Source& source, const Settings& settings,
+                        std::vector<std::string>& names) {
+    Scenario& scenario = loaded.scenario;
+    const bool is_by_flag = flag_of("names", settings) != nullptr;
+    auto read = participant_names(scenario.names, is_by_flag ? "" : source.folder, source.files);
+    if (!read) return unexpected(read.error());
+    names = *std::move(read);
+    const bool has_own_network = !source.is_built_in && !scenario.topology.file.empty();
+    const bool has_number =
+        flag_of("participants", settings) != nullptr ||
+        (!is_by_flag &&
+         std::ranges::find(scenario.keys_given, "participants") != scenario.keys_given.end());
+    if (names.empty() || has_number || has_own_network || names.size() == scenario.participants)
+        return false;
+    scenario.participants = static_cast<std::uint32_t>(names.size());
+    return true;
+}
+
+/// Gives the participants their names.
+Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
+    if (names.empty()) return {};
+    if (names.size() < loaded.scenario.participants) {
+        return unexpected(
+            Error{.what = fmt::format("{} for {} participants", counted(names.size(), "name"),
+                                      loaded.scenario.participants),
+                  .advice = "write one for each participant",
+                  .key = "names"});
+    }
+    names.resize(loaded.scenario.participants);
+    loaded.topology.labels = std::move(names);
+    return {};
+}
+
+/// Drops the description if flags changed what it describes.
+void drop_wrong_description(Scenario& scenario, const ScenarioChoice& choice) {
+    const bool is_changed =
+        choice.participants || choice.topology || choice.rounds || !choice.settings.empty();
+    if (is_changed) scenario.description.clear();
+}
+
+/// Names the attributes of links in the network file that were not read.
+std::string warning_of_ignored(const LoadedScenario& loaded) {
+    const std::vector<std::string>& ignored = loaded.topology.ignored;
+    std::string names;
+    for (const std::string& name : ignored) names += (names.empty() ? "'" : ", '") + name + "'";
+    return fmt::format(
+        "{}: the links' {} {} not read; if they are latencies, add --set "
+        "topology.latency_attribute={}",
+        loaded.scenario.topology.file, names, ignored.size() == 1 ? "is" : "are", ignored.front());
+}
+
+/// Values that do not fit each other are blamed on the flags, if the scenario loads without them.
+Error failure_of_misfit(const ScenarioChoice& choice, const LoaderAccess& access,
+                        const Error& problem) {
+    const bool is_of_flags =
+        !flags_text(choice).empty() && load_scenario(without_flags(choice), access);
+    return is_of_flags ? failure_of_flags(choice, problem) : problem;
+}
+
+/// The flag --topology is wrong if it names a wrong generator, or no file. If it names a file with
+/// a wrong content, that file is wrong.
+Error failure_of_network(const Scenario& scenario, const ScenarioChoice& choice,
+                         const LoaderAccess& access, const Error& problem) {
+    if (scenario.topology.generator.empty()) {
+        if (!choice.topology) return problem;
+        const auto bytes = access.files(*choice.topology, 0);
+        if (bytes || bytes.error().kind != ErrorKind::missing) return problem;
+    }
+    return choice.topology ? failure_of_flags(choice, problem)
+                           : failure_of_misfit(choice, access, problem);
+}
+
+}  // namespace
+
+std::string flags_text(const ScenarioChoice& choice) {
+    std::string text;
+    const auto add = [&](std::string_view flag, const std::optional<std::string>& value) {
+        if (value)
+            text += fmt::format("{}{} {}", text.empty() ? "" : " ", flag, shell_word(*value));
+    };
+    add("--seed", choice.seed);
+    add("--participants", choice.participants);
+    add("--topology", choice.topology);
+    add("--rounds", choice.rounds);
+    add("--pow", choice.proof_of_work);
+    add("--attack", choice.attack);
+    for (const std::string& setting : choice.settings) add("--set", setting);
+    return text;
+}
+
+ScenarioChoice without_flags(const ScenarioChoice& choice) {
+    ScenarioChoice plain;
+    plain.scenario = choice.scenario;
+    return plain;
+}
+
+Error failure_of_flags(const ScenarioChoice& choice, const Error& problem) {
+    return usage_error(fmt::format("{}: {}", flags_text(choice), problem.message()),
+                       problem.advice);
+}
+
+Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& access) {
+    const auto source = read_source(choice.scenario, access.files);
+    if (!source) return unexpected(source.error());
+    const auto read = scenario_from_toml(source->text, source->name);
+    if (!read) return unexpected(read.error());
+    const auto settings = settings_of(choice);
+    if (!settings) return unexpected(as_kind(ErrorKind::usage, settings.error()));
+    Sha256 texts;
+    texts.update(as_bytes(source->text));
+    LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
+    Scenario& scenario = loaded.scenario;
+    if (auto done = apply(scenario, *settings); !done)
+        return unexpected(as_kind(ErrorKind::usage, done.error()));
+    drop_wrong_description(scenario, choice);
+    std::vector<std::string> names;
+    const auto changes_number = take_names(loaded, *source, *settings, names);
+    if (!changes_number) return unexpected(changes_number.error());
+    choose_topology(scenario, choice, choice.participants || *changes_number, loaded.remarks);
+    const auto wrong = [&](const Error& error) {
+        const Error problem = located(error, *source, *settings);
+        return unexpected(flag_of(error.key, *settings) != nullptr
+                              ? as_kind(ErrorKind::usage, problem)
+                              : failure_of_misfit(choice, access, problem));
+    };
+    if (auto checked = check_topology_settings(scenario); !checked) return wrong(checked.error());
+    if (needs_regions(scenario)) {
+        auto regions = read_regions(scenario, *source, texts);
+        if (!regions) return unexpected(regions.error());
+        loaded.regions = *std::move(regions);
+    }
+    if (access.admit && !scenario.topology.generator.empty()) {
+        if (auto admitted = access.admit(scenario); !admitted) return unexpected(admitted.error());
+    }
+    auto topology = scenario.topology.generator.empty()
+                        ? from_file(scenario, *source, choice.topology.has_value(), texts)
+                        : generated(scenario, loaded.regions);
+    if (!topology) {
+        return unexpected(failure_of_network(scenario, choice, access, topology.error()));
+    }
+    loaded.topology = *std::move(topology);
+    if (auto checked = check_regions(loaded); !checked) return unexpected(checked.error());
+    if (follows_network(scenario, choice, *settings))
+        scenario.participants = loaded.topology.graph.node_count();
+    if (auto checked = check_network(scenario, loaded.topology); !checked)
+        return wrong(checked.error());
+    if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
+    if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
+    loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
+    loaded.doubts = doubts_about(scenario, *source, *settings);
+    loaded.source = texts.finish();
+    return loaded;
+}
+
+void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
+    const auto source = read_source(choice.scenario, files);
+    const auto settings = settings_of(choice);
+    if (!source || !settings) return;
+    auto scenario = scenario_from_toml(source->text, source->name);
+    if (!scenario) return;
+    const auto read_all = [&](const std::string& folder_of_names) {
+        const auto read = [&](const std::string& folder, const std::string& name,
+                              std::size_t bytes_max) {
+            if (!name.empty()) (void)files(path_from(folder, name), bytes_max);
+        };
+        read(folder_of_names, scenario->names.file, names_bytes_max);
+        read(source->folder, scenario->topology.file, edge_list_bytes_max);
+        read(source->folder, scenario->topology.regions, toml_bytes_max);
+    };
+    read_all(source->folder);
+    if (apply(*scenario, *settings))
+        read_all(flag_of("names", *settings) != nullptr ? "" : source->folder);
+}
+
+std::vector<std::string> warnings_of(const LoadedScenario& loaded) {
+    std::vector<std::string> warnings = loaded.doubts;
+    if (!loaded.topology.ignored.empty()) warnings.push_back(warning_of_ignored(loaded));
+    for (const auto& [setting, what] : loaded.idle)
+        warnings.push_back(fmt::format("{} changes nothing: {}", setting, what.reason));
+    return warnings;
+}
+
+}  // namespace bezant::sim

@@ -1,0 +1,55 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/fidelity/check.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/random.hpp"
+
+namespace bezant::fidelity {
+
+std::uint32_t Plan::scaled(std::uint32_t full, std::uint32_t least) const {
+    return std::max(least, static_cast<std::uint32_t>(full * scale));
+}
+
+std::uint64_t Plan::seed_of(std::string_view check, std::uint64_t run) const {
+    // Seeds of scenarios have 63 bits.
+    return Random{seed}.stream(check, run).next() >> 1U;
+}
+
+statistics::Interval interval_of_shares(const statistics::SampleMean& shares) {
+    const auto [low, high] = shares.interval(confidence).value();
+    return {std::max(low, 0.0), std::min(high, percent)};
+}
+
+std::span<const Check> checks() {
+    static constexpr std::array<Check, 9> all{{
+        {"intervals", "Time between blocks",
+         "the exponential distribution, by a Kolmogorov-Smirnov test", "s", check_block_intervals},
+        {"revenue", "Blocks won by hash rate",
+         "the share of the hash rate; all together by a chi-squared test", "%", check_revenue},
+        {"difficulty", "Step response of the difficulty",
+         "ASERT in closed form, r - (r - 1) 2^(-blocks / half-life), as a share of the first "
+         "target",
+         "", check_difficulty},
+        {"forks", "Stale blocks",
+         "growth of the chain with the simulated propagation times; where they are short, Decker & "
+         "Wattenhofer 2013, equation 4",
+         "%", check_fork_rate},
+        {"block-size", "Spread and stale blocks by size and interval",
+         "simulations of Gervais et al. 2016", "", check_gervais_study},
+        {"double-spend", "Successful double spends", "Rosenfeld 2012", "%", check_double_spend},
+        {"selfish", "Revenue of selfish mining",
+         "Eyal & Sirer 2014, equation 8; *: the smallest share at which it pays, where the revenue "
+         "equals the share",
+         "%", check_selfish_mining},
+        {"strategies", "Revenue of stubborn and optimal mining",
+         "Nayak et al. 2016; Sapirshtein et al. 2016, by the Markov chains of the races", "%",
+         check_strategies},
+        {"eclipse", "Buckets of an address book that an attacker reaches",
+         "Heilman et al. 2015, section 4", "", check_eclipse},
+    }};
+    return all;
+}
+
+}  // namespace bezant::fidelity

@@ -1,0 +1,161 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/report/document/run_document.hpp"
+
+#include <fmt/format.h>
+
+#include "sim/results/wording.hpp"
+#include "study/report/document/page.hpp"
+#include "study/report/relay_report.hpp"
+#include "study/report/text_style.hpp"
+#include "study/statistics/proportion.hpp"
+
+namespace bezant::report {
+
+namespace {
+
+constexpr std::size_t balances_shown_max = 50;
+
+template <class AnySummary>
+std::string title_of(const AnySummary& summary) {
+    return fmt::format("{}: {} participants, seed {}", summary.scenario,
+                       grouped(summary.participants), summary.seed);
+}
+
+/// "2.10 %, between 1.40 % and 3.10 %": a share with the interval of the chance behind it.
+std::string share_text(std::uint64_t part, std::uint64_t whole) {
+    if (whole == 0) return "none";
+    const auto interval = statistics::interval_of_proportion(part, whole);
+    return fmt::format("{:.2f} %, between {:.2f} % and {:.2f} %", 100 * sim::ratio(part, whole),
+                       100 * interval.low, 100 * interval.high);
+}
+
+void add_blocks(Page::Table& table, const sim::Summary::Blocks& blocks) {
+    table.rows.push_back({"Blocks found", grouped(blocks.mined)});
+    table.rows.push_back({"… on the main chain", grouped(blocks.main_chain)});
+    table.rows.push_back({"… stale", grouped(blocks.stale)});
+    if (blocks.invalid > 0) table.rows.push_back({"… invalid", grouped(blocks.invalid)});
+    table.rows.push_back(
+        {"Stale share, with its 95 % interval", share_text(blocks.stale, blocks.mined)});
+}
+
+void add_propagation(Page::Table& table, const sim::Summary::Propagation& times) {
+    if (times.samples == 0) return;
+    table.rows.push_back(
+        {"A block reaches half of all participants in", sim::span_text(times.p50)});
+    table.rows.push_back({"… nine in ten in", sim::span_text(times.p90)});
+    table.rows.push_back({"… 99 in 100 in", sim::span_text(times.p99)});
+}
+
+std::string outcome_text(const sim::Summary& summary) {
+    const auto& payments = summary.transactions;
+    const std::string agreement =
+        summary.agreement.tips == 1
+            ? fmt::format("All participants agree on block {}.", summary.agreement.height.value)
+            : fmt::format("Participants do not agree: they are on {} different blocks.",
+                          summary.agreement.tips);
+    return fmt::format(
+        "{} Of {}, {} are confirmed, {} still wait, and {} were refused. {}", agreement,
+        counted(payments.created, "payment", "payments"), grouped(payments.confirmed),
+        grouped(payments.pending), grouped(payments.rejected),
+        summary.ledger.balanced ? "All balances add up to the money that was issued."
+                                : "The balances do NOT add up to the money that was issued.");
+}
+
+void add_attack(Page& page, const sim::AttackOutcome& attack, const People& people) {
+    page.heading(fmt::format("The attack: {}", attack.name));
+    page.paragraph(fmt::format("The attack {}. {}", attack.succeeded ? "succeeded" : "failed",
+                               people.named(attack.detail)));
+    Page::Table story;
+    for (const auto& [at, what] : attack.story)
+        story.rows.push_back({sim::seconds_text(at), people.named(what)});
+    if (!story.rows.empty()) page.steps(story);
+    Page::Table figures{.head = {"", "this run", "theory"}, .rows = {}};
+    for (const auto& figure : attack.figures)
+        figures.rows.push_back({people.named(figure.meaning), fmt::format("{:.4g}", figure.value),
+                                figure.theory ? fmt::format("{:.4g}", *figure.theory) : ""});
+    if (attack.theory_odds)
+        figures.rows.push_back({"chance that such an attack succeeds",
+                                attack.succeeded ? "succeeded" : "failed",
+                                fmt::format("{:.2f} %", 100 * *attack.theory_odds)});
+    if (!figures.rows.empty()) page.table(figures);
+}
+
+void add_counts(Page& page, std::string_view title, std::string_view what,
+                const std::vector<sim::Count>& counts) {
+    if (counts.empty()) return;
+    page.heading(title);
+    Page::Table table{.head = {std::string{what}, "times"}, .rows = {}};
+    for (const sim::Count& entry : counts) table.rows.push_back({entry.name, grouped(entry.count)});
+    page.table(table);
+}
+
+void add_balances(Page& page, const sim::Summary& summary, const People& people) {
+    const auto& balances = summary.ledger.by_participant;
+    if (balances.size() > balances_shown_max) return;
+    page.heading("Balances");
+    Page::Table table{.head = {"participant", "BZT"}, .rows = {}};
+    for (sim::ParticipantId id = 0; id < balances.size(); ++id)
+        table.rows.push_back({people.numbered(id), to_text(balances[id])});
+    page.table(table);
+}
+
+void add_source(Page& page, const RunSource& source, std::string_view digest) {
+    page.heading("Repeat this run");
+    page.paragraph("The same command gives the same run, event for event:");
+    page.literal(source.command);
+    page.table({.head = {},
+                .rows = {{"Version of the program", source.version},
+                         {"Digest that the run must have", std::string{digest}},
+                         {"SHA-256 of the files that it was read from", source.sources}}});
+    page.heading("Settings");
+    page.paragraph("All settings that differ from the defaults, as a scenario file:");
+    page.literal(source.scenario, "scenario.toml");
+}
+
+void add_charts(Page& page, std::span<const Chart> charts) {
+    for (const Chart& chart : charts) page.chart(chart);
+}
+
+}  // namespace
+
+std::string run_document(const sim::Summary& summary, const People& people,
+                         std::span<const Chart> charts, const RunSource& source) {
+    Page page{title_of(summary)};
+    page.paragraph(outcome_text(summary));
+    if (summary.attack) add_attack(page, *summary.attack, people);
+    page.heading("Key figures");
+    Page::Table table;
+    add_blocks(table, summary.blocks);
+    add_propagation(table, summary.propagation);
+    table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
+    table.rows.push_back({"Events", grouped(summary.events)});
+    page.table(table);
+    add_charts(page, charts);
+    add_balances(page, summary, people);
+    add_counts(page, "Refused blocks and payments", "reason", summary.rejections);
+    add_counts(page, "Disconnected peers", "misconduct", summary.dropped_peers);
+    add_source(page, source, summary.digest);
+    return page.finish();
+}
+
+std::string run_document(const sim::RelaySummary& summary, std::span<const Chart> charts,
+                         const RunSource& source) {
+    Page page{title_of(summary)};
+    page.paragraph(fmt::format("{} were found, and {} of them became stale.",
+                               counted(summary.blocks.mined, "block", "blocks"),
+                               grouped(summary.blocks.stale)));
+    page.heading("Key figures");
+    Page::Table table;
+    add_blocks(table, summary.blocks);
+    table.rows.push_back({"Stale share to be expected (Decker and Wattenhofer 2013)",
+                          fmt::format("{:.2f} %", 100 * summary.stale_share_expected)});
+    add_propagation(table, summary.propagation);
+    table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
+    table.rows.push_back({"Events", grouped(summary.events)});
+    page.table(table);
+    add_charts(page, charts);
+    add_source(page, source, summary.digest);
+    return page.finish();
+}
+
+}  // namespace bezant::report

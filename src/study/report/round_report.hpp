@@ -1,0 +1,62 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <ostream>
+#include <span>
+#include <vector>
+
+#include "sim/observer.hpp"
+#include "study/report/people.hpp"
+#include "study/report/text_style.hpp"
+
+namespace bezant::report {
+
+/// Prints each round as it ends: the new blocks of the main chain, who paid whom, how the blocks
+/// spread, forks, why the round took more than one block, and anything unusual, such as refused
+/// payments.
+class RoundReport final : public sim::Observer {
+public:
+    /// The stream and the names must outlive the report.
+    RoundReport(std::ostream& out, TextStyle style, const People& people)
+        : out_(out), style_(style), people_(people) {}
+
+    void round_started(const sim::ObservedWorld& world, std::uint32_t round) override;
+    void round_ended(const sim::ObservedWorld& world, std::uint32_t round) override;
+    void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
+                 const Notice& notice) override;
+    void fault(const sim::ObservedWorld& world, const std::string& what) override;
+
+private:
+    /// Something unusual in a round, and the participants that reported it.
+    struct Incident {
+        std::string_view label;  ///< "Double spend"
+        std::string what;        ///< "saw two payments of the same coin, and kept the first"
+        std::vector<sim::ParticipantId> by;
+    };
+    struct Refusals {
+        BlockIndex block;
+        std::string reason;
+        std::vector<sim::ParticipantId> by;
+    };
+
+    void print_block(const sim::ObservedWorld& world, BlockIndex block);
+    void print_payments(const sim::ObservedWorld& world, BlockIndex block);
+    void print_spread(const sim::ObservedWorld& world, BlockIndex block);
+    void print_rivals(const sim::ObservedWorld& world, BlockIndex block);
+    void print_refusals();
+    void note(std::string_view label, const std::string& what, sim::ParticipantId who);
+    void print_incidents();
+    void print_reason_for_more(const sim::ObservedWorld& world, std::span<const BlockIndex> chain);
+    void print_agreement(const sim::ObservedWorld& world);
+    [[nodiscard]] bool is_refused(BlockIndex block) const;
+
+    std::ostream& out_;
+    TextStyle style_;
+    const People& people_;
+    BlockIndex tip_before_ = genesis_index;
+    std::vector<BlockIndex> mined_;  ///< in this round, in order
+    std::vector<Refusals> refused_;
+    std::vector<Incident> incidents_;
+};
+
+}  // namespace bezant::report

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "study/report/measures.hpp"
+#include "study/sweep/plan.hpp"
+#include "study/sweep/results/database.hpp"
+
+namespace bezant::sweep {
+
+/// A measure in the result file.
+struct KnownMeasure {
+    std::string name;
+    report::MeasureKind kind{};
+};
+
+/// Fills the tables `statistics` and `differences` (docs/sweeps.md) from the stored runs.
+void make_statistics(Database& database, const Plan& plan,
+                     const std::vector<KnownMeasure>& measures);
+
+}  // namespace bezant::sweep

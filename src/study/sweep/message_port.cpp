@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/sweep/message_port.hpp"
+
+#include <dlfcn.h>
+#include <fmt/format.h>
+
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <string>
+
+namespace bezant::sweep {
+
+namespace {
+
+/// Environment variables that launchers set for each process: Open MPI's mpirun, those that use
+/// PMIx, and those that use PMI.
+constexpr std::array<const char*, 3> launcher_variables{"OMPI_COMM_WORLD_SIZE", "PMIX_RANK",
+                                                        "PMI_RANK"};
+
+/// Where the library can be: beside the program in a build folder, or where it is installed.
+std::array<std::filesystem::path, 2> library_paths() {
+    std::error_code ignored;
+    const auto folder = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+    return {folder / BEZANT_MPI_LIBRARY, folder / ".." / BEZANT_MPI_FOLDER / BEZANT_MPI_LIBRARY};
+}
+
+}  // namespace
+
+bool is_started_by_mpirun() {
+    for (const char* variable : launcher_variables) {
+        if (std::getenv(variable) != nullptr) return true;
+    }
+    return false;
+}
+
+Result<std::unique_ptr<MessagePort>> open_message_port() {
+    for (const std::filesystem::path& path : library_paths()) {
+        std::error_code ignored;
+        if (!std::filesystem::exists(path, ignored)) continue;
+        // The symbols must be global, because parts of Open MPI that are loaded later need them.
+        void* library = dlopen(path.c_str(), RTLD_NOW | RTLD_GLOBAL);
+        void* symbol = library == nullptr ? nullptr : dlsym(library, open_message_port_name);
+        if (symbol == nullptr) return unexpected(environment_error(dlerror()));
+        auto port = std::unique_ptr<MessagePort>{reinterpret_cast<OpenMessagePort*>(symbol)()};
+        if (port) return port;
+        return unexpected(
+            environment_error("this MPI does not support calls from several threads"));
+    }
+    return unexpected(environment_error("this program was built without MPI"));
+}
+
+}  // namespace bezant::sweep

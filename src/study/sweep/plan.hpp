@@ -1,0 +1,93 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "core/crypto/hash.hpp"
+
+namespace bezant::sweep {
+
+inline constexpr std::uint64_t cells_max = 100'000;
+inline constexpr std::uint64_t runs_max = 10'000'000;
+
+/// A key of the scenario with its value in TOML.
+struct Setting {
+    std::string key;
+    std::string value;
+
+    friend bool operator==(const Setting&, const Setting&) = default;
+};
+
+/// The value of a key in a cell: as it is written in TOML, and as it is stored in the results.
+/// Whole numbers are stored as such, durations in seconds, amounts in BZT, shares as numbers from 0
+/// to 1, and everything else as text.
+struct KeyValue {
+    std::string written;
+    std::variant<std::int64_t, double, std::string> stored;
+
+    friend bool operator==(const KeyValue&, const KeyValue&) = default;
+};
+
+/// Returns the value as people read it: without quotes.
+[[nodiscard]] std::string value_text(const KeyValue& value);
+
+/// The rule that ends a cell early: the interval of a measure must be narrow enough by one of the
+/// two limits.
+struct StopRule {
+    std::string measure;
+    std::optional<double> half_width;           ///< maximum half width
+    std::optional<double> relative_half_width;  ///< maximum half width as a part of the mean
+    std::uint32_t seeds_min = 5;
+};
+
+/// A sweep: which runs it has, and which results are kept (docs/sweeps.md).
+struct Plan {
+    std::string name;
+    std::string description;
+    std::string scenario = "classroom";
+    std::uint32_t seeds = 10;  ///< maximum number of runs of each cell
+    std::int64_t first_seed = 1;
+    std::vector<std::string> measures;         ///< the measures that are kept; empty: all
+    std::vector<Setting> settings;             ///< the same for all runs
+    std::vector<std::string> keys;             ///< the keys that differ between cells
+    std::vector<std::vector<KeyValue>> cells;  ///< for each cell, its values in the order of `keys`
+    std::optional<StopRule> stop;
+    /// For each cell, the one that it is compared with; empty: the first one for all.
+    std::vector<std::uint32_t> baselines{};
+
+    /// The maximum number of runs.
+    [[nodiscard]] std::uint64_t runs() const { return std::uint64_t{seeds} * cells.size(); }
+    [[nodiscard]] std::int64_t seed_of(std::uint32_t number) const { return first_seed + number; }
+    /// The cell that this one is compared with, which may be itself.
+    [[nodiscard]] std::uint32_t baseline_of(std::uint32_t cell) const {
+        return baselines.empty() ? 0 : baselines[cell];
+    }
+    /// All settings of a cell's runs except the seed.
+    [[nodiscard]] std::vector<Setting> settings_of(std::uint32_t cell) const;
+};
+
+/// Whether any cell is compared with another one.
+[[nodiscard]] bool has_differences(const Plan& plan);
+
+/// Names the values that all baselines have in common, and that not all cells have: "link.loss =
+/// 0".
+[[nodiscard]] std::string baseline_text(const Plan& plan);
+
+/// Identifies a run: its cell, and its number in the cell, counted from 0.
+struct Job {
+    std::uint32_t cell = 0;
+    std::uint32_t number = 0;
+
+    friend auto operator<=>(const Job&, const Job&) = default;
+};
+
+/// A hash over everything that the runs depend on, except the program: the plan without its name,
+/// description and baselines, and `sources`, which has for each cell a hash of the texts that were
+/// read.
+[[nodiscard]] Hash256 hash_of(const Plan& plan, const std::vector<Hash256>& sources);
+
+}  // namespace bezant::sweep

@@ -1,0 +1,252 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/sweep/results/result_file.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+
+#include "core/base/hex.hpp"
+#include "study/report/measure_law.hpp"
+
+namespace bezant::sweep {
+
+namespace {
+
+constexpr std::array<std::string_view, 3> kind_names{"number", "proportion", "count"};
+
+std::string_view name_of(report::MeasureKind kind) {
+    return kind_names.at(static_cast<std::size_t>(kind));
+}
+
+report::MeasureKind kind_from(std::string_view name) {
+    const auto found = std::ranges::find(kind_names, name);
+    return static_cast<report::MeasureKind>(found == kind_names.end() ? 0
+                                                                      : found - kind_names.begin());
+}
+
+constexpr const char* tables =
+    "CREATE TABLE sweep (format INTEGER NOT NULL, name TEXT NOT NULL, scenario TEXT NOT NULL,"
+    " version TEXT NOT NULL, plan_hash TEXT NOT NULL, finished INTEGER NOT NULL);"
+    "CREATE TABLE runs (cell INTEGER NOT NULL, number INTEGER NOT NULL, seed INTEGER NOT NULL,"
+    " digest TEXT, error TEXT, wall_seconds REAL NOT NULL, PRIMARY KEY (cell, number))"
+    " WITHOUT ROWID;"
+    "CREATE TABLE measures (cell INTEGER NOT NULL, number INTEGER NOT NULL, measure TEXT NOT NULL,"
+    " value REAL NOT NULL, PRIMARY KEY (cell, number, measure)) WITHOUT ROWID;"
+    "CREATE TABLE measure_kinds (measure TEXT PRIMARY KEY NOT NULL, kind TEXT NOT NULL)"
+    " WITHOUT ROWID;"
+    "CREATE TABLE statistics (cell INTEGER NOT NULL, measure TEXT NOT NULL, n INTEGER NOT NULL,"
+    " mean REAL, low REAL, high REAL, PRIMARY KEY (cell, measure)) WITHOUT ROWID;";
+
+/// Some releases do not write these tables; their files get them when they are opened.
+constexpr const char* later_tables =
+    "CREATE TABLE IF NOT EXISTS differences (cell INTEGER NOT NULL, baseline INTEGER NOT NULL,"
+    " measure TEXT NOT NULL, n INTEGER NOT NULL, mean REAL, low REAL, high REAL,"
+    " PRIMARY KEY (cell, measure)) WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS plan (name TEXT PRIMARY KEY NOT NULL, value TEXT NOT NULL)"
+    " WITHOUT ROWID;";
+
+/// The measures of a plan that are stored: those that it names, and those that count the cases of
+/// which they are shares. Empty if it keeps all.
+std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
+    std::set<std::string, std::less<>> stored;
+    if (plan.measures.empty()) return stored;
+    const auto add = [&](const std::string& measure) {
+        stored.insert(measure);
+        const auto whole = report::law_of(measure, {}).whole;
+        if (!whole.empty()) stored.emplace(whole);
+    };
+    for (const std::string& measure : plan.measures) add(measure);
+    if (plan.stop) add(plan.stop->measure);
+    return stored;
+}
+
+void bind_or_null(Statement& statement, const std::string& text) {
+    if (text.empty()) {
+        statement.bind_null();
+    } else {
+        statement.bind(std::string_view{text});
+    }
+}
+
+}  // namespace
+
+std::vector<KnownMeasure> measures_in(Database& database) {
+    std::vector<KnownMeasure> known;
+    auto rows = database.prepare("SELECT measure, kind FROM measure_kinds ORDER BY measure");
+    while (rows.step()) known.push_back({rows.text(0), kind_from(rows.text(1))});
+    return known;
+}
+
+ResultFile::ResultFile(Database database, const Plan& plan)
+    : database_(std::move(database)), plan_(&plan), stored_measures_(stored_measures(plan)) {}
+
+Result<ResultFile> ResultFile::open(const std::string& path, const Plan& plan,
+                                    const SweepIdentity& identity) {
+    const auto unusable = [&](const std::string& why) {
+        return unexpected(environment_error(fmt::format("cannot use {}: {}", path, why),
+                                            "if another sweep uses this folder, wait for its end; "
+                                            "otherwise choose another folder with --out"));
+    };
+    auto opened = Database::open(path);
+    if (!opened) return unusable(opened.error().what);
+    ResultFile file{*std::move(opened), plan};
+    auto count = file.database_.prepare("SELECT count(*) FROM sqlite_schema");
+    const bool is_new = count.step() && count.integer(0) == 0;
+    count.run();
+    file.version_ = identity.version;
+    const auto fits = is_new ? Result<void>{} : file.check(path, identity);
+    if (!file.error().empty()) return unusable(file.error());
+    if (!fits) return unexpected(fits.error());
+    file.prepare_to_write(identity, is_new);
+    if (!file.error().empty()) return unusable(file.error());
+    return file;
+}
+
+/// Checks that the file holds the results of this sweep, and takes its version.
+Result<void> ResultFile::check(const std::string& path, const SweepIdentity& identity) {
+    const auto stored = read_stored_sweep(database_, path);
+    if (!stored) return unexpected(stored.error());
+    version_ = stored->version;
+    const auto reasons = mismatches(*stored, *plan_, identity);
+    if (reasons.empty()) return {};
+    return unexpected(input_error(
+        fmt::format("{} holds the results of another sweep:\n  {}", path,
+                    fmt::join(reasons, "\n  ")),
+        fmt::format(
+            "'bezant sweep --show {}' prints them; for new runs, choose another folder with --out",
+            std::filesystem::path{path}.parent_path().string())));
+}
+
+void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {
+    // If the process is killed, no transaction is lost. If the power fails, the last ones may be;
+    // their runs are then done again. Waiting for the disk after each run would slow down short
+    // runs.
+    database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN");
+    if (is_new) create(identity);
+    database_.run(later_tables);
+    auto add_fact = database_.prepare("INSERT OR REPLACE INTO plan VALUES (?, ?)");
+    for (const auto& [name, value] : identity.facts) add_fact.bind(name).bind(value).run();
+    database_.run("COMMIT");
+    add_run_ = database_.prepare("INSERT INTO runs VALUES (?, ?, ?, ?, ?, ?)");
+    add_measure_ = database_.prepare("INSERT INTO measures VALUES (?, ?, ?, ?)");
+    add_kind_ = database_.prepare("INSERT OR IGNORE INTO measure_kinds VALUES (?, ?)");
+}
+
+void ResultFile::create(const SweepIdentity& identity) {
+    database_.run(tables);
+    std::string columns = "cell INTEGER PRIMARY KEY";
+    std::string placeholders = "?";
+    for (const std::string& key : plan_->keys) {
+        columns += ", " + quoted_name(key);
+        placeholders += ", ?";
+    }
+    database_.run(fmt::format("CREATE TABLE cells ({})", columns));
+    auto add_cell = database_.prepare(fmt::format("INSERT INTO cells VALUES ({})", placeholders));
+    for (std::size_t cell = 0; cell < plan_->cells.size(); ++cell) {
+        add_cell.bind(static_cast<std::int64_t>(cell));
+        for (const KeyValue& value : plan_->cells[cell])
+            std::visit([&](const auto& stored) { add_cell.bind(stored); }, value.stored);
+        add_cell.run();
+    }
+    database_.prepare("INSERT INTO sweep VALUES (?, ?, ?, ?, ?, 0)")
+        .bind(result_format)
+        .bind(plan_->name)
+        .bind(plan_->scenario)
+        .bind(identity.version)
+        .bind(to_hex(identity.plan_hash.view()))
+        .run();
+}
+
+void ResultFile::for_each_run(const std::string& measure,
+                              const std::function<void(Job, const RunResult&)>& visit) {
+    const std::string whole{report::law_of(measure, {}).whole};
+    auto rows = database_.prepare(
+        "SELECT runs.cell, runs.number, error, found.value, kind, wholes.value FROM runs"
+        " LEFT JOIN measures AS found ON found.cell = runs.cell AND found.number = runs.number"
+        " AND found.measure = ?"
+        " LEFT JOIN measure_kinds ON measure_kinds.measure = found.measure"
+        " LEFT JOIN measures AS wholes ON wholes.cell = runs.cell AND wholes.number = runs.number"
+        " AND wholes.measure = ? ORDER BY runs.cell, runs.number");
+    rows.bind(std::string_view{measure}).bind(std::string_view{whole});
+    while (rows.step()) {
+        const Job job{static_cast<std::uint32_t>(rows.integer(0)),
+                      static_cast<std::uint32_t>(rows.integer(1))};
+        RunResult result;
+        result.error = rows.text(2);
+        if (!rows.is_null(3))
+            result.measures.push_back({measure, rows.number(3), kind_from(rows.text(4))});
+        if (!rows.is_null(5)) result.measures.push_back({whole, rows.number(5), {}});
+        visit(job, result);
+    }
+}
+
+void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32_t> closed_at) {
+    database_.run("BEGIN");
+    add_run_->bind(std::int64_t{job.cell})
+        .bind(std::int64_t{job.number})
+        .bind(plan_->seed_of(job.number));
+    bind_or_null(*add_run_, result.digest);
+    bind_or_null(*add_run_, result.error);
+    add_run_->bind(result.wall_seconds).run();
+    for (const report::Measure& measure : result.measures) {
+        if (!stored_measures_.empty() && !stored_measures_.contains(measure.name)) continue;
+        add_measure_->bind(std::int64_t{job.cell}).bind(std::int64_t{job.number});
+        add_measure_->bind(std::string_view{measure.name}).bind(measure.value).run();
+        add_kind_->bind(std::string_view{measure.name}).bind(name_of(measure.kind)).run();
+    }
+    if (closed_at) {
+        for (const char* table : {"runs", "measures"}) {
+            database_.run(fmt::format("DELETE FROM {} WHERE cell = {} AND number >= {}", table,
+                                      job.cell, *closed_at));
+        }
+    }
+    database_.run("COMMIT");
+}
+
+std::vector<KnownMeasure> ResultFile::measures() {
+    std::vector<KnownMeasure> known = measures_in(database_);
+    if (plan_->measures.empty()) return known;
+    std::vector<KnownMeasure> chosen;
+    for (const std::string& name : plan_->measures) {
+        const auto found = std::ranges::find(known, name, &KnownMeasure::name);
+        chosen.push_back(found == known.end() ? KnownMeasure{name, {}} : *found);
+    }
+    return chosen;
+}
+
+void ResultFile::finish() {
+    database_.run("BEGIN");
+    database_.run("DELETE FROM measure_kinds WHERE measure NOT IN (SELECT measure FROM measures)");
+    make_statistics(database_, *plan_, measures());
+    make_view();
+    database_.run("UPDATE sweep SET finished = 1");
+    database_.run("COMMIT");
+    add_run_.reset();
+    add_measure_.reset();
+    add_kind_.reset();
+    database_.run("PRAGMA journal_mode = DELETE");
+}
+
+void ResultFile::make_view() {
+    std::string columns = "runs.cell, runs.number, runs.seed";
+    for (const std::string& key : plan_->keys) columns += ", cells." + quoted_name(key);
+    columns += ", runs.error, runs.digest";
+    for (const auto& [name, kind] : measures()) {
+        std::string literal;
+        for (const char letter : name) literal += letter == '\'' ? "''" : std::string{letter};
+        const bool is_count = kind == report::MeasureKind::count;
+        columns += fmt::format(
+            ", max(CASE WHEN measures.measure = '{}' THEN measures.value{} END) AS {}", literal,
+            is_count ? " WHEN runs.error IS NULL THEN 0" : "", quoted_name(name));
+    }
+    database_.run("DROP VIEW IF EXISTS results");
+    database_.run(
+        fmt::format("CREATE VIEW results AS SELECT {} FROM runs JOIN cells USING (cell) LEFT JOIN "
+                    "measures USING (cell, number) GROUP BY runs.cell, runs.number",
+                    columns));
+}
+
+}  // namespace bezant::sweep

@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/sweep/results/stored_results.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <numeric>
+
+namespace bezant::sweep {
+
+namespace {
+
+/// Far more than a run has. Results take memory for each measure of each cell.
+constexpr std::size_t stored_measures_max = 1'000;
+
+unexpected<Error> unreadable(const std::string& path, const Database& database) {
+    const std::string what = fmt::format("cannot read {}: {}", path, database.error());
+    if (database.is_locked()) {
+        return unexpected(
+            environment_error(what, "a sweep is using it: wait for its end, or stop it"));
+    }
+    return unexpected(input_error(what, "name the folder of a sweep's results"));
+}
+
+/// The measures of a finished sweep in the order of its plan, which the view `results` keeps.
+std::vector<KnownMeasure> measures_of_view(Database& database, const Plan& plan) {
+    constexpr std::int64_t other_columns = 5;  // cell, number, seed, error, digest
+    auto columns = database.prepare("SELECT name FROM pragma_table_info('results') WHERE cid >= ?");
+    columns.bind(other_columns + std::ssize(plan.keys));
+    std::vector<KnownMeasure> measures;
+    while (columns.step()) {
+        // SQLite appends ":1" to a measure that has the name of a key.
+        const std::string name = columns.text(0);
+        measures.push_back({name.substr(0, name.find(':')), {}});
+    }
+    return measures;
+}
+
+/// Returns for each cell the baseline of its stored differences, or the cell itself.
+std::vector<std::uint32_t> stored_baselines(Database& database, const StoredSweep& stored) {
+    std::vector<std::uint32_t> baselines(stored.plan.cells.size());
+    std::iota(baselines.begin(), baselines.end(), 0U);
+    if (!stored.is_finished || !has_table(database, "differences")) return baselines;
+    auto rows = database.prepare("SELECT cell, baseline FROM differences");
+    while (rows.step()) {
+        baselines[static_cast<std::size_t>(rows.integer(0))] =
+            static_cast<std::uint32_t>(rows.integer(1));
+    }
+    return baselines;
+}
+
+/// Makes the tables that the file lacks, or has not filled yet. They are temporary, so they hide
+/// those of the file and do not change it.
+void complete_tables(Database& database, const StoredSweep& stored,
+                     const std::vector<KnownMeasure>& measures) {
+    if (stored.is_finished && has_table(database, "differences")) return;
+    database.run("CREATE TEMP TABLE differences (cell, baseline, measure, n, mean, low, high)");
+    if (stored.is_finished) return;
+    database.run("CREATE TEMP TABLE statistics (cell, measure, n, mean, low, high); BEGIN");
+    make_statistics(database, stored.plan, measures);
+    database.run("COMMIT");
+}
+
+Result<StoredResults> results_in(Database& database, const std::string& path) {
+    auto stored = read_stored_sweep(database, path);
+    if (!stored) return unexpected(stored.error());
+    stored->plan.baselines = stored_baselines(database, *stored);
+    auto measures = stored->is_finished ? measures_of_view(database, stored->plan)
+                                        : std::vector<KnownMeasure>{};
+    if (measures.empty()) measures = measures_in(database);
+    if (measures.size() > stored_measures_max) {
+        return unexpected(
+            input_error(fmt::format("{} has more than {} measures", path, stored_measures_max),
+                        "name a file that 'bezant sweep' has written"));
+    }
+    complete_tables(database, *stored, measures);
+    return StoredResults{
+        .plan = stored->plan,
+        .result = {.plan_hash = stored->plan_hash,
+                   .results = results_of(database, stored->plan, measures),
+                   .version = stored->version,
+                   .is_finished = stored->is_finished},
+        .source = {.command = stored->fact("command"), .plan = stored->fact("text")}};
+}
+
+}  // namespace
+
+Result<StoredResults> read_results(const std::string& location) {
+    std::error_code ignored;
+    const bool is_folder = std::filesystem::is_directory(location, ignored);
+    const std::string path =
+        is_folder ? (std::filesystem::path{location} / "results.sqlite").string() : location;
+    if (!std::filesystem::is_regular_file(path, ignored)) {
+        return unexpected(input_error(fmt::format("there is no file {}", path),
+                                      "name the folder of a sweep's results"));
+    }
+    Database database = Database::open_to_read(path);
+    auto results = results_in(database, path);
+    if (database.failed()) return unreadable(path, database);
+    if (!results) return unexpected(results.error());
+    return *std::move(results);
+}
+
+}  // namespace bezant::sweep

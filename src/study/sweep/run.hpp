@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/result.hpp"
+#include "core/crypto/hash.hpp"
+#include "sim/scenario.hpp"
+#include "sim/scenario/idle_keys.hpp"
+#include "sim/topology/region_model.hpp"
+#include "sim/topology/topology.hpp"
+#include "sim/world.hpp"
+#include "study/report/measures.hpp"
+#include "study/sweep/plan.hpp"
+
+namespace bezant::sweep {
+
+/// A scenario with its network, ready to run.
+struct PreparedRun {
+    sim::Scenario scenario;
+    sim::Topology topology;
+    std::optional<sim::RegionModel> regions;  ///< only if participants just relay blocks
+    Hash256 source;                    ///< a hash of the texts that the scenario was read from
+    std::vector<sim::IdleKey> idle{};  ///< keys that the user set and that change nothing
+};
+
+/// Reads the plan's scenario, applies the settings of a cell, and builds its network. Several
+/// threads call it concurrently. The caller of the sweep provides it, because this layer does not
+/// read files.
+using Preparation =
+    std::function<Result<PreparedRun>(const Plan& plan, std::uint32_t cell, std::int64_t seed)>;
+
+/// The result of a run. It has either an error or a digest.
+struct RunResult {
+    std::string digest;
+    std::string error;  ///< which check failed, and why
+    double wall_seconds = 0;
+    std::vector<report::Measure> measures;
+    Hash256 source;  ///< `PreparedRun::source`; zero if the run could not be prepared
+};
+
+/// Runs the simulation to its end.
+[[nodiscard]] RunResult result_of(const PreparedRun& run);
+
+}  // namespace bezant::sweep

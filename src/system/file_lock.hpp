@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <filesystem>
+
+#include "core/base/result.hpp"
+
+namespace bezant::system {
+
+/// A lock on a file against other processes. The system releases it when the process ends, however
+/// that happens. Taking a lock that another process holds waits for up to one second, then fails.
+class FileLock {
+public:
+    /// Locks a file in order to read it, change the content and replace it by write_private_file.
+    /// Hold this lock only for a moment.
+    [[nodiscard]] static Result<FileLock> to_change(const std::filesystem::path& path);
+
+    /// Locks a file that this process goes on using while others may change its content. The lock
+    /// is a file beside it, with `.lock` added to its name. In a folder that is not writable there
+    /// is nothing to lock, since nobody can change the file either.
+    [[nodiscard]] static Result<FileLock> to_use(const std::filesystem::path& path);
+
+    FileLock(FileLock&& other) noexcept;
+    FileLock& operator=(FileLock&&) = delete;
+    ~FileLock();
+
+private:
+    FileLock(int descriptor, std::filesystem::path path);
+    [[nodiscard]] static Result<FileLock, int> try_once(const std::filesystem::path& path,
+                                                        int flags);
+    [[nodiscard]] static Result<FileLock, int> wait_for(const std::filesystem::path& path,
+                                                        int flags);
+    [[nodiscard]] bool is_of_named_file() const;
+
+    int descriptor_;
+    std::filesystem::path path_;
+    bool removes_file_ = false;
+};
+
+}  // namespace bezant::system

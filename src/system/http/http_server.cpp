@@ -1,0 +1,352 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "system/http/http_server.hpp"
+
+#include <algorithm>
+#include <array>
+#include <boost/asio.hpp>
+#include <boost/beast/core.hpp>
+#include <boost/beast/http.hpp>
+#include <chrono>
+#include <utility>
+
+#include "core/base/check.hpp"
+#include "system/http/as_result.hpp"
+#include "system/http/connections.hpp"
+#include "system/http/listen.hpp"
+
+namespace bezant::system {
+
+namespace {
+
+namespace asio = boost::asio;
+namespace beast = boost::beast;
+namespace http = beast::http;
+using Tcp = asio::ip::tcp;
+
+/// Buffer for what a client sends ahead of its answers: the head of the next request, and pipelined
+/// requests. More stays in the socket.
+constexpr std::size_t read_ahead_bytes = 65'536;
+
+/// After the last answer, the server goes on reading for this long and ignores what it reads. If it
+/// closed the socket at once, the system could discard the answer before the client has read it.
+constexpr std::chrono::seconds linger_max{2};
+
+std::chrono::microseconds wait_of(Duration span) {
+    return std::chrono::microseconds{span.microseconds};
+}
+
+std::optional<std::string_view> field_of(const http::request_header<>& head, http::field name) {
+    const auto found = head.find(name);
+    if (found == head.end()) return std::nullopt;
+    return found->value();
+}
+
+bool is_head(const http::request_header<>& head) { return head.method() == http::verb::head; }
+
+RequestHead head_of(const http::request_header<>& head) {
+    return {
+        .method = is_head(head) ? std::string_view{"GET"} : std::string_view{head.method_string()},
+        .target = head.target(),
+        .host = field_of(head, http::field::host),
+        .origin = field_of(head, http::field::origin),
+        .authorization = field_of(head, http::field::authorization),
+        .is_http_1_0 = head.version() == 10};
+}
+
+/// The form in which a request must be answered.
+struct AnswerForm {
+    unsigned version = 11;  ///< of HTTP, times ten
+    bool keep_alive = false;
+    bool has_body = true;  ///< false: only the headers are sent (RFC 9110, section 9.3.2)
+};
+
+using Message = http::response<http::string_body>;
+
+Message message_of(HttpResponse response, const AnswerForm& form) {
+    Message message{static_cast<http::status>(response.status), form.version};
+    message.set(http::field::server, "bezant");
+    message.set(http::field::cache_control, "no-store");
+    message.set("X-Content-Type-Options", "nosniff");
+    if (response.status != 204) message.set(http::field::content_type, response.content_type);
+    if (!response.allow.empty()) message.set(http::field::allow, response.allow);
+    if (response.asks_for_authorization)
+        message.set(http::field::www_authenticate, "Basic realm=\"bezant\"");
+    for (const auto& [name, value] : response.more_headers) message.set(name, value);
+    message.keep_alive(form.keep_alive);
+    message.body() = std::move(response.body);
+    message.prepare_payload();
+    return message;
+}
+
+/// The answer to a request that cannot be read; nothing if the other end has gone.
+std::optional<HttpResponse> response_to(const beast::error_code& error) {
+    if (error == http::error::header_limit || error == http::error::buffer_overflow)
+        return HttpResponse{.status = 431, .body = "the request line and headers are too long\n"};
+    if (error == http::error::body_limit)
+        return HttpResponse{.status = 413, .body = "the body of the request is too long\n"};
+    const bool is_http = error.category() == make_error_code(http::error::bad_method).category();
+    if (!is_http || error == http::error::end_of_stream || error == http::error::partial_message)
+        return std::nullopt;
+    return HttpResponse{.status = 400, .body = "this is not an HTTP request\n"};
+}
+
+/// Whether one of the headers that decide about access is repeated. This server and a proxy in
+/// front of it could then read different ones.
+bool repeats_header(const http::request_header<>& head) {
+    return std::ranges::any_of(
+        std::array{http::field::host, http::field::origin, http::field::authorization},
+        [&](http::field name) { return head.count(name) > 1; });
+}
+
+}  // namespace
+
+/// Shared by the server and its connections, and exists until the last of them is gone.
+struct HttpServer::State : std::enable_shared_from_this<State> {
+    State(asio::io_context& io, std::unique_ptr<HttpService> served, HttpServerOptions chosen)
+        : loop(io), service(std::move(served)), options(std::move(chosen)) {}
+
+    Result<void> listen(const NetworkAddress& address);
+    void run();
+    void stop();
+
+    class Session;
+
+    asio::awaitable<void> accept(Tcp::acceptor& acceptor);
+    void reject(Tcp::socket socket);
+    asio::awaitable<void> serve(Tcp::socket socket);
+
+    asio::io_context& loop;
+    std::unique_ptr<HttpService> service;
+    HttpServerOptions options;
+    std::vector<std::unique_ptr<Tcp::acceptor>> acceptors;
+    Connections connections;
+    bool stopped = false;
+};
+
+/// One connection. Its requests are answered one after the other, in their order.
+class HttpServer::State::Session {
+public:
+    Session(State& server, Tcp::socket socket) : server_(server), stream_(std::move(socket)) {
+        server_.connections.add(stream_);
+    }
+    Session(const Session&) = delete;
+    Session& operator=(const Session&) = delete;
+    ~Session() { server_.connections.remove(stream_); }
+
+    asio::awaitable<void> run() {
+        bool goes_on = true;
+        while (goes_on && !server_.stopped) goes_on = co_await answer_next();
+        if (!server_.stopped && !is_upgraded_) co_await close();
+    }
+
+private:
+    using Parser = http::request_parser<http::string_body>;
+
+    /// Closes the connection so that the other end can still read the last answer.
+    asio::awaitable<void> close() {
+        beast::error_code failed;
+        stream_.socket().shutdown(Tcp::socket::shutdown_send, failed);
+        stream_.expires_after(linger_max);
+        std::array<char, 4'096> ignored{};
+        while (!failed && !server_.stopped) {
+            const auto [error, bytes] =
+                co_await stream_.async_read_some(asio::buffer(ignored), as_result);
+            failed = error;
+        }
+    }
+
+    /// Reads and answers one request. Returns false if the connection must end.
+    asio::awaitable<bool> answer_next() {
+        Parser parser;
+        parser.header_limit(static_cast<std::uint32_t>(server_.options.head_bytes_max));
+        parser.body_limit(server_.options.body_bytes_max);
+        stream_.expires_after(wait_of(server_.options.head_wait_max));
+        const auto [error, bytes] =
+            co_await http::async_read_header(stream_, buffer_, parser, as_result);
+        if (server_.stopped) co_return false;
+        if (error) {
+            co_await answer_unreadable(error);
+            co_return false;
+        }
+        AnswerForm form{.version = parser.get().version(), .has_body = !is_head(parser.get())};
+        std::optional<HttpResponse> refusal = refuse(parser);
+        if (refusal) {
+            co_await send(*std::move(refusal), form);
+            co_return false;
+        }
+        if (server_.service->is_authorized(head_of(parser.get())))
+            server_.connections.set_authorized(stream_);
+        const bool read = co_await read_body(parser);
+        if (!read || server_.stopped) co_return false;
+        if (server_.service->is_upgrade(parser.get())) {
+            co_await upgrade(parser.release());
+            co_return false;
+        }
+        form.keep_alive = parser.keep_alive();
+        const RequestHead head = head_of(parser.get());
+        HttpResponse response = co_await server_.service->answer(head, parser.get().body());
+        if (server_.stopped) co_return false;
+        const bool sent = co_await send(std::move(response), form);
+        co_return sent&& form.keep_alive;
+    }
+
+    std::optional<HttpResponse> refuse(const Parser& parser) const {
+        const http::request_header<>& head = parser.get();
+        if (repeats_header(head))
+            return HttpResponse{.status = 400,
+                                .body = "Host, Origin and Authorization may be given only once\n"};
+        const bool has_body = parser.chunked() || parser.content_length().value_or(0) > 0;
+        if (has_body && head.method() != http::verb::post)
+            return HttpResponse{.status = 413, .body = "only a POST request may have a body\n"};
+        return server_.service->refuse(head_of(head));
+    }
+
+    /// Continues the connection as a WebSocket.
+    asio::awaitable<void> upgrade(UpgradeRequest request) {
+        is_upgraded_ = true;
+        server_.connections.remove(stream_);
+        // The WebSocket may outlive the server, so it keeps the server's state alive.
+        co_await server_.service->upgrade(std::move(stream_), std::move(request),
+                                          {server_.shared_from_this(), &server_.connections});
+    }
+
+    /// Reads the rest of the request. Returns false if the connection must end, because the body
+    /// does not arrive or is too long.
+    asio::awaitable<bool> read_body(Parser& parser) {
+        stream_.expires_after(wait_of(server_.options.body_wait_max));
+        if (beast::iequals(parser.get()[http::field::expect], "100-continue")) {
+            const bool sent = co_await send_continue();
+            if (!sent) co_return false;
+        }
+        const auto [error, bytes] = co_await http::async_read(stream_, buffer_, parser, as_result);
+        if (error) co_await answer_unreadable(error);
+        co_return !error;
+    }
+
+    asio::awaitable<bool> send_continue() {
+        const http::response<http::empty_body> message{http::status::continue_, 11};
+        const auto [error, bytes] = co_await http::async_write(stream_, message, as_result);
+        co_return !error;
+    }
+
+    asio::awaitable<void> answer_unreadable(beast::error_code error) {
+        std::optional<HttpResponse> response = response_to(error);
+        if (response) co_await send(*std::move(response), AnswerForm{});
+    }
+
+    /// Returns false if the answer could not be sent.
+    asio::awaitable<bool> send(HttpResponse response, AnswerForm form) {
+        const auto afterwards = std::move(response.afterwards);
+        const Message message = message_of(std::move(response), form);
+        stream_.expires_after(wait_of(server_.options.answer_wait_max));
+        const bool sent = co_await write(message, form.has_body);
+        if (afterwards && !server_.stopped) afterwards();
+        co_return sent;
+    }
+
+    asio::awaitable<bool> write(const Message& message, bool has_body) {
+        http::response_serializer<http::string_body> serializer{message};
+        if (has_body) {
+            const auto [error, bytes] = co_await http::async_write(stream_, serializer, as_result);
+            co_return !error;
+        }
+        const auto [error, bytes] =
+            co_await http::async_write_header(stream_, serializer, as_result);
+        co_return !error;
+    }
+
+    State& server_;
+    beast::tcp_stream stream_;
+    bool is_upgraded_ = false;
+    beast::flat_buffer buffer_{server_.options.head_bytes_max + read_ahead_bytes};
+};
+
+Result<void> HttpServer::State::listen(const NetworkAddress& address) {
+    auto acceptor = listen_in_clear(loop, address, options.allow_remote);
+    if (!acceptor) return unexpected{acceptor.error()};
+    acceptors.push_back(*std::move(acceptor));
+    return {};
+}
+
+void HttpServer::State::run() {
+    for (const auto& acceptor : acceptors) {
+        asio::co_spawn(
+            loop,
+            [self = shared_from_this(), &acceptor = *acceptor] { return self->accept(acceptor); },
+            asio::detached);
+    }
+}
+
+void HttpServer::State::stop() {
+    stopped = true;
+    service->close();
+    beast::error_code ignored;
+    for (const auto& acceptor : acceptors) acceptor->close(ignored);
+    connections.close_all();
+}
+
+asio::awaitable<void> HttpServer::State::accept(Tcp::acceptor& acceptor) {
+    while (!stopped) {
+        auto [error, socket] = co_await acceptor.async_accept(as_result);
+        if (stopped) co_return;
+        if (error) {  // too many open files: wait until some are closed
+            asio::steady_timer timer{loop, std::chrono::milliseconds{100}};
+            co_await timer.async_wait(as_result);
+            continue;
+        }
+        if (connections.size() >= options.connections_max && !connections.evict_unauthorized()) {
+            reject(std::move(socket));
+            continue;
+        }
+        asio::co_spawn(
+            loop,
+            [self = shared_from_this(), accepted = std::move(socket)]() mutable {
+                return self->serve(std::move(accepted));
+            },
+            asio::detached);
+    }
+}
+
+/// Answers with status 503, as far as the system accepts it without waiting, and closes the
+/// connection.
+void HttpServer::State::reject(Tcp::socket socket) {
+    constexpr std::string_view text =
+        "HTTP/1.1 503 Service Unavailable\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+    beast::error_code ignored;
+    socket.non_blocking(true, ignored);
+    socket.write_some(asio::buffer(text), ignored);
+    socket.shutdown(Tcp::socket::shutdown_send, ignored);
+}
+
+asio::awaitable<void> HttpServer::State::serve(Tcp::socket socket) {
+    beast::error_code ignored;
+    socket.set_option(Tcp::no_delay(true), ignored);
+    Session session{*this, std::move(socket)};
+    co_await session.run();
+}
+
+Result<std::unique_ptr<HttpServer>> HttpServer::start(asio::io_context& loop,
+                                                      std::unique_ptr<HttpService> service,
+                                                      const HttpServerOptions& options) {
+    auto state = std::make_shared<State>(loop, std::move(service), options);
+    for (const NetworkAddress& address : options.addresses) {
+        if (auto listens = state->listen(address); !listens) return unexpected{listens.error()};
+    }
+    state->run();
+    return std::unique_ptr<HttpServer>{new HttpServer{std::move(state)}};
+}
+
+HttpServer::HttpServer(std::shared_ptr<State> state) : state_(std::move(state)) {}
+
+HttpServer::~HttpServer() { state_->stop(); }
+
+std::vector<NetworkAddress> HttpServer::addresses() const {
+    std::vector<NetworkAddress> list = state_->options.addresses;
+    for (std::size_t i = 0; i < list.size(); ++i)
+        list[i].port = state_->acceptors[i]->local_endpoint().port();
+    return list;
+}
+
+std::size_t HttpServer::connections() const { return state_->connections.size(); }
+
+}  // namespace bezant::system

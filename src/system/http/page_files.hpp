@@ -1,0 +1,19 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <span>
+#include <string_view>
+
+namespace bezant::system {
+
+/// A file of the page, which is part of the program.
+struct PageFile {
+    std::string_view path;  ///< "/main.js"
+    std::string_view content_type;
+    std::string_view compressed;  ///< with gzip
+};
+
+/// Returns all files of the page. "/" is the page itself.
+[[nodiscard]] std::span<const PageFile> page_files();
+
+}  // namespace bezant::system

@@ -1,0 +1,126 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "web/alteration.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/chain/indexed_coins.hpp"
+#include "core/rules/block_rules.hpp"
+#include "sim/attacks/support/altered_block.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+/// Rules that are one check to a reader: all up to `last`, after those of the check before.
+struct CheckGroup {
+    Reason last;
+    std::string_view what;
+};
+constexpr auto check_groups = std::to_array<CheckGroup>({
+    {Reason::malformed_target, "The block has the right format and size"},
+    {Reason::insufficient_work, "The hash proves the work"},
+    {Reason::time_too_late, "Previous block, target and time are right"},
+    {Reason::merkle_root_mismatch, "The header names exactly these payments"},
+    {Reason::coinbase_bad_signature, "The miner has signed the block"},
+    {Reason::unexpected_coinbase, "All payments have the right format"},
+    {Reason::immature_coinbase, "All coins exist and are unspent"},
+    {Reason::bad_signature, "The owners of the coins have signed"},
+    {Reason::outputs_exceed_inputs, "No payment creates money"},
+    {Reason::coinbase_overclaims, "The miner takes no more than it may"},
+});
+
+std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>& verdict) {
+    std::vector<AlteredChain::Check> checks;
+    for (const CheckGroup& group : check_groups) {
+        const bool passed = verdict || verdict.error().reason > group.last;
+        checks.push_back({.what = group.what,
+                          .passed = passed,
+                          .detail = passed ? std::string{} : to_text(verdict.error())});
+        if (!passed) break;
+    }
+    return checks;
+}
+
+Block altered_block(const Archive& archive, const Alteration& wanted) {
+    Block block = archive.assemble(wanted.block);
+    block.transactions[wanted.transaction].outputs[wanted.output].amount = wanted.amount;
+    if (wanted.effort == Effort::payment) return block;
+    block.header.merkle_root = merkle_root(block);
+    if (wanted.effort == Effort::work) sim::redo_work(block.header, archive.parameters());
+    return block;
+}
+
+Result<BlockEffect, Rejection> verdict_on(const Archive& archive, BlockIndex parent,
+                                          const Block& block) {
+    DirectVerifier signatures;
+    const CoinsAtTip coins = archive.coins_at(parent);
+    return check_block(block, archive.context_of(parent), CoinTableView{archive.coins(), coins},
+                       archive.parameters(), signatures);
+}
+
+std::vector<AlteredChain::Link> links_of(const Archive& archive, BlockIndex tip,
+                                         const Alteration& wanted, const Block& altered,
+                                         bool is_valid) {
+    const BlockTree& blocks = archive.blocks();
+    const BlockHash hash = block_hash(altered.header);
+    const bool fits = hash == blocks[wanted.block].hash;
+    std::vector<AlteredChain::Link> links{{.block = wanted.block,
+                                           .hash = hash,
+                                           .previous = altered.header.previous,
+                                           .is_valid = is_valid,
+                                           .why = is_valid ? "" : "It breaks a rule."}};
+    const std::uint32_t height = blocks[wanted.block].height.value;
+    for (std::uint32_t above = height + 1; above <= blocks[tip].height.value; ++above) {
+        const BlockIndex block = blocks.ancestor(tip, Height{above});
+        const bool is_next = above == height + 1;
+        links.push_back({.block = block,
+                         .hash = blocks[block].hash,
+                         .previous = blocks[block].header.previous,
+                         .is_valid = is_valid && fits,
+                         .why = is_valid && fits   ? ""
+                                : is_next && !fits ? "It names the old hash of the block before it."
+                                                   : "It builds on a block that is not valid."});
+    }
+    return links;
+}
+
+std::string conclusion_of(const AlteredChain& chain, Effort effort) {
+    const std::size_t after = chain.links.size() - 1;
+    const std::string others =
+        after == 0 ? std::string{}
+                   : fmt::format(
+                         " {} after it would have to be mined again, faster than all others "
+                         "mine new ones.",
+                         after == 1 ? "The block" : fmt::format("All {} blocks", after));
+    if (chain.checks.back().passed)
+        return "The block obeys all rules: nothing that they protect was changed.";
+    switch (effort) {
+        case Effort::payment:
+            return "The header does not fit the payment any more, so every participant refuses the "
+                   "block at once.";
+        case Effort::root:
+            return "Now the header fits, but its hash is another one and proves no work." + others;
+        case Effort::work:
+            return "The work is done again, but nobody can sign for the miner and for the owner of "
+                   "the coins." +
+                   others;
+    }
+    return {};
+}
+
+}  // namespace
+
+AlteredChain alter(const Archive& archive, BlockIndex tip, const Alteration& wanted) {
+    const Block altered = altered_block(archive, wanted);
+    const auto verdict = verdict_on(archive, archive.blocks()[wanted.block].parent, altered);
+    AlteredChain chain{.checks = checks_of(verdict),
+                       .links = links_of(archive, tip, wanted, altered, verdict.has_value()),
+                       .conclusion = {}};
+    chain.conclusion = conclusion_of(chain, wanted.effort);
+    return chain;
+}
+
+}  // namespace bezant::web

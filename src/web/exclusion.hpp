@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <functional>
+
+namespace bezant::web {
+
+/// Does a piece of work while no other work is done through the same object. Whoever reads a run on
+/// one thread while another simulates it provides this.
+using Exclusion = std::function<void(const std::function<void()>& work)>;
+
+/// The exclusion of a program that has one thread.
+inline void at_once(const std::function<void()>& work) { work(); }
+
+}  // namespace bezant::web

@@ -1,0 +1,79 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <boost/unordered/unordered_flat_map.hpp>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/observer.hpp"
+#include "study/report/people.hpp"
+#include "web/recording.hpp"
+
+namespace bezant::web {
+
+/// In larger worlds the recorder leaves out whose pool has which payment, and how payments travel:
+/// nobody could look at it all.
+inline constexpr std::size_t participants_with_pools_max = 200;
+
+/// Watches a world, simulated or real, and records it for the page.
+class Recorder final : public sim::Observer {
+public:
+    /// Both must outlive the recorder.
+    Recorder(Recording& recording, const report::People& people);
+
+    void round_started(const sim::ObservedWorld& world, std::uint32_t round) override;
+    void round_ended(const sim::ObservedWorld& world, std::uint32_t round) override;
+    void started(const sim::ObservedWorld& world, sim::ParticipantId who) override;
+    void stopped(const sim::ObservedWorld& world, sim::ParticipantId who) override;
+    void connection_changed(const sim::ObservedWorld& world, sim::ParticipantId one,
+                            sim::ParticipantId other, bool is_open) override;
+    [[nodiscard]] bool wants_messages() const override { return true; }
+    void sent(const sim::ObservedWorld& world, sim::ParticipantId from, sim::ParticipantId to,
+              const Message& message, Duration leaves, Duration arrives) override;
+    void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
+                 const Notice& notice) override;
+    void fault(const sim::ObservedWorld& world, const std::string& what) override;
+
+    /// All rounds of a fleet's nodes are over. The nodes keep running.
+    void rounds_over();
+    /// Somebody wanted this participant to pay, and it could not.
+    void payment_failed(sim::ParticipantId who, std::string_view why);
+
+    /// The number that the page knows a block or payment by. What has none yet is described first.
+    std::uint32_t number_of(BlockIndex block);
+    std::uint32_t number_of(TransactionIndex payment);
+    /// What the numbers stand for.
+    [[nodiscard]] const std::vector<BlockIndex>& blocks() const { return blocks_; }
+    [[nodiscard]] const std::vector<TransactionIndex>& payments() const { return payments_; }
+
+private:
+    struct Describe;
+
+    using Members = std::initializer_list<std::pair<json::string_view, json::value_ref>>;
+
+    /// Adds an event of this kind that happens now, to this participant if there is one.
+    void add(std::string_view kind, std::optional<sim::ParticipantId> who, Members members = {});
+    void add_transfer(sim::ParticipantId from, sim::ParticipantId to, std::string_view what,
+                      std::uint32_t number, Duration leaves, Duration arrives);
+    void describe(BlockIndex block);
+    void describe(TransactionIndex payment);
+    [[nodiscard]] json::array coins_in_json(const std::vector<Output>& outputs) const;
+    [[nodiscard]] json::array payments_in_json(const std::vector<TransactionIndex>& payments);
+
+    Recording& recording_;
+    const report::People& people_;
+    const sim::ObservedWorld& world_;
+    bool has_pools_;
+    std::vector<BlockIndex> blocks_;  ///< by number
+    boost::unordered_flat_map<std::uint32_t, std::uint32_t> block_numbers_;
+    std::vector<TransactionIndex> payments_;  ///< by number
+    std::vector<std::uint64_t> fees_;         ///< of payments, by number
+    boost::unordered_flat_map<std::uint32_t, std::uint32_t> payment_numbers_;
+    /// When each block or payment reaches each participant, for those that have or will have it.
+    boost::unordered_flat_map<std::uint64_t, Duration> arrivals_;
+};
+
+}  // namespace bezant::web

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/base/time.hpp"
+#include "core/text/json.hpp"
+#include "web/exclusion.hpp"
+
+namespace bezant::web {
+
+/// How much of a recording a page has already.
+struct Seen {
+    std::size_t events = 0;
+    std::size_t blocks = 0;
+    std::size_t payments = 0;
+    std::size_t transfers = 0;
+};
+
+/// Maximum number of events and transfers of a recording: about 200 MB.
+inline constexpr std::size_t records_max = 2'000'000;
+
+/// A run as the page reads it; page/src/protocol.ts describes the JSON.
+class Recording {
+public:
+    explicit Recording(Exclusion exclusion = at_once) : exclusively_(std::move(exclusion)) {}
+
+    void set_world(json::value world);
+    void add_block(const json::value& block);
+    void add_payment(const json::value& payment);
+    /// Events and transfers are added in the order of these moments, which count from the start.
+    void add_event(Duration at, const json::value& event);
+    void add_transfer(Duration at, const json::value& transfer);
+    /// Says that everything up to this moment has been added.
+    void advance(Duration to);
+    /// Ends the recording. `outcome` has the member `result` or `failure` of the last part.
+    void end(Duration at, json::object outcome);
+
+    [[nodiscard]] bool has_ended() const;
+    /// Whether it is as long as a page can show.
+    [[nodiscard]] bool is_full() const;
+
+    /// What has come since, as a `Part`. It is limited in size: the page asks again until it has
+    /// all.
+    [[nodiscard]] std::string part(const Seen& seen) const;
+
+private:
+    struct Timed {
+        JsonList values;
+        std::vector<Duration> at;
+
+        /// The end of the part that begins with `first`.
+        [[nodiscard]] std::size_t end_of_part(std::size_t first) const;
+        /// Up to when everything is known to a page that has this many.
+        [[nodiscard]] Duration known(std::size_t count, Duration now) const {
+            return count < at.size() ? at[count] : now;
+        }
+    };
+
+    [[nodiscard]] json::object part_after(const Seen& seen) const;
+
+    Exclusion exclusively_;
+    json::value world_;
+    Timed events_;
+    Timed transfers_;
+    JsonList blocks_;
+    JsonList payments_;
+    Duration now_;
+    json::object outcome_;  ///< empty until the end
+};
+
+}  // namespace bezant::web

@@ -1,0 +1,124 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "web/run_json.hpp"
+
+#include <fmt/format.h>
+
+#include "core/text/json.hpp"
+#include "sim/attacks/make_attack.hpp"
+#include "sim/mining/hash_rate.hpp"
+#include "study/report/drawing/network_shape.hpp"
+#include "study/report/plain_numbers.hpp"
+#include "study/report/text_style.hpp"
+#include "web/recording.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+json::array participants_of(const sim::ObservedWorld& world, const sim::Graph& graph,
+                            const report::People& people) {
+    const sim::Scenario& scenario = world.scenario();
+    const auto positions = report::network_positions(graph);
+    const auto rates = sim::hash_rates(scenario);
+    double all = 0;
+    for (const sim::HashRate& rate : rates) all += static_cast<double>(rate.per_million_seconds);
+    json::array participants;
+    for (sim::ParticipantId who = 0; who < world.size(); ++who) {
+        const auto rate = static_cast<double>(rates[who].per_million_seconds);
+        participants.push_back(json::object{
+            {"name", people.name(who)},
+            {"x", positions[who].x},
+            {"y", positions[who].y},
+            {"hashShare", all > 0 ? rate / all : 0},
+            {"isAttacker",
+             scenario.attack.kind != sim::AttackKind::none && scenario.attack.attacker == who}});
+    }
+    return participants;
+}
+
+/// Where participants find each other, the graph says only whom they know at first.
+json::array links_of(const sim::Scenario& scenario, const sim::Graph& graph) {
+    json::array links;
+    if (scenario.discovery.on) return links;
+    for (const sim::Edge edge : graph.edges()) links.push_back(json::array{edge.low, edge.high});
+    return links;
+}
+
+json::object attack_of(const sim::AttackOutcome& attack, const report::People& people) {
+    json::array story;
+    for (const auto& [at, what] : attack.story)
+        story.push_back(json::object{{"at", report::seconds_of(at)}, {"what", people.named(what)}});
+    json::array figures;
+    for (const auto& figure : attack.figures) {
+        json::object object{{"meaning", people.named(figure.meaning)}, {"value", figure.value}};
+        if (figure.theory) object["theory"] = *figure.theory;
+        figures.push_back(std::move(object));
+    }
+    json::object object{{"name", attack.name},
+                        {"succeeded", attack.succeeded},
+                        {"detail", people.named(attack.detail)},
+                        {"story", std::move(story)},
+                        {"figures", std::move(figures)}};
+    if (attack.theory_odds) object["odds"] = *attack.theory_odds;
+    return object;
+}
+
+}  // namespace
+
+json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& graph,
+                           const report::People& people) {
+    const sim::Scenario& scenario = world.scenario();
+    const bool is_attacked = scenario.attack.kind != sim::AttackKind::none;
+    return {{"scenario", scenario.name},
+            {"description", scenario.description},
+            {"seed", scenario.seed},
+            {"participants", participants_of(world, graph, people)},
+            {"links", links_of(scenario, graph)},
+            {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
+}
+
+json::object result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,
+                            const report::People& people, const std::string& command) {
+    json::array balances;
+    for (const Amount amount : summary.ledger.by_participant) balances.push_back(amount.value);
+    json::array figures;
+    for (const report::Chart& chart : charts)
+        figures.push_back(
+            json::object{{"name", chart.name}, {"title", chart.title}, {"caption", chart.caption}});
+    json::object object{{"digest", summary.digest},
+                        {"command", command},
+                        {"blocks",
+                         {{"mined", summary.blocks.mined},
+                          {"mainChain", summary.blocks.main_chain},
+                          {"stale", summary.blocks.stale}}},
+                        {"payments",
+                         {{"created", summary.transactions.created},
+                          {"confirmed", summary.transactions.confirmed},
+                          {"rejected", summary.transactions.rejected},
+                          {"pending", summary.transactions.pending}}},
+                        {"balances", std::move(balances)},
+                        {"isBalanced", summary.ledger.balanced},
+                        {"tips", summary.agreement.tips},
+                        {"height", summary.agreement.height.value},
+                        {"figures", std::move(figures)}};
+    if (summary.attack) object["attack"] = attack_of(*summary.attack, people);
+    return {{"result", object}};
+}
+
+json::object overlong_run_in_json() {
+    const json::object object{
+        {"what", fmt::format("The page can show {} events and messages, and this run has "
+                             "more",
+                             report::grouped(records_max))},
+        {"advice", "Choose fewer participants or a shorter run."}};
+    return {{"failure", object}};
+}
+
+json::object failure_in_json(const sim::RunFailure& failure, const report::People& people) {
+    const json::object object{{"what", fmt::format("The run failed its check \"{}\" {}",
+                                                   failure.check, people.named(failure.detail))},
+                              {"advice", "Change what you did last, or start another run."}};
+    return {{"failure", object}};
+}
+
+}  // namespace bezant::web

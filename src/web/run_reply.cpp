@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "web/run_reply.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "web/alteration_json.hpp"
+#include "web/target.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+Reply figure_reply(const SimulatedRun& run, std::string_view target) {
+    const auto& charts = run.finished()->charts;
+    const auto chart =
+        std::ranges::find(charts, parameter_of(target, "name"), &report::Chart::name);
+    if (chart == charts.end())
+        return failure_reply(404, input_error("this run has no such figure", "choose another one"));
+    if (parameter_of(target, "as") == "csv")
+        return {.form = Reply::Form::csv, .body = report::chart_csv(*chart)};
+    return {.form = Reply::Form::svg, .body = report::svg_file(*chart)};
+}
+
+Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
+    const auto request = alteration_from_json(body);
+    if (!request) return failure_reply(400, request.error());
+    auto altered = alter_in(run, *request);
+    if (!altered) return failure_reply(400, altered.error());
+    return {.body = *std::move(altered)};
+}
+
+}  // namespace
+
+Reply failure_reply(unsigned status, const Error& problem) {
+    return {.status = status,
+            .body = json_text({{"what", problem.message()}, {"advice", problem.advice}})};
+}
+
+Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {
+    const std::string_view path = path_of(target);
+    if (path == "/api/run") return {.body = run.recording().part(seen_in(target))};
+    if (run.finished() == nullptr)
+        return failure_reply(409, input_error("this run is not over", "wait until it is"));
+    if (path == "/api/figure") return figure_reply(run, target);
+    if (path == "/api/report") return {.form = Reply::Form::report, .body = run.report()};
+    if (path == "/api/alter") return alteration_reply(run, body);
+    return failure_reply(404, input_error("there is nothing at this path", "open /"));
+}
+
+}  // namespace bezant::web

@@ -1,0 +1,39 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "web/simulated_run.hpp"
+
+#include <utility>
+
+#include "sim/attacks/make_attack.hpp"
+#include "web/run_json.hpp"
+
+namespace bezant::web {
+
+SimulatedRun::SimulatedRun(RunSetup setup, Exclusion exclusion)
+    : source_(std::move(setup.source)),
+      world_(setup.scenario, std::move(setup.graph), sim::make_attack(setup.scenario.attack)),
+      people_(world_, setup.labels),
+      recording_(std::move(exclusion)),
+      recorder_(recording_, people_) {
+    recording_.set_world(world_in_json(world_, world_.graph(), people_));
+    world_.add_observer(recorder_);
+    world_.add_observer(payments_);
+    world_.keep_history();
+    world_.give_up_when([this] { return recording_.is_full(); });
+}
+
+void SimulatedRun::simulate() {
+    auto summary = world_.run();
+    const Duration end = world_.elapsed();
+    if (recording_.is_full()) return recording_.end(end, overlong_run_in_json());
+    if (!summary) return recording_.end(end, failure_in_json(summary.error(), people_));
+    auto charts = report::charts_of(world_, *summary, payments_);
+    finished_.emplace(Finished{.summary = *std::move(summary), .charts = std::move(charts)});
+    recording_.end(end,
+                   result_in_json(finished_->summary, finished_->charts, people_, source_.command));
+}
+
+std::string SimulatedRun::report() const {
+    return report::run_document(finished_->summary, people_, finished_->charts, source_);
+}
+
+}  // namespace bezant::web

@@ -1,0 +1,63 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/world.hpp"
+#include "study/report/document/run_charts.hpp"
+#include "study/report/document/run_document.hpp"
+#include "study/report/people.hpp"
+#include "web/recorder.hpp"
+#include "web/recording.hpp"
+
+namespace bezant::web {
+
+/// All that a run is made from.
+struct RunSetup {
+    sim::Scenario scenario;
+    sim::Graph graph;
+    std::vector<std::string> labels;  ///< of the participants; empty: they get names
+    report::RunSource source;
+};
+
+/// A simulation that may be looked at while it runs.
+class SimulatedRun {
+public:
+    explicit SimulatedRun(RunSetup setup, Exclusion exclusion = at_once);
+    SimulatedRun(const SimulatedRun&) = delete;
+    SimulatedRun& operator=(const SimulatedRun&) = delete;
+
+    /// Runs to the end, or until the recording is full. To be called once.
+    void simulate();
+
+    [[nodiscard]] const Recording& recording() const { return recording_; }
+
+    /// What there is once a run is over and has passed its checks.
+    struct Finished {
+        sim::Summary summary;
+        std::vector<report::Chart> charts;
+    };
+    /// Null before that.
+    [[nodiscard]] const Finished* finished() const {
+        return recording_.has_ended() && finished_ ? &*finished_ : nullptr;
+    }
+
+    // Only of a finished run.
+    [[nodiscard]] const sim::World& world() const { return world_; }
+    [[nodiscard]] const Recorder& recorder() const { return recorder_; }
+    /// The report as an HTML page.
+    [[nodiscard]] std::string report() const;
+
+private:
+    report::RunSource source_;
+    sim::World world_;
+    report::People people_;
+    Recording recording_;
+    Recorder recorder_;
+    report::PaymentCount payments_;
+    std::optional<Finished> finished_;  ///< written before the recording ends, and read after that
+};
+
+}  // namespace bezant::web

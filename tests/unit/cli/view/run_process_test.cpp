@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs whose building never ends, fails, or takes too much memory.
+#include "cli/view/run_process.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <unistd.h>
+
+#include <boost/asio/co_spawn.hpp>
+#include <boost/asio/io_context.hpp>
+#include <csignal>
+#include <cstdint>
+#include <vector>
+
+#include "tests/support/awaited.hpp"
+
+namespace bezant::cli {
+namespace {
+
+Result<web::RunSetup> load_for_ever() {
+    for (;;) pause();
+}
+
+TEST(RunProcess, IsCancelledWhileItIsBuiltAndRefusesRequestsThatPileUp) {
+    RunProcess run{{.load = load_for_ever, .memory_bytes_max = SIZE_MAX}};
+    boost::asio::io_context loop;
+    std::vector<unsigned> statuses;
+    for (int i = 0; i < 17; ++i) {
+        boost::asio::co_spawn(loop, run.ask("", ""),
+                              [&](const std::exception_ptr&, const web::Reply& reply) {
+                                  statuses.push_back(reply.status);
+                              });
+    }
+    while (statuses.empty()) loop.run_one();
+    EXPECT_THAT(statuses, testing::ElementsAre(503U));
+    statuses.clear();
+    run.cancel();
+    loop.run();
+    EXPECT_EQ(statuses, std::vector(16, 410U));
+}
+
+TEST(RunProcess, IsEndedWhenItUsesTooMuchMemory) {
+    RunProcess run{{.load = load_for_ever, .memory_bytes_max = 1}};
+    const web::Reply reply = test::awaited(run.ask("", ""));
+    EXPECT_EQ(reply.status, 400U);
+    EXPECT_THAT(reply.body, testing::HasSubstr("of memory that the page allows"));
+}
+
+TEST(RunProcess, ReportsThatItsProcessHasDied) {
+    const auto die = [] {
+        std::raise(SIGKILL);
+        return load_for_ever();
+    };
+    RunProcess run{{.load = die, .memory_bytes_max = SIZE_MAX}};
+    EXPECT_EQ(test::awaited(run.ask("", "")).status, 500U);
+    EXPECT_THAT(test::awaited(run.ask("/api/run", "")).body, testing::HasSubstr("unexpectedly"));
+}
+
+}  // namespace
+}  // namespace bezant::cli

@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/text/csv.hpp"
+
+#include <gtest/gtest.h>
+
+namespace bezant {
+namespace {
+
+TEST(Csv, QuotesOnlyFieldsThatNeedIt) {
+    EXPECT_EQ(csv_line_of("", "a b", 1, 0.25, ""), ",a b,1,0.25,\n");
+    EXPECT_EQ(csv_line_of("a,b", "a\"b", "a\nb", "a\rb"), "\"a,b\",\"a\"\"b\",\"a\nb\",\"a\rb\"\n");
+}
+
+}  // namespace
+}  // namespace bezant

@@ -1,0 +1,229 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a sweep prints and writes: the same numbers in every format, and files of the first release.
+#include <fmt/format.h>
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <boost/json.hpp>
+#include <fstream>
+#include <map>
+#include <sstream>
+
+#include "core/base/hex.hpp"
+#include "sim/scenario_file.hpp"
+#include "sim/topology/generators/generators.hpp"
+#include "study/sweep/plan_file.hpp"
+#include "study/sweep/results/result_text.hpp"
+#include "study/sweep/sweep.hpp"
+#include "tests/support/temporary_folder.hpp"
+
+namespace bezant::sweep {
+namespace {
+
+namespace json = boost::json;
+using testing::HasSubstr;
+
+/// A ring whose participants only relay blocks.
+Result<PreparedRun> relaying_ring(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+    PreparedRun run;
+    sim::Scenario& scenario = run.scenario;
+    scenario.model = sim::Model::relay;
+    scenario.workload.kind = sim::WorkloadKind::stream;
+    for (const auto& [key, value] : plan.settings_of(cell)) {
+        const auto done = sim::set_scenario_key(scenario, key, value);
+        if (!done) return unexpected(input_error(to_text(done.error())));
+    }
+    scenario.seed = static_cast<std::uint64_t>(seed);
+    run.topology.graph = sim::ring(scenario.participants).value();
+    run.regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
+    run.source.bytes[0] = 1;
+    return run;
+}
+
+/// Blocks come every ten seconds in the first cell, and once a day in the second.
+constexpr std::string_view relay_plan =
+    "seeds = 6\nmeasures = [\"stale_share\", \"blocks.stale\", \"propagation.p50_ms\"]\n"
+    "[set]\nparticipants = 5\nworkload.blocks = 50\nmining.hash_rate = 1000\n"
+    "[grid]\nnetwork.hashes_per_block = [10_000, 86_400_000]\n";
+
+class SweepResults : public testing::Test {
+protected:
+    Task task(std::string_view plan) {
+        return {.plan = plan_from_toml(plan, "plan").value(),
+                .prepare = relaying_ring,
+                .folder = (folder_.path() / "results").string(),
+                .version = "1",
+                .threads = 1,
+                .report = {}};
+    }
+
+    static SweepResult good(const Task& task) {
+        auto result = carry_out(task, nullptr);
+        EXPECT_TRUE(result) << (result ? "" : result.error().what);
+        return result.value_or(SweepResult{});
+    }
+
+    static std::string file_of(const Task& task, const std::string& name) {
+        std::ostringstream text;
+        text << std::ifstream{task.folder + "/" + name}.rdbuf();
+        return text.str();
+    }
+
+    test::TemporaryFolder folder_;
+};
+
+/// A mean and its interval, by cell and measure.
+using Numbers = std::map<std::pair<std::int64_t, std::string>, std::vector<double>>;
+
+Numbers in_database(const Task& task, const std::string& table) {
+    auto database = Database::open(task.folder + "/results.sqlite").value();
+    Numbers numbers;
+    auto rows = database.prepare("SELECT cell, measure, n, mean, low, high FROM " + table);
+    while (rows.step())
+        numbers[{rows.integer(0), rows.text(1)}] = {rows.number(2), rows.number(3), rows.number(4),
+                                                    rows.number(5)};
+    return numbers;
+}
+
+/// Reads the last five columns of a table.
+Numbers in_csv(const std::string& text) {
+    std::istringstream lines{text};
+    std::string line;
+    std::getline(lines, line);
+    Numbers numbers;
+    while (std::getline(lines, line)) {
+        std::vector<std::string> fields;
+        std::istringstream rest{line};
+        for (std::string field; std::getline(rest, field, ',');) fields.push_back(field);
+        std::vector<double> values;
+        for (std::size_t i = fields.size() - 4; i < fields.size(); ++i)
+            values.push_back(std::stod(fields[i]));
+        numbers[{std::stoll(fields[0]), fields[fields.size() - 5]}] = values;
+    }
+    return numbers;
+}
+
+std::vector<double> numbers_of(const json::value& estimate) {
+    std::vector<double> numbers;
+    for (const char* name : {"n", "mean", "low", "high"}) {
+        EXPECT_TRUE(estimate.at(name).is_number()) << name << " of " << estimate;
+        numbers.push_back(estimate.at(name).to_number<double>());
+    }
+    return numbers;
+}
+
+TEST_F(SweepResults, AreTheSameInEveryFormat) {
+    const Task done = task(relay_plan);
+    const SweepResult result = good(done);
+    const Numbers means = in_database(done, "statistics");
+    const Numbers differences = in_database(done, "differences");
+    EXPECT_EQ(means.size(), 6U);
+    EXPECT_EQ(differences.size(), 3U) << "the first cell has no other to be compared with";
+    EXPECT_EQ(in_csv(file_of(done, "cells.csv")), means);
+    EXPECT_EQ(in_csv(file_of(done, "differences.csv")), differences);
+
+    const json::value printed = json::parse(result_json(done.plan, result));
+    const std::string text = result_text({}, done.plan, result);
+    for (const json::value& cell : printed.at("cells").as_array()) {
+        const std::int64_t number = cell.at("cell").as_int64();
+        EXPECT_EQ(cell.at("keys").at("network.hashes_per_block"),
+                  number == 0 ? 10'000 : 86'400'000);
+        for (const auto& [measure, estimate] : cell.at("measures").as_object()) {
+            const std::pair key{number, std::string{measure}};
+            EXPECT_EQ(numbers_of(estimate), means.at(key)) << key.second;
+            const json::value& difference = estimate.at("difference");
+            EXPECT_EQ(difference.is_null(), number == 0);
+            if (number != 0) {
+                EXPECT_EQ(difference.at("baseline"), 0);
+                EXPECT_EQ(numbers_of(difference), differences.at(key)) << key.second;
+            }
+            for (const double value : means.at(key))
+                EXPECT_THAT(text, HasSubstr(fmt::format(" {:.5g}", value)));
+        }
+    }
+}
+
+TEST_F(SweepResults, HaveAnIntervalForBlocksThatNeverWereStale) {
+    const Task done = task(relay_plan);
+    const SweepResult result = good(done);
+    const auto& shares = result.results.estimates[0];
+    const auto& counts = result.results.estimates[1];
+    EXPECT_GT(*shares[0].mean, 0.01);
+    ASSERT_EQ(shares[1].mean, 0);
+    EXPECT_EQ(shares[1].interval->low, 0);
+    EXPECT_NEAR(shares[1].interval->high, 3.84 / (6 * 50 + 3.84), 0.0001)
+        << "Wilson's, of 300 blocks";
+    EXPECT_EQ(counts[1].interval->low, 0);
+    EXPECT_NEAR(counts[1].interval->high, 3.84 / 6, 0.001);
+    EXPECT_LT(result.results.differences[0][1].interval->high, 0) << "the cells do differ";
+}
+
+TEST_F(SweepResults, ACellWithoutEventsIsNotPreciseEnough) {
+    const std::string plan = std::string{relay_plan} +
+                             "[stop]\nmeasure = \"stale_share\"\nrelative_half_width = 0.5\n"
+                             "seeds_min = 3\n";
+    EXPECT_EQ(good(task(plan)).results.runs[1], 6U);
+}
+
+/// Another baseline needs no new runs, and changes only the differences.
+TEST_F(SweepResults, CanBeComparedWithAnotherCellLater) {
+    const SweepResult first = good(task(relay_plan));
+    Task again =
+        task(std::string{relay_plan} + "[baseline]\nnetwork.hashes_per_block = 86400000\n");
+    again.report = [](const Progress&) { ADD_FAILURE() << "a run was repeated"; };
+    const SweepResult second = good(again);
+    EXPECT_EQ(*second.results.differences[0][0].mean, -*first.results.differences[0][1].mean);
+    EXPECT_FALSE(second.results.differences[0][1].mean);
+    EXPECT_THAT(result_text({}, again.plan, second),
+                HasSubstr("change: from network.hashes_per_block = 86400000, in runs"));
+}
+
+/// What the first release wrote, in which a plan's file had no table of differences, and a share
+/// did not keep the measure that counts its cases.
+constexpr const char* first_format =
+    "CREATE TABLE sweep (format INTEGER NOT NULL, name TEXT NOT NULL, scenario TEXT NOT NULL,"
+    " version TEXT NOT NULL, plan_hash TEXT NOT NULL, finished INTEGER NOT NULL);"
+    "CREATE TABLE runs (cell INTEGER NOT NULL, number INTEGER NOT NULL, seed INTEGER NOT NULL,"
+    " digest TEXT, error TEXT, wall_seconds REAL NOT NULL, PRIMARY KEY (cell, number))"
+    " WITHOUT ROWID;"
+    "CREATE TABLE measures (cell INTEGER NOT NULL, number INTEGER NOT NULL, measure TEXT NOT NULL,"
+    " value REAL NOT NULL, PRIMARY KEY (cell, number, measure)) WITHOUT ROWID;"
+    "CREATE TABLE measure_kinds (measure TEXT PRIMARY KEY NOT NULL, kind TEXT NOT NULL)"
+    " WITHOUT ROWID;"
+    "CREATE TABLE statistics (cell INTEGER NOT NULL, measure TEXT NOT NULL, n INTEGER NOT NULL,"
+    " mean REAL, low REAL, high REAL, PRIMARY KEY (cell, measure)) WITHOUT ROWID;"
+    "CREATE TABLE cells (cell INTEGER PRIMARY KEY, \"network.hashes_per_block\");"
+    "INSERT INTO cells VALUES (0, 10000), (1, 86400000);"
+    "INSERT INTO runs VALUES (0, 0, 1, 'a', NULL, 0.5), (0, 1, 2, 'b', NULL, 0.5),"
+    " (1, 0, 1, 'c', NULL, 0.5), (1, 1, 2, 'd', NULL, 0.5);"
+    "INSERT INTO measure_kinds VALUES ('stale_share', 'number'), ('blocks.stale', 'number');"
+    "INSERT INTO measures VALUES (0, 0, 'stale_share', 0.5), (0, 0, 'blocks.stale', 25),"
+    " (0, 1, 'stale_share', 0.25), (0, 1, 'blocks.stale', 12), (1, 0, 'stale_share', 0),"
+    " (1, 0, 'blocks.stale', 0), (1, 1, 'stale_share', 0), (1, 1, 'blocks.stale', 0);"
+    "INSERT INTO statistics VALUES (0, 'stale_share', 2, 0.375, -1.2, 1.96),"
+    " (0, 'blocks.stale', 2, 18.5, -64, 101), (1, 'stale_share', 2, 0, 0, 0),"
+    " (1, 'blocks.stale', 2, 0, 0, 0);";
+
+TEST_F(SweepResults, OfTheFirstFormatOpenWholeAndCanBeContinued) {
+    const Task old = task(relay_plan);
+    const Hash256 source = relaying_ring(old.plan, 0, 1)->source;
+    std::filesystem::create_directories(old.folder);
+    {
+        auto database = Database::open(old.folder + "/results.sqlite").value();
+        database.run(first_format);
+        database.run(fmt::format("INSERT INTO sweep VALUES (1, '', 'classroom', '1', '{}', 0)",
+                                 to_hex(hash_of(old.plan, {source, source}).view())));
+        ASSERT_EQ(database.error(), "");
+    }
+    const SweepResult result = good(old);
+    EXPECT_EQ(result.results.runs, (std::vector{6U, 6U}));
+    EXPECT_THAT(file_of(old, "runs.csv"), HasSubstr("\n0,0,1,10000,,a,0.5,25,\n"));
+    const Estimate& never = result.results.estimates[0][1];
+    EXPECT_EQ(never.mean, 0);
+    EXPECT_GT(never.interval->high, 0);
+    EXPECT_LE(never.interval->high, 1);
+    EXPECT_EQ(in_database(old, "differences").size(), 3U);
+}
+
+}  // namespace
+}  // namespace bezant::sweep
