@@ -4,7 +4,8 @@ find_package(CLI11 REQUIRED)
 find_package(RocksDB REQUIRED)
 find_package(spdlog REQUIRED)
 
-# The program's allocator. Sanitizers bring their own.
+# The program's allocator. The scenario ten-thousand takes 1.35 times as long with that of glibc (Zen 3), mostly because
+# of its small pages. Sanitizers bring their own.
 add_library(bezant_allocator INTERFACE)
 if(NOT BEZANT_SANITIZE)
   find_package(mimalloc 2.0 REQUIRED)

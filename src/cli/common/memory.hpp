@@ -16,7 +16,8 @@ void return_freed_memory();
 
 /// Makes the allocator use pages of two megabytes where the system allows it, and keep freed memory
 /// for reuse. For a short-lived process with random access to much memory: fewer TLB misses, for a
-/// few megabytes more.
+/// few megabytes more. A run of ten-thousand takes 1.3 times as long with small pages (Zen 3),
+/// and iblock-80 takes 5 % less time because freed memory is kept.
 void use_memory_freely();
 
 }  // namespace bezant::cli

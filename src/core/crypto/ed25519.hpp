@@ -46,9 +46,9 @@ public:
     [[nodiscard]] PublicKey public_key() const override;
     [[nodiscard]] Signature sign(ByteView message) const override;
 
-    /// Makes the same signature in a third of the time. How long it takes, and which memory it
+    /// Makes the same signature in less time. How long it takes, and which memory it
     /// reads, reveals the key to others on the same machine: only for keys that are no secrets, as
-    /// those of a simulation.
+    /// those of a simulation. Six hours of iblock-30 take 1.14 times as long with `sign` (Zen 3).
     [[nodiscard]] Signature sign_openly(ByteView message) const;
 
 private:

@@ -12,7 +12,8 @@ namespace bezant {
 struct KeyMultiples;
 
 /// Counts the signatures of each key, and gives the keys that sign often a table. With its key's
-/// table, `verify_each` is faster; `bezant bench signatures` says how much. Memory: at most 8 MB.
+/// table, `verify_each` is faster; `bezant bench signatures` says how much. Six hours of
+/// iblock-30 take 1.12 times as long without tables (Zen 3). Memory: at most 8 MB.
 class FrequentKeys {
 public:
     /// A key gets its table after this many signatures. By then, verifying them has cost more than

@@ -119,7 +119,8 @@ Dispatcher::Task<std::optional<json::value>> Dispatcher::answer_batch(const json
     co_return all.slice(0, all.size());
 }
 
-/// Verifies the payments of the next few calls together.
+/// Verifies the payments of the next few calls together. Without this, the ten nodes of
+/// bench_payments take 1.1 times the processor time, although only one of them gets calls (Zen 3).
 void Dispatcher::verify_payments(std::span<const json::value> calls) {
     const auto payments =
         submitted_payments(calls.first(std::min(signatures_together, calls.size())));

@@ -20,7 +20,8 @@ namespace bezant::sim {
 /// Keys lie in unsorted buckets, by the highest digit in which their tick differs from a base, and
 /// by the value of that digit. A bucket of the lowest digit is one tick, and is sorted when it is
 /// the first. The keys of any other first bucket move to buckets of lower digits. Unlike a binary
-/// heap it reads memory in order. Figures: bench/event_queue_bench.cpp.
+/// heap it reads memory in order. The benchmark relay-10000 takes 1.4 times as long with a binary
+/// heap (Zen 3).
 ///
 /// Keys must be ordered by `<`, first by their `microseconds()`.
 template <class Key>

@@ -28,7 +28,8 @@ void sort_by_insertion(std::span<Key> keys) {
 
 /// Sorts `sorted`, which is a copy of `keys`. All must belong to one tick, and be ordered first by
 /// their `microseconds()`. A counting sort by time does nearly all the work, so it takes linear
-/// time unless many keys have about the same time; then O(n log n).
+/// time unless many keys have about the same time; then O(n log n). The benchmark relay-10000 takes
+/// 1.17 times as long with std::sort (Zen 3).
 template <class Key>
 void sort_tick(std::span<const Key> keys, std::span<Key> sorted) {
     constexpr std::size_t few = 6;

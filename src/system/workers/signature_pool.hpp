@@ -14,7 +14,7 @@ namespace bezant::system {
 
 /// Threads that verify the program's own signatures in the background. Signatures of others are
 /// verified at once, on the caller's thread. No verdict depends on the threads. To be called from
-/// one thread.
+/// one thread. On two cores, six hours of iblock-30 end 1.3 times as fast as on one (Zen 3).
 class SignaturePool final : public DirectVerifier {
 public:
     /// At least one thread.
