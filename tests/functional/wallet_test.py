@@ -253,6 +253,12 @@ class WalletTest(ProgramTest):
         self.assertIn("good", self.good("verify-message", address, signature, "x", *flags))
         self.refused(CHECK_FAILED, "--genesis", "verify-message", address, signature, "x")
 
+    def test_a_genesis_block_counts_without_the_name_of_a_network(self):
+        self.restore()
+        address = self.good("address", "my.bzw").strip()
+        signature = self.good("sign-message", "my.bzw", address, "x", "--password-file", "password").strip()
+        self.refused(CHECK_FAILED, "did not sign", "verify-message", address, signature, "x", "--genesis", "07" * 32)
+
 
 if __name__ == "__main__":
     unittest.main()

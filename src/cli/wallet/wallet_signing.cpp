@@ -122,9 +122,12 @@ Result<void> sign_text(const SigningFlags& flags) {
 
 /// The networks to check the signature for: the one that was named, or all that fit the address.
 std::vector<WalletNetwork> networks_for(const SigningFlags& flags) {
-    if (flags.network.name.empty())
-        return networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
-    return {network_of(flags.network)};
+    if (!flags.network.name.empty()) return {network_of(flags.network)};
+    auto networks = networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
+    if (flags.network.genesis.empty()) return networks;
+    for (WalletNetwork& network : networks)
+        network = network_of(NetworkFlags{.name = network.name, .genesis = flags.network.genesis});
+    return networks;
 }
 
 Result<void> verify_text(const SigningFlags& flags) {
