@@ -31,6 +31,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # Additions stay in the order in which they are written: it decides how long a round waits for the one before it.
   set_source_files_properties(${mining_kernels} PROPERTIES COMPILE_OPTIONS -fno-tree-reassoc)
 endif()
+# It asks OpenSSL for older functions than the other files do.
+bezant_compile_alone(${PROJECT_SOURCE_DIR}/src/core/crypto/sha256.cpp)
 bezant_layer(core/crypto DEPENDS base LIBRARIES PkgConfig::sodium OpenSSL::Crypto)
 bezant_embed_words(bezant_crypto)
 bezant_layer(core/ledger DEPENDS crypto)

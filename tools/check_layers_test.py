@@ -65,7 +65,8 @@ class CheckLayers(unittest.TestCase):
                           "src/core/participant/participant.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n',
                           "src/node/rpc/wallet.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n',
                           "src/cli/wallet.cpp": LICENCE + '#include "core/keys/keyring.hpp"\n'})
-        self.assertEqual(found, ["src/core/participant/participant.cpp:2: core/participant may not include core/keys (src/core/keys/keyring.hpp)"])
+        self.assertEqual(found, ["src/core/participant/participant.cpp:2: core/participant may not include core/keys "
+                                 "(src/core/keys/keyring.hpp)"])
         self.assert_names("a random device", "#include <random>\n", "src/core/keys/keyring.cpp")
         self.assert_names("a file", "#include <fstream>\n", "src/core/keys/wallet_file.cpp")
 
@@ -88,7 +89,7 @@ class CheckLayers(unittest.TestCase):
         self.assertEqual(findings({
             "src/study/statistics/mean.hpp": LICENCE + "#pragma once\n",
             "src/study/fidelity/forks.cpp": LICENCE + '#include "sim/world.hpp"\n#include "study/statistics/mean.hpp"\n'
-                                                "#include <ostream>\nauto x = std::log(2.0);\n"}), [])
+                                                      "#include <ostream>\nauto x = std::log(2.0);\n"}), [])
         self.assert_finds("sim may not include study/fidelity", "src/sim/world.cpp",
                           LICENCE + '#include "study/fidelity/check.hpp"\n', {
                               "src/study/fidelity/check.hpp": LICENCE + "#pragma once\n"})
@@ -97,8 +98,8 @@ class CheckLayers(unittest.TestCase):
         sweep = {"src/study/sweep/sweep.hpp": LICENCE + "#pragma once\n"}
         self.assertEqual(findings({
             **sweep, "src/study/sweep/run.cpp": LICENCE + '#include "study/report/table.hpp"\n#include <thread>\n'}), [])
-        self.assert_finds("study/sweep may not include node/rpc", "src/study/sweep/run.cpp", LICENCE + '#include "node/rpc/server.hpp"\n', {
-            "src/node/rpc/server.hpp": LICENCE + "#pragma once\n"})
+        self.assert_finds("study/sweep may not include node/rpc", "src/study/sweep/run.cpp",
+                          LICENCE + '#include "node/rpc/server.hpp"\n', {"src/node/rpc/server.hpp": LICENCE + "#pragma once\n"})
         for layer in ("sim", "study/report", "study/fidelity", "study/statistics"):
             self.assert_finds(f"{layer} may not include study/sweep", f"src/{layer}/run.cpp",
                               LICENCE + '#include "study/sweep/sweep.hpp"\n', sweep)
@@ -212,8 +213,8 @@ class CheckLayers(unittest.TestCase):
     def test_comments_and_literals_may_mention_anything(self):
         self.assertEqual(findings({
             "src/core/participant/participant.cpp": LICENCE + "// no std::thread, no rand()\n/* time(nullptr)\n std::cout */\n"
-                                                  'const char* x = "std::thread \\" rand()"; int n = 1\'000\'000;\n'
-                                                  'const char* y = R"(rand())"; char z = \'"\';\n'}), [])
+                                                              'const char* x = "std::thread \\" rand()"; int n = 1\'000\'000;\n'
+                                                              'const char* y = R"(rand())"; char z = \'"\';\n'}), [])
 
     def test_code_after_digit_separators_is_read(self):
         self.assert_names("a random device", "int n = 1'000; auto x = rand(); int m = 2'000;\n")
@@ -221,7 +222,7 @@ class CheckLayers(unittest.TestCase):
     def test_names_that_only_resemble_the_forbidden_pass(self):
         self.assertEqual(findings({
             "src/core/participant/participant.cpp": LICENCE + "int block_time(int); int x = block_time(0); static_assert(true);\n"
-                                                  "auto y = operand(1); auto z = header.time;\n"}), [])
+                                                              "auto y = operand(1); auto z = header.time;\n"}), [])
 
     def test_an_exception_allows_what_it_names_and_nothing_else(self):
         exception = {("src/sim/world.cpp", "a clock"): "because"}

@@ -62,8 +62,7 @@ def sources_of(unit: Path) -> list[Path]:
     """The sources of a unit: the file itself or, if it was generated, the sources that it includes."""
     if unit.is_relative_to(ROOT / "build"):
         names = [line.split('"')[1] for line in unit.read_text().splitlines() if line.startswith('#include "')]
-        return [path for name in names for path in (ROOT / "src" / name, ROOT / name)
-                if path.suffix == ".cpp" and path.is_file() and is_checked(path)]
+        return [path for name in names if (path := ROOT / "src" / name).suffix == ".cpp" and path.is_file()]
     return [unit] if is_checked(unit) else []
 
 

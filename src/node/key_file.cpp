@@ -14,7 +14,7 @@ namespace {
 constexpr std::size_t digits = 64;
 constexpr std::size_t file_bytes = digits + 1;
 
-/// base/hex is not used here, because its buffers are not wiped.
+/// core/base/hex is not used here, because its buffers are not wiped.
 constexpr std::string_view hex_digits = "0123456789abcdef";
 
 SecretBuffer text_of(const SecretSeed& seed) {

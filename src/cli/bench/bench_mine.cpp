@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <boost/json.hpp>
 #include <cstdio>
 
 #include "cli/bench/bench_commands.hpp"
@@ -13,8 +12,6 @@
 namespace bezant::cli {
 
 namespace {
-
-namespace json = boost::json;
 
 /// Returns hashes per second of processor time.
 double measured_rate(Kernel kernel, double seconds) {

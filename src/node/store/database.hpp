@@ -23,7 +23,7 @@ enum class Family : std::uint8_t {
     coins,              ///< unspent coins after the tip, by outpoint
     undo,               ///< coins spent by each block on the way to the tip, by the block's hash
     bans,               ///< banned hosts
-    wallet,             ///< records of the wallets that follow the chain (net/wallet)
+    wallet,             ///< records of the wallets that follow the chain (node/wallet)
     transaction_index,  ///< position of each transaction on the chain, by id
     address_index,      ///< history and unspent coins of each address
 };

@@ -24,7 +24,8 @@ std::string in_one_line(std::string_view text) {
         const std::size_t first = text.find_first_not_of(blanks);
         if (first == text.npos) return result;
         const std::size_t end = std::min(text.find_first_of(blanks, first), text.size());
-        result += (result.empty() ? "" : " ") + std::string{text.substr(first, end - first)};
+        if (!result.empty()) result += ' ';
+        result += text.substr(first, end - first);
         text.remove_prefix(end);
     }
 }

@@ -116,7 +116,7 @@ TEST(PrivateFile, IsNotReplacedWithKeep) {
     EXPECT_EQ(as_text(*system::read_private_file(path, 100).value()), "first");
 }
 
-TEST(system::PrivateStream, AppendsToAPrivateFile) {
+TEST(PrivateStream, AppendsToAPrivateFile) {
     const TemporaryFolder folder;
     const std::string path = folder.file("stream");
     system::PrivateStream stream = system::PrivateStream::make(path).value();
@@ -127,7 +127,7 @@ TEST(system::PrivateStream, AppendsToAPrivateFile) {
     EXPECT_EQ(std::string(std::istreambuf_iterator<char>{file}, {}), "one, two");
 }
 
-TEST(system::PrivateStream, RefusesAnExistingName) {
+TEST(PrivateStream, RefusesAnExistingName) {
     const TemporaryFolder folder;
     write(folder.file("taken"), "as it was");
     const auto refused = system::PrivateStream::make(folder.file("taken"));
