@@ -101,6 +101,10 @@ class SimulateViewTest(ProgramTest):
         self.assertIn("more than 16 dotted parts", self.refusal("a." * 200_000 + "a=1"))
         self.assertEqual(self.runs(), [])
 
+    def test_a_refusal_names_the_setting(self):
+        self.start()
+        self.assertIn("--set link.loss=2: ", self.refusal("link.loss=2"))
+
     def test_the_command_line_raises_the_limits(self):
         self.start("--participants", "700", "--topology", "complete")
         self.assertIn("the page allows 244,650", self.refusal("participants=701", "topology=complete"))

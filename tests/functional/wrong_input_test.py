@@ -5,6 +5,7 @@ what to write instead."""
 import os
 import random
 import re
+import threading
 import unittest
 
 from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, ProgramTest, bezant
@@ -131,6 +132,21 @@ class WrongInputTest(ProgramTest):
         self.assert_refused(USAGE, "1 share for", "sweep", "latency", "--set", "mining.shares=[0.5]")
         (self.folder / "plan.toml").write_text("seeds = 0\n")
         self.assert_refused(INPUT, "plan.toml:1: ", "sweep", "plan.toml", "--set", "link.loss=0.1")
+
+    def test_a_pipe_is_read_once_also_if_its_content_is_wrong(self):
+        pipe = self.folder / "pipe"
+        os.mkfifo(pipe)
+        for text, message, words in (
+                (HEAD, "no network is given", ["simulate", "pipe", "--seed", 1]),
+                ("0 0\n", "linked to itself", ["simulate", "--topology", "pipe"]),
+                ("foo = 1\n", "unknown key 'foo'", ["simulate", "pipe", "--view"]),
+                (FAULT + 'kind = "crash"\nparticipants = [2]\n', "real nodes cannot run", ["up", "pipe"])):
+            with self.subTest(words):
+                threading.Thread(target=pipe.write_text, args=[text], daemon=True).start()
+                self.assert_refused(INPUT, message, *words)
+
+    def test_an_empty_port_means_the_default(self):
+        self.run_good("simulate", "--rounds", 1, "--view-port", "")
 
     def test_files_of_another_kind(self):
         (self.folder / "noise").write_bytes(NOISE)

@@ -91,7 +91,7 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
         ->envname(data_variable);
     option("--host", location.host, "HOST", "Host of the node (default: read from its folder)");
     option("--port", location.port, "PORT", "Port for calls (default: read from its folder)")
-        ->check(allow_whole_number(0, UINT16_MAX));
+        ->check(allow_port_or_nothing());
     option("--wait", location.wait, "SECONDS",
            "Time to wait for a node that is still starting (default: 0)")
         ->check(allow_whole_number(0, 3'600));

@@ -30,6 +30,12 @@ ValueCheck allow_whole_number(std::uint64_t low, std::uint64_t high) {
                  });
 }
 
+ValueCheck allow_port_or_nothing() {
+    return [check = allow_whole_number(0, UINT16_MAX)](const std::string& text) {
+        return text.empty() ? std::string{} : check(text);
+    };
+}
+
 ValueCheck allow_number(double low, double high) {
     return allow(fmt::format("a number from {:g} to {:g}", low, high),
                  [low, high](const std::string& text) {

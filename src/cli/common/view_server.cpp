@@ -74,7 +74,7 @@ void add_view_flags(CLI::App& app, ViewOptions& options) {
            "--view-port", options.port,
            fmt::format("Port of the page (default: {}, or any if that is taken)", port_default))
         ->option_text("PORT")
-        ->check(allow_whole_number(0, UINT16_MAX));
+        ->check(allow_port_or_nothing());
 }
 
 Result<void> serve_page(std::unique_ptr<system::HttpService> site, const ViewOptions& options) {

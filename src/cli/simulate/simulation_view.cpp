@@ -11,7 +11,6 @@
 #include <utility>
 
 #include "cli/common/run_figures.hpp"
-#include "cli/simulate/kept_files.hpp"
 #include "cli/view/simulation_site.hpp"
 #include "sim/scenario_file.hpp"
 #include "system/files.hpp"
@@ -66,7 +65,7 @@ sim::ScenarioChoice flags_of(const web::Choice& choice) {
 Result<web::RunSetup> load(const web::Choice& choice, const sim::LoaderAccess& access) {
     const sim::ScenarioChoice flags = flags_of(choice);
     auto loaded = sim::load_scenario(flags, access);
-    if (!loaded) return unexpected(input_error(loaded.error().what, loaded.error().advice));
+    if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
     sim::Scenario& scenario = loaded->scenario;
     if (scenario.model == sim::Model::relay)
         return unexpected(input_error("participants that only relay blocks cannot be shown",
@@ -88,8 +87,9 @@ Result<web::RunSetup> load(const web::Choice& choice, const sim::LoaderAccess& a
 }
 
 /// Loads what requests choose, within the limits and from these files alone.
-SimulationSite::Loader loader_of_requests(KeptFiles files, const web::RunLimits& limits) {
-    const sim::LoaderAccess access{.files = std::move(files).closed_reader(),
+SimulationSite::Loader loader_of_requests(KeptFiles& files, const web::RunLimits& limits) {
+    files.close();
+    const sim::LoaderAccess access{.files = files.reader(),
                                    .admit = [limits](const sim::Scenario& scenario) {
                                        return limits.check(scenario.participants, 0);
                                    }};
@@ -103,22 +103,22 @@ SimulationSite::Loader loader_of_requests(KeptFiles files, const web::RunLimits&
 }
 
 /// Checks the command line's choice, and returns a loader that has its files.
-Result<SimulationSite::Loader> loader_after(const web::Choice& first) {
-    KeptFiles files;
-    const auto setup = load(first, {.files = files.collecting_reader(), .admit = {}});
+Result<SimulationSite::Loader> loader_after(const web::Choice& first, KeptFiles& files) {
+    const auto setup = load(first, {.files = files.reader(), .admit = {}});
     if (!setup) return unexpected(setup.error());
-    sim::read_named_files(flags_of(first), files.collecting_reader());
-    return loader_of_requests(std::move(files), web::RunLimits::admitting(setup->graph));
+    sim::read_named_files(flags_of(first), files.reader());
+    return loader_of_requests(files, web::RunLimits::admitting(setup->graph));
 }
 
 }  // namespace
 
 ExitCode view_simulation(const sim::ScenarioChoice& choice, const ViewOptions& options) {
     const web::Choice first = first_choice(choice);
-    auto loader = loader_after(first);
+    KeptFiles files{system::read_file};
+    auto loader = loader_after(first, files);
     if (!loader) {
         // This failure names the flags as they were typed.
-        const auto loaded = sim::load_scenario(choice, {.files = system::read_file});
+        const auto loaded = sim::load_scenario(choice, {.files = files.reader()});
         return print_failure(loaded ? loader.error() : loaded.error());
     }
     auto site = std::make_unique<SimulationSite>(first, *std::move(loader));

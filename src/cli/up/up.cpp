@@ -250,15 +250,15 @@ private:
 ExitCode up(const UpFlags& flags) {
     sim::ScenarioChoice choice = flags.choice;
     choice.runner = sim::Runner::real_nodes;
-    auto loaded = sim::load_scenario(choice, {.files = system::read_file});
+    const sim::LoaderAccess access{.files = KeptFiles{system::read_file}.reader()};
+    auto loaded = sim::load_scenario(choice, access);
     if (!loaded) return print_failure(loaded.error());
     const std::string& name = loaded->scenario.name;
     if (const auto why = why_unsuitable(loaded->scenario)) {
         const Error problem =
             input_error(fmt::format("real nodes cannot run the scenario {}: {}", name, *why),
                         "run it with 'bezant simulate'");
-        const auto plain =
-            sim::load_scenario(sim::without_flags(choice), {.files = system::read_file});
+        const auto plain = sim::load_scenario(sim::without_flags(choice), access);
         const bool is_of_flags = plain && !why_unsuitable(plain->scenario);
         return print_failure(is_of_flags ? sim::failure_of_flags(choice, problem) : problem);
     }

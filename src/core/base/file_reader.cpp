@@ -1,11 +1,41 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/base/file_reader.hpp"
 
+#include <map>
 #include <utility>
 
 #include "core/base/text_encoding.hpp"
 
 namespace bezant {
+
+struct KeptFiles::State {
+    FileReader source;  ///< empty once closed
+    std::map<std::string, Result<Bytes>> results{};
+};
+
+KeptFiles::KeptFiles(FileReader source)
+    : state_(std::make_shared<State>(State{.source = std::move(source)})) {}
+
+FileReader KeptFiles::reader() const {
+    return [state = state_](const std::string& path, std::size_t bytes_max) -> Result<Bytes> {
+        auto kept = state->results.find(path);
+        if (kept == state->results.end()) {
+            if (!state->source) {
+                return unexpected(Error{.what = "the page may not read the file '" + path + "'",
+                                        .kind = ErrorKind::forbidden});
+            }
+            kept = state->results.emplace(path, state->source(path, bytes_max)).first;
+        }
+        if (kept->second && kept->second->size() > bytes_max)
+            return unexpected(oversized_file(path, bytes_max));
+        return kept->second;
+    };
+}
+
+void KeptFiles::close() {
+    state_->source = nullptr;
+    std::erase_if(state_->results, [](const auto& kept) { return !kept.second; });
+}
 
 Result<std::string> read_text(const FileReader& files, const std::string& path,
                               std::size_t bytes_max) {

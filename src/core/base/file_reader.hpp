@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <functional>
+#include <memory>
 #include <string>
 
 #include "core/base/bytes.hpp"
@@ -13,6 +14,21 @@ namespace bezant {
 /// Gives the bytes of a file, if it has at most `bytes_max`. Code that may not touch a disk gets
 /// one of these. Its errors name the file.
 using FileReader = std::function<Result<Bytes>(const std::string& path, std::size_t bytes_max)>;
+
+/// Reads each file only once, as a pipe demands, and remembers its bytes or its error.
+class KeptFiles {
+public:
+    explicit KeptFiles(FileReader source);
+
+    /// The reader may outlive this object.
+    [[nodiscard]] FileReader reader() const;
+    /// From now on the readers give the files that were read, and forbid all other paths.
+    void close();
+
+private:
+    struct State;
+    std::shared_ptr<State> state_;
+};
 
 /// Reads a text in UTF-8 or UTF-16, and returns it in UTF-8 without a byte order mark. The error of
 /// a text in another encoding names its first such line.

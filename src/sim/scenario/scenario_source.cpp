@@ -389,7 +389,9 @@ Error failure_of_flags(const ScenarioChoice& choice, const Error& problem) {
                        problem.advice);
 }
 
-Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& access) {
+Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& given) {
+    // To find what is to blame for an error, files are asked for again.
+    const LoaderAccess access{.files = KeptFiles{given.files}.reader(), .admit = given.admit};
     const auto source = read_source(choice.scenario, access.files);
     if (!source) return unexpected(source.error());
     const auto read = scenario_from_toml(source->text, source->name);

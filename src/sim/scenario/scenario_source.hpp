@@ -66,7 +66,7 @@ struct LoaderAccess {
 /// Reads the scenario and its network, from files or built-in texts, and applies the changes of the
 /// choice. A failure names the flag (kind `usage`) or the file and line (`input`) that is wrong.
 [[nodiscard]] Result<LoadedScenario> load_scenario(const ScenarioChoice& choice,
-                                                   const LoaderAccess& access);
+                                                   const LoaderAccess& given);
 
 /// Asks the reader for each file that the scenario or a setting names, also for those that the
 /// choice overrides or does not need. Errors are ignored.
