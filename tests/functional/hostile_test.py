@@ -25,7 +25,7 @@ import time
 import unittest
 from pathlib import Path
 
-import stranger as st
+from support import stranger as st
 from support.miners import RpcMiner
 from support.nodes import Node, wait_until
 from support.program import bezant

@@ -92,7 +92,7 @@ class Samples:
         said = self.run_good("verify", "ledger.bzt")
         facts = [line.strip() for line in self.expected["verify"] if not line.strip().startswith("checked")]
         for fact in facts:
-            self.assertIn(fact, said)
+            self.assertIn(fact.replace("sound,", "intact,"), said)  # the released word for the same verdict
 
     def test_the_record_is_replayed_to_its_end(self):
         self.assert_contains(json.loads(self.run_good("replay", "peer.bzr", "--json")), self.expected["replay"], "replay")

@@ -10,7 +10,7 @@ import struct
 import time
 import unittest
 
-import stranger as st
+from support import stranger as st
 from support.miners import RpcMiner, double_sha256
 from support.nodes import Node, wait_until
 from support.program import SOURCE, ProgramTest
