@@ -31,13 +31,12 @@ std::uint32_t participant(JsonReader& reader, std::string_view member) {
 std::vector<std::uint32_t> participants(JsonReader& reader) {
     std::vector<std::uint32_t> list;
     for (const auto& item : reader.list("participants")) {
-        boost::system::error_code error;
-        const auto number = item.to_number<std::uint32_t>(error);
-        if (error) {
+        const auto number = whole_number_in(item, UINT32_MAX);
+        if (!number) {
             reader.fail("participants", "give a list of participants' numbers");
             break;
         }
-        list.push_back(number);
+        list.push_back(static_cast<std::uint32_t>(*number));
     }
     return list;
 }

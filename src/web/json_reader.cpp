@@ -3,11 +3,19 @@
 
 #include <fmt/format.h>
 
+#include <cmath>
 #include <utility>
 
 #include "core/text/json.hpp"
 
 namespace bezant::web {
+
+std::optional<std::uint64_t> whole_number_in(const json::value& value, std::uint64_t max) {
+    const double number = double_from_json(value).value_or(-1);
+    if (number < 0 || number > static_cast<double>(max) || number > std::floor(number))
+        return std::nullopt;
+    return static_cast<std::uint64_t>(number);
+}
 
 JsonReader::JsonReader(const json::value& value, std::string name)
     : object_(value.if_object()), name_(std::move(name)) {
@@ -34,11 +42,8 @@ std::string JsonReader::text(std::string_view member) {
 
 std::uint64_t JsonReader::whole_number(std::string_view member, std::uint64_t max) {
     const json::value* value = find(member);
-    if (value != nullptr) {
-        boost::system::error_code error;
-        const auto number = value->to_number<std::uint64_t>(error);
-        if (!error && number <= max) return number;
-    }
+    if (const auto number = value != nullptr ? whole_number_in(*value, max) : std::nullopt)
+        return *number;
     fail(member, fmt::format("give a whole number from 0 to {}", max));
     return 0;
 }

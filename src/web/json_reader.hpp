@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -11,7 +12,11 @@
 namespace bezant::web {
 
 /// The largest whole number that is exact in JSON, and in the page.
-inline constexpr std::uint64_t exact_number_max = std::uint64_t{1} << 53U;
+inline constexpr std::uint64_t exact_number_max = (std::uint64_t{1} << 53U) - 1;
+
+/// Returns a number that is whole, also if it is written as 1.0 or 1e3, and at most `max`.
+[[nodiscard]] std::optional<std::uint64_t> whole_number_in(const json::value& value,
+                                                           std::uint64_t max);
 
 /// Reads members of a JSON object from outside. The first error stays, and later members are
 /// ignored, so that callers check once at the end.

@@ -35,6 +35,13 @@ TEST(Choice, HasAScenarioSettingsAndActions) {
     EXPECT_EQ(choice->faults[2].neighbour, 4U);
 }
 
+TEST(Choice, TakesWholeNumbersThatAreWrittenWithAFraction) {
+    const auto choice = choice_from_json(R"({"scenario": "classroom", "actions": [
+        {"kind": "pay", "at": 1, "participant": 1.0, "payee": 2, "amount": 1e3}]})");
+    ASSERT_TRUE(choice) << choice.error().what;
+    EXPECT_EQ(choice->actions[0].amount, Amount{1'000});
+}
+
 std::string error_of(std::string_view text) {
     const auto choice = choice_from_json(text);
     return choice ? std::string{} : choice.error().what + "; " + choice.error().advice;
