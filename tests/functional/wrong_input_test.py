@@ -71,6 +71,8 @@ FLAGS = [
     (["--set", "mining.shares=[0.5]"], "1 share for 10 participants"),
     (["--set", "topology.generator=ring"], "both a generator and a file"),
     (["--set", "link.latency_max=1ms"], "--set link.latency_max=1ms: classroom.toml:"),
+    (["--seed", "3", "--topology", "ring:x"], "error: --topology ring:x: "),
+    (["--seed"], "--seed needs a value"),
     (["--view", "--attack", "nosuch"], "--attack nosuch: "),
 ]
 
@@ -125,7 +127,7 @@ class WrongInputTest(ProgramTest):
 
     def test_a_flag_is_blamed_only_if_the_file_is_good_without_it(self):
         (self.folder / "x.toml").write_text(FAULT + 'kind = "crash"\nparticipants = [2]\n')
-        self.assert_refused(USAGE, "--participants 2 --topology line: x.toml:", "simulate", "x.toml", "--participants", 2,
+        self.assert_refused(USAGE, "error: x.toml:", "simulate", "x.toml", "--participants", 2,
                             "--topology", "line")
         (self.folder / "x.toml").write_text(FAULT + 'kind = "crash"\nparticipants = [7]\n')
         self.assert_refused(INPUT, "error: x.toml:8: ", "simulate", "x.toml", "--seed", 2)

@@ -10,7 +10,6 @@
 
 #include "cli/bench/bench_commands.hpp"
 #include "cli/bench/measured_run.hpp"
-#include "cli/common/failure.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
 

@@ -114,7 +114,7 @@ SpeedBench add_bench_signatures(CLI::App& bench) {
         "Example: bezant bench signatures");
     return {app, [seconds](bool prints_table) { return bench_signatures(*seconds, prints_table); },
             "signatures/s      verified per second of processor time, on one core\n"
-            "target            the least times libsodium; for avx512 on Zen 4 it is 4\n"
+            "target            times libsodium should be at least this\n"
             "of frequent keys  the rate for keys that sign often in a simulation\n"};
 }
 

@@ -10,7 +10,6 @@
 #include "cli/bench/bench_case.hpp"
 #include "cli/bench/bench_commands.hpp"
 #include "cli/bench/measured_run.hpp"
-#include "cli/common/failure.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
 #include "sim/topology/graph.hpp"
@@ -132,11 +131,11 @@ SpeedBench add_bench_sim(CLI::App& bench) {
     app->add_option("--participants", options->participants,
                     "Number of participants in each run (default: what the measurement sets)")
         ->option_text("NUMBER")
-        ->check(allow_whole_number(0, sim::participants_max));
+        ->check(allow_whole_number(2, sim::participants_max));
     app->add_option("--blocks", options->blocks,
                     "Number of blocks in each run (default: what the measurement sets)")
         ->option_text("NUMBER")
-        ->check(allow_whole_number(0, 10'000'000));
+        ->check(allow_whole_number(1, 10'000'000));
     app->add_flag("--all", options->all, "Run the measurements that take minutes, too");
     app->footer(
         "A run with other numbers of participants or blocks has no target.\n"

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <vector>
 
-#include "cli/common/command.hpp"
 #include "cli/common/known_words.hpp"
 #include "core/base/suggestion.hpp"
 
@@ -68,6 +67,12 @@ void print_usage_error(const CLI::App& program, const CLI::ParseError& error,
     if (rest.empty() && !command_names(*app).empty()) {
         return print_error(fmt::format("'{}' needs a subcommand", called),
                            fmt::format("one of: {}", fmt::join(command_names(*app), " ")));
+    }
+    const CLI::Option* last = rest.empty() ? nullptr : app->get_option_no_throw(rest.back());
+    if (last != nullptr && dynamic_cast<const CLI::ArgumentMismatch*>(&error) != nullptr &&
+        std::string_view{error.what()}.ends_with("missing")) {
+        return print_error(rest.back() + " needs a value",
+                           fmt::format("write {} {}", rest.back(), last->get_option_text()));
     }
     print_error(error.what(), help);
 }

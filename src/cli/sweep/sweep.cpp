@@ -1,10 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <filesystem>
 #include <iostream>
 #include <memory>
-#include <optional>
 
 #include "cli/common/command.hpp"
 #include "cli/common/failure.hpp"

@@ -19,9 +19,7 @@
 #include "cli/up/fleet/rounds.hpp"
 #include "cli/up/live/visited_fleet.hpp"
 #include "core/version/version.hpp"
-#include "node/rpc/client/host_text.hpp"
 #include "sim/scenario/scenario_source.hpp"
-#include "study/report/drawing/line_canvas.hpp"
 #include "study/report/final_report.hpp"
 #include "study/report/people.hpp"
 #include "study/report/round_report.hpp"
@@ -260,7 +258,7 @@ ExitCode up(const UpFlags& flags) {
                         "run it with 'bezant simulate'");
         const auto plain = sim::load_scenario(sim::without_flags(choice), access);
         const bool is_of_flags = plain && !why_unsuitable(plain->scenario);
-        return print_failure(is_of_flags ? sim::failure_of_flags(choice, problem) : problem);
+        return print_failure(is_of_flags ? as_kind(ErrorKind::usage, problem) : problem);
     }
     for (const std::string& warning : sim::warnings_of(*loaded)) print_warning(warning);
     auto folder = NodesFolder::make(flags.data);

@@ -3,7 +3,6 @@
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/value_stack.hpp>
 #include <charconv>
-#include <utility>
 
 #include "core/text/json.hpp"
 #include "core/text/json_literal.hpp"

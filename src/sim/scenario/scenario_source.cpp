@@ -9,7 +9,6 @@
 
 #include "core/base/random.hpp"
 #include "core/base/suggestion.hpp"
-#include "core/text/shell_word.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/participant_names.hpp"
 #include "sim/scenario/toml_parser.hpp"
@@ -343,8 +342,8 @@ std::string warning_of_ignored(const LoadedScenario& loaded) {
 Error failure_of_misfit(const ScenarioChoice& choice, const LoaderAccess& access,
                         const Error& problem) {
     const bool is_of_flags =
-        !flags_text(choice).empty() && load_scenario(without_flags(choice), access);
-    return is_of_flags ? failure_of_flags(choice, problem) : problem;
+        choice != without_flags(choice) && load_scenario(without_flags(choice), access);
+    return is_of_flags ? as_kind(ErrorKind::usage, problem) : problem;
 }
 
 /// The flag --topology is wrong if it names a wrong generator, or no file. If it names a file with
@@ -356,37 +355,17 @@ Error failure_of_network(const Scenario& scenario, const ScenarioChoice& choice,
         const auto bytes = access.files(*choice.topology, 0);
         if (bytes || bytes.error().kind != ErrorKind::missing) return problem;
     }
-    return choice.topology ? failure_of_flags(choice, problem)
-                           : failure_of_misfit(choice, access, problem);
+    if (!choice.topology) return failure_of_misfit(choice, access, problem);
+    return usage_error(fmt::format("--topology {}: {}", *choice.topology, problem.message()),
+                       problem.advice);
 }
 
 }  // namespace
-
-std::string flags_text(const ScenarioChoice& choice) {
-    std::string text;
-    const auto add = [&](std::string_view flag, const std::optional<std::string>& value) {
-        if (value)
-            text += fmt::format("{}{} {}", text.empty() ? "" : " ", flag, shell_word(*value));
-    };
-    add("--seed", choice.seed);
-    add("--participants", choice.participants);
-    add("--topology", choice.topology);
-    add("--rounds", choice.rounds);
-    add("--pow", choice.proof_of_work);
-    add("--attack", choice.attack);
-    for (const std::string& setting : choice.settings) add("--set", setting);
-    return text;
-}
 
 ScenarioChoice without_flags(const ScenarioChoice& choice) {
     ScenarioChoice plain;
     plain.scenario = choice.scenario;
     return plain;
-}
-
-Error failure_of_flags(const ScenarioChoice& choice, const Error& problem) {
-    return usage_error(fmt::format("{}: {}", flags_text(choice), problem.message()),
-                       problem.advice);
 }
 
 Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderAccess& given) {

@@ -28,16 +28,12 @@ struct ScenarioChoice {
     std::optional<std::string> attack;
     std::vector<std::string> settings;  ///< KEY=VALUE
     Runner runner = Runner::simulation;
-};
 
-/// Returns the flags of a choice, for a shell: "--seed 7 --rounds 3".
-[[nodiscard]] std::string flags_text(const ScenarioChoice& choice);
+    bool operator==(const ScenarioChoice&) const = default;
+};
 
 /// Returns the choice of the same scenario without any change.
 [[nodiscard]] ScenarioChoice without_flags(const ScenarioChoice& choice);
-
-/// Blames a problem on the flags of a choice, and names them.
-[[nodiscard]] Error failure_of_flags(const ScenarioChoice& choice, const Error& problem);
 
 /// A setting of the user that changes nothing: "--set KEY=VALUE", or "FILE:LINE: KEY".
 struct IdleSetting {
