@@ -1,9 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/key_file.hpp"
 
-#include <algorithm>
-
-#include "core/base/hex.hpp"
 #include "system/entropy.hpp"
 #include "system/private_file.hpp"
 

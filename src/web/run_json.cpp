@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include "core/text/json.hpp"
 #include "sim/attacks/make_attack.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "study/report/drawing/network_shape.hpp"

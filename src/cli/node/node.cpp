@@ -11,8 +11,6 @@
 #include <csignal>
 #include <memory>
 #include <optional>
-#include <string>
-#include <vector>
 
 #include "cli/client/core_files.hpp"
 #include "cli/common/command.hpp"

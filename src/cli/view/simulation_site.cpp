@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/view/simulation_site.hpp"
 
-#include <fmt/format.h>
-
 #include <utility>
 #include <vector>
 

@@ -14,7 +14,6 @@
 #include "core/base/check.hpp"
 #include "core/crypto/key_derivation.hpp"
 #include "core/crypto/mnemonic.hpp"
-#include "core/ledger/address.hpp"
 #include "system/entropy.hpp"
 
 namespace bezant::cli {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/chain/forget_facts.hpp"
 
-#include <utility>
 #include <vector>
 
 namespace bezant {

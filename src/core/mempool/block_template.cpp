@@ -7,7 +7,6 @@
 
 #include "core/base/check.hpp"
 #include "core/ledger/codec.hpp"
-#include "core/rules/block_rules.hpp"
 
 namespace bezant {
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/participant_state.hpp"
 
-#include <array>
-
 #include "core/ledger/codec.hpp"
 #include "core/participant/secret_choice.hpp"
 

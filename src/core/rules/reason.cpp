@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/rules/reason.hpp"
 
-#include <algorithm>
 #include <array>
 
 namespace bezant {

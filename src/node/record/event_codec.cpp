@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/record/event_codec.hpp"
 
-#include <utility>
-
 #include "core/participant/addresses/network_address_codec.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "node/record/record_fields.hpp"

@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "node/rpc/methods/groups.hpp"
 
 namespace bezant::rpc {

@@ -10,7 +10,6 @@
 #include "node/node.hpp"
 #include "node/spawn.hpp"
 #include "node/stratum/stratum_client.hpp"
-#include "node/stratum/stratum_session.hpp"
 #include "system/http/as_result.hpp"
 #include "system/http/listen.hpp"
 

@@ -2,7 +2,6 @@
 // Waiting and lost payments, and the warnings that the owner gets.
 #include <algorithm>
 
-#include "core/base/check.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/mempool/chain_limits.hpp"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/wallet/wallet_records.hpp"
 
-#include <algorithm>
-
 #include "core/crypto/hash.hpp"
 #include "node/store/records.hpp"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/attacks/deceiver.hpp"
 
-#include <algorithm>
-
 namespace bezant::sim {
 
 Deceiver::Deceiver(const Seat& seat, const std::optional<Lie>& lie)

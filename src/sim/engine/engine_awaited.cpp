@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which messages the world waits for before it is quiet.
-#include "core/participant/visit_inline.hpp"
 #include "sim/engine/engine.hpp"
 
 namespace bezant::sim {

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "core/participant/messages/message_codec.hpp"
-#include "core/participant/visit_inline.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/engine/event_effects.hpp"
 

@@ -1,7 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which links carry a connection, and how connections begin and end.
-#include <algorithm>
-#include <utility>
 
 #include "sim/engine/engine.hpp"
 #include "sim/results/wording.hpp"

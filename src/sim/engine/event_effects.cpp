@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "core/participant/messages/message_codec.hpp"
-#include "core/participant/visit_inline.hpp"
 #include "core/rules/header_rules.hpp"
 
 namespace bezant::sim {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/engine/timeline.hpp"
 
-#include <algorithm>
-
 namespace bezant::sim {
 
 inline EventOrder Timeline::next_order(Time at, EventKind kind, std::uint32_t destination,

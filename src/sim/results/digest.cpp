@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/results/digest.hpp"
 
-#include <variant>
 #include <vector>
 
 #include "core/participant/visit_inline.hpp"

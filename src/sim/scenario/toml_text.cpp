@@ -3,8 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 #include "sim/scenario/toml_parser.hpp"
 
 namespace bezant::sim {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/workload/workload.hpp"
 
-#include <utility>
-
 #include "sim/workload/workload_rounds.hpp"
 #include "sim/workload/workload_stream.hpp"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/workload/workload_rounds.hpp"
 
-#include <utility>
-
 #include "sim/workload/round_payments.hpp"
 
 namespace bezant::sim {

@@ -2,7 +2,6 @@
 #include "sim/workload/workload_stream.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "core/base/check.hpp"
 

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "core/base/check.hpp"
 #include "sim/topology/generators/generators.hpp"

@@ -3,7 +3,6 @@
 // 2014, "Majority is not enough", equation 8 and observation 1.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
 #include "core/base/check.hpp"

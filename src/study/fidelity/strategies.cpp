@@ -5,7 +5,6 @@
 // that it measured (sim/attacks/theory/race_chain.hpp, race_solver.hpp).
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 #include <vector>
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "study/report/payment_text.hpp"
 
-#include <algorithm>
-
 namespace bezant::report {
 
 namespace {

@@ -2,12 +2,10 @@
 #include "study/sweep/message_port.hpp"
 
 #include <dlfcn.h>
-#include <fmt/format.h>
 
 #include <array>
 #include <cstdlib>
 #include <filesystem>
-#include <string>
 
 namespace bezant::sweep {
 

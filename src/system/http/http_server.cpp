@@ -9,7 +9,6 @@
 #include <chrono>
 #include <utility>
 
-#include "core/base/check.hpp"
 #include "system/http/as_result.hpp"
 #include "system/http/connections.hpp"
 #include "system/http/listen.hpp"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/up/fleet/fleet_summary.hpp"
 
-#include <fmt/format.h>
-
 #include "cli/up/fleet/wallet_calls.hpp"
 #include "sim/checkers/ledger_audit.hpp"
 

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/up/fleet/preparation.hpp"
 
-#include <fmt/format.h>
-
 #include "core/base/check.hpp"
 #include "core/keys/wallet_file.hpp"
 #include "core/ledger/ledger_file.hpp"

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/up/fleet/rounds.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <numeric>
 

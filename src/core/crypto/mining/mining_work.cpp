@@ -1,5 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include <algorithm>
 
 #include "core/crypto/hash.hpp"
 #include "core/crypto/mining/scalar_lane.hpp"

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "core/base/check.hpp"
-
 namespace bezant {
 
 namespace {

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/addresses/address_book_codec.hpp"
 
-#include <algorithm>
-
 #include "core/base/check.hpp"
 #include "core/participant/addresses/network_address_codec.hpp"
 #include "core/participant/limits.hpp"

@@ -2,7 +2,6 @@
 // Updates an address book after dials, and manages its tried table.
 #include <algorithm>
 
-#include "core/base/check.hpp"
 #include "core/participant/addresses/address_book.hpp"
 
 namespace bezant {

@@ -2,7 +2,6 @@
 #include "core/participant/payments/payment_requests.hpp"
 
 #include <algorithm>
-#include <utility>
 
 namespace bezant {
 

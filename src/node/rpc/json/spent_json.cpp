@@ -2,7 +2,6 @@
 #include "node/rpc/json/spent_json.hpp"
 
 #include <boost/json.hpp>
-#include <span>
 #include <vector>
 
 #include "core/ledger/address.hpp"

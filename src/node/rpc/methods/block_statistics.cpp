@@ -6,7 +6,6 @@
 #include <numeric>
 #include <vector>
 
-#include "core/ledger/codec.hpp"
 #include "node/rpc/block_payments.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"

@@ -4,10 +4,8 @@
 #include <algorithm>
 #include <boost/json.hpp>
 
-#include "core/ledger/codec.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
-#include "node/wallet/node_wallet.hpp"
 
 namespace bezant::rpc {
 

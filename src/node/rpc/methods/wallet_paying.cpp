@@ -7,7 +7,6 @@
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
-#include "node/rpc/payment_verdict.hpp"
 
 namespace bezant::rpc {
 

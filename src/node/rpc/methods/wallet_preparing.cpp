@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <boost/json.hpp>
 
-#include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"

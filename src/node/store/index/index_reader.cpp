@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/store/index/index_reader.hpp"
 
-#include "node/store/records.hpp"
-
 namespace bezant::store {
 
 namespace {

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <utility>
 #include <vector>
 
 #include "core/base/fixed_point.hpp"

@@ -5,7 +5,6 @@
 
 #include "sim/results/wording.hpp"
 #include "study/report/document/page.hpp"
-#include "study/report/relay_report.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
