@@ -3,6 +3,7 @@
 #include <boost/json/basic_parser_impl.hpp>
 #include <boost/json/value_stack.hpp>
 #include <charconv>
+#include <utility>
 
 #include "core/text/json.hpp"
 #include "core/text/json_literal.hpp"
@@ -24,7 +25,7 @@ struct JsonBuilder {
     Stack stack;
 
     bool apply(auto step, auto... arguments) {
-        (stack.*step)(arguments...);
+        (stack.*step)(std::move(arguments)...);
         return true;
     }
     bool on_document_begin(auto&&...) { return apply(&Stack::reset, json::storage_ptr{}); }

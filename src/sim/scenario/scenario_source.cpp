@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -432,7 +433,7 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
     const auto read_all = [&](const std::string& folder_of_names) {
         const auto read = [&](const std::string& folder, const std::string& name,
                               std::size_t bytes_max) {
-            if (!name.empty()) (void)files(path_from(folder, name), bytes_max);
+            if (!name.empty()) std::ignore = files(path_from(folder, name), bytes_max);
         };
         read(folder_of_names, scenario->names.file, names_bytes_max);
         read(source->folder, scenario->topology.file, edge_list_bytes_max);
