@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { ruleOf } from "../src/core/chain/rules";
+import { ruleOf } from "../src/chain/rules";
 
 /** The names of all rules that the program can report, from the sources that spell them. */
 function reportedRules(): string[] {
