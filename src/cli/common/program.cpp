@@ -23,6 +23,7 @@
 #include "cli/common/usage_error.hpp"
 #include "core/version/version.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "system/program_path.hpp"
 
 namespace bezant::cli {
 
@@ -180,6 +181,7 @@ void exit_without_memory(const char* advice) {
 int run_program(int argc, char** argv, std::span<const AddCommand> commands) {
     handle_lack_of_memory();
     try {
+        system::remember_program_name(argv[0]);
         return static_cast<int>(run_command(argc, argv, commands));
     } catch (const std::exception& error) {  // from a library: an unknown locale, for example
         print_error(error.what());

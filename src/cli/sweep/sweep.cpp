@@ -21,6 +21,7 @@
 #include "study/sweep/results/stored_results.hpp"
 #include "study/sweep/several_processes.hpp"
 #include "study/sweep/sweep.hpp"
+#include "system/program_path.hpp"
 
 namespace bezant::cli {
 
@@ -68,7 +69,9 @@ private:
 /// Connects with the other processes of this sweep. Null if this is the only one.
 Result<Port> connect_to_processes() {
     if (!sweep::is_started_by_mpirun()) return Port{};
-    auto port = sweep::open_message_port();
+    const auto program = system::program_path();
+    if (!program) return unexpected(program.error());
+    auto port = sweep::open_message_port(*program);
     if (port) return *std::move(port);
     return unexpected(
         environment_error(fmt::format("cannot run in several processes: {}", port.error().what),

@@ -27,6 +27,7 @@
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
+#include "system/program_path.hpp"
 
 namespace bezant::cli {
 
@@ -140,12 +141,12 @@ public:
             "each participant is a process on this machine, with its own keys; links are as fast "
             "as "
             "this machine allows");
+        const auto program = system::program_path();
+        if (!program) return print_failure(program.error());
         const auto started = std::chrono::steady_clock::now();
-        auto fleet =
-            fleet::Fleet::start(loaded_.scenario, loaded_.topology.graph,
-                                {.program = std::filesystem::read_symlink("/proc/self/exe"),
-                                 .folder = folder_.path(),
-                                 .names = folder_names(loaded_)});
+        auto fleet = fleet::Fleet::start(
+            loaded_.scenario, loaded_.topology.graph,
+            {.program = *program, .folder = folder_.path(), .names = folder_names(loaded_)});
         if (!fleet) return failed(fleet.error());
         const report::People people{(*fleet)->world(), loaded_.topology.labels};
         const auto page = show(**fleet, people);

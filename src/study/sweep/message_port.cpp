@@ -5,7 +5,6 @@
 
 #include <array>
 #include <cstdlib>
-#include <filesystem>
 
 namespace bezant::sweep {
 
@@ -17,9 +16,8 @@ constexpr std::array<const char*, 3> launcher_variables{"OMPI_COMM_WORLD_SIZE", 
                                                         "PMI_RANK"};
 
 /// Where the library can be: beside the program in a build folder, or where it is installed.
-std::array<std::filesystem::path, 2> library_paths() {
-    std::error_code ignored;
-    const auto folder = std::filesystem::read_symlink("/proc/self/exe", ignored).parent_path();
+std::array<std::filesystem::path, 2> library_paths(const std::filesystem::path& program) {
+    const auto folder = program.parent_path();
     return {folder / BEZANT_MPI_LIBRARY, folder / ".." / BEZANT_MPI_FOLDER / BEZANT_MPI_LIBRARY};
 }
 
@@ -32,8 +30,8 @@ bool is_started_by_mpirun() {
     return false;
 }
 
-Result<std::unique_ptr<MessagePort>> open_message_port() {
-    for (const std::filesystem::path& path : library_paths()) {
+Result<std::unique_ptr<MessagePort>> open_message_port(const std::filesystem::path& program) {
+    for (const std::filesystem::path& path : library_paths(program)) {
         std::error_code ignored;
         if (!std::filesystem::exists(path, ignored)) continue;
         // The symbols must be global, because parts of Open MPI that are loaded later need them.

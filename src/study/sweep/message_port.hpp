@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <filesystem>
 #include <memory>
 #include <optional>
 
@@ -47,7 +48,9 @@ inline constexpr const char* open_message_port_name = "bezant_open_message_port"
 [[nodiscard]] bool is_started_by_mpirun();
 
 /// Opens the port to those processes. The library for MPI is loaded only here, because it would
-/// slow down each start of the program. An error if the program was built without MPI.
-[[nodiscard]] Result<std::unique_ptr<MessagePort>> open_message_port();
+/// slow down each start of the program. It is looked for near `program`, the path of the running
+/// program. An error if that was built without MPI.
+[[nodiscard]] Result<std::unique_ptr<MessagePort>> open_message_port(
+    const std::filesystem::path& program);
 
 }  // namespace bezant::sweep
