@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# What the layers for extensions of the simulator use, all of it Debian's. Who uses them as an installed package needs
-# the same, so this file is installed with it.
+# What the layers for extensions of the simulator use. Who uses them as an installed package needs the same,
+# so this file is installed with it.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 find_package(Boost 1.81 REQUIRED COMPONENTS json)

@@ -1,16 +1,21 @@
 # SPDX-License-Identifier: Apache-2.0
-# What the program uses besides, all of it Debian's.
+# What the program uses besides.
 find_package(CLI11 REQUIRED)
 find_package(RocksDB REQUIRED)
 find_package(spdlog REQUIRED)
 
-# The program's allocator. The scenario ten-thousand takes 1.35 times as long with that of glibc (Zen 3), mostly because
-# of its small pages. Sanitizers bring their own.
+# The program's allocator, if the system has it. The scenario ten-thousand takes 1.35 times as long with that of glibc
+# (Zen 3), mostly because of its small pages. Sanitizers bring their own.
+option(BEZANT_MIMALLOC "Allocate memory with mimalloc, if it is found" ON)
 add_library(bezant_allocator INTERFACE)
-if(NOT BEZANT_SANITIZE)
-  find_package(mimalloc 2.0 REQUIRED)
-  target_link_libraries(bezant_allocator INTERFACE mimalloc)
-  target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
+if(BEZANT_MIMALLOC AND NOT BEZANT_SANITIZE)
+  find_package(mimalloc QUIET) # asked for one version, it would refuse later ones
+  if(mimalloc_FOUND AND mimalloc_VERSION VERSION_GREATER_EQUAL 2.0)
+    target_link_libraries(bezant_allocator INTERFACE mimalloc)
+    target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
+  else()
+    message(STATUS "mimalloc 2 or later is not found: the program uses the system's allocator")
+  endif()
 endif()
 
 # Boost.Asio and Boost.Beast, compiled once (asio_implementation.cpp and beast_implementation.cpp in src/system/http) and not

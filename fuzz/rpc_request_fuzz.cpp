@@ -28,7 +28,7 @@ bool is_answer(const json::value& value) {
 void check_readable(std::string_view text) {
     const auto answer = rpc::readable(text);
     CHECK(answer, "an answer is readable");
-    json::error_code error;
+    boost::system::error_code error;
     if (!answer->error && answer->text.starts_with('{')) json::parse(answer->text, error);
     CHECK(!error, "indented JSON is still JSON");
 }
@@ -43,7 +43,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         test::awaited(dispatcher.answer({reinterpret_cast<const char*>(data), size}));
     CHECK(node.listeners.empty(), "no listener is left");
     if (!reply.text) return 0;
-    json::error_code error;
+    boost::system::error_code error;
     const json::value value = json::parse(*reply.text, error);
     CHECK(!error, "an answer is JSON");
     if (const auto* batch = value.if_array()) {

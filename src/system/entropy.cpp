@@ -2,9 +2,10 @@
 #include "system/entropy.hpp"
 
 #include <sys/random.h>
+#include <unistd.h>
 
+#include <algorithm>
 #include <array>
-#include <cerrno>
 #include <cstring>
 
 #include "core/base/check.hpp"
@@ -12,11 +13,12 @@
 namespace bezant::system {
 
 void fill_with_entropy(std::span<Byte> bytes) {
+    constexpr std::size_t bytes_per_call_max = 256;  // GETENTROPY_MAX of POSIX
     while (!bytes.empty()) {
-        const ssize_t count = getrandom(bytes.data(), bytes.size(), 0);
-        if (count < 0 && errno == EINTR) continue;
-        CHECK(count > 0, "the operating system gives random bytes");
-        bytes = bytes.subspan(static_cast<std::size_t>(count));
+        const std::size_t count = std::min(bytes.size(), bytes_per_call_max);
+        const int status = getentropy(bytes.data(), count);
+        CHECK(status == 0, "the operating system gives random bytes");
+        bytes = bytes.subspan(count);
     }
 }
 

@@ -73,11 +73,13 @@ Error taken_error(const std::filesystem::path& path) {
 /// Renames a new file to its final name.
 bool give_name(const std::string& fresh, const std::string& name, Existing existing) {
     if (existing == Existing::replace) return rename(fresh.c_str(), name.c_str()) == 0;
+#ifdef RENAME_NOREPLACE
     if (renameat2(AT_FDCWD, fresh.c_str(), AT_FDCWD, name.c_str(), RENAME_NOREPLACE) == 0)
         return true;
     if (errno != EINVAL && errno != ENOSYS) return false;
-    // NFS and some other file systems cannot do this in one step. A link does not replace an
-    // existing file either.
+#endif
+    // Only Linux can do this in one step, and not on NFS and some other file systems. A link does
+    // not replace an existing file either.
     if (link(fresh.c_str(), name.c_str()) != 0) return false;
     (void)unlink(fresh.c_str());
     return true;

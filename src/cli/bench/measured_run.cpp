@@ -20,6 +20,7 @@
 #include "sim/world.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "system/files.hpp"
+#include "system/peak_memory.hpp"
 
 namespace bezant::cli {
 
@@ -29,14 +30,9 @@ double seconds_of(const timeval& time) {
     return static_cast<double>(time.tv_sec) + static_cast<double>(time.tv_usec) / 1e6;
 }
 
-rusage usage() {
+double cpu_seconds() {
     rusage used{};
     (void)::getrusage(RUSAGE_SELF, &used);
-    return used;
-}
-
-double cpu_seconds() {
-    const rusage used = usage();
     return seconds_of(used.ru_utime) + seconds_of(used.ru_stime);
 }
 
@@ -51,7 +47,7 @@ public:
         measured.wall_seconds = std::chrono::duration<double>(Clock::now() - started_).count();
         measured.setup_cpu_seconds = setup_cpu_;
         measured.cpu_seconds = cpu_seconds() - begun_cpu_ - setup_cpu_;
-        measured.peak_rss_bytes = static_cast<std::uint64_t>(usage().ru_maxrss) * 1'024;
+        measured.peak_rss_bytes = system::peak_memory_bytes();
     }
 
 private:

@@ -12,7 +12,20 @@
 
 namespace bezant::cli {
 
-#ifdef BEZANT_MIMALLOC
+#if defined(BEZANT_MIMALLOC) && MI_MALLOC_VERSION >= 212
+
+void keep_freed_memory_for(std::chrono::milliseconds time) {
+    mi_option_set(mi_option_purge_delay, time.count());
+}
+
+void return_freed_memory() { mi_collect(true); }
+
+void use_memory_freely() {
+    mi_option_enable(mi_option_allow_large_os_pages);
+    mi_option_set(mi_option_purge_delay, -1);  // never
+}
+
+#elif defined(BEZANT_MIMALLOC)
 
 namespace {
 

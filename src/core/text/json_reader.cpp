@@ -92,7 +92,7 @@ Result<json::value> json_from_text(std::string_view text, std::size_t depth_max)
     json::parse_options options;
     options.max_depth = depth_max;
     json::basic_parser<JsonBuilder> parser{options};
-    json::error_code error;
+    boost::system::error_code error;
     const std::size_t read = parser.write_some(false, text.data(), text.size(), error);
     if (!error && read < text.size()) error = json::error::extra_data;
     if (error) return unexpected(input_error("this is not JSON", error.message()));

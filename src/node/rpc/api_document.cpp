@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "node/rpc/http/http_server.hpp"
 #include "node/rpc/limits.hpp"

@@ -20,6 +20,7 @@
 #include "node/store/blob_check.hpp"
 #include "node/store/folder_state.hpp"
 #include "node/store/open_error.hpp"
+#include "node/store/opened_database.hpp"
 #include "node/store/rocksdb_options.hpp"
 #include "node/store/store_files.hpp"
 #include "node/store/store_marks.hpp"
@@ -234,12 +235,12 @@ private:
         for (const std::string& name : names)
             descriptors.emplace_back(name, family_options(*family_named(name), options, cache));
         std::vector<rocksdb::ColumnFamilyHandle*> handles;
-        rocksdb::DB* opened = nullptr;
+        OpenedDatabase opened = nullptr;
         const rocksdb::Status status =
             options.access == Access::write
                 ? rocksdb::DB::Open(chosen, folder, descriptors, &handles, &opened)
                 : rocksdb::DB::OpenForReadOnly(chosen, folder, descriptors, &handles, &opened);
-        database.reset(opened);
+        database = std::unique_ptr<rocksdb::DB>{std::move(opened)};
         for (std::size_t i = 0; i < handles.size(); ++i)
             families[static_cast<std::size_t>(*family_named(names[i]))] = handles[i];
         return status;

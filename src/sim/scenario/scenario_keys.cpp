@@ -2,6 +2,7 @@
 #include "sim/scenario/scenario_keys.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <type_traits>
 

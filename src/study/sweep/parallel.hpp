@@ -4,6 +4,7 @@
 #include <atomic>
 #include <cstddef>
 #include <functional>
+#include <future>
 #include <optional>
 #include <type_traits>
 #include <utility>
@@ -13,6 +14,10 @@ namespace bezant::sweep {
 
 /// The number of processors that this process may use, at least one.
 [[nodiscard]] unsigned default_threads();
+
+/// Calls `body` on a new thread. The destructor of the result blocks until the call has returned.
+/// An exception in it ends the program.
+[[nodiscard]] std::future<void> in_background(std::function<void()> body);
 
 /// Calls `body` on this number of threads, and returns when all calls have returned. Each call gets
 /// the number of its thread, counted from 0. Number 0 is the caller's own thread.

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <thread>
 
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/several_processes.hpp"
@@ -78,7 +77,8 @@ Result<void> work(const Task& task, const SweepIdentity& identity, Coordinator& 
         run_jobs(coordinator, task.plan, task.prepare, task.threads);
         return {};
     }
-    const std::jthread here{[&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); }};
+    const auto here =
+        in_background([&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); });
     return serve(*port, coordinator, common_hash(identity));
 }
 

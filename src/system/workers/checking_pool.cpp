@@ -79,12 +79,15 @@ private:
 CheckingPool::CheckingPool(const Parameters& parameters, unsigned threads)
     : parameters_(parameters), supply_max_(maximum_supply(parameters)) {
     CHECK(threads > 0, "a pool has at least one thread");
-    for (unsigned i = 0; i < threads; ++i)
-        threads_.emplace_back([this](const std::stop_token& stop) { run(stop); });
+    for (unsigned i = 0; i < threads; ++i) threads_.start([this] { run(); });
 }
 
-CheckingPool::~CheckingPool() {
-    for (std::jthread& thread : threads_) thread.request_stop();
+CheckingPool::~CheckingPool() = default;
+
+void CheckingPool::stop() {
+    const std::scoped_lock lock{mutex_};
+    is_stopped_ = true;
+    changed_.notify_all();
 }
 
 void CheckingPool::check_all(std::span<PaymentCheck> checks) {
@@ -138,15 +141,15 @@ bool CheckingPool::check_some(Work& work) {
     return true;
 }
 
-void CheckingPool::run(const std::stop_token& stop) {
-    while (const auto work = next_work(stop)) (void)check_some(*work);
+void CheckingPool::run() {
+    while (const auto work = next_work()) (void)check_some(*work);
 }
 
-std::shared_ptr<CheckingPool::Work> CheckingPool::next_work(const std::stop_token& stop) {
+std::shared_ptr<CheckingPool::Work> CheckingPool::next_work() {
     std::unique_lock lock{mutex_};
     std::shared_ptr<Work> work;
-    changed_.wait(lock, stop, [&] { return (work = oldest()) != nullptr; });
-    return stop.stop_requested() ? nullptr : work;
+    changed_.wait(lock, [&] { return is_stopped_ || (work = oldest()) != nullptr; });
+    return work;
 }
 
 /// The oldest work that has payments left to take, or nullptr. The caller holds the mutex.

@@ -6,11 +6,11 @@
 #include <functional>
 #include <memory>
 #include <mutex>
-#include <thread>
 #include <vector>
 
 #include "core/chain/payment_checks.hpp"
 #include "core/ledger/parameters.hpp"
+#include "system/workers/worker_threads.hpp"
 
 namespace bezant::system {
 
@@ -44,8 +44,9 @@ public:
     [[nodiscard]] std::vector<PaymentCheck> finish(Work& work);
 
 private:
-    void run(const std::stop_token& stop);
-    [[nodiscard]] std::shared_ptr<Work> next_work(const std::stop_token& stop);
+    void run();
+    void stop();
+    [[nodiscard]] std::shared_ptr<Work> next_work();
     [[nodiscard]] std::shared_ptr<Work> oldest();
     bool check_some(Work& work);
     void wait_for(Work& work);
@@ -53,9 +54,10 @@ private:
     const Parameters& parameters_;
     Amount supply_max_;
     std::mutex mutex_;
-    std::condition_variable_any changed_;  ///< notified of new and of finished work
+    std::condition_variable changed_;  ///< notified of new and of finished work, and of the stop
     std::deque<std::shared_ptr<Work>> begun_;
-    std::vector<std::jthread> threads_;
+    bool is_stopped_ = false;
+    WorkerThreads threads_{[this] { stop(); }};
 };
 
 }  // namespace bezant::system

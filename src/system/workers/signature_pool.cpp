@@ -17,13 +17,15 @@ constexpr std::size_t batches_max = 256;
 
 SignaturePool::SignaturePool(unsigned threads) {
     CHECK(threads > 0, "a pool has at least one thread");
-    for (unsigned i = 0; i < threads; ++i)
-        threads_.emplace_back([this](const std::stop_token& stop) { run(stop); });
+    for (unsigned i = 0; i < threads; ++i) threads_.start([this] { run(); });
 }
 
-SignaturePool::~SignaturePool() {
-    settle();
-    for (std::jthread& thread : threads_) thread.request_stop();
+SignaturePool::~SignaturePool() { settle(); }
+
+void SignaturePool::stop() {
+    const std::scoped_lock lock{mutex_};
+    is_stopped_ = true;
+    changed_.notify_all();
 }
 
 void SignaturePool::expect_valid(const PublicKey& key, const Hash256& message,
@@ -52,9 +54,11 @@ void SignaturePool::settle() {
     changed_.wait(lock, [this] { return is_idle(); });
 }
 
-void SignaturePool::run(const std::stop_token& stop) {
+void SignaturePool::run() {
     std::unique_lock lock{mutex_};
-    while (changed_.wait(lock, stop, [this] { return !waiting_.empty(); })) {
+    while (true) {
+        changed_.wait(lock, [this] { return is_stopped_ || !waiting_.empty(); });
+        if (is_stopped_) return;
         const Batch batch = std::move(waiting_.front());
         waiting_.pop_front();
         ++under_way_;

@@ -5,10 +5,10 @@
 #include <cstddef>
 #include <deque>
 #include <mutex>
-#include <thread>
 #include <vector>
 
 #include "core/rules/signature_verifier.hpp"
+#include "system/workers/worker_threads.hpp"
 
 namespace bezant::system {
 
@@ -34,15 +34,17 @@ private:
     void hand_over();
     /// Whether all work is done. The caller holds the mutex.
     [[nodiscard]] bool is_idle() const { return waiting_.empty() && under_way_ == 0; }
-    void run(const std::stop_token& stop);
+    void run();
+    void stop();
 
     FrequentKeys keys_;
     Batch gathered_;  ///< the next batch, until it is full
     std::mutex mutex_;
-    std::condition_variable_any changed_;  ///< notified of new and of finished work
+    std::condition_variable changed_;  ///< notified of new and of finished work, and of the stop
     std::deque<Batch> waiting_;
     std::size_t under_way_ = 0;  ///< batches that threads are working on
-    std::vector<std::jthread> threads_;
+    bool is_stopped_ = false;
+    WorkerThreads threads_{[this] { stop(); }};
 };
 
 }  // namespace bezant::system

@@ -23,6 +23,9 @@ std::size_t resident_bytes() {
 }
 
 TEST(Memory, IsReturnedAlthoughSmallPartsAreInUse) {
+#ifndef BEZANT_MIMALLOC
+    GTEST_SKIP() << "the program is built without mimalloc";
+#endif
     constexpr std::size_t bytes_used = 200'000'000;
     constexpr std::size_t bytes_left = 20'000'000;
     keep_freed_memory_for(std::chrono::hours{1});

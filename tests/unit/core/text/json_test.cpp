@@ -99,7 +99,7 @@ TEST(JsonText, MalformedTextIsRefusedAsByTheLibrary) {
     for (const char* text : {"", "[1", "1.", "1.5e", "1 2", "{}x", "NaN", "\"\xff\"", "[[[1]]]"}) {
         json::parse_options options;
         options.max_depth = 2;
-        json::error_code error;
+        boost::system::error_code error;
         json::parse(text, error, {}, options);
         const auto value = json_from_text(text, 2);
         ASSERT_FALSE(value) << text;

@@ -9,6 +9,7 @@
 #include <stdexcept>
 
 #include "core/ledger/parameters.hpp"
+#include "node/store/opened_database.hpp"
 #include "node/store/stored_ledger.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -86,13 +87,13 @@ void change_families(
     std::vector<rocksdb::ColumnFamilyDescriptor> descriptors;
     for (const std::string& name : names)
         descriptors.emplace_back(name, rocksdb::ColumnFamilyOptions{});
-    rocksdb::DB* database = nullptr;
+    OpenedDatabase opened = nullptr;
     std::vector<rocksdb::ColumnFamilyHandle*> families;
-    ASSERT_TRUE(rocksdb::DB::Open({}, folder, descriptors, &families, &database).ok());
+    ASSERT_TRUE(rocksdb::DB::Open({}, folder, descriptors, &families, &opened).ok());
+    const std::unique_ptr<rocksdb::DB> database{std::move(opened)};
     ASSERT_TRUE(change(*database, *families.back()).ok());
     for (rocksdb::ColumnFamilyHandle* family : families)
         ASSERT_TRUE(database->DestroyColumnFamilyHandle(family).ok());
-    delete database;
 }
 
 TEST(OpeningAStore, WithoutTheLatestFamilyIsAccepted) {
