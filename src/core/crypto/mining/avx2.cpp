@@ -36,7 +36,9 @@ struct Avx2Lanes {
 BEZANT_KERNEL_TARGET std::uint32_t avx2_candidates(const MiningWork& work, std::uint32_t nonce) {
     using Word = Avx2Lanes::Word;
     const Word nonces = Word{0, 1, 2, 3, 4, 5, 6, 7} + nonce;
-    const auto [last] = last_hash_words<Avx2Lanes>(work, {Avx2Lanes::swap_bytes(nonces)});
+    LaneWords<Avx2Lanes> swapped;  // GCC 13 and 14 crash on a list of one vector in braces
+    swapped[0] = Avx2Lanes::swap_bytes(nonces);
+    const auto [last] = last_hash_words<Avx2Lanes>(work, swapped);
     const auto low_enough = Avx2Lanes::swap_bytes(last) <= work.target_top();
     return static_cast<std::uint32_t>(_mm256_movemask_ps(reinterpret_cast<__m256>(low_enough)));
 }
