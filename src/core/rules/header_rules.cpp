@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <limits>
 
 #include "core/base/check.hpp"
 #include "core/rules/asert.hpp"
@@ -33,8 +34,9 @@ std::uint32_t median_time(std::span<const std::uint32_t> times) {
     CHECK(!times.empty(), "a median is taken over at least one block");
     CHECK(times.size() <= median_time_blocks, "a median is taken over at most 11 blocks");
     std::array<std::uint32_t, median_time_blocks> sorted{};
-    const auto end = std::ranges::copy(times, sorted.begin()).out;
-    std::sort(sorted.begin(), end);
+    sorted.fill(std::numeric_limits<std::uint32_t>::max());  // unused places stay at the end
+    std::ranges::copy(times, sorted.begin());
+    std::ranges::sort(sorted);
     return sorted[times.size() / 2];
 }
 

@@ -183,9 +183,7 @@ std::size_t message_bytes_max(const Parameters& parameters) {
 }
 
 Bytes encode_block_message(ByteView block) {
-    Bytes bytes;
-    bytes.reserve(1 + block.size());
-    bytes.push_back(static_cast<Byte>(MessageKind::block));
+    Bytes bytes{static_cast<Byte>(MessageKind::block)};
     bytes.insert(bytes.end(), block.begin(), block.end());
     return bytes;
 }
