@@ -2,6 +2,10 @@
 # How every file of the project is compiled.
 include(CheckLinkerFlag)
 
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12)
+  message(FATAL_ERROR "Bezant needs GCC 12 or later, not ${CMAKE_CXX_COMPILER_VERSION}; see docs/systems.md")
+endif()
+
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
@@ -15,12 +19,14 @@ set(CMAKE_CXX_FLAGS_DEBUG "-Og -g")
 # No contraction of floating-point operations: it would make results differ between compilers.
 add_compile_options(-ffp-contract=off)
 
-# A warning is an error with the compilers that ./check uses. A newer one may have new warnings, and in another project
-# they are nobody's to mend.
+# A warning is an error only with the compilers and libraries that ./check uses. Others may have new warnings, which must not
+# stop a user's build, and in another project they are nobody's to mend.
+cmake_host_system_information(RESULT distribution QUERY DISTRIB_ID DISTRIB_VERSION_ID)
+string(JOIN " " tools ${CMAKE_HOST_SYSTEM_PROCESSOR} ${distribution} ${CMAKE_CXX_COMPILER_ID} ${CMAKE_CXX_COMPILER_VERSION})
 set(is_checked_with OFF)
 if(PROJECT_IS_TOP_LEVEL
-   AND ((CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION MATCHES "^12\\.")
-        OR (CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION MATCHES "^19\\.")))
+   AND CMAKE_CXX_COMPILER MATCHES "^(/usr)?/(bin|lib)/"
+   AND tools MATCHES "^x86_64 debian (12 GNU 12|12 Clang 19|13 GNU 14)\\.")
   set(is_checked_with ON)
 endif()
 option(BEZANT_WARNINGS_ARE_ERRORS "Stop at a warning" ${is_checked_with})
