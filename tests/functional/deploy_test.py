@@ -138,6 +138,8 @@ class ServiceTest(ProgramTest):
         self.unit.write_text(text.replace("ExecStart=bezant ", f"ExecStart={os.environ['BEZANT']} "))
 
     def analyze(self, *words):
+        if not shutil.which("systemd-analyze"):
+            self.skipTest("needs systemd")
         result = subprocess.run(["systemd-analyze", *words, str(self.unit)], capture_output=True, text=True, check=False,
                                 env={**os.environ, "SYSTEMD_LOG_TARGET": "console"})
         self.assertEqual(result.returncode, 0, result.stdout + result.stderr)

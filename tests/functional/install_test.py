@@ -4,6 +4,7 @@
 import gzip
 import os
 import re
+import shutil
 import subprocess
 import tempfile
 import tomllib
@@ -56,6 +57,8 @@ class InstallTest(ProgramTest):
 
 
 @unittest.skipUnless(BUILD.name == "release", "a package is made of the preset release")
+@unittest.skipIf((BUILD.parent / "conda").exists(), "a package is made with Debian's libraries, not with conda's")
+@unittest.skipUnless(shutil.which("dpkg-deb"), "needs Debian's tools")
 class PackageTest(ProgramTest):
     """Unpacks and checks the Debian package."""
 
