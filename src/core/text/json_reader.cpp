@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "core/text/json_literal.hpp"
+#include "core/text/number_text.hpp"
 
 namespace bezant {
 
@@ -123,7 +124,10 @@ std::span<const json::value> items_of(const json::value& value) {
 }
 
 std::optional<double> double_from_json(const json::value& value) {
-    return is_json_number(value) ? number_from_digits<double>(json_text(value)) : std::nullopt;
+    if (!is_json_number(value)) return std::nullopt;
+    const std::string text = json_text(value);
+    const auto number = leading_number(text);
+    return number ? std::optional{number->value} : std::nullopt;
 }
 
 std::optional<Amount> amount_from_json(const json::value& value) {

@@ -3,9 +3,10 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <optional>
 #include <span>
+
+#include "core/text/number_text.hpp"
 
 namespace bezant::sim {
 
@@ -24,11 +25,7 @@ std::optional<std::size_t> column_among(const TextRow& titles,
     return std::nullopt;
 }
 
-bool is_number(std::string_view text) {
-    double value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    return error == std::errc{} && end != text.data();
-}
+bool is_number(std::string_view text) { return leading_number(text).has_value(); }
 
 /// Takes off the braces and quotes around a name or a value.
 std::string_view bare(std::string_view text) {

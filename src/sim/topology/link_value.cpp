@@ -4,10 +4,10 @@
 #include <fmt/format.h>
 
 #include <array>
-#include <charconv>
 #include <optional>
 #include <span>
 
+#include "core/text/number_text.hpp"
 #include "sim/topology/foreign_text.hpp"
 
 namespace bezant::sim {
@@ -35,13 +35,12 @@ constexpr std::array<Unit, 9> bandwidth_units_bps{{{"", 1},
 /// compiler, times the unit's size. Nothing if the text is not one number with one of these units.
 std::optional<double> quantity_from(std::string_view text, std::span<const Unit> units) {
     text = trimmed(text);
-    double value = 0;
-    const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-    if (error != std::errc{}) return std::nullopt;
-    std::string_view name = trimmed(text.substr(static_cast<std::size_t>(end - text.data())));
+    const auto number = leading_number(text);
+    if (!number) return std::nullopt;
+    std::string_view name = trimmed(number->rest);
     if (name.ends_with("/s")) name.remove_suffix(2);
     for (const Unit& unit : units)
-        if (name == unit.name) return value * unit.size;
+        if (name == unit.name) return number->value * unit.size;
     return std::nullopt;
 }
 
