@@ -51,9 +51,9 @@ Result<AlterationRequest> alteration_from_json(std::string_view text) {
     JsonReader reader{*value, "the alteration"};
     const AlterationRequest request{
         .run = reader.whole_number("run", count_max),
-        .block = reader.whole_number("block", count_max),
-        .payment = reader.whole_number("payment", count_max),
-        .output = reader.whole_number("output", count_max),
+        .block = static_cast<std::size_t>(reader.whole_number("block", count_max)),
+        .payment = static_cast<std::size_t>(reader.whole_number("payment", count_max)),
+        .output = static_cast<std::size_t>(reader.whole_number("output", count_max)),
         .amount = Amount{reader.whole_number("amount", exact_number_max)},
         .effort = effort_of(reader)};
     if (!reader.outcome()) return unexpected(reader.outcome().error());

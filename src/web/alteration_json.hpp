@@ -14,9 +14,9 @@ namespace bezant::web {
 /// What the page's `Alteration` says. Blocks and payments have the page's numbers.
 struct AlterationRequest {
     std::uint64_t run = 0;
-    std::uint64_t block = 0;
-    std::uint64_t payment = 0;
-    std::uint64_t output = 0;
+    std::size_t block = 0;
+    std::size_t payment = 0;
+    std::size_t output = 0;
     Amount amount;
     Effort effort = Effort::payment;
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "web/target.hpp"
 
+#include <algorithm>
 #include <charconv>
 
 namespace bezant::web {
@@ -28,10 +29,14 @@ std::uint64_t number_of(std::string_view target, std::string_view name) {
 }
 
 Seen seen_in(std::string_view target) {
-    return {.events = number_of(target, "events"),
-            .blocks = number_of(target, "blocks"),
-            .payments = number_of(target, "payments"),
-            .transfers = number_of(target, "transfers")};
+    const auto count = [target](std::string_view name) {
+        return static_cast<std::size_t>(
+            std::min<std::uint64_t>(number_of(target, name), UINT32_MAX));
+    };
+    return {.events = count("events"),
+            .blocks = count("blocks"),
+            .payments = count("payments"),
+            .transfers = count("transfers")};
 }
 
 }  // namespace bezant::web

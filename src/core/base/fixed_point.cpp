@@ -40,7 +40,7 @@ struct LogTable {
 
 constexpr LogTable make_log_table() {
     LogTable table;
-    for (std::uint64_t i = 0; i < table_size; ++i) {
+    for (std::size_t i = 0; i < table_size; ++i) {
         const std::uint64_t c = table_size + i;
         table.logs_q64[i] = high_half(log2_by_squaring(c << (63U - table_bits)), ln2_q64);
         table.inverses_q63[i] =
@@ -63,7 +63,7 @@ std::uint64_t log_near_one(std::uint64_t d) {
 /// Returns ln of a mantissa in [1, 2) with 63 fractional bits. The result has 64. The mantissa is
 /// the product of some c of the table and a number near 1.
 std::uint64_t log_of_mantissa(std::uint64_t mantissa_q63) {
-    const std::uint64_t i = (mantissa_q63 >> (63U - table_bits)) - table_size;
+    const auto i = static_cast<std::size_t>((mantissa_q63 >> (63U - table_bits)) - table_size);
     const auto near_one_q63 = static_cast<std::uint64_t>(
         (static_cast<Wide>(mantissa_q63) * log_table.inverses_q63[i]) >> 63U);
     return log_table.logs_q64[i] + log_near_one(near_one_q63 << 1U);

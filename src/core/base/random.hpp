@@ -38,6 +38,8 @@ public:
     /// Returns a uniformly random number in [0, bound), without bias (Lemire 2019). `bound` must
     /// not be 0.
     std::uint64_t below(std::uint64_t bound);
+    /// The same number as an index, which has only 32 bits in a browser.
+    std::size_t index_below(std::size_t bound) { return static_cast<std::size_t>(below(bound)); }
 
     /// Returns a uniformly random number in [low, high], both ends included.
     std::int64_t between(std::int64_t low, std::int64_t high);
@@ -58,7 +60,7 @@ public:
     template <class Items>
     void shuffle(Items& items) {
         for (std::size_t left = items.size(); left > 1; --left) {
-            std::swap(items[left - 1], items[below(left)]);
+            std::swap(items[left - 1], items[index_below(left)]);
         }
     }
 
@@ -66,7 +68,7 @@ public:
     template <class Items>
     auto& pick(Items& items) {
         CHECK(!items.empty(), "there is an item to pick");
-        return items[below(items.size())];
+        return items[index_below(items.size())];
     }
 
 private:

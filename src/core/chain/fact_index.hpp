@@ -30,7 +30,7 @@ struct IndexHasher {
 
     template <class Tag>
     std::size_t operator()(StrongInteger<Tag, std::uint32_t> index) const noexcept {
-        return mix_bits(index.value);
+        return static_cast<std::size_t>(mix_bits(index.value));
     }
 };
 

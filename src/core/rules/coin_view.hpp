@@ -24,7 +24,8 @@ struct OutPointHasher {
 
     std::size_t operator()(const OutPoint& outpoint) const noexcept {
         constexpr std::uint64_t golden_gamma = 0x9e3779b97f4a7c15ULL;
-        return mix_bits(DigestHasher{}(outpoint.transaction) + outpoint.index * golden_gamma);
+        return static_cast<std::size_t>(
+            mix_bits(DigestHasher{}(outpoint.transaction) + outpoint.index * golden_gamma));
     }
 };
 

@@ -64,7 +64,9 @@ void Eclipse::begun(AttackControl& control) {
     for (const NetworkAddress& alias : plan_.aliases) control.claim(settings_.attacker, alias);
     own_addresses_.all = {plan_.aliases.begin(), plan_.aliases.end()};
     own_addresses_.all.insert(home);
-    own_addresses_.of_groups = {plan_.aliases.begin(), plan_.aliases.begin() + settings_.groups};
+    own_addresses_.of_groups = {
+        plan_.aliases.begin(),
+        plan_.aliases.begin() + static_cast<std::ptrdiff_t>(settings_.groups)};
     plan_.victim = world.address_of(victim_);
     control.wake(dial_victim, first_dial);
     control.wake(restart_victim, first_dial + until_restart);

@@ -37,7 +37,7 @@ void Forge::woken(AttackControl& control, std::uint64_t tag) {
     lie_.reset();
     done_ = tag == forgeries().size();
     if (done_) return;
-    offer(control, forgeries()[tag]);
+    offer(control, forgeries()[static_cast<std::size_t>(tag)]);
     control.wake(tag + 1, pace_);
 }
 

@@ -55,7 +55,7 @@ void Tamper::start_telling(AttackControl& control) {
 
 void Tamper::woken(AttackControl& control, std::uint64_t tag) {
     if (tag == versions_.size()) return tell_truth(control);
-    offer(control, versions_.at(tag));
+    offer(control, versions_.at(static_cast<std::size_t>(tag)));
     control.wake(tag + 1, pace_);
 }
 

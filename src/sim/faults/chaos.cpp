@@ -90,7 +90,7 @@ void Chaos::crash_or_restart() {
 }
 
 void Chaos::toggle_link() {
-    const std::size_t edge = random_.below(cut_.size());
+    const std::size_t edge = random_.index_below(cut_.size());
     const Edge ends = graph_.edges()[edge];
     cut_[edge] = !cut_[edge];
     faults_.inflict({.kind = cut_[edge] ? FaultKind::disconnect : FaultKind::reconnect,

@@ -39,7 +39,7 @@ Duration draw_disturbance(const LinkQuality& quality, Random& random) {
     return longer;
 }
 
-Duration serialisation_time(std::size_t bytes, std::uint64_t bandwidth_bps) {
+Duration serialisation_time(std::uint64_t bytes, std::uint64_t bandwidth_bps) {
     if (bandwidth_bps == 0) return {};
     constexpr std::uint64_t bits_per_byte = 8;
     constexpr std::uint64_t microseconds_per_second = 1'000'000;

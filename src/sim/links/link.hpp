@@ -36,7 +36,7 @@ struct LinkQuality {
 
 /// Returns the time to send this many bytes at this bandwidth, rounded up; none if it is unlimited
 /// (0).
-[[nodiscard]] Duration serialisation_time(std::size_t bytes, std::uint64_t bandwidth_bps);
+[[nodiscard]] Duration serialisation_time(std::uint64_t bytes, std::uint64_t bandwidth_bps);
 
 /// A sender's line, on which messages leave one after the other.
 class Upload {

@@ -151,8 +151,8 @@ std::uint64_t RelayEngine::missing_bytes(ParticipantId who, std::uint64_t block_
     const std::vector<PartsPerMillion>& shares =
         network_.profile(who).churning ? settings_.missing_churning : settings_.missing_staying;
     const std::uint64_t drawn = random_.below((shares.size() - 1) * one_million + 1);
-    const std::uint64_t low = drawn / one_million;
-    const std::uint64_t high = std::min<std::uint64_t>(low + 1, shares.size() - 1);
+    const auto low = static_cast<std::size_t>(drawn / one_million);
+    const std::size_t high = std::min(low + 1, shares.size() - 1);
     const std::uint64_t part = drawn % one_million;
     const std::uint64_t share =
         (shares[low] * (one_million - part) + shares[high] * part) / one_million;

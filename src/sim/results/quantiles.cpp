@@ -15,9 +15,9 @@ constexpr std::uint64_t classes_per_octave = std::uint64_t{1} << precision_bits;
 /// octave is divided into classes_per_octave.
 std::size_t class_of(std::uint64_t value) {
     const auto width = static_cast<unsigned>(std::bit_width(value));
-    if (width <= precision_bits + 1) return value;
+    if (width <= precision_bits + 1) return static_cast<std::size_t>(value);
     const unsigned shift = width - precision_bits - 1;
-    return shift * classes_per_octave + (value >> shift);
+    return shift * classes_per_octave + static_cast<std::size_t>(value >> shift);
 }
 
 }  // namespace

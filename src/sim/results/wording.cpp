@@ -61,7 +61,7 @@ std::string shortened(std::string_view text) {
     return result;
 }
 
-std::string counted(std::size_t count, const std::string& one) {
+std::string counted(std::uint64_t count, const std::string& one) {
     return fmt::format("{} {}{}", count, one, count == 1 ? "" : "s");
 }
 

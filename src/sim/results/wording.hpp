@@ -27,6 +27,6 @@ namespace bezant::sim {
 /// Returns the text with each hash, key or the like cut to its first digits.
 [[nodiscard]] std::string shortened(std::string_view text);
 /// Writes "1 block" or "3 blocks".
-[[nodiscard]] std::string counted(std::size_t count, const std::string& one);
+[[nodiscard]] std::string counted(std::uint64_t count, const std::string& one);
 
 }  // namespace bezant::sim

@@ -51,7 +51,7 @@ bool is_named(const Named& entry, std::string_view measure) {
 }  // namespace
 
 MeasureLaw law_of(std::string_view measure, MeasureKind kind) {
-    const auto* const found =
+    const auto found =
         std::ranges::find_if(named, [&](const Named& entry) { return is_named(entry, measure); });
     if (found != named.end()) return found->law;
     if (kind == MeasureKind::proportion) return {Kind::truth};

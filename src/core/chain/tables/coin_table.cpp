@@ -7,7 +7,7 @@
 namespace bezant {
 
 std::size_t CoinTable::Hasher::operator()(const OutPoint& outpoint) const noexcept {
-    return secret_hash(secret ^ outpoint.index, outpoint.transaction);
+    return static_cast<std::size_t>(secret_hash(secret ^ outpoint.index, outpoint.transaction));
 }
 
 std::optional<CoinIndex> CoinTable::find(const OutPoint& outpoint) const {

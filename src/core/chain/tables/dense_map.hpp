@@ -116,7 +116,7 @@ private:
     [[nodiscard, gnu::always_inline]] static auto* page_in(auto& map, Index index) {
         const std::uint32_t back = map.last_number_ - index.value / page_values;
         if (back == 0) return &map.last_;
-        return back <= map.earlier_.size() ? &*(map.earlier_.end() - back) : nullptr;
+        return back <= map.earlier_.size() ? &map.earlier_[map.earlier_.size() - back] : nullptr;
     }
     [[nodiscard]] const Page* page_of(Index index) const { return page_in(*this, index); }
     [[nodiscard]] Page* page_of(Index index) { return page_in(*this, index); }

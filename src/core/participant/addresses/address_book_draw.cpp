@@ -31,7 +31,7 @@ std::vector<HeardAddress> AddressBook::sample(std::size_t count_max, Time now,
     }
     std::vector<HeardAddress> chosen;
     for (std::size_t next = 0; next < numbers.size() && chosen.size() < count_max; ++next) {
-        std::swap(numbers[next], numbers[next + random.below(numbers.size() - next)]);
+        std::swap(numbers[next], numbers[next + random.index_below(numbers.size() - next)]);
         const KnownAddress& known = entries_[numbers[next]];
         if (!is_terrible(known, seconds_of(now)))
             chosen.push_back({.address = known.address, .heard_at = known.heard_at});

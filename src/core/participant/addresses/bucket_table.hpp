@@ -71,8 +71,8 @@ inline void BucketTable::clear(std::uint32_t slot) {
 
 inline std::uint32_t BucketTable::draw(Random& random) const {
     CHECK(size_ != 0, "the table is not empty");
-    const std::uint64_t bucket = used_[random.below(used_.size())];
-    std::uint64_t position = random.below(bucket_slots_);
+    const std::size_t bucket = random.pick(used_);
+    std::size_t position = random.index_below(bucket_slots_);
     while (slots_[bucket * bucket_slots_ + position] == nothing)
         position = (position + 1) % bucket_slots_;
     return slots_[bucket * bucket_slots_ + position];

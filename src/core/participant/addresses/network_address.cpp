@@ -25,7 +25,7 @@ struct AddressBlock {
 
     [[nodiscard]] constexpr bool contains(const Host& host) const {
         const std::size_t whole = bits / 8;
-        if (!std::equal(first.begin(), first.begin() + whole, host.bytes.begin())) return false;
+        if (!std::equal(first.data(), first.data() + whole, host.bytes.begin())) return false;
         const unsigned left = bits % 8;
         return left == 0 || (host.bytes[whole] ^ first[whole]) >> (8U - left) == 0;
     }

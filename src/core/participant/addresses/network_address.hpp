@@ -96,7 +96,8 @@ enum class NetworkAddressError : std::uint8_t {
 inline std::size_t AddressHasher::operator()(const NetworkAddress& address) const noexcept {
     std::array<std::uint64_t, 2> halves{};
     std::memcpy(halves.data(), address.host.data(), Host::size_bytes);
-    return mix_bits(mix_bits(mix_bits(secret ^ halves[0]) ^ halves[1]) + secret + address.port);
+    return static_cast<std::size_t>(
+        mix_bits(mix_bits(mix_bits(secret ^ halves[0]) ^ halves[1]) + secret + address.port));
 }
 
 }  // namespace bezant

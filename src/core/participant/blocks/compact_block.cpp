@@ -95,8 +95,9 @@ void PartialBlock::find_buckets() {
 }
 
 void PartialBlock::offer(TransactionIndex payment, ShortId id) {
-    const auto begin = slots_.begin() + bucket_starts_[bucket_of(id)];
-    const auto end = slots_.begin() + bucket_starts_[bucket_of(id) + 1];
+    const auto begin = slots_.begin() + static_cast<std::ptrdiff_t>(bucket_starts_[bucket_of(id)]);
+    const auto end =
+        slots_.begin() + static_cast<std::ptrdiff_t>(bucket_starts_[bucket_of(id) + 1]);
     const auto slot = std::ranges::lower_bound(begin, end, id, {}, &Slot::id);
     if (slot == end || slot->id != id) return;
     BodyPart& part = parts_[slot->position];

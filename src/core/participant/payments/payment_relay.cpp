@@ -39,7 +39,7 @@ bool PaymentRelay::is_known_by_high_slot(TransactionIndex payment, std::uint32_t
 /// Returns the offset of the first entry that is not before this position. It needs a search only
 /// if later entries were dropped.
 std::size_t PaymentRelay::offset_of(std::uint64_t position) const {
-    const std::size_t guess = order_.size() - (next_position_ - position);
+    const std::size_t guess = order_.size() - static_cast<std::size_t>(next_position_ - position);
     if (guess < order_.size() && order_[guess].position == position) return guess;
     return static_cast<std::size_t>(
         std::ranges::lower_bound(order_, position, {}, &Entry::position) - order_.begin());

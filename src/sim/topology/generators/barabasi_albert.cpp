@@ -23,7 +23,7 @@ public:
     void add(NodeIndex newcomer, std::uint32_t links, Random& random) {
         const std::size_t ends_before = ends_.size();
         for (std::uint32_t linked = 0; linked < links;) {
-            const NodeIndex target = ends_[random.below(ends_before)];
+            const NodeIndex target = ends_[random.index_below(ends_before)];
             if (newest_neighbour_[target] == newcomer) continue;
             newest_neighbour_[target] = newcomer;
             link(target, newcomer);

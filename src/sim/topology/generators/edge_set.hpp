@@ -26,7 +26,9 @@ public:
 private:
     struct Hasher {
         using is_avalanching = void;
-        std::size_t operator()(std::uint64_t value) const noexcept { return mix_bits(value); }
+        std::size_t operator()(std::uint64_t value) const noexcept {
+            return static_cast<std::size_t>(mix_bits(value));
+        }
     };
 
     static std::uint64_t key(Edge edge) {

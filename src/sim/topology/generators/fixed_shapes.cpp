@@ -44,7 +44,7 @@ MadeGraph complete(std::uint32_t participants) {
         return unexpected(checked.error());
     }
     std::vector<Edge> edges;
-    edges.reserve(pairs);
+    edges.reserve(static_cast<std::size_t>(pairs));
     for (NodeIndex low = 0; low < participants; ++low) {
         for (NodeIndex high = low + 1; high < participants; ++high) edges.push_back({low, high});
     }

@@ -126,8 +126,9 @@ std::vector<LinkTraits> traits_of(const std::vector<Edge>& edges, const RegionMo
 /// Draws a value by linear interpolation between evenly spaced quantiles.
 std::uint64_t draw_between(std::span<const std::uint64_t> quantiles, Random& random) {
     const std::uint64_t drawn = random.below((quantiles.size() - 1) * std::uint64_t{millionths});
-    const std::uint64_t low = quantiles[drawn / millionths];
-    const std::uint64_t high = quantiles[drawn / millionths + 1];
+    const auto index = static_cast<std::size_t>(drawn / millionths);
+    const std::uint64_t low = quantiles[index];
+    const std::uint64_t high = quantiles[index + 1];
     return low + static_cast<std::uint64_t>(Wide{high - low} * (drawn % millionths) / millionths);
 }
 

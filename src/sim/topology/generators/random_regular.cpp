@@ -63,7 +63,7 @@ private:
     /// other. All degrees stay the same.
     bool switch_in(NodeIndex one, NodeIndex other) {
         for (int attempt = 0; attempt < switches_max && !edges_.empty(); ++attempt) {
-            Edge& victim = edges_[random_.below(edges_.size())];
+            Edge& victim = random_.pick(edges_);
             auto [first, second] = victim;
             if (random_.chance(1, 2)) std::swap(first, second);
             if (one == first || other == second) continue;
@@ -87,8 +87,8 @@ private:
     /// uneven.
     void mix() {
         for (int swap = 0; swap < mixing_swaps && !edges_.empty(); ++swap) {
-            Edge& one = edges_[random_.below(edges_.size())];
-            Edge& other = edges_[random_.below(edges_.size())];
+            Edge& one = random_.pick(edges_);
+            Edge& other = random_.pick(edges_);
             auto [first, second] = other;
             if (random_.chance(1, 2)) std::swap(first, second);
             if (one.low == first || one.high == second) continue;
