@@ -37,42 +37,46 @@ void World::keep_history() { parts_->pruning.stop(); }
 void World::give_up_when(std::function<bool()> asked) { parts_->gives_up = std::move(asked); }
 
 Result<Summary, RunFailure> World::run() {
-    CHECK(!parts_->ran, "a world runs once");
-    parts_->ran = true;
-    parts_->begin();
-    const auto failed = [&](const std::string& check, const std::string& detail,
-                            const std::vector<std::vector<ParticipantId>>& parts = {}) {
-        const double at = static_cast<double>(elapsed().microseconds) / 1e6;
-        RunFailure failure{.check = check,
-                           .detail = fmt::format("at {:.6f} s: {}", at, detail),
-                           .seed = parts_->scenario.seed,
-                           .parts = parts,
-                           .attack = {}};
-        if (parts_->attack) failure.attack = parts_->attack->outcome(*this);
-        for (Observer* observer : parts_->observers) observer->finished(*this);
-        return unexpected{std::move(failure)};
-    };
-    const auto& checkers = parts_->checkers;
-    while (!parts_->workload->is_over()) {
-        if (parts_->engine.timeline().empty() || elapsed() > parts_->scenario.virtual_time_max) {
-            return failed("no_convergence",
-                          fmt::format("{} different tips, the best at height {}",
-                                      parts_->engine.agreement().tips(),
-                                      parts_->engine.agreement().best_height().value));
-        }
-        parts_->step();
-        if (parts_->is_given_up()) return failed("completion", "the run was given up");
-        if (checkers && checkers->failure()) {
-            return failed(checkers->failure()->check, checkers->failure()->detail);
-        }
-        if (const auto apart = parts_->separation())
-            return failed("separation", to_text(*apart), apart->parts);
+    while (step()) {
     }
-    parts_->facts.signatures().settle();
-    auto summary = parts_->summarise();
-    if (!summary) return failed(summary.error().check, summary.error().detail);
-    for (Observer* observer : parts_->observers) observer->finished(*this);
-    return std::move(*summary);
+    return finish();
+}
+
+bool World::step() {
+    Parts& parts = *parts_;
+    if (!std::exchange(parts.has_begun, true)) parts.begin();
+    if (parts.failure || parts.workload->is_over()) return false;
+    if (parts.engine.timeline().empty() || elapsed() > parts.scenario.virtual_time_max) {
+        const auto& agreement = parts.engine.agreement();
+        parts.fail("no_convergence", fmt::format("{} different tips, the best at height {}",
+                                                 agreement.tips(), agreement.best_height().value));
+        return false;
+    }
+    parts.step();
+    if (parts.is_given_up()) {
+        parts.fail("completion", "the run was given up");
+    } else if (parts.checkers && parts.checkers->failure()) {
+        parts.fail(parts.checkers->failure()->check, parts.checkers->failure()->detail);
+    } else if (const auto apart = parts.separation()) {
+        parts.fail("separation", to_text(*apart), apart->parts);
+    }
+    return !parts.failure;
+}
+
+Result<Summary, RunFailure> World::finish() {
+    Parts& parts = *parts_;
+    CHECK(!std::exchange(parts.has_finished, true), "a world runs once");
+    CHECK(parts.has_begun && (parts.failure || parts.workload->is_over()), "all steps are done");
+    std::optional<Summary> summary;
+    if (!parts.failure) {
+        parts.facts.signatures().settle();
+        auto checked = parts.summarise();
+        if (checked) summary = *std::move(checked);
+        if (!checked) parts.fail(checked.error().check, checked.error().detail);
+    }
+    for (Observer* observer : parts.observers) observer->finished(*this);
+    if (parts.failure) return unexpected{*parts.failure};
+    return *std::move(summary);
 }
 
 Time World::now() const { return parts_->engine.timeline().now(); }

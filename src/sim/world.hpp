@@ -54,6 +54,13 @@ public:
     /// Runs to the end of the scenario. To be called once.
     [[nodiscard]] Result<Summary, RunFailure> run();
 
+    // `run` in single steps
+
+    /// Handles the next event. Returns false once the scenario is over or the run has failed.
+    bool step();
+    /// Makes the last checks and returns the results. To be called once, after the last step.
+    [[nodiscard]] Result<Summary, RunFailure> finish();
+
     [[nodiscard]] Time now() const;
     [[nodiscard]] Duration elapsed() const override;
     [[nodiscard]] const Scenario& scenario() const override;

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/world_parts.hpp"
 
+#include <fmt/format.h>
+
 #include <utility>
 
 #include "sim/attacks/support/attacker_links.hpp"
@@ -88,6 +90,17 @@ void World::Parts::step() {
 bool World::Parts::is_given_up() const {
     constexpr std::uint64_t events_between = 1'024;
     return gives_up && engine.events() % events_between == 0 && gives_up();
+}
+
+void World::Parts::fail(const std::string& check, const std::string& detail,
+                        const std::vector<std::vector<ParticipantId>>& groups) {
+    const double at = static_cast<double>(self.elapsed().microseconds) / 1e6;
+    failure = RunFailure{.check = check,
+                         .detail = fmt::format("at {:.6f} s: {}", at, detail),
+                         .seed = scenario.seed,
+                         .parts = groups,
+                         .attack = {}};
+    if (attack) failure->attack = attack->outcome(self);
 }
 
 void World::Parts::prune() {

@@ -35,6 +35,9 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void step();
     /// Whether the run shall end early.
     [[nodiscard]] bool is_given_up() const;
+    /// Ends the run as a failure of this check. `groups` are participants that were cut apart.
+    void fail(const std::string& check, const std::string& detail,
+              const std::vector<std::vector<ParticipantId>>& groups = {});
     void report_fault(const std::string& what);
     /// Returns the groups of honest participants that are cut off from each other, if there are any
     /// and no fault to come can change that.
@@ -111,7 +114,9 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     std::function<bool()> gives_up;            ///< may be empty
     std::uint64_t orders = 0;
     std::uint64_t links_lost_seen = 0;
-    bool ran = false;
+    std::optional<RunFailure> failure;
+    bool has_begun = false;
+    bool has_finished = false;
 };
 
 }  // namespace bezant::sim

@@ -104,7 +104,7 @@ CheckResult World::Parts::last_checks(BlockIndex tip) {
 }
 
 Result<Summary::Ledger, CheckFailure> World::Parts::count_ledger(BlockIndex tip) {
-    if (auto failure = last_checks(tip)) return unexpected{*std::move(failure)};
+    if (auto wrong = last_checks(tip)) return unexpected{*std::move(wrong)};
     const CountedCoins coins{facts, tip};
     Summary::Ledger ledger;
     ledger.allocated = scheduled_supply(Height{0}, facts.parameters());
