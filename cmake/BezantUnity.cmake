@@ -3,7 +3,7 @@
 # that start from nothing compile units, each of which includes many sources. CMAKE_UNITY_BUILD can do that, too, but
 # its units name their sources by absolute paths, so no compiler cache would know them again in another folder.
 option(BEZANT_UNITY "Compile many sources as one" OFF)
-set(BEZANT_UNIT_BYTES 110000 CACHE STRING "How many bytes of sources a unit has, about")
+set(BEZANT_UNIT_BYTES 320000 CACHE STRING "How many bytes of sources a unit has, about")
 if(BEZANT_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # GCC takes the sources of a unit for headers, where an unnamed namespace would be a mistake.
   add_compile_options(-Wno-subobject-linkage)
