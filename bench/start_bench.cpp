@@ -57,8 +57,7 @@ private:
     }
 
     test::TemporaryFolder folder_;
-    std::unique_ptr<system::Log> log_ =
-        system::Log::open(system::LogLevel::off, std::nullopt).value();
+    std::unique_ptr<node::Log> log_ = node::Log::open(node::LogLevel::off, std::nullopt).value();
     boost::asio::io_context loop_{1};
     node::NodeOptions options_;
     std::size_t payments_ = 0;

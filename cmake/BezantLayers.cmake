@@ -2,13 +2,15 @@
 # A layer is a folder under src/ and the static library made of its .cpp files: bezant_NAME here, bezant::NAME for others.
 # NAME is the last part of the folder's path.
 
-# bezant_sources(RESULT FOLDER [subfolder...]): the .cpp files in and below a folder, but not in these subfolders.
+# bezant_sources(RESULT FOLDER [subfolder...]): the .cpp files in and below a folder, but not in these subfolders
+# and not those of BEZANT_LEFT_OUT.
 function(bezant_sources result folder)
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${folder}/*.cpp)
   foreach(subfolder ${ARGN})
     file(GLOB_RECURSE others ${folder}/${subfolder}/*.cpp)
     list(REMOVE_ITEM sources ${others})
   endforeach()
+  list(REMOVE_ITEM sources ${BEZANT_LEFT_OUT})
   set(${result} ${sources} PARENT_SCOPE)
 endfunction()
 

@@ -1,25 +1,33 @@
 # SPDX-License-Identifier: Apache-2.0
-# The program, and a part of it that is built much sooner: `bezant simulate` needs neither network nor disk. ./run
-# builds only that part, so that a newcomer soon sees ten participants agree.
+# The program, and two parts of it that are built much sooner. bin/bezant builds the smallest that has the command:
+# bezant_simulate has `simulate` and `site`, and bezant_simulate_view also has the page's server.
 set(cli ${PROJECT_SOURCE_DIR}/src/cli)
 # Nothing in the commands takes a processor long: to optimise them does.
 set(program_options $<$<CONFIG:Release>:-O1> ${BEZANT_SANITIZED_QUICKLY})
-file(GLOB simulate_sources CONFIGURE_DEPENDS ${cli}/common/*.cpp ${cli}/simulate/*.cpp)
-bezant_sources(sources ${cli} common simulate view up/fleet up/live)
-list(REMOVE_ITEM sources ${cli}/simulate_main.cpp)
 
-bezant_units(units simulate ${PROJECT_SOURCE_DIR}/src ${simulate_sources})
+file(GLOB sources CONFIGURE_DEPENDS ${cli}/common/*.cpp ${cli}/simulate/*.cpp ${cli}/site/*.cpp)
+bezant_units(units simulate ${PROJECT_SOURCE_DIR}/src ${sources})
 add_library(bezant_simulate_command STATIC ${units})
-target_link_libraries(bezant_simulate_command PUBLIC bezant_view CLI11::CLI11 bezant_allocator)
+target_link_libraries(bezant_simulate_command PUBLIC bezant_report bezant_system bezant_version CLI11::CLI11
+                                                     bezant_allocator)
 target_compile_options(bezant_simulate_command PRIVATE ${program_options})
 
-add_executable(bezant_simulate ${cli}/simulate_main.cpp)
+add_executable(bezant_simulate ${cli}/simulate_main.cpp ${cli}/without_view.cpp)
 target_link_libraries(bezant_simulate PRIVATE bezant_simulate_command)
-bezant_take_functions_of_layers(bezant_simulate)
+add_executable(bezant_simulate_view EXCLUDE_FROM_ALL ${cli}/simulate_main.cpp)
+target_link_libraries(bezant_simulate_view PRIVATE bezant_simulate_command bezant_view)
 
+if(BEZANT_NODES)
+  bezant_sources(sources ${cli} common simulate site view up/fleet up/live)
+  list(REMOVE_ITEM sources ${cli}/simulate_main.cpp ${cli}/without_view.cpp)
+  set(node_layers bezant_live bezant_fidelity)
+else()
+  file(GLOB sources CONFIGURE_DEPENDS ${cli}/main.cpp ${cli}/sweep/*.cpp ${cli}/man/*.cpp)
+endif()
 bezant_units(units bezant ${PROJECT_SOURCE_DIR}/src ${sources})
 add_executable(bezant ${units})
 target_compile_options(bezant PRIVATE ${program_options})
-target_link_libraries(bezant PRIVATE bezant_simulate_command bezant_sweep bezant_live bezant_fidelity)
+target_compile_definitions(bezant PRIVATE $<$<BOOL:${BEZANT_NODES}>:BEZANT_NODES>)
+target_link_libraries(bezant PRIVATE bezant_simulate_command bezant_view bezant_sweep ${node_layers})
 bezant_take_functions_of_layers(bezant)
 install(TARGETS bezant)

@@ -1,8 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # What the program uses besides.
 find_package(CLI11 REQUIRED)
-find_package(RocksDB REQUIRED)
-find_package(spdlog REQUIRED)
+if(BEZANT_NODES)
+  find_package(RocksDB REQUIRED)
+  find_package(spdlog REQUIRED)
+endif()
 
 # The program's allocator, if the system has it. The scenario ten-thousand takes 1.35 times as long with that of glibc
 # (Zen 3), mostly because of its small pages. Sanitizers bring their own.

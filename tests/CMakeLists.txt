@@ -66,7 +66,7 @@ endforeach()
 # A participant with an archive of its own is tested on a store as it will be deployed.
 list(APPEND also_of_participant bezant_store)
 # Signatures of a simulated world are verified by workers.
-set(also_of_system bezant_sim)
+set(also_of_system bezant_sim bezant_http)
 
 foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/mempool core/participant sim
                study/statistics study/report study/fidelity study/sweep web system node/store node/stratum node/rpc cli/view
@@ -79,7 +79,7 @@ bezant_unit_tests(node store stratum rpc)
 if(NOT BEZANT_SANITIZE)
   add_executable(test_memory unit/cli/common/memory_test.cpp)
   target_compile_options(test_memory PRIVATE ${test_options})
-  target_link_libraries(test_memory PRIVATE bezant_simulate_command GTest::gtest GTest::gtest_main)
+  target_link_libraries(test_memory PRIVATE bezant_simulate_command bezant_view GTest::gtest GTest::gtest_main)
   bezant_take_functions_of_layers(test_memory)
   add_dependencies(unit_tests test_memory)
   add_test(NAME unit.memory COMMAND test_memory --gtest_brief=1)

@@ -70,11 +70,14 @@ EVERYWHERE = {"assert, which release builds drop": r"<(cassert|assert\.h)>|(?<![
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
+    ("src/web/module/libraries/compiled_parts.cpp", "a file or a standard stream"): "toml++ needs the name of one",
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 SODIUM = re.compile(r"<sodium(\.h|/)|\b(sodium|crypto_(sign|hash|generichash|scalarmult|core|auth|pwhash|aead))_\w+")
+# In WebAssembly, libsodium also does the work of OpenSSL.
+MODULE_SODIUM = "src/web/module/sodium.cpp"
 OWN_JSON = re.compile(r"\bjson::(parse|serialize|serializer|\w*parser)\b|\bjson_literal\b")
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]+(["<])([^">]+)[">]', re.MULTILINE)
 # Comments and literals, which may mention anything. A digit separator starts no literal.
@@ -172,7 +175,7 @@ class Checker:
             self.report(path, line, f"{here} may not include {there} ({target})")
 
     def check_names(self, path, code):
-        if SODIUM.search(code) and not path.startswith("tests/"):
+        if SODIUM.search(code) and not path.startswith("tests/") and path != MODULE_SODIUM:
             self.sodium_files.append(path)
         if layer_of(path) not in ("core/text", "tests", "fuzz"):
             for match in OWN_JSON.finditer(code):

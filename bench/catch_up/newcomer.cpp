@@ -49,7 +49,7 @@ Cost cost_to_catch_up(const LongChain& chain) {
     const ChainPeer staller{chain, "staller", Vice::stalls};
     const ChainPeer liar{chain, "liar", Vice::lies};
     const test::TemporaryFolder folder;
-    const auto log = system::Log::open(system::LogLevel::off, std::nullopt).value();
+    const auto log = node::Log::open(node::LogLevel::off, std::nullopt).value();
     boost::asio::io_context loop{1};
     const auto node =
         node::Node::start(loop.get_executor(), options_of(chain, folder.path()), *log, [] {

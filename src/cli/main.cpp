@@ -7,9 +7,25 @@ namespace bezant::cli {
 
 namespace {
 
-constexpr std::array<AddCommand, 12> commands{add_simulate,    add_sweep,  add_verify, add_up,
-                                              add_node,        add_replay, add_rpc,    add_wallet,
-                                              add_completions, add_manual, add_config, add_bench};
+constexpr auto commands = std::to_array<AddCommand>({
+    add_simulate,
+    add_site,
+    add_sweep,
+#ifdef BEZANT_NODES
+    add_verify,
+    add_up,
+    add_node,
+    add_replay,
+    add_rpc,
+    add_wallet,
+#endif
+    add_completions,
+    add_manual,
+#ifdef BEZANT_NODES
+    add_config,
+    add_bench,
+#endif
+});
 
 }  // namespace
 

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// A program that has only `bezant simulate`, so that it is built sooner
+// A program that has only `bezant simulate` and `bezant site`, so that it is built sooner
 // (cmake/BezantProgram.cmake).
 #include <array>
 
@@ -9,7 +9,7 @@ namespace bezant::cli {
 
 namespace {
 
-constexpr std::array<AddCommand, 1> commands{add_simulate};
+constexpr std::array<AddCommand, 2> commands{add_simulate, add_site};
 
 }  // namespace
 

@@ -34,7 +34,7 @@ NetworkLimits limits_for(const NodeOptions& options) {
 
 std::filesystem::path store_folder(const NodeOptions& options) { return options.folder / "store"; }
 
-DriverOptions driver_options(const NodeOptions& options, const system::Log& log) {
+DriverOptions driver_options(const NodeOptions& options, const Log& log) {
     DriverOptions chosen{.participant = options.participant,
                          .store_folder = store_folder(options).string(),
                          .hashes_per_second = options.hashes_per_second};
@@ -42,7 +42,7 @@ DriverOptions driver_options(const NodeOptions& options, const system::Log& log)
         chosen.record = RecordOptions{
             .file = *options.record,
             .version = options.version,
-            .failed = [&log](const auto& text) { log.of(system::LogCategory::node).error(text); }};
+            .failed = [&log](const auto& text) { log.of(LogCategory::node).error(text); }};
     }
     return chosen;
 }
@@ -69,7 +69,7 @@ std::uint16_t default_port(const Parameters& parameters) {
 }
 
 Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& executor,
-                                          const NodeOptions& options, const system::Log& log,
+                                          const NodeOptions& options, const Log& log,
                                           std::function<void()> stopped) {
     // Both folders are on the disk before anything is written into them.
     for (const auto& folder : {options.folder, store_folder(options)})
@@ -87,8 +87,8 @@ Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& ex
     return node;
 }
 
-Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& options,
-           const system::Log& log, const SecretSeed& identity, std::unique_ptr<Driver> driver,
+Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& options, const Log& log,
+           const SecretSeed& identity, std::unique_ptr<Driver> driver,
            std::function<void()> stopped)
     : executor_(executor),
       about_{.version = options.version,

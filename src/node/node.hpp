@@ -10,6 +10,7 @@
 
 #include "core/base/result.hpp"
 #include "node/driver/driver.hpp"
+#include "node/log.hpp"
 #include "node/node_index.hpp"
 #include "node/node_log.hpp"
 #include "node/peers/ban_list.hpp"
@@ -17,7 +18,6 @@
 #include "node/peers/tls_context.hpp"
 #include "node/running_node.hpp"
 #include "node/wallet/node_wallet.hpp"
-#include "system/log.hpp"
 
 namespace bezant::node {
 
@@ -53,8 +53,8 @@ public:
     /// Opens the data folder and starts to listen. Connections are opened once the event loop runs.
     /// `log` must outlive the node. `stopped` is called after everything has been closed.
     [[nodiscard]] static Result<std::unique_ptr<Node>> start(
-        const boost::asio::any_io_executor& executor, const NodeOptions& options,
-        const system::Log& log, std::function<void()> stopped);
+        const boost::asio::any_io_executor& executor, const NodeOptions& options, const Log& log,
+        std::function<void()> stopped);
     ~Node() override;
 
     [[nodiscard]] const NodeAbout& about() const override { return about_; }
@@ -99,9 +99,8 @@ public:
     void stop() override;
 
 private:
-    Node(const boost::asio::any_io_executor& executor, const NodeOptions& options,
-         const system::Log& log, const SecretSeed& identity, std::unique_ptr<Driver> driver,
-         std::function<void()> stopped);
+    Node(const boost::asio::any_io_executor& executor, const NodeOptions& options, const Log& log,
+         const SecretSeed& identity, std::unique_ptr<Driver> driver, std::function<void()> stopped);
 
     [[nodiscard]] Result<void> begin(const NodeOptions& options);
     [[nodiscard]] Network::Hooks hooks();

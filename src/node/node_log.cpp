@@ -38,7 +38,7 @@ void NodeLog::noticed(const Notice& notice, Time) {
 }
 
 void NodeLog::started(const NodeAbout& about, Height height) const {
-    spdlog::logger& log = log_.of(system::LogCategory::node);
+    spdlog::logger& log = log_.of(LogCategory::node);
     log.info("bezant {} on network {}, {} blocks in {}", about.version, archive_.parameters().name,
              height.value, about.data_folder);
     log.info("this node's key is {}", key_text(about.identity));
@@ -46,58 +46,58 @@ void NodeLog::started(const NodeAbout& about, Height height) const {
         log.info("listening at {}", to_text(address));
 }
 
-void NodeLog::stopped() const { log_.of(system::LogCategory::node).info("stopped"); }
+void NodeLog::stopped() const { log_.of(LogCategory::node).info("stopped"); }
 
 void NodeLog::recording_started(const Recorder& recorder) const {
-    log_.of(system::LogCategory::node)
+    log_.of(LogCategory::node)
         .info("recording all events of this node in {}: share the file only with people you trust",
               recorder.file().string());
 }
 
 void NodeLog::lost_last_write() const {
-    log_.of(system::LogCategory::node)
+    log_.of(LogCategory::node)
         .warn(
             "the last write to the store was incomplete, as after a power failure: its blocks are "
             "downloaded again");
 }
 
 void NodeLog::indexed(Height height) const {
-    log_.of(system::LogCategory::chain)
+    log_.of(LogCategory::chain)
         .info("all transactions and addresses up to height {} are in the index", height.value);
 }
 
 void NodeLog::recording_ended(const Recorder& recorder) const {
-    log_.of(system::LogCategory::node)
+    log_.of(LogCategory::node)
         .info("recorded {} events in {}, digest {}", recorder.events(), recorder.file().string(),
               to_hex(recorder.mix().view()));
 }
 
 void NodeLog::peer_connected(const PeerReport& peer) {
-    log_.of(system::LogCategory::network)
+    log_.of(LogCategory::network)
         .info("peer {} connected: {} {}, key {}", peer.id.value, peer.outbound ? "to" : "from",
               to_text(peer.address), key_text(peer.identity));
 }
 
 void NodeLog::closed(const PeerReport& peer, std::string_view why) const {
-    log_.of(system::LogCategory::network).info("peer {} disconnected: {}", peer.id.value, why);
+    log_.of(LogCategory::network).info("peer {} disconnected: {}", peer.id.value, why);
 }
 
 void NodeLog::refused(const NetworkAddress& address, std::string_view why) const {
-    log_.of(system::LogCategory::network).debug("no connection with {}: {}", to_text(address), why);
+    log_.of(LogCategory::network).debug("no connection with {}: {}", to_text(address), why);
 }
 
 void NodeLog::banned(const PeerReport& peer, Misconduct why) const {
-    log_.of(system::LogCategory::network)
+    log_.of(LogCategory::network)
         .warn("banned the host of {}: {}", to_text(peer.address), to_text(why));
 }
 
 void NodeLog::warn(const WalletNotice& notice) const {
-    log_.of(system::LogCategory::wallet)
+    log_.of(LogCategory::wallet)
         .warn("{}", bezant::node::to_text(notice, archive_.parameters().address_prefix));
 }
 
 void NodeLog::write(const TipMoved& notice) const {
-    spdlog::logger& log = log_.of(system::LogCategory::chain);
+    spdlog::logger& log = log_.of(LogCategory::chain);
     const TipChange& change = notice.change;
     if (!change.disconnected.empty()) {
         log.warn("reorganisation: {} blocks undone, {} connected", change.disconnected.size(),
@@ -108,22 +108,22 @@ void NodeLog::write(const TipMoved& notice) const {
 }
 
 void NodeLog::write(const BlockMined& notice) const {
-    log_.of(system::LogCategory::mining).info("mined block {}", name_of_block(notice.block));
+    log_.of(LogCategory::mining).info("mined block {}", name_of_block(notice.block));
 }
 
 void NodeLog::write(const BlockRefused& notice) const {
-    log_.of(system::LogCategory::chain)
+    log_.of(LogCategory::chain)
         .warn("block {} refused: {}", name_of_block(notice.block), to_text(notice.rejection));
 }
 
 void NodeLog::write(const SubmissionRefused& notice) const {
-    log_.of(system::LogCategory::mining)
+    log_.of(LogCategory::mining)
         .warn("submitted block {} refused: {}", to_hex_reversed(notice.block.view()),
               notice.rejection != nullptr ? to_text(*notice.rejection) : "it is already known");
 }
 
 void NodeLog::write(const BlockLeftStale& notice) const {
-    log_.of(system::LogCategory::chain)
+    log_.of(LogCategory::chain)
         .info("block {} is stale: its branch has no more work than the tip",
               name_of_block(notice.block));
 }
@@ -131,13 +131,13 @@ void NodeLog::write(const BlockLeftStale& notice) const {
 // Payments are frequent, so their ids are formatted only if debug lines are written.
 
 void NodeLog::write(const PaymentAccepted& notice) const {
-    spdlog::logger& log = log_.of(system::LogCategory::pool);
+    spdlog::logger& log = log_.of(LogCategory::pool);
     if (!log.should_log(spdlog::level::debug)) return;
     log.debug("payment {} accepted", name_of_payment(notice.payment));
 }
 
 void NodeLog::write(const PaymentRefused& notice) const {
-    spdlog::logger& log = log_.of(system::LogCategory::pool);
+    spdlog::logger& log = log_.of(LogCategory::pool);
     const auto level = level_of(notice);
     if (!log.should_log(level)) return;
     log.log(level, "payment {}{} refused: {}", name_of_payment(notice.payment),
@@ -145,20 +145,20 @@ void NodeLog::write(const PaymentRefused& notice) const {
 }
 
 void NodeLog::write(const DataRefused& notice) const {
-    log_.of(system::LogCategory::network)
+    log_.of(LogCategory::network)
         .log(notice.is_routine ? spdlog::level::debug : spdlog::level::warn, "{}{} refused: {}",
              notice.what, sender_text(notice.from), full_text(notice.refusal));
 }
 
 void NodeLog::write(const DoubleSpendAttempted& notice) const {
-    log_.of(system::LogCategory::pool)
+    log_.of(LogCategory::pool)
         .warn("double spend attempted{}: payment {} spends a coin that payment {} spends, too",
               notice.pays_us ? " AGAINST THIS WALLET" : "", name_of_payment(notice.offered),
               name_of_payment(notice.held));
 }
 
 void NodeLog::write(const ClockDiffers& notice) const {
-    spdlog::logger& log = log_.of(system::LogCategory::node);
+    spdlog::logger& log = log_.of(LogCategory::node);
     const std::int64_t ahead = notice.peers_ahead.microseconds;
     if (ahead == 0) return log.info("this machine's clock agrees with those of the peers again");
     log.warn(

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "node/log.hpp"
 #include "node/record/recorder.hpp"
 #include "node/running_node.hpp"
 #include "node/wallet/live_wallet.hpp"
-#include "system/log.hpp"
 
 namespace bezant::node {
 
@@ -12,7 +12,7 @@ namespace bezant::node {
 class NodeLog final : public NodeListener {
 public:
     /// Both arguments must outlive the log.
-    NodeLog(const system::Log& log, const Archive& archive) : log_(log), archive_(archive) {}
+    NodeLog(const Log& log, const Archive& archive) : log_(log), archive_(archive) {}
 
     void noticed(const Notice& notice, Time now) override;
     void peer_connected(const PeerReport& peer) override;
@@ -50,7 +50,7 @@ private:
     [[nodiscard]] std::string name_of_block(BlockIndex block) const;
     [[nodiscard]] std::string name_of_payment(TransactionIndex payment) const;
 
-    const system::Log& log_;
+    const Log& log_;
     const Archive& archive_;
 };
 

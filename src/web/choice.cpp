@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdint>
 
+#include "core/crypto/base64.hpp"
 #include "sim/topology/graph.hpp"
 #include "web/json_reader.hpp"
 
@@ -69,8 +70,8 @@ Result<void> read_action(const boost::json::value& value, Choice& choice) {
                                   .at = at,
                                   .participant = participant(reader, "participant")});
     } else {
-        const auto* const known = std::ranges::find(
-            fault_kinds, kind, &std::pair<std::string_view, sim::FaultKind>::first);
+        const auto known = std::ranges::find(fault_kinds, kind,
+                                             &std::pair<std::string_view, sim::FaultKind>::first);
         if (known == fault_kinds.end()) {
             reader.fail("kind",
                         "give pay, mine, partition, heal, crash, restart, disconnect or "
@@ -82,13 +83,34 @@ Result<void> read_action(const boost::json::value& value, Choice& choice) {
     return reader.outcome();
 }
 
+Result<VisitorFiles> read_files(const boost::json::array& list) {
+    VisitorFiles files;
+    std::size_t total = 0;
+    for (const auto& value : list) {
+        JsonReader reader{value, "a file"};
+        std::string name = reader.text("name");
+        if (name.empty() || name.contains('/') || files.contains(name))
+            reader.fail("name", "give each file a name of its own, without a folder");
+        const std::string text = reader.text("base64");
+        const auto bytes = bytes_of_base64(text);
+        if (!bytes) reader.fail("base64", "give the file's bytes in Base64");
+        if (!bytes || !reader.outcome()) return unexpected(reader.outcome().error());
+        total += bytes->size();
+        if (total > visitor_bytes_max)
+            return unexpected(input_error("the files have more than 8 MB together",
+                                          "use smaller files, or name them on the command line"));
+        files.emplace(std::move(name), Bytes{bytes->begin(), bytes->end()});
+    }
+    return files;
+}
+
 }  // namespace
 
 Result<Choice> choice_from_json(std::string_view text) {
     const auto value = json_from_text(text);
     if (!value) return unexpected(value.error());
     JsonReader reader{*value, "the choice"};
-    Choice choice{.scenario = reader.text("scenario"), .settings = {}, .faults = {}, .actions = {}};
+    Choice choice{.scenario = reader.text("scenario")};
     for (const auto& setting : reader.list("settings")) {
         if (!setting.is_string()) reader.fail("settings", "give a list of texts KEY=VALUE");
         if (!reader.outcome()) break;
@@ -97,7 +119,12 @@ Result<Choice> choice_from_json(std::string_view text) {
     if (choice.settings.size() > settings_max) reader.fail("settings", "give at most 1,000");
     const auto& actions = reader.list("actions");
     if (actions.size() > actions_max) reader.fail("actions", "give at most 1,000");
+    const auto& listed_files = reader.list("files");
+    if (listed_files.size() > visitor_files_max) reader.fail("files", "give at most 8");
     if (!reader.outcome()) return unexpected(reader.outcome().error());
+    auto files = read_files(listed_files);
+    if (!files) return unexpected(files.error());
+    choice.files = *std::move(files);
     for (const auto& action : actions)
         if (auto done = read_action(action, choice); !done) return unexpected(done.error());
     return choice;

@@ -1,21 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "sim/scenario.hpp"
 
 namespace bezant::web {
 
+/// The files that a visitor has dropped into the page, by name.
+using VisitorFiles = std::map<std::string, Bytes>;
+inline constexpr std::size_t visitor_files_max = 8;
+/// The most bytes that these files have together.
+inline constexpr std::size_t visitor_bytes_max = 8'000'000;
+/// The longest text of a choice: the files in Base64, and a megabyte for the rest.
+inline constexpr std::size_t choice_bytes_max = visitor_bytes_max / 3 * 4 + 1'048'576;
+
 /// Everything that decides a run: what the page's `Choice` says.
 struct Choice {
     std::string scenario;
-    std::vector<std::string> settings;  ///< KEY=VALUE
-    std::vector<sim::Fault> faults;     ///< in addition to the scenario's
-    std::vector<sim::Action> actions;
+    std::vector<std::string> settings{};  ///< KEY=VALUE
+    std::vector<sim::Fault> faults{};     ///< in addition to the scenario's
+    std::vector<sim::Action> actions{};
+    VisitorFiles files{};
 };
 
 /// Reads a choice. The problem names the member that is wrong.

@@ -5,8 +5,8 @@
 
 namespace bezant::web {
 
-/// Does a piece of work while no other work is done through the same object. Whoever reads a run on
-/// one thread while another simulates it provides this.
+/// Does a piece of work while no other work is done through the same object. A program provides
+/// this if one of its threads reads a recording while another writes it.
 using Exclusion = std::function<void(const std::function<void()>& work)>;
 
 /// The exclusion of a program that has one thread.

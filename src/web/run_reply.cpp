@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "study/report/run_ledger.hpp"
 #include "web/alteration_json.hpp"
 #include "web/target.hpp"
 
@@ -22,6 +23,11 @@ Reply figure_reply(const SimulatedRun& run, std::string_view target) {
     return {.form = Reply::Form::svg, .body = report::svg_file(*chart)};
 }
 
+Reply ledger_reply(const SimulatedRun& run) {
+    const Bytes bytes = report::ledger_file_of(run.world());
+    return {.form = Reply::Form::ledger, .body = {bytes.begin(), bytes.end()}};
+}
+
 Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
     const auto request = alteration_from_json(body);
     if (!request) return failure_reply(400, request.error());
@@ -32,6 +38,22 @@ Reply alteration_reply(const SimulatedRun& run, std::string_view body) {
 
 }  // namespace
 
+const char* content_type_of(Reply::Form form) {
+    switch (form) {
+        case Reply::Form::json:
+            return "application/json";
+        case Reply::Form::svg:
+            return "image/svg+xml";
+        case Reply::Form::csv:
+            return "text/csv; charset=utf-8";
+        case Reply::Form::report:
+            return "text/html; charset=utf-8";
+        case Reply::Form::ledger:
+            break;
+    }
+    return "application/octet-stream";
+}
+
 Reply failure_reply(unsigned status, const Error& problem) {
     return {.status = status,
             .body = json_text({{"what", problem.message()}, {"advice", problem.advice}})};
@@ -40,10 +62,13 @@ Reply failure_reply(unsigned status, const Error& problem) {
 Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {
     const std::string_view path = path_of(target);
     if (path == "/api/run") return {.body = run.recording().part(seen_in(target))};
-    if (run.finished() == nullptr)
+    if (!run.recording().has_ended())
         return failure_reply(409, input_error("this run is not over", "wait until it is"));
+    if (run.finished() == nullptr)
+        return failure_reply(409, input_error("this run broke off", "choose another one"));
     if (path == "/api/figure") return figure_reply(run, target);
     if (path == "/api/report") return {.form = Reply::Form::report, .body = run.report()};
+    if (path == "/api/ledger") return ledger_reply(run);
     if (path == "/api/alter") return alteration_reply(run, body);
     return failure_reply(404, input_error("there is nothing at this path", "open /"));
 }

@@ -12,18 +12,21 @@ namespace bezant::web {
 
 /// The answer to a request about a run.
 struct Reply {
-    enum class Form : std::uint8_t { json, svg, csv, report };
+    enum class Form : std::uint8_t { json, svg, csv, report, ledger };
 
     unsigned status = 200;  ///< as in HTTP
     Form form = Form::json;
     std::string body{};
 };
 
+/// The content type of a reply, as in HTTP.
+[[nodiscard]] const char* content_type_of(Reply::Form form);
+
 /// A reply with a `Failure`.
 [[nodiscard]] Reply failure_reply(unsigned status, const Error& problem);
 
-/// Answers a request for a part, a figure, the report or an alteration; page/src/protocol.ts
-/// describes them. An alteration may take as long as mining a block did.
+/// Answers a request for a part, a figure, the report, the ledger or an alteration;
+/// page/src/protocol.ts describes them. An alteration may take as long as mining a block did.
 [[nodiscard]] Reply reply_about(const SimulatedRun& run, std::string_view target,
                                 std::string_view body);
 

@@ -8,11 +8,10 @@
 
 namespace bezant::web {
 
-SimulatedRun::SimulatedRun(RunSetup setup, Exclusion exclusion)
+SimulatedRun::SimulatedRun(RunSetup setup)
     : source_(std::move(setup.source)),
       world_(setup.scenario, std::move(setup.graph), sim::make_attack(setup.scenario.attack)),
       people_(world_, setup.labels),
-      recording_(std::move(exclusion)),
       recorder_(recording_, people_) {
     recording_.set_world(world_in_json(world_, world_.graph(), people_));
     world_.add_observer(recorder_);
@@ -21,8 +20,19 @@ SimulatedRun::SimulatedRun(RunSetup setup, Exclusion exclusion)
     world_.give_up_when([this] { return recording_.is_full(); });
 }
 
-void SimulatedRun::simulate() {
-    auto summary = world_.run();
+bool SimulatedRun::advance() {
+    constexpr int events_at_once = 8;
+    if (recording_.has_ended()) return false;
+    for (int i = 0; i < events_at_once; ++i) {
+        if (world_.step()) continue;
+        finish();
+        return false;
+    }
+    return true;
+}
+
+void SimulatedRun::finish() {
+    auto summary = world_.finish();
     const Duration end = world_.elapsed();
     if (recording_.is_full()) return recording_.end(end, overlong_run_in_json());
     if (!summary) return recording_.end(end, failure_in_json(summary.error(), people_));

@@ -22,15 +22,15 @@ struct RunSetup {
     report::RunSource source;
 };
 
-/// A simulation that may be looked at while it runs.
+/// A simulation that may be looked at between its steps.
 class SimulatedRun {
 public:
-    explicit SimulatedRun(RunSetup setup, Exclusion exclusion = at_once);
+    explicit SimulatedRun(RunSetup setup);
     SimulatedRun(const SimulatedRun&) = delete;
     SimulatedRun& operator=(const SimulatedRun&) = delete;
 
-    /// Runs to the end, or until the recording is full. To be called once.
-    void simulate();
+    /// Simulates a few events. Returns false once the run is over, or the recording is full.
+    bool advance();
 
     [[nodiscard]] const Recording& recording() const { return recording_; }
 
@@ -40,9 +40,7 @@ public:
         std::vector<report::Chart> charts;
     };
     /// Null before that.
-    [[nodiscard]] const Finished* finished() const {
-        return recording_.has_ended() && finished_ ? &*finished_ : nullptr;
-    }
+    [[nodiscard]] const Finished* finished() const { return finished_ ? &*finished_ : nullptr; }
 
     // Only of a finished run.
     [[nodiscard]] const sim::World& world() const { return world_; }
@@ -51,13 +49,15 @@ public:
     [[nodiscard]] std::string report() const;
 
 private:
+    void finish();
+
     report::RunSource source_;
     sim::World world_;
     report::People people_;
     Recording recording_;
     Recorder recorder_;
     report::PaymentCount payments_;
-    std::optional<Finished> finished_;  ///< written before the recording ends, and read after that
+    std::optional<Finished> finished_;
 };
 
 }  // namespace bezant::web

@@ -8,10 +8,6 @@
 #include <fstream>
 
 #include "cli/common/flag_values.hpp"
-#include "cli/common/scenario_flags.hpp"
-#include "core/base/hex.hpp"
-#include "core/version/version.hpp"
-#include "sim/scenario_file.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
@@ -84,13 +80,6 @@ Result<void> write_report(const FigureChoice& choice, std::string_view page) {
     if (auto done = system::write_file(choice.report, as_bytes(page)); !done)
         return unexpected(unwritable(done.error().what));
     return {};
-}
-
-report::RunSource source_of(const sim::ScenarioChoice& choice, const sim::LoadedScenario& loaded) {
-    return {.command = command_of(choice),
-            .version = std::string{program_version()},
-            .scenario = sim::scenario_to_toml(loaded.scenario),
-            .sources = to_hex(loaded.source.view())};
 }
 
 }  // namespace bezant::cli

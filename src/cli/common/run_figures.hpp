@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "cli/common/failure.hpp"
-#include "sim/scenario/scenario_source.hpp"
 #include "study/report/document/chart.hpp"
 #include "study/report/document/run_document.hpp"
 
@@ -36,9 +35,5 @@ void add_figure_flags(CLI::App& app, FigureChoice& choice);
 
 /// Writes the report, an HTML page.
 [[nodiscard]] Result<void> write_report(const FigureChoice& choice, std::string_view page);
-
-/// What a report says of how its run can be repeated.
-[[nodiscard]] report::RunSource source_of(const sim::ScenarioChoice& choice,
-                                          const sim::LoadedScenario& loaded);
 
 }  // namespace bezant::cli

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "cli/common/flag_values.hpp"
-#include "cli/common/shell_word.hpp"
 
 namespace bezant::cli {
 
@@ -21,21 +20,6 @@ void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice) {
     option("--rounds", choice.rounds, "NUMBER", "Number of rounds of payments and mining");
     option("--set", choice.settings, "KEY=VALUE", "Set any key of the scenario; may be repeated")
         ->allow_extra_args(false);
-}
-
-std::string command_of(const sim::ScenarioChoice& choice) {
-    std::string command = "bezant simulate " + shell_word(choice.scenario);
-    const auto add = [&](std::string_view flag, const std::optional<std::string>& value) {
-        if (value) command += fmt::format(" {} {}", flag, shell_word(*value));
-    };
-    add("--seed", choice.seed);
-    add("--participants", choice.participants);
-    add("--topology", choice.topology);
-    add("--rounds", choice.rounds);
-    add("--pow", choice.proof_of_work);
-    add("--attack", choice.attack);
-    for (const std::string& setting : choice.settings) add("--set", setting);
-    return command;
 }
 
 void add_colour_flag(CLI::App& app, Colour& colour) {

@@ -12,9 +12,6 @@ namespace bezant::cli {
 /// Adds the flags that choose a scenario and change it, for all commands that run one.
 void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice);
 
-/// Returns the command `bezant simulate` with this choice, for a shell.
-[[nodiscard]] std::string command_of(const sim::ScenarioChoice& choice);
-
 /// Adds the flag --color, and the spelling --colour, which help does not show.
 void add_colour_flag(CLI::App& app, Colour& colour);
 

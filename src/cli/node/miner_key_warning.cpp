@@ -5,13 +5,13 @@
 
 namespace bezant::cli {
 
-MinerKeyWarning::MinerKeyWarning(node::RunningNode& node, const system::Log& log)
+MinerKeyWarning::MinerKeyWarning(node::RunningNode& node, const node::Log& log)
     : node_(node), participant_(node.participant()), log_(log) {
     node_.add_listener(*this);
 }
 
 void MinerKeyWarning::warn_of_missing_payout() const {
-    log_.of(system::LogCategory::mining)
+    log_.of(node::LogCategory::mining)
         .warn(
             "rewards go to this node's miner.key, which no wallet has: start the node with "
             "--wallet FILE or --payout ADDRESS, or keep that file and move them with 'bezant rpc "
@@ -25,7 +25,7 @@ void MinerKeyWarning::noticed(const Notice& notice, Time /*now*/) {
 void MinerKeyWarning::warn_of_coins() {
     if (has_warned_ || participant_.wallet().confirmed(participant_.chain()) == Amount{}) return;
     has_warned_ = true;
-    log_.of(system::LogCategory::mining)
+    log_.of(node::LogCategory::mining)
         .warn(
             "coins belong to this node's miner.key, and are lost if that file is: move them to a "
             "wallet with 'bezant rpc collectrewards ADDRESS'");

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "node/log.hpp"
 #include "node/running_node.hpp"
-#include "system/log.hpp"
 
 namespace bezant::cli {
 
@@ -11,7 +11,7 @@ namespace bezant::cli {
 class MinerKeyWarning final : public node::NodeListener {
 public:
     /// Both arguments must outlive this object.
-    MinerKeyWarning(node::RunningNode& node, const system::Log& log);
+    MinerKeyWarning(node::RunningNode& node, const node::Log& log);
     ~MinerKeyWarning() override { node_.remove_listener(*this); }
 
     /// Warns that the node is about to mine for that key.
@@ -26,7 +26,7 @@ private:
 
     node::RunningNode& node_;
     const Participant& participant_;
-    const system::Log& log_;
+    const node::Log& log_;
     bool has_warned_ = false;
 };
 

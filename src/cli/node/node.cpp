@@ -20,13 +20,13 @@
 #include "cli/node/node_options.hpp"
 #include "cli/node/service_manager.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/http/cookie.hpp"
 #include "node/rpc/http/http_server.hpp"
 #include "node/stratum/stratum_server.hpp"
 #include "system/entropy.hpp"
-#include "system/log.hpp"
 
 namespace bezant::cli {
 
@@ -75,7 +75,7 @@ private:
     std::array<char, 256> ignored_{};
 };
 
-void reopen_log_on_signal(boost::asio::signal_set& signals, system::Log& log) {
+void reopen_log_on_signal(boost::asio::signal_set& signals, node::Log& log) {
     signals.async_wait([&](const boost::system::error_code& cancelled, int) {
         if (cancelled) return;
         log.reopen();
@@ -93,7 +93,7 @@ struct RpcService {
 /// Starts the server for mining programs, and logs where it listens. Null without options.
 Result<std::unique_ptr<stratum::StratumServer>> start_stratum(
     boost::asio::io_context& loop, node::Node& node,
-    const std::optional<stratum::StratumServerOptions>& options, const system::Log& log) {
+    const std::optional<stratum::StratumServerOptions>& options, const node::Log& log) {
     if (!options) return nullptr;
     auto server = stratum::StratumServer::start(loop, node, *options);
     if (!server) {
@@ -101,7 +101,7 @@ Result<std::unique_ptr<stratum::StratumServer>> start_stratum(
             environment_error(server.error().what, "choose another address with --stratum-listen")};
     }
     for (const NetworkAddress& address : (*server)->addresses())
-        log.of(system::LogCategory::mining).info("stratum at {}", to_text(address));
+        log.of(node::LogCategory::mining).info("stratum at {}", to_text(address));
     return *std::move(server);
 }
 
@@ -109,7 +109,7 @@ Result<std::unique_ptr<stratum::StratumServer>> start_stratum(
 /// without options. The cookie is made here.
 Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, node::Node& node,
                                               const std::optional<rpc::HttpServerOptions>& options,
-                                              rpc::AccessRules access, const system::Log& log) {
+                                              rpc::AccessRules access, const node::Log& log) {
     if (!options) return nullptr;
     const std::filesystem::path folder = node.about().data_folder;
     std::array<Byte, 32> secret{};
@@ -124,7 +124,7 @@ Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, nod
     }
     auto address = rpc::AddressFile::write(folder, (*server)->addresses().front());
     if (!address) return unexpected{address.error()};
-    log.of(system::LogCategory::rpc)
+    log.of(node::LogCategory::rpc)
         .info("see the ledger in a browser: http://{}/", to_text((*server)->addresses().front()));
     return std::make_unique<RpcService>(*std::move(cookie), *std::move(server),
                                         *std::move(address));
@@ -174,7 +174,7 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     const auto stratum = stratum_options(flags, options->parameters);
     if (!stratum) return print_failure(stratum.error());
     if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
-    const auto log = system::Log::open(log_level(flags), log_file(flags));
+    const auto log = node::Log::open(log_level(flags), log_file(flags));
     if (!log) return print_failure(log.error());
     // Declared before the node, so that pending handlers are destroyed after it.
     boost::asio::io_context loop{1};

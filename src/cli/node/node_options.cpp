@@ -266,8 +266,8 @@ void add_log_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, group);
     option("--log", flags.log_level, "LEVEL",
            "Lowest level to log: debug, info, warning, error or off (default: info)")
-        ->check(allow_one_of(std::vector<std::string>{system::log_level_names.begin(),
-                                                      system::log_level_names.end()}));
+        ->check(allow_one_of(
+            std::vector<std::string>{node::log_level_names.begin(), node::log_level_names.end()}));
     option("--log-file", flags.log_file, "FILE",
            "Write the log to this file (default: standard error). SIGHUP reopens the file");
     option("--record", flags.record_file, "FILE",
@@ -381,9 +381,9 @@ Result<std::optional<stratum::StratumServerOptions>> stratum_options(const NodeF
     return options;
 }
 
-system::LogLevel log_level(const NodeFlags& flags) {
-    const auto found = std::ranges::find(system::log_level_names, flags.log_level);
-    return static_cast<system::LogLevel>(found - system::log_level_names.begin());
+node::LogLevel log_level(const NodeFlags& flags) {
+    const auto found = std::ranges::find(node::log_level_names, flags.log_level);
+    return static_cast<node::LogLevel>(found - node::log_level_names.begin());
 }
 
 std::optional<std::filesystem::path> log_file(const NodeFlags& flags) {

@@ -8,10 +8,10 @@
 #include <vector>
 
 #include "cli/common/failure.hpp"
+#include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/http/http_server.hpp"
 #include "node/stratum/stratum_server.hpp"
-#include "system/log.hpp"
 
 namespace bezant::cli {
 
@@ -67,7 +67,7 @@ void add_node_flags(CLI::App& app, NodeFlags& flags);
 /// The options of the server for mining programs; nothing unless a flag asks for it.
 [[nodiscard]] Result<std::optional<stratum::StratumServerOptions>> stratum_options(
     const NodeFlags& flags, const Parameters& parameters);
-[[nodiscard]] system::LogLevel log_level(const NodeFlags& flags);
+[[nodiscard]] node::LogLevel log_level(const NodeFlags& flags);
 [[nodiscard]] std::optional<std::filesystem::path> log_file(const NodeFlags& flags);
 
 /// The environment variable that names a node's folder if --data does not.

@@ -3,9 +3,9 @@
 
 #include <fmt/format.h>
 
-#include "core/ledger/ledger_file.hpp"
 #include "sim/links/measured_graph.hpp"
 #include "study/report/network_file.hpp"
+#include "study/report/run_ledger.hpp"
 
 namespace bezant::cli {
 
@@ -42,7 +42,9 @@ Result<void> RunOutput::finish(const sim::World& world, sim::Topology network,
         return unexpected(
             environment_error(fmt::format("cannot write {}", (folder_ / events_name).string())));
     }
-    if (auto done = write_ledger(world); !done) return done;
+    if (auto done = system::write_file(folder_ / "ledger.bzt", report::ledger_file_of(world));
+        !done)
+        return done;
     network.graph = world.graph();
     const sim::Scenario& scenario = world.scenario();
     // Where participants find each other, links come and go.
@@ -52,20 +54,6 @@ Result<void> RunOutput::finish(const sim::World& world, sim::Topology network,
     if (auto done = system::write_file(folder_ / "network.graphml", as_bytes(drawn)); !done)
         return done;
     return system::write_file(folder_ / "summary.json", as_bytes(summary + "\n"));
-}
-
-Result<void> RunOutput::write_ledger(const sim::World& world) const {
-    const Archive& archive = world.archive();
-    const std::uint32_t height = archive.blocks()[world.common_tip()].height.value;
-    Bytes bytes;
-    LedgerWriter writer{archive.parameters(), height, [&](ByteView part) {
-                            bytes.insert(bytes.end(), part.begin(), part.end());
-                        }};
-    for (Height at{1}; at.value <= height; at = next(at)) {
-        writer.add(archive.assemble(archive.blocks().ancestor(world.common_tip(), at)));
-    }
-    writer.finish();
-    return system::write_file(folder_ / "ledger.bzt", bytes);
 }
 
 }  // namespace bezant::cli

@@ -31,8 +31,6 @@ public:
 private:
     RunOutput(std::filesystem::path folder, std::ofstream events);
 
-    [[nodiscard]] Result<void> write_ledger(const sim::World& world) const;
-
     std::filesystem::path folder_;
     std::ofstream events_;
 };

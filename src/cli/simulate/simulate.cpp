@@ -29,6 +29,7 @@
 #include "study/report/final_report.hpp"
 #include "study/report/people.hpp"
 #include "study/report/round_report.hpp"
+#include "study/report/run_source.hpp"
 #include "study/report/summary_json.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
@@ -158,7 +159,8 @@ private:
         if (auto done = write_plots(options_.figures, charts); !done) return done;
         return write_report(
             options_.figures,
-            report::run_document(summary, people_, charts, source_of(options_.choice, loaded_)));
+            report::run_document(summary, people_, charts,
+                                 report::source_of(options_.choice, loaded_, program_version())));
     }
 
     static ExitCode failed(const Error& error) {
@@ -199,17 +201,18 @@ ExitCode simulate(const Options& options) {
         print_keys();
         return ExitCode::good;
     }
-    if (options.view.on) return view_simulation(options.choice, options.view);
+    if (options.view.on) return exit_code_of(view_simulation(options.choice, options.view));
     use_memory_freely();
     auto loaded = sim::load_scenario(options.choice, {.files = system::read_file});
     if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : sim::warnings_of(*loaded)) print_warning(warning);
     if (loaded->scenario.model == sim::Model::relay) {
-        return simulate_relay(*loaded, {.out = options.out,
-                                        .figures = options.figures,
-                                        .source = source_of(options.choice, *loaded),
-                                        .json = options.json,
-                                        .style = output_style(options.colour)});
+        return simulate_relay(
+            *loaded, {.out = options.out,
+                      .figures = options.figures,
+                      .source = report::source_of(options.choice, *loaded, program_version()),
+                      .json = options.json,
+                      .style = output_style(options.colour)});
     }
     return Simulation{options, *std::move(loaded)}.run();
 }

@@ -1,14 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "cli/common/exit_code.hpp"
-#include "cli/common/view_server.hpp"
+#include "cli/common/view_options.hpp"
 #include "sim/scenario/scenario_source.hpp"
 
 namespace bezant::cli {
 
 /// Shows simulations in a browser, beginning with this one, until the user ends the program.
-[[nodiscard]] ExitCode view_simulation(const sim::ScenarioChoice& choice,
-                                       const ViewOptions& options);
+[[nodiscard]] Result<void> view_simulation(const sim::ScenarioChoice& choice,
+                                           const ViewOptions& options);
 
 }  // namespace bezant::cli

@@ -5,8 +5,8 @@
 
 #include <filesystem>
 
-#include "cli/common/shell_word.hpp"
 #include "core/base/suggestion.hpp"
+#include "core/text/shell_word.hpp"
 #include "sim/scenario/scenario_source.hpp"
 #include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario/toml_text.hpp"

@@ -38,7 +38,9 @@ constexpr std::chrono::milliseconds turn_interval{5};
     std::signal(SIGINT, SIG_DFL);
     std::signal(SIGTERM, SIG_DFL);
     dup2(socket, only_socket);
-    closefrom(only_socket + 1);
+    // POSIX has no call that closes them all. The server's descriptors are the lowest ones.
+    constexpr int descriptors_max = 1'024;
+    for (int other = only_socket + 1; other < descriptors_max; ++other) close(other);
     work_on_run(only_socket, order);
 }
 
@@ -52,7 +54,7 @@ web::Reply reply_without_process() {
 
 RunProcess::RunProcess(const RunOrder& order) : memory_bytes_max_(order.memory_bytes_max) {
     std::array<int, 2> ends{};
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0) {
         last_word_ = reply_without_process();
         return;
     }
@@ -128,7 +130,7 @@ int RunProcess::end_process() const {
 }
 
 web::Reply RunProcess::reply_after_loss(int status) const {
-    if (WIFEXITED(status) && WEXITSTATUS(status) == worker_out_of_memory) {
+    if (WIFEXITED(status) && WEXITSTATUS(status) == web::host_out_of_memory) {
         return web::failure_reply(
             400,
             input_error(

@@ -22,9 +22,8 @@ public:
     RunProcess& operator=(const RunProcess&) = delete;
     ~RunProcess() { cancel(); }
 
-    /// Passes a request on, after those that came before it are answered. An empty target waits
-    /// until the run is built, and gives status 200 or the refusal. This object and the arguments
-    /// must exist until the reply is there.
+    /// Passes a request on, after those that came before it are answered. The first one builds the
+    /// run, as in a RunHost. This object and the arguments must exist until the reply is there.
     [[nodiscard]] boost::asio::awaitable<web::Reply> ask(std::string_view target,
                                                          std::string_view body);
 

@@ -5,13 +5,12 @@
 #include <sys/resource.h>
 #include <sys/socket.h>
 
+#include <chrono>
 #include <cstdlib>
 #include <string>
 #include <string_view>
 #include <thread>
 #include <utility>
-
-#include "cli/view/mutex_exclusion.hpp"
 
 namespace bezant::cli {
 
@@ -30,7 +29,7 @@ std::size_t most_resident_bytes() {
     while (most_resident_bytes() <= memory_bytes_max) {
         if (poll(&hang_up, 1, interval_milliseconds) > 0) std::_Exit(0);
     }
-    std::_Exit(worker_out_of_memory);
+    std::_Exit(web::host_out_of_memory);
 }
 
 // A worker handles no signal, so these two fail only if the server is gone.
@@ -51,40 +50,44 @@ void send_or_exit(int socket, const void* buffer, std::size_t bytes) {
     }
 }
 
-using Replier = std::function<web::Reply(std::string_view target, std::string_view body)>;
+bool is_request_waiting(int socket) {
+    pollfd request{.fd = socket, .events = POLLIN, .revents = 0};
+    return poll(&request, 1, 0) != 0;
+}
 
-[[noreturn]] void answer_requests(int socket, const Replier& reply_to) {
-    for (;;) {
-        RequestSizes sizes;
-        receive_or_exit(socket, &sizes, sizeof sizes);
-        std::string text(sizes.target + sizes.body, ' ');
-        receive_or_exit(socket, text.data(), text.size());
-        const std::string_view request = text;
-        const web::Reply reply =
-            reply_to(request.substr(0, sizes.target), request.substr(sizes.target));
-        const ReplyHead head{.status = reply.status,
-                             .form = std::to_underlying(reply.form),
-                             .body_bytes = reply.body.size()};
-        send_or_exit(socket, &head, sizeof head);
-        send_or_exit(socket, reply.body.data(), reply.body.size());
-    }
+void answer_request(int socket, web::RunHost& host) {
+    RequestSizes sizes;
+    receive_or_exit(socket, &sizes, sizeof sizes);
+    std::string text(sizes.target + sizes.body, ' ');
+    receive_or_exit(socket, text.data(), text.size());
+    const std::string_view request = text;
+    const web::Reply reply =
+        host.answer(request.substr(0, sizes.target), request.substr(sizes.target));
+    const ReplyHead head{.status = reply.status,
+                         .form = std::to_underlying(reply.form),
+                         .body_bytes = reply.body.size()};
+    send_or_exit(socket, &head, sizeof head);
+    send_or_exit(socket, reply.body.data(), reply.body.size());
+}
+
+/// Simulates for a moment. Returns false if there is nothing more to simulate.
+bool simulate_briefly(web::RunHost& host) {
+    const auto until = std::chrono::steady_clock::now() + std::chrono::milliseconds{10};
+    while (host.advance())
+        if (std::chrono::steady_clock::now() >= until) return true;
+    return false;
 }
 
 }  // namespace
 
 void work_on_run(int socket, const RunOrder& order) noexcept {
     std::thread{watch_over_worker, socket, order.memory_bytes_max}.detach();
-    auto setup = order.load();
-    if (!setup) {
-        answer_requests(socket, [&](std::string_view, std::string_view) {
-            return web::failure_reply(400, setup.error());
-        });
+    web::RunHost host{order.loader};
+    for (;;) {
+        answer_request(socket, host);
+        while (!is_request_waiting(socket) && simulate_briefly(host)) {
+        }
     }
-    web::SimulatedRun run{*std::move(setup), mutex_exclusion()};
-    std::thread{[&run] { run.simulate(); }}.detach();
-    answer_requests(socket, [&run](std::string_view target, std::string_view body) {
-        return target.empty() ? web::Reply{} : web::reply_about(run, target, body);
-    });
 }
 
 }  // namespace bezant::cli

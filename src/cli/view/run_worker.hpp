@@ -3,17 +3,15 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 
-#include "core/base/result.hpp"
-#include "web/run_reply.hpp"
+#include "web/run_host.hpp"
 
 namespace bezant::cli {
 
 // The process in which one run lives, and what it exchanges with the server. Both are the same
 // program, so the heads of messages travel as they are in memory.
 
-/// Precedes the target and the body of a request. An empty target asks whether the run is built.
+/// Precedes the target and the body of a request.
 struct RequestSizes {
     std::uint64_t target = 0;
     std::uint64_t body = 0;
@@ -28,14 +26,11 @@ struct ReplyHead {
 
 /// What a worker does.
 struct RunOrder {
-    std::function<Result<web::RunSetup>()> load;
+    web::Loader loader;
     std::size_t memory_bytes_max = 0;  ///< resident
 };
 
-/// The exit code of a worker that has used more memory than its order allows.
-inline constexpr int worker_out_of_memory = 100;
-
-/// Loads, builds and simulates a run, and answers the requests on this socket. Ends the process
+/// Lets a RunHost answer the requests on this socket, and simulate between them. Ends the process
 /// when the socket's other end is closed, or the run needs too much memory.
 [[noreturn]] void work_on_run(int socket, const RunOrder& order) noexcept;
 

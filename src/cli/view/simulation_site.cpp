@@ -30,19 +30,17 @@ system::HttpResponse run_is_gone() {
 system::HttpResponse response_of(web::Reply reply) {
     system::HttpResponse response = json_response(std::move(reply.body));
     response.status = reply.status;
-    if (reply.form == web::Reply::Form::svg) response.content_type = "image/svg+xml";
-    if (reply.form == web::Reply::Form::csv) response.content_type = "text/csv; charset=utf-8";
-    if (reply.form == web::Reply::Form::report) {
-        response.content_type = "text/html; charset=utf-8";
+    response.content_type = web::content_type_of(reply.form);
+    if (reply.form == web::Reply::Form::report)
         response.more_headers = {{"Content-Disposition", "attachment; filename=\"bezant.html\""}};
-    }
     return response;
 }
 
 }  // namespace
 
-SimulationSite::SimulationSite(web::Choice first, Loader loader, std::size_t memory_bytes_max)
-    : first_(std::move(first)), loader_(std::move(loader)), memory_bytes_max_(memory_bytes_max) {}
+SimulationSite::SimulationSite(web::Choice first, web::Loader loader, std::size_t memory_bytes_max)
+    : first_(std::move(first)),
+      order_{.loader = std::move(loader), .memory_bytes_max = memory_bytes_max} {}
 
 std::optional<system::HttpResponse> SimulationSite::refuse(const system::RequestHead& head) const {
     return refuse_strangers(head);
@@ -78,14 +76,10 @@ void SimulationSite::close() {
 
 boost::asio::awaitable<system::HttpResponse> SimulationSite::start_run(std::string_view text,
                                                                        std::uint64_t page) {
-    const auto choice = web::choice_from_json(text);
-    if (!choice) co_return failure_response(400, choice.error());
     keep_newest(builds_max - 1, false);
     const std::uint64_t number = ++last_run_;
-    const RunOrder order{.load = [&] { return loader_(*choice); },
-                         .memory_bytes_max = memory_bytes_max_};
-    runs_.emplace(number, Kept{.process = std::make_shared<RunProcess>(order), .page = page});
-    system::HttpResponse built = co_await ask_run(number, std::string_view{}, std::string_view{});
+    runs_.emplace(number, Kept{.process = std::make_shared<RunProcess>(order_), .page = page});
+    system::HttpResponse built = co_await ask_run(number, "/api/run", text);
     if (built.status != 200) {
         cancel(number);
         co_return built;

@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -25,11 +24,8 @@ inline constexpr std::size_t run_memory_bytes_max = 2'000'000'000;
 /// program must have no other thread.
 class SimulationSite final : public system::HttpService {
 public:
-    /// Loads the scenario and network of a choice. It is called in the run's process.
-    using Loader = std::function<Result<web::RunSetup>(const web::Choice&)>;
-
-    /// The page begins with `first`.
-    SimulationSite(web::Choice first, Loader loader,
+    /// The page begins with `first`. The loader is called in the process of each run.
+    SimulationSite(web::Choice first, web::Loader loader,
                    std::size_t memory_bytes_max = run_memory_bytes_max);
 
     [[nodiscard]] std::optional<system::HttpResponse> refuse(
@@ -57,8 +53,7 @@ private:
     void keep_newest(std::size_t count, bool are_built);
 
     web::Choice first_;
-    Loader loader_;
-    std::size_t memory_bytes_max_;
+    RunOrder order_;
     std::uint64_t last_run_ = 0;
     std::map<std::uint64_t, Kept> runs_;  ///< by number
 };

@@ -55,8 +55,7 @@ Error oversized_file(const std::string& path, std::size_t bytes_max) {
 }
 
 Error file_problem(const Error& error, std::string advice) {
-    if (error.kind == ErrorKind::forbidden)
-        advice = "name the file on the command line, or in the scenario file that is named there";
+    if (error.kind == ErrorKind::forbidden) advice = "drop the file into the page";
     return input_error(error.what, std::move(advice));
 }
 

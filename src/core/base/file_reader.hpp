@@ -18,6 +18,7 @@ using FileReader = std::function<Result<Bytes>(const std::string& path, std::siz
 /// Reads each file only once, as a pipe demands, and remembers its bytes or its error.
 class KeptFiles {
 public:
+    /// Without a source it is closed from the start.
     explicit KeptFiles(FileReader source);
 
     /// The reader may outlive this object.

@@ -61,8 +61,9 @@ Result<Source> read_source(const std::string& name, const FileReader& files) {
     if (text) return Source{files, *std::move(text), folder_part(name), name};
     if (text.error().kind == ErrorKind::missing) return unexpected(no_such_scenario(name));
     if (text.error().kind == ErrorKind::forbidden)
-        return unexpected(input_error(fmt::format("there is no scenario '{}'", name),
-                                      "choose one that is built in, or the command line's"));
+        return unexpected(
+            input_error(fmt::format("there is no scenario '{}'", name),
+                        "choose one that is built in, or drop its file into the page"));
     return unexpected(input_error(text.error().what, "name a scenario: a TOML file"));
 }
 

@@ -85,17 +85,27 @@ Result<void> check_toml_limits(std::string_view text) {
     return {};
 }
 
+unexpected<Error> not_toml(const toml::parse_error& error) {
+    return unexpected(Error{.what = fmt::format("this is not TOML: {}", error.description()),
+                            .advice = "https://toml.io describes the format",
+                            .line = error.source().begin.line});
+}
+
 }  // namespace
 
 Result<toml::table> parse_toml(std::string_view text) {
     if (auto within = check_toml_limits(text); !within) return unexpected(within.error());
+#if TOML_EXCEPTIONS
     try {
         return toml::parse(text);
     } catch (const toml::parse_error& error) {
-        return unexpected(Error{.what = fmt::format("this is not TOML: {}", error.description()),
-                                .advice = "https://toml.io describes the format",
-                                .line = error.source().begin.line});
+        return not_toml(error);
     }
+#else  // the library has another interface where there are no exceptions
+    auto parsed = toml::parse(text);
+    if (!parsed) return not_toml(parsed.error());
+    return std::move(parsed).table();
+#endif
 }
 
 }  // namespace bezant::sim

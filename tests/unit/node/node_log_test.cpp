@@ -41,8 +41,8 @@ protected:
 
     test::TemporaryFolder folder_;
     test::FakeNode node_;
-    std::unique_ptr<system::Log> log_ =
-        system::Log::open(system::LogLevel::info, folder_.path() / "log").value();
+    std::unique_ptr<node::Log> log_ =
+        node::Log::open(node::LogLevel::info, folder_.path() / "log").value();
     NodeLog written_{*log_, node_.archive()};
 };
 
@@ -72,7 +72,7 @@ TEST_F(NodeLogTest, ReopensItsFileAfterRotation) {
 }
 
 TEST_F(NodeLogTest, AFileThatCannotBeWrittenIsNamed) {
-    const auto log = system::Log::open(system::LogLevel::info, folder_.path() / "nowhere" / "log");
+    const auto log = node::Log::open(node::LogLevel::info, folder_.path() / "nowhere" / "log");
     ASSERT_FALSE(log);
     EXPECT_THAT(log.error().what, HasSubstr("nowhere/log"));
 }
@@ -108,7 +108,7 @@ TEST_F(NodeLogTest, LogsPaymentsAtLevelDebugOnly) {
     const auto payment = node_.add_transaction(node_.payment(node_.coin(0), node_.miner));
     node_.handle(PaymentSubmitted{payment});
     EXPECT_THAT(lines(), IsEmpty());
-    const auto all = system::Log::open(system::LogLevel::debug, folder_.path() / "log").value();
+    const auto all = node::Log::open(node::LogLevel::debug, folder_.path() / "log").value();
     NodeLog{*all, node_.archive()}.noticed(PaymentAccepted{.from = {}, .payment = payment},
                                            node_.now());
     EXPECT_THAT(

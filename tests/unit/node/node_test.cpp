@@ -90,8 +90,7 @@ protected:
 
     boost::asio::io_context loop_;
     TemporaryFolder folder_;
-    std::unique_ptr<system::Log> log_ =
-        system::Log::open(system::LogLevel::off, std::nullopt).value();
+    std::unique_ptr<node::Log> log_ = node::Log::open(node::LogLevel::off, std::nullopt).value();
 };
 
 TEST_F(NodeTest, AgreesWithOtherNodesAndPaysThem) {

@@ -11,7 +11,7 @@
 
 #include "cli/up/fleet/fleet.hpp"
 #include "cli/up/live/fleet_recorder.hpp"
-#include "cli/view/mutex_exclusion.hpp"
+#include "cli/up/live/mutex_exclusion.hpp"
 #include "system/http/http_service.hpp"
 
 namespace bezant::live {

@@ -17,16 +17,18 @@
 namespace bezant::cli {
 namespace {
 
-Result<web::RunSetup> load_for_ever() {
+constexpr std::string_view choice_text = R"({"scenario": "classroom"})";
+
+Result<web::RunSetup> load_for_ever(const web::Choice& /*choice*/) {
     for (;;) pause();
 }
 
 TEST(RunProcess, IsCancelledWhileItIsBuiltAndRefusesRequestsThatPileUp) {
-    RunProcess run{{.load = load_for_ever, .memory_bytes_max = SIZE_MAX}};
+    RunProcess run{{.loader = load_for_ever, .memory_bytes_max = SIZE_MAX}};
     boost::asio::io_context loop;
     std::vector<unsigned> statuses;
     for (int i = 0; i < 17; ++i) {
-        boost::asio::co_spawn(loop, run.ask("", ""),
+        boost::asio::co_spawn(loop, run.ask("/api/run", choice_text),
                               [&](const std::exception_ptr&, const web::Reply& reply) {
                                   statuses.push_back(reply.status);
                               });
@@ -40,19 +42,19 @@ TEST(RunProcess, IsCancelledWhileItIsBuiltAndRefusesRequestsThatPileUp) {
 }
 
 TEST(RunProcess, IsEndedWhenItUsesTooMuchMemory) {
-    RunProcess run{{.load = load_for_ever, .memory_bytes_max = 1}};
-    const web::Reply reply = test::awaited(run.ask("", ""));
+    RunProcess run{{.loader = load_for_ever, .memory_bytes_max = 1}};
+    const web::Reply reply = test::awaited(run.ask("/api/run", choice_text));
     EXPECT_EQ(reply.status, 400U);
     EXPECT_THAT(reply.body, testing::HasSubstr("of memory that the page allows"));
 }
 
 TEST(RunProcess, ReportsThatItsProcessHasDied) {
-    const auto die = [] {
+    const auto die = [](const web::Choice& choice) {
         std::raise(SIGKILL);
-        return load_for_ever();
+        return load_for_ever(choice);
     };
-    RunProcess run{{.load = die, .memory_bytes_max = SIZE_MAX}};
-    EXPECT_EQ(test::awaited(run.ask("", "")).status, 500U);
+    RunProcess run{{.loader = die, .memory_bytes_max = SIZE_MAX}};
+    EXPECT_EQ(test::awaited(run.ask("/api/run", choice_text)).status, 500U);
     EXPECT_THAT(test::awaited(run.ask("/api/run", "")).body, testing::HasSubstr("unexpectedly"));
 }
 

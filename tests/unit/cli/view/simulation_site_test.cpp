@@ -73,7 +73,7 @@ protected:
     }
 
 private:
-    SimulationSite site_{{.scenario = "classroom", .settings = {}, .faults = {}, .actions = {}},
+    SimulationSite site_{{.scenario = "classroom"},
                          load};
 };
 

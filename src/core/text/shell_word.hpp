@@ -4,9 +4,9 @@
 #include <string>
 #include <string_view>
 
-namespace bezant::cli {
+namespace bezant {
 
 /// A word as a shell reads it: in quotes if it needs them.
 [[nodiscard]] std::string shell_word(std::string_view word);
 
-}  // namespace bezant::cli
+}  // namespace bezant

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/common/shell_word.hpp"
+#include "core/text/shell_word.hpp"
 
-namespace bezant::cli {
+namespace bezant {
 
 std::string shell_word(std::string_view word) {
     constexpr std::string_view plain =
@@ -17,4 +17,4 @@ std::string shell_word(std::string_view word) {
     return quoted + "'";
 }
 
-}  // namespace bezant::cli
+}  // namespace bezant

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "system/log.hpp"
+#include "node/log.hpp"
 
 #include <spdlog/logger.h>
 #include <spdlog/pattern_formatter.h>
@@ -10,7 +10,7 @@
 #include <cstring>
 #include <mutex>
 
-namespace bezant::system {
+namespace bezant::node {
 
 namespace {
 
@@ -98,4 +98,4 @@ void Log::reopen() {
     if (LogFile opened = open_to_append(*parts_->path)) parts_->sink->use(std::move(opened));
 }
 
-}  // namespace bezant::system
+}  // namespace bezant::node

@@ -1,32 +1,21 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <boost/asio/io_context.hpp>
-#include <cstdint>
+#include <cstddef>
 #include <memory>
-#include <optional>
 #include <thread>
 
-#include "cli/common/failure.hpp"
+#include "cli/common/view_options.hpp"
 #include "system/http/http_server.hpp"
 #include "system/http/http_service.hpp"
 
 namespace bezant::cli {
 
-/// Whether and where a command shows its network in a browser.
-struct ViewOptions {
-    bool on = false;
-    std::optional<std::uint16_t> port;  ///< left out: 7390, or any other if that is taken
-};
-
-/// Adds the flags --view and --view-port.
-void add_view_flags(CLI::App& app, ViewOptions& options);
-
 /// Serves the page on this machine, prints its address and opens it in a browser, if there is one.
 /// Returns when the user ends the program.
 [[nodiscard]] Result<void> serve_page(std::unique_ptr<system::HttpService> site,
-                                      const ViewOptions& options);
+                                      const ViewOptions& options, std::size_t body_bytes_max);
 
 /// Serves the page on a thread of its own, for as long as this object exists.
 class PageThread {
@@ -43,7 +32,7 @@ private:
 
     boost::asio::io_context loop_{1};
     std::unique_ptr<system::HttpServer> server_;
-    std::jthread thread_;
+    std::thread thread_;
 };
 
 }  // namespace bezant::cli

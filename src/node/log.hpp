@@ -11,7 +11,7 @@
 
 #include "core/base/result.hpp"
 
-namespace bezant::system {
+namespace bezant::node {
 
 /// What a line of the log is about.
 enum class LogCategory : std::uint8_t {
@@ -52,4 +52,4 @@ private:
     std::unique_ptr<Parts> parts_;
 };
 
-}  // namespace bezant::system
+}  // namespace bezant::node

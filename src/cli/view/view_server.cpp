@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/common/view_server.hpp"
+#include "cli/view/view_server.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <spawn.h>
+#include <sys/utsname.h>
 #include <unistd.h>
 
 #include <array>
@@ -14,20 +15,24 @@
 #include <string>
 #include <utility>
 
-#include "cli/common/flag_values.hpp"
 #include "system/http/listen.hpp"
+
+// POSIX has this variable, but names no header that declares it.
+extern "C" char** environ;  // NOLINT(readability-redundant-declaration)
 
 namespace bezant::cli {
 
 namespace {
 
-constexpr std::uint16_t port_default = 7'390;
-
 /// Opens the address in the browser of a desktop. Does nothing elsewhere, or if that fails: the
 /// address is printed anyway.
 void open_browser(const std::string& address) {
-    if (std::getenv("DISPLAY") == nullptr && std::getenv("WAYLAND_DISPLAY") == nullptr) return;
-    std::string program = "xdg-open";
+    utsname system{};
+    const bool is_mac = uname(&system) == 0 && std::string_view{system.sysname} == "Darwin";
+    const bool has_display =
+        std::getenv("DISPLAY") != nullptr || std::getenv("WAYLAND_DISPLAY") != nullptr;
+    if (!is_mac && !has_display) return;
+    std::string program = is_mac ? "open" : "xdg-open";
     std::string argument = address;
     const std::array<char*, 3> words{program.data(), argument.data(), nullptr};
     posix_spawn_file_actions_t files;
@@ -46,15 +51,17 @@ NetworkAddress loopback(std::uint16_t port) {
 /// The port to listen on: the chosen one, else the usual one if it is free, else any.
 std::uint16_t port_for(boost::asio::io_context& loop, const ViewOptions& options) {
     if (options.port) return *options.port;
-    return system::listen_in_clear(loop, loopback(port_default), false) ? port_default : 0;
+    return system::listen_in_clear(loop, loopback(view_port_default), false) ? view_port_default
+                                                                             : 0;
 }
 
 /// Serves the page while the loop runs, prints its address and opens it.
 Result<std::unique_ptr<system::HttpServer>> start_server(boost::asio::io_context& loop,
                                                          std::unique_ptr<system::HttpService> site,
-                                                         const ViewOptions& options) {
-    auto server = system::HttpServer::start(loop, std::move(site),
-                                            {.addresses = {loopback(port_for(loop, options))}});
+                                                         const ViewOptions& options,
+                                                         system::HttpServerOptions limits = {}) {
+    limits.addresses = {loopback(port_for(loop, options))};
+    auto server = system::HttpServer::start(loop, std::move(site), limits);
     if (!server)
         return unexpected(
             environment_error(server.error().what, "choose another port with --view-port"));
@@ -68,19 +75,12 @@ Result<std::unique_ptr<system::HttpServer>> start_server(boost::asio::io_context
 
 }  // namespace
 
-void add_view_flags(CLI::App& app, ViewOptions& options) {
-    app.add_flag("--view", options.on, "Show the network in a browser, and let you change it");
-    app.add_option(
-           "--view-port", options.port,
-           fmt::format("Port of the page (default: {}, or any if that is taken)", port_default))
-        ->option_text("PORT")
-        ->check(allow_port_or_nothing());
-}
-
-Result<void> serve_page(std::unique_ptr<system::HttpService> site, const ViewOptions& options) {
+Result<void> serve_page(std::unique_ptr<system::HttpService> site, const ViewOptions& options,
+                        std::size_t body_bytes_max) {
     boost::asio::io_context loop;
     boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
-    const auto server = start_server(loop, std::move(site), options);
+    const auto server = start_server(loop, std::move(site), options,
+                                     {.addresses = {}, .body_bytes_max = body_bytes_max});
     if (!server) return unexpected(server.error());
     signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });
     loop.run();
@@ -93,7 +93,7 @@ Result<std::unique_ptr<PageThread>> PageThread::start(std::unique_ptr<system::Ht
     auto server = start_server(page->loop_, std::move(site), options);
     if (!server) return unexpected(server.error());
     page->server_ = *std::move(server);
-    page->thread_ = std::jthread{[&loop = page->loop_] { loop.run(); }};
+    page->thread_ = std::thread{[&loop = page->loop_] { loop.run(); }};
     return page;
 }
 

@@ -1,0 +1,55 @@
+# SPDX-License-Identifier: Apache-2.0
+# The libraries of BezantLibraryDependencies.cmake for WebAssembly, under the same names. Boost, fmt and toml++ are
+# compiled from the system's headers, libsodium and Expat from its source packages.
+enable_language(C)
+set(libraries ${PROJECT_BINARY_DIR}/libraries)
+execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${libraries} libsodium expat
+                COMMAND_ERROR_IS_FATAL ANY)
+
+# Links, because the other headers of the system are for its own processor.
+file(MAKE_DIRECTORY ${libraries}/include)
+foreach(folder boost fmt toml++)
+  file(CREATE_LINK /usr/include/${folder} ${libraries}/include/${folder} SYMBOLIC)
+endforeach()
+add_library(module_headers INTERFACE)
+target_include_directories(module_headers SYSTEM INTERFACE ${libraries}/include)
+target_compile_definitions(module_headers INTERFACE FMT_HEADER_ONLY TOML_HEADER_ONLY=0 TOML_ENABLE_FORMATTERS=1
+                           BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS BOOST_MATH_DISABLE_THREADS)
+add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/web/module/libraries/compiled_parts.cpp)
+target_link_libraries(module_libraries PUBLIC module_headers)
+foreach(name Boost::headers Boost::json fmt::fmt tomlplusplus::tomlplusplus)
+  add_library(${name} ALIAS module_libraries)
+endforeach()
+
+set(sodium ${libraries}/libsodium/src/libsodium)
+set(sources sodium/utils.c sodium/codecs.c crypto_verify/sodium/verify.c crypto_hash/sha256/cp/hash_sha256_cp.c
+            crypto_hash/sha512/cp/hash_sha512_cp.c crypto_auth/hmacsha256/auth_hmacsha256.c
+            crypto_auth/hmacsha512/auth_hmacsha512.c crypto_shorthash/crypto_shorthash.c
+            crypto_shorthash/siphash24/ref/shorthash_siphash24_ref.c crypto_sign/crypto_sign.c
+            crypto_sign/ed25519/ref10/keypair.c crypto_sign/ed25519/ref10/open.c crypto_sign/ed25519/ref10/sign.c
+            crypto_core/ed25519/core_ed25519.c crypto_core/ed25519/ref10/ed25519_ref10.c)
+list(TRANSFORM sources PREPEND ${sodium}/)
+add_library(module_sodium STATIC ${sources})
+configure_file(${libraries}/libsodium/builds/msvc/version.h ${libraries}/include/sodium/version.h COPYONLY)
+target_compile_definitions(module_sodium PRIVATE CONFIGURED NATIVE_LITTLE_ENDIAN HAVE_WEAK_SYMBOLS _WASI_EMULATED_SIGNAL)
+target_include_directories(module_sodium SYSTEM PUBLIC ${sodium}/include ${sodium}/include/sodium ${libraries}/include)
+add_library(PkgConfig::sodium ALIAS module_sodium)
+
+# The simulator asks OpenSSL only for SHA-256, which libsodium has, too.
+set(BEZANT_LEFT_OUT ${PROJECT_SOURCE_DIR}/src/core/crypto/sha256.cpp ${PROJECT_SOURCE_DIR}/src/core/crypto/pbkdf2.cpp)
+add_library(OpenSSL::Crypto ALIAS module_sodium)
+
+set(expat ${libraries}/expat/expat/lib)
+add_library(module_expat STATIC ${expat}/xmlparse.c ${expat}/xmlrole.c ${expat}/xmltok.c)
+# Expat salts its hash tables with random bytes, which the worker gives it.
+file(CONFIGURE OUTPUT ${libraries}/include/expat_config.h CONTENT "#define BYTEORDER 1234
+#define HAVE_ARC4RANDOM_BUF
+#define XML_CONTEXT_BYTES 1024
+#define XML_DTD 1
+#define XML_GE 1
+#define XML_NS 1
+")
+target_compile_definitions(module_expat PRIVATE _GNU_SOURCE)
+target_include_directories(module_expat SYSTEM PUBLIC ${expat} ${libraries}/include)
+add_library(EXPAT::EXPAT ALIAS module_expat)
+set_target_properties(module_sodium module_expat PROPERTIES COMPILE_OPTIONS -w)

@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: Apache-2.0
+# The target `site`: the files that `bezant site` copies. They are the page and the simulator as WebAssembly, which a
+# second build of this project makes in the folder `module`. Only who asks for this target needs the packages of the group
+# `site` in tools/packages.txt. Once it is built, it is installed with the program.
+set(site_folder ${PROJECT_BINARY_DIR}/site_files)
+set(module_folder ${PROJECT_BINARY_DIR}/module)
+add_custom_command(
+  OUTPUT ${module_folder}/build.ninja
+  COMMAND ${CMAKE_COMMAND} -S ${PROJECT_SOURCE_DIR} -B ${module_folder} -G Ninja --log-level=WARNING
+          --toolchain ${PROJECT_SOURCE_DIR}/cmake/wasm_toolchain.cmake -DBEZANT_UNITY=ON
+  COMMENT "Configuring the simulator for browsers"
+  VERBATIM)
+add_custom_target(
+  site
+  DEPENDS ${module_folder}/build.ninja ${page_folder}/main.js ${page_folder}/main.css
+  COMMAND ${CMAKE_COMMAND} --build ${module_folder}
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}
+  COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/worker/worker.ts --outdir=${site_folder}
+  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/site.html ${site_folder}/index.html
+  COMMAND ${CMAKE_COMMAND} -E copy ${page_folder}/main.js ${page_folder}/main.css ${module_folder}/licences.txt
+          ${module_folder}/bezant.wasm.gz ${site_folder}
+  COMMENT "Building the simulator for browsers"
+  USES_TERMINAL VERBATIM)
+
+set(installed_site ${CMAKE_INSTALL_DATADIR}/bezant/site)
+install(DIRECTORY ${site_folder}/ DESTINATION ${installed_site} OPTIONAL)
+file(RELATIVE_PATH site_from_program ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR}/bezant/site)
+target_compile_definitions(bezant_simulate_command PRIVATE BEZANT_SITE_FOLDER="${site_from_program}")
+
+# The module's own sources, for clang-tidy, which reads the compile commands of a native build.
+file(GLOB module_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/web/module/*.cpp)
+add_library(bezant_module_sources OBJECT EXCLUDE_FROM_ALL ${module_sources})
+target_link_libraries(bezant_module_sources PRIVATE bezant_web)

@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/site/static_site.hpp"
+
+#include <fmt/format.h>
+
+#include <cctype>
+#include <span>
+
+#include "core/base/check.hpp"
+#include "core/crypto/base64.hpp"
+#include "system/files.hpp"
+#include "system/program_path.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::size_t site_file_bytes_max = 50'000'000;
+constexpr std::string_view page_name = "index.html";
+constexpr std::string_view module_name = "bezant.wasm.gz";
+
+Result<std::filesystem::path> folder_of_site() {
+    const auto program = system::program_path();
+    if (!program) return unexpected(program.error());
+    const auto beside = program->parent_path();
+    const auto installed = (beside / BEZANT_SITE_FOLDER).lexically_normal();
+    std::error_code error;
+    for (const auto& folder : {beside / "site_files", installed})
+        if (std::filesystem::exists(folder / module_name, error)) return folder;
+    return unexpected(environment_error(
+        fmt::format("the simulator for browsers is not in {}", installed.string()),
+        "use the package or the archive of a release, or build the target 'site' and install "
+        "again"));
+}
+
+Result<std::string> content_of(const std::filesystem::path& path) {
+    const auto bytes = system::read_file(path, site_file_bytes_max);
+    if (!bytes) return unexpected(bytes.error());
+    return std::string{bytes->begin(), bytes->end()};
+}
+
+Result<void> write_part(const std::filesystem::path& path, std::string_view content) {
+    const auto done = system::write_file(path, as_bytes(content));
+    if (done) return {};
+    return unexpected(environment_error(done.error().what, "choose a folder that you can write"));
+}
+
+}  // namespace
+
+bool is_name_of_page(const std::filesystem::path& path) {
+    std::string extension = path.extension().string();
+    for (char& letter : extension)
+        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    return extension == ".html" || extension == ".htm";
+}
+
+Result<StaticSite> StaticSite::installed() {
+    const auto folder = folder_of_site();
+    if (!folder) return unexpected(folder.error());
+    StaticSite site;
+    site.files_ = {{module_name, "application/gzip"},
+                   {"worker.js", "text/javascript;charset=utf-8"},
+                   {"main.js", "text/javascript;charset=utf-8"},
+                   {"main.css", "text/css;charset=utf-8"},
+                   {"licences.txt", "text/plain;charset=utf-8"},
+                   {page_name, "text/html"}};
+    for (File& file : site.files_) {
+        auto content = content_of(*folder / file.name);
+        if (!content)
+            return unexpected(environment_error(content.error().what, "install Bezant again"));
+        file.content = *std::move(content);
+    }
+    return site;
+}
+
+Result<void> StaticSite::write_to_folder(const std::filesystem::path& folder) const {
+    std::error_code error;
+    if (std::filesystem::exists(folder / page_name, error) &&
+        !std::filesystem::exists(folder / module_name, error)) {
+        return unexpected(environment_error(
+            fmt::format("{} is the page of another site", (folder / page_name).string()),
+            fmt::format("choose a folder of its own, such as {}", (folder / "bezant").string())));
+    }
+    std::filesystem::create_directories(folder, error);
+    if (error) {
+        return unexpected(environment_error(
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
+            "choose another folder, or a name that ends in .html"));
+    }
+    for (const File& file : files_)
+        if (auto done = write_part(folder / file.name, file.content); !done) return done;
+    return {};
+}
+
+Result<void> StaticSite::write_as_one_file(const std::filesystem::path& path) const {
+    std::string page = files_.back().content;
+    for (const File& file : std::span{files_}.first(files_.size() - 1)) {
+        const std::size_t quote = page.find(fmt::format("\"{}\"", file.name));
+        CHECK(quote != page.npos, "the page names each of its files");
+        page.replace(quote + 1, file.name.size(),
+                     fmt::format("data:{};base64,{}", file.type, base64(file.content)));
+    }
+    return write_part(path, page);
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "core/base/result.hpp"
+
+namespace bezant::cli {
+
+/// Whether the name ends in .html or .htm, in capitals or not.
+[[nodiscard]] bool is_name_of_page(const std::filesystem::path& path);
+
+/// The page with the simulator as WebAssembly. cmake/BezantSite.cmake builds its files.
+class StaticSite {
+public:
+    /// Reads the files that are installed with the program, or built beside it.
+    [[nodiscard]] static Result<StaticSite> installed();
+
+    /// Makes the folder if necessary. Other files in it stay. An index.html that is not Bezant's
+    /// is an error.
+    [[nodiscard]] Result<void> write_to_folder(const std::filesystem::path& folder) const;
+    /// Writes the page with all other files in it, as data URLs (RFC 2397).
+    [[nodiscard]] Result<void> write_as_one_file(const std::filesystem::path& path) const;
+
+private:
+    struct File {
+        std::string_view name;
+        std::string_view type;
+        std::string content{};
+    };
+
+    std::vector<File> files_;  ///< the page is the last, so that it never names a missing file
+};
+
+}  // namespace bezant::cli

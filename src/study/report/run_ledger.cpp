@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/report/run_ledger.hpp"
+
+#include "core/ledger/ledger_file.hpp"
+
+namespace bezant::report {
+
+Bytes ledger_file_of(const sim::World& world) {
+    const Archive& archive = world.archive();
+    const std::uint32_t height = archive.blocks()[world.common_tip()].height.value;
+    Bytes bytes;
+    LedgerWriter writer{archive.parameters(), height, [&](ByteView part) {
+                            bytes.insert(bytes.end(), part.begin(), part.end());
+                        }};
+    for (Height at{1}; at.value <= height; at = next(at)) {
+        writer.add(archive.assemble(archive.blocks().ancestor(world.common_tip(), at)));
+    }
+    writer.finish();
+    return bytes;
+}
+
+}  // namespace bezant::report

@@ -1,0 +1,115 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "web/run_loader.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/version/version.hpp"
+#include "sim/scenario_file.hpp"
+#include "study/report/run_source.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+/// A flag that does more than to set a key of the scenario, and how the page writes it.
+struct SpecialFlag {
+    std::string_view prefix;
+    std::optional<std::string> sim::ScenarioChoice::* flag;
+};
+constexpr std::array special_flags{
+    SpecialFlag{"seed=", &sim::ScenarioChoice::seed},
+    SpecialFlag{"participants=", &sim::ScenarioChoice::participants},
+    SpecialFlag{"topology=", &sim::ScenarioChoice::topology},
+};
+
+/// Returns a reader that looks among the visitor's files first, which must outlive it. A browser
+/// does not tell the folders of files, so only the last part of a path counts.
+FileReader reader_with(const VisitorFiles& files, FileReader others) {
+    return [&files, others = std::move(others)](const std::string& path,
+                                                std::size_t bytes_max) -> Result<Bytes> {
+        const auto file = files.find(path.substr(folder_part(path).size()));
+        if (file == files.end()) return others(path, bytes_max);
+        if (file->second.size() > bytes_max) return unexpected(oversized_file(path, bytes_max));
+        return file->second;
+    };
+}
+
+}  // namespace
+
+Choice choice_of(const sim::ScenarioChoice& flags) {
+    Choice choice{.scenario = flags.scenario};
+    const auto add = [&](std::string_view prefix, const std::optional<std::string>& value) {
+        if (value) choice.settings.push_back(std::string{prefix} + *value);
+    };
+    for (const SpecialFlag& special : special_flags) add(special.prefix, flags.*special.flag);
+    add("workload.rounds=", flags.rounds);
+    add("network.proof_of_work=", flags.proof_of_work);
+    add("attack.kind=", flags.attack);
+    choice.settings.insert(choice.settings.end(), flags.settings.begin(), flags.settings.end());
+    return choice;
+}
+
+sim::ScenarioChoice flags_of(const Choice& choice) {
+    sim::ScenarioChoice flags;
+    flags.scenario = choice.scenario;
+    for (const std::string& setting : choice.settings) {
+        const auto special = std::ranges::find_if(special_flags, [&](const SpecialFlag& flag) {
+            return setting.starts_with(flag.prefix);
+        });
+        if (special == special_flags.end()) {
+            flags.settings.push_back(setting);
+        } else {
+            flags.*special->flag = setting.substr(special->prefix.size());
+        }
+    }
+    return flags;
+}
+
+Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access) {
+    const sim::ScenarioChoice flags = flags_of(choice);
+    auto loaded = sim::load_scenario(
+        flags, {.files = reader_with(choice.files, access.files), .admit = access.admit});
+    if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
+    sim::Scenario& scenario = loaded->scenario;
+    if (scenario.model == sim::Model::relay)
+        return unexpected(input_error("participants that only relay blocks cannot be shown",
+                                      "choose a scenario whose model is \"ledger\""));
+    scenario.faults.insert(scenario.faults.end(), choice.faults.begin(), choice.faults.end());
+    scenario.actions.insert(scenario.actions.end(), choice.actions.begin(), choice.actions.end());
+    if (auto checked = sim::check_scenario(scenario); !checked)
+        return unexpected(
+            input_error(fmt::format("{}: {}", checked.error().key, checked.error().what),
+                        checked.error().advice));
+    report::RunSource source = report::source_of(flags, *loaded, program_version());
+    // What visitors do is only in the scenario file, which the report contains.
+    if (!choice.faults.empty() || !choice.actions.empty())
+        source.command = "bezant simulate scenario.toml";
+    return RunSetup{.scenario = std::move(scenario),
+                    .graph = std::move(loaded->topology.graph),
+                    .labels = std::move(loaded->topology.labels),
+                    .source = std::move(source)};
+}
+
+Loader loader_of_requests(KeptFiles files, const RunLimits& limits) {
+    files.close();
+    const sim::LoaderAccess access{.files = files.reader(),
+                                   .admit = [limits](const sim::Scenario& scenario) {
+                                       return limits.check(scenario.participants, 0);
+                                   }};
+    return [access, limits](const Choice& choice) -> Result<RunSetup> {
+        auto setup = load_run(choice, access);
+        if (!setup) return setup;
+        const auto within = limits.check(setup->graph.node_count(), setup->graph.edges().size());
+        if (!within) return unexpected(within.error());
+        return setup;
+    };
+}
+
+}  // namespace bezant::web

@@ -1,0 +1,99 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a child process and a browser's worker both do.
+#include "web/run_host.hpp"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <map>
+#include <string>
+
+#include "core/crypto/base64.hpp"
+#include "study/report/run_ledger.hpp"
+
+namespace bezant::web {
+namespace {
+
+using testing::HasSubstr;
+using Texts = std::map<std::string, std::string>;
+
+std::string choice_with(std::string_view scenario, const json::array& settings, const Texts& texts) {
+    json::array files;
+    for (const auto& [name, text] : texts)
+        files.push_back(json::object{{"name", name}, {"base64", base64(text)}});
+    return json_text(json::object{{"scenario", scenario}, {"settings", settings}, {"files", files}});
+}
+
+class Host : public testing::Test {
+protected:
+    json::value part() { return json_or_null(host_.answer("/api/run?run=1", "").body); }
+    std::string refusal(const std::string& choice) {
+        const Reply reply = host_.answer("/api/run", choice);
+        EXPECT_EQ(reply.status, 400U);
+        return reply.body;
+    }
+
+    RunHost host_{loader_of_requests(KeptFiles{nullptr}, {})};
+};
+
+TEST_F(Host, ShowsTheBeginningAndEndsAsARunInOnePiece) {
+    ASSERT_EQ(host_.answer("/api/run", choice_with("classroom", {"seed=4"}, {})).status, 200U);
+    for (int i = 0; i < 50; ++i) ASSERT_TRUE(host_.advance());
+    EXPECT_FALSE(part().at("events").as_array().empty());
+    EXPECT_FALSE(part().at("isOver").as_bool());
+    EXPECT_EQ(host_.answer("/api/ledger?run=1", "").status, 409U);
+    while (host_.advance()) {
+    }
+    EXPECT_FALSE(host_.advance());
+
+    const auto setup = load_run({.scenario = "classroom", .settings = {"seed=4"}},
+                                {.files = KeptFiles{nullptr}.reader()});
+    sim::World world{setup->scenario, setup->graph};
+    world.keep_history();
+    EXPECT_EQ(std::string{part().at("result").at("digest").as_string()}, world.run()->digest);
+    const Bytes ledger = report::ledger_file_of(world);
+    EXPECT_EQ(host_.answer("/api/ledger?run=1", "").body, std::string(ledger.begin(), ledger.end()));
+}
+
+TEST_F(Host, ReadsTheVisitorsFilesWhateverFolderTheScenarioNames) {
+    const Texts files{{"mine.toml", "names = \"../lists/class.txt\"\n[topology]\nfile = \"/nets/three.edges\"\n"},
+                      {"three.edges", "0 1\n1 2\n"},
+                      {"class.txt", std::string{"\xff\xfeZ\0o\0\xeb\0\n\0X\0\n\0Y\0", 16}}};
+    const Reply reply = host_.answer("/api/run", choice_with("mine.toml", {}, files));
+    ASSERT_EQ(reply.status, 200U) << reply.body;
+    const json::value people = part().at("world").at("participants");
+    EXPECT_EQ(people.as_array().size(), 3U);
+    EXPECT_EQ(people.at(0).at("name"), "Zoë");
+}
+
+TEST_F(Host, AsksForAFileThatWasNotDropped) {
+    EXPECT_THAT(refusal(choice_with("mine.toml", {}, {})), HasSubstr("drop its file"));
+    EXPECT_THAT(refusal(choice_with("classroom", {"names=class.txt"}, {{"other.txt", "Ann"}})),
+                HasSubstr("drop the file"));
+    EXPECT_FALSE(host_.advance());
+}
+
+TEST_F(Host, RefusesFilesBeyondTheLimits) {
+    Texts many;
+    for (char name = 'a'; name <= 'i'; ++name) many[{name}] = "";
+    EXPECT_THAT(refusal(choice_with("classroom", {}, many)), HasSubstr("at most 8"));
+    EXPECT_THAT(refusal(choice_with("classroom", {}, {{"a/b", ""}})), HasSubstr("without a folder"));
+    EXPECT_THAT(refusal(R"({"scenario": "a", "files": [{"name": "a", "base64": "?"}]})"),
+                HasSubstr("Base64"));
+    const std::string half(visitor_bytes_max / 2, 'x');
+    EXPECT_THAT(refusal(choice_with("classroom", {}, {{"a", half}, {"b", half + "x"}})),
+                HasSubstr("more than 8 MB"));
+    const std::string largest = choice_with("classroom", {}, {{"a", half}, {"b", half}});
+    EXPECT_LT(largest.size(), choice_bytes_max);
+    EXPECT_EQ(host_.answer("/api/run", largest).status, 200U);
+}
+
+TEST_F(Host, SaysThatAFailedRunHasNoReport) {
+    ASSERT_EQ(host_.answer("/api/run", choice_with("classroom", {"virtual_time_max=1s"}, {})).status, 200U);
+    while (host_.advance()) {
+    }
+    EXPECT_THAT(host_.answer("/api/report?run=1", "").body, HasSubstr("broke off"));
+}
+
+}  // namespace
+}  // namespace bezant::web
