@@ -31,7 +31,8 @@ if(PROJECT_IS_TOP_LEVEL
 endif()
 option(BEZANT_WARNINGS_ARE_ERRORS "Stop at a warning" ${is_checked_with})
 if(BEZANT_WARNINGS_ARE_ERRORS)
-  add_compile_options(-Werror)
+  # A security update of a library may deprecate a function.
+  add_compile_options(-Werror -Wno-error=deprecated-declarations)
 endif()
 
 add_compile_options(

@@ -7,6 +7,7 @@ find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS json)
 find_package(fmt REQUIRED)
 find_package(tomlplusplus REQUIRED)
 find_package(EXPAT REQUIRED)
+find_package(Iconv REQUIRED) # a part of glibc, but a library of its own on macOS and in conda-forge
 find_package(SQLite3 REQUIRED)
 if(NOT TARGET SQLite3::SQLite3) # older versions of CMake have only the name that newer ones warn of
   add_library(SQLite3::SQLite3 INTERFACE IMPORTED)

@@ -30,7 +30,13 @@ struct Reading {
     GraphmlReader reader;
     std::optional<TopologyError> error;
 
-    [[nodiscard]] std::size_t line() const { return XML_GetCurrentLineNumber(parser); }
+    [[nodiscard]] std::size_t line() const {
+#if XML_MAJOR_VERSION * 100 + XML_MINOR_VERSION >= 209
+        return static_cast<std::size_t>(XML_GetCurrentLineNumber64(parser));
+#else
+        return XML_GetCurrentLineNumber(parser);
+#endif
+    }
 
     void stop(TopologyError why) {
         error = std::move(why);
