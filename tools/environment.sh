@@ -1,10 +1,12 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
-# Functions to install packages and to build a preset. `bin/bezant` and `check` source this file.
+# Functions to install packages and to build a preset; docs/systems.md says what they do on which system. `bin/bezant` and
+# `check` source this file. It needs only Bash 3.2 and the tools of POSIX, as macOS has them.
 
 readonly environment_error=4
-root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd -P)
 readonly root
+readonly conda_folder="$root/build/conda" react_folder="$root/build/react" system_react=/usr/share/nodejs
 cd_root() { cd "$root" || fail "cannot enter $root"; }
 
 fail() {
@@ -12,82 +14,271 @@ fail() {
     exit $environment_error
 }
 
+# fail_with_log LOG MESSAGE: prints the end of the log and the message, and exits.
+fail_with_log() {
+    tail -n 15 "$1" >&2
+    fail "$2 The whole output is in $1"
+}
+
+has_command() { command -v "$1" >/dev/null; }
+
+# holds FILE TEXT: whether the file exists and has this content.
+holds() { [[ -e $1 && $(<"$1") == "$2" ]]; }
+
 # show_progress [TEXT]: shows the text on a terminal in place of the last one, or removes it. Does nothing elsewhere.
 show_progress() {
     if [[ -t 2 ]]; then printf '\r\033[K%s' "${1:-}" >&2; fi
 }
 
-# packages_of GROUP...: prints the packages of these groups in tools/packages.txt, one per line.
+# with_lock LOCK COMMAND...: runs the command in a subshell, as soon as no other process holds the lock. A lock is a symbolic
+# link whose text names its holder, so that the lock of a killed process can be removed.
+with_lock() (
+    lock=$1 place="$EUID@$(uname -n)" failures=0 seconds=0
+    shift
+    process=$(exec sh -c 'echo $PPID')
+    mkdir -p "$(dirname "$lock")"
+    until ln -s "$process $place" "$lock" 2>/dev/null; do
+        if ! holder=$(readlink "$lock"); then
+            ((++failures < 10)) || fail "cannot make the symbolic link $lock"
+        elif [[ ${holder#* } != "$place" ]] || kill -0 "${holder%% *}" 2>/dev/null || ! remove_lock "$lock" "$holder"; then
+            if ((++seconds == 3)); then
+                echo "Waiting for process ${holder%% *} on ${holder#*@}. If it has ended, remove $lock" >&2
+            fi
+            sleep 1
+        fi
+    done
+    trap 'rm -f "$lock"' EXIT
+    "$@"
+)
+
+# remove_lock LOCK HOLDER: removes the lock if it still names this holder. Only one process at a time tries, because a second
+# one might remove the lock that the first has taken meanwhile.
+remove_lock() {
+    mkdir "$1.${2%% *}" 2>/dev/null || return
+    if [[ $(readlink "$1") == "$2" ]]; then rm -f "$1"; fi
+    rmdir "$1.${2%% *}"
+}
+
+# system_release: prints the name and the release of a Linux distribution, or nothing.
+system_release() { grep -s -E '^(ID|VERSION_ID)=' /etc/os-release || true; }
+
+# packages_of GROUP...: prints the entries of these groups in tools/packages.txt, one per line.
 packages_of() {
-    local group package _
-    while read -r group package _; do
-        if [[ " $* " == *" $group "* ]]; then echo "$package"; fi
+    local group entry _
+    while read -r group entry _; do
+        if [[ " $* " == *" $group "* ]]; then echo "$entry"; fi
     done <"$root/tools/packages.txt"
 }
 
-# require_packages GROUP...: installs the missing packages of these groups. After that it keeps a copy of the list, and
-# does not ask the system again until the list changes.
-require_packages() {
-    local groups="$*"
-    local seen="$root/build/packages-${groups// /-}"
-    if [[ -e $seen && $(<"$seen") == "$(<"$root/tools/packages.txt")" ]]; then return; fi
-    if ! command -v dpkg-query >/dev/null; then
-        echo "This is not a Debian system, so no packages are installed. Install what tools/packages.txt lists." >&2
-        return
-    fi
-    local installed package missing=""
-    installed=$(dpkg-query -W -f '|${db:Status-Status} ${Package}|' 2>/dev/null)
-    for package in $(packages_of "$@"); do
-        if [[ $installed != *"|installed $package|"* ]]; then missing+=" $package"; fi
+has_apt() { has_command dpkg-query && has_command apt-get; }
+
+# missing_packages GROUP...: prints the entries of which no alternative is installed, one per line.
+missing_packages() {
+    local installed entry package
+    installed=$(dpkg-query -W -f '|${db:Status-Status} ${Package}|' 2>/dev/null) || true
+    for entry in $(packages_of "$@"); do
+        for package in ${entry//|/ }; do
+            if [[ $installed == *"|installed $package|"* ]]; then continue 2; fi
+        done
+        echo "$entry"
     done
-    if [[ $missing ]]; then install_packages "$missing"; fi
-    mkdir -p "$root/build"
-    cp "$root/tools/packages.txt" "$seen"
 }
 
+# offered_package ENTRY: prints the first alternative that the system offers. Fails if it offers none.
+offered_package() {
+    local package
+    for package in ${1//|/ }; do
+        if [[ $(LC_ALL=C apt-cache policy "$package" 2>/dev/null) == *"Candidate: "[0-9]* ]]; then
+            echo "$package"
+            return
+        fi
+    done
+    return 1
+}
+
+as_root() {
+    if [[ $(id -u) == 0 ]]; then "$@"; else sudo "$@"; fi
+}
+
+# may_install: whether this user is root, or sudo agrees. Users who are no administrators are not asked for a password if
+# conda can serve them, because sudo reports whom it refuses.
+may_install() {
+    if [[ $(id -u) == 0 ]]; then return; fi
+    has_command sudo || return
+    if sudo -n env apt-get --version >/dev/null 2>&1; then return; fi
+    local administrators=' (sudo|wheel|admin) '
+    if [[ ! " $(id -Gn) " =~ $administrators ]] && conda_program >/dev/null; then return 1; fi
+    echo "Packages are missing, and installing them needs root." >&2
+    sudo env apt-get --version >/dev/null
+}
+
+# install_packages GROUP...: installs the missing packages with apt. Returns 1 if there is no apt, this user may not use it,
+# or it does not offer them all. Exits if it fails for another reason.
 install_packages() {
-    local packages=$1 log="$root/build/packages.log" sudo=()
-    if ((EUID != 0)); then
-        command -v sudo >/dev/null || fail "These packages are missing:$packages" \
-            "and installing them needs root. As root, run: apt-get install$packages"
-        sudo=(sudo)
-    fi
-    mkdir -p "$root/build"
+    has_apt || return
+    local missing entry packages="" is_updated=true log="$root/build/packages.log"
+    missing=$(missing_packages "$@")
+    if [[ ! $missing ]]; then return; fi
+    may_install || return
+    # One repository may be unreachable while another has all packages.
+    as_root env apt-get update -qq -o APT::Update::Error-Mode=any >"$log" 2>&1 </dev/null || is_updated=false
+    for entry in $missing; do
+        if packages+=" $(offered_package "$entry")"; then continue; fi
+        $is_updated || fail_with_log "$log" "The list of packages could not be fetched. Check the network."
+        echo "This system does not offer the package $entry." >&2
+        return 1
+    done
     echo "Installing packages:$packages" >&2
-    # Ignore failures: one repository may be unreachable while another has all packages.
-    "${sudo[@]}" apt-get update -qq >"$log" 2>&1 </dev/null || true
     # shellcheck disable=SC2086  # one word per package
-    "${sudo[@]}" env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
-        $packages >>"$log" 2>&1 </dev/null || {
-        tail -n 15 "$log" >&2
-        fail "The packages could not be installed. Check the network, and that this is Debian 12. The whole output is in $log"
-    }
+    as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $packages \
+        >>"$log" 2>&1 </dev/null || fail_with_log "$log" "The packages could not be installed. Check the network."
+}
+
+# how_to_install GROUP...: prints in one line how the missing packages can be installed.
+how_to_install() {
+    if has_apt; then
+        echo "As root, run: apt-get satisfy '$(missing_packages "$@" | paste -s -d , -)'"
+    else
+        echo "Install what tools/packages.txt lists for: $*"
+    fi
+}
+
+has_react() { [[ ${BEZANT_NODE_PATH:-} || -d $system_react/react-dom ]]; }
+
+# system_suffices: whether CMake finds all that the program needs, wherever it comes from, and React is within reach.
+system_suffices() {
+    local trial="$root/build/trial-$$" status=0
+    has_react || has_command npm || return
+    cmake -S "$root" -B "$trial" -G Ninja -DBUILD_TESTING=OFF >"$root/build/trial.log" 2>&1 || status=1
+    rm -rf "$trial"
+    return $status
+}
+
+# conda_program: prints the path of micromamba, mamba or conda. In many shells these are functions, and only a variable has
+# the path.
+conda_program() {
+    local name
+    for name in micromamba mamba "${MAMBA_EXE:-}" conda "${CONDA_EXE:-}"; do
+        if [[ $name ]] && type -P "$name"; then return; fi
+    done
+    return 1
+}
+
+# An environment works only in the folder in which it was made.
+conda_recipe() { echo "$conda_folder" && cat "$root/environment.yml"; }
+
+make_conda_environment() {
+    if holds "$conda_folder/recipe" "$(conda_recipe)"; then return; fi
+    local program log="$root/build/conda.log"
+    program=$(conda_program) || fail "$conda_folder must be made again, but micromamba, mamba and conda are not found." \
+        "Put one of them on the PATH, or remove that folder to use the system's packages."
+    echo "Installing compiler and libraries from conda-forge in $conda_folder; this takes some minutes." >&2
+    rm -rf "$conda_folder"
+    CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$program" env create -p "$conda_folder" -f "$root/environment.yml" \
+        >"$log" 2>&1 </dev/null || fail_with_log "$log" "The environment could not be made. Check the network and the disk."
+    echo "$(date) $$" >"$conda_folder/made"
+    conda_recipe >"$conda_folder/recipe"
+}
+
+# use_conda: makes the environment if it is missing or out of date, and lets builds use it. Its programs find their
+# libraries by the path that the linker writes into them.
+use_conda() {
+    with_lock "$conda_folder.lock" make_conda_environment || exit
+    if [[ ${CXX:-} == "$conda_folder/bin/c++" ]]; then return; fi
+    export PATH="$conda_folder/bin:$PATH" CXX="$conda_folder/bin/c++" CMAKE_PREFIX_PATH="$conda_folder"
+    export PKG_CONFIG_PATH="$conda_folder/lib/pkgconfig" LDFLAGS="-Wl,-rpath,$conda_folder/lib"
+    use_react_of_npm
+}
+
+install_react() {
+    local list="$root/tools/react/package-lock.json" log="$root/build/react.log"
+    if cmp -s "$list" "$react_folder/installed"; then return; fi
+    mkdir -p "$react_folder"
+    cp "$list" "$root/tools/react/package.json" "$react_folder"
+    (cd "$react_folder" && npm ci --ignore-scripts --no-audit --no-fund) >"$log" 2>&1 </dev/null ||
+        fail_with_log "$log" "npm could not install React. Check the network."
+    cp "$list" "$react_folder/installed"
+}
+
+use_react_of_npm() {
+    if [[ ${BEZANT_NODE_PATH:-} ]]; then return; fi
+    with_lock "$react_folder.lock" install_react || exit
+    export BEZANT_NODE_PATH="$react_folder/node_modules"
+}
+
+# do_without_installing GROUP...: finds another source of compiler and libraries than apt, or exits. Other groups than `run`
+# have no other source, but not every command needs all of them. Returns whether the system itself has all that is needed.
+do_without_installing() {
+    if [[ " $* " == *" run "* ]] && ! system_suffices; then
+        conda_program >/dev/null || fail "The compiler or libraries that Bezant needs are missing, and cannot be installed." \
+            "$(how_to_install "$@")" \
+            "Or, without root: install micromamba, mamba or conda, and run this command again (docs/systems.md)."
+        use_conda
+        return 1
+    fi
+    if [[ $* == run ]]; then return; fi
+    echo "Some tools may be missing. $(how_to_install "$@")" >&2
+    return 1
+}
+
+# require_packages GROUP...: provides the packages of these groups, from the first source that has them: apt, what the system
+# has anyway, conda-forge. A checkout that has a conda environment stays with it. Otherwise the system is not asked again
+# until it or the list changes.
+require_packages() {
+    local groups="$*" wanted
+    local seen="$root/build/packages-${groups// /-}"
+    if [[ -e $conda_folder/recipe ]]; then
+        use_conda
+        return
+    fi
+    wanted=$(system_release && cat "$root/tools/packages.txt")
+    if ! holds "$seen" "$wanted"; then
+        mkdir -p "$root/build"
+        if install_packages "$@" || do_without_installing "$@"; then echo "$wanted" >"$seen"; fi
+    fi
+    if [[ " $* " == *" run "* ]] && ! has_react; then use_react_of_npm; fi
+}
+
+# start_anew_if_tools_differ FOLDER: empties a build folder that was configured with another environment or another release
+# of the system. CMake would keep the old compiler and libraries. A folder without a note has the system's tools.
+start_anew_if_tools_differ() {
+    local folder=$1 tools before
+    tools=$(system_release) before=$tools
+    if [[ -e $conda_folder/recipe ]]; then tools=$(<"$conda_folder/made"); fi
+    if [[ -e $folder/made-with ]]; then before=$(<"$folder/made-with"); fi
+    if [[ -e $folder/CMakeCache.txt && $before != "$tools" ]]; then
+        echo "$folder was made with other tools, so it is built anew." >&2
+        rm -rf "$folder"
+    fi
+    mkdir -p "$folder"
+    echo "$tools" >"$folder/made-with"
 }
 
 # build_preset PRESET LOG TARGETS [CMAKE_OPTION...]: builds the targets, a list of words, and writes the output to the log.
 # Configures the preset first if it is not configured or an option is given. A second build of the same preset waits for
 # the first.
-build_preset() {
-    local preset=$1 log=$2 targets=$3 folder="$root/build/$1" lock status=0
+build_preset() { with_lock "$root/build/$1.lock" build_locked_preset "$@"; }
+
+build_locked_preset() {
+    local preset=$1 log=$2 targets=$3 folder="$root/build/$1" status=0
     shift 3
-    mkdir -p "$folder" "$(dirname "$log")"
-    exec {lock}>"$folder/lock"
-    flock "$lock"
+    start_anew_if_tools_differ "$folder"
+    mkdir -p "$(dirname "$log")"
     : >"$log"
     if [[ ! -e $folder/build.ninja || $# -gt 0 ]]; then
         show_progress "configuring ($preset)"
-        (cd_root && cmake --preset "$preset" "$@") >>"$log" 2>&1 || status=$?
+        (cd_root && cmake --preset "$preset" ${1+"$@"}) >>"$log" 2>&1 || status=$?
     fi
     if ((status == 0)); then
+        local step='^\[([0-9]+/[0-9]+)\]'
         # shellcheck disable=SC2086  # one word per target
         NINJA_STATUS='[%f/%t] ' ninja -C "$folder" $targets 2>&1 | while IFS= read -r line; do
             echo "$line" >>"$log"
-            if [[ $line =~ ^\[([0-9]+/[0-9]+)\] ]]; then show_progress "building ($preset) ${BASH_REMATCH[1]}"; fi
+            if [[ $line =~ $step ]]; then show_progress "building ($preset) ${BASH_REMATCH[1]}"; fi
         done
         status=${PIPESTATUS[0]}
     fi
     show_progress
-    exec {lock}>&-
     return "$status"
 }
 

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: Apache-2.0
+# What Bezant needs, from conda-forge, for users who cannot install packages. `./run` makes this environment in
+# build/conda by itself; see docs/systems.md. React comes from npm (tools/react).
+name: bezant
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  # The build
+  - cxx-compiler
+  - cmake>=3.25
+  - ninja
+  - pkg-config
+  - esbuild
+  - nodejs
+  # Libraries; tools/packages.txt says what each is for
+  - libsodium
+  - libboost-devel>=1.81
+  - fmt
+  - cli11
+  - tomlplusplus
+  - expat
+  - libsqlite
+  - rocksdb
+  - openssl>=3
+  - spdlog>=1.15
+  - mimalloc
+  - zlib
+  # Tests
+  - gtest
+  - gmock
+  - rapidcheck
+  - python>=3.11
+  - pyyaml

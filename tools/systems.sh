@@ -1,0 +1,157 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# Tries Bezant on other systems than this one. Needs root, Debian on x86-64, and the network.
+#
+#   tools/systems.sh [SYSTEM...]    all, or only these:
+#     debian13   a new Debian 13: a clone of HEAD, ./run, real nodes, the release tests
+#     conda      the same as a user without root and without Debian's libraries; needs micromamba
+#     arm        the simulator for 64-bit Arm, under qemu, gives the same digests
+#     libcxx     simulator, page and sweeps build with Clang 19 and libc++, and give the same digests
+#
+# Each works in a folder of its name in build/systems, or in $BEZANT_SYSTEMS_FOLDER, and empties it first.
+set -euo pipefail
+# shellcheck source=tools/environment.sh
+source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
+
+readonly all_systems=(debian13 conda arm libcxx)
+readonly first_steps='./run && bin/bezant up --rounds 2 && ./check release'
+readonly compared_runs=(classroom "hundred --rounds 2" "compact --rounds 2" "selfish --rounds 200" partition race stormy)
+
+# isolated FUNCTION ARGUMENT...: calls a function of this file with mounts and processes of its own, which end with it.
+isolated() {
+    # shellcheck disable=SC2016  # expanded by the inner shell
+    unshare --mount --pid --fork --kill-child --mount-proc bash -c 'source "$1" && "${@:2}"; exit' - "$root/tools/systems.sh" "$@"
+}
+
+# clone_into FOLDER: clones the commit that is checked out here.
+clone_into() { git clone --quiet --no-hardlinks "$root" "$1"; }
+
+try_debian13() {
+    debootstrap --variant=minbase --include=ca-certificates,git trixie "$1/root"
+    clone_into "$1/root/bezant"
+    isolated in_debian "$1/root" "$first_steps"
+}
+
+# in_debian ROOT COMMANDS: runs commands in the clone of that system.
+in_debian() {
+    mount --bind "$1" "$1"  # tests that mount need the root to be a mount point
+    mount -t proc proc "$1/proc"
+    mount --rbind /sys "$1/sys"
+    mount --rbind /dev "$1/dev"
+    chroot "$1" env -u TMPDIR -u XDG_CACHE_HOME -u CCACHE_DIR HOME=/root LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin \
+        bash -c "cd /bezant && $2"
+}
+
+try_conda() {
+    mkdir "$1/bin"
+    cp "$(type -P micromamba)" "$1/bin"
+    clone_into "$1/bezant"
+    chown -R nobody: "$1"
+    isolated without_root "$1" "$first_steps && test -e build/conda/recipe"
+}
+
+# without_root HOME COMMANDS: runs commands in the clone of that folder, as a user who sees no headers, no packages, and
+# nothing by which CMake finds a library of the system.
+without_root() {
+    local folder
+    mount --bind "$1" /mnt  # the user may not be allowed into the folders above it
+    for folder in /usr/include /usr/{lib,lib/*-linux-gnu,share}/{cmake,pkgconfig} "$system_react" /var/lib/dpkg; do
+        if [[ -d $folder ]]; then mount -t tmpfs -o ro none "$folder"; fi
+    done
+    setpriv --reuid nobody --regid nogroup --clear-groups --no-new-privs \
+        env -u TMPDIR -u XDG_CACHE_HOME -u CCACHE_DIR -u MAMBA_ROOT_PREFIX HOME=/mnt USER=nobody PATH=/mnt/bin:/usr/bin:/bin \
+        bash -c "cd /mnt/bezant && $2"
+}
+
+# build_without_nodes FOLDER TARGET CMAKE_OPTION...: builds the sources of this checkout as the preset `release` does.
+build_without_nodes() {
+    cmake -S "$root" --preset release -B "$1" -DBEZANT_NODES=OFF -DBEZANT_MPI=OFF -DBUILD_TESTING=OFF "${@:3}"
+    ninja -C "$1" "$2"
+}
+
+# digest_of RUN PROGRAM...: prints the digest of a simulation, which covers all its events.
+digest_of() {
+    # shellcheck disable=SC2086  # a scenario and its flags
+    "${@:2}" simulate $1 --seed 1 --json | python3 -c 'import json, sys; print(json.load(sys.stdin)["digest"])'
+}
+
+# compare_digests PROGRAM...: checks that the program simulates as the one of this checkout does.
+compare_digests() {
+    local run expected found
+    for run in "${compared_runs[@]}"; do
+        expected=$(digest_of "$run" "$root/bin/bezant")
+        found=$(digest_of "$run" "$@")
+        [[ $found == "$expected" ]] || fail "$run: the digest is $found, but $expected with the program of this checkout"
+        echo "$found $run"
+    done
+}
+
+# simulator_libraries APT_OPTION...: prints the packages of the simulator's libraries, with those that they depend on. The
+# standard libraries come with the cross compiler.
+simulator_libraries() {
+    local entry names=()
+    for entry in $(packages_of run); do names+=("$(offered_package "$entry")"); done
+    apt-cache "$@" depends --recurse --important "${names[@]}" |
+        grep -E '^(lib(boost|cli11|expat|fmt|mimalloc|sodium|spdlog|sqlite3|ssl|tomlplusplus|zstd)|zlib1g)' | sort -u
+}
+
+# fetch_arm_libraries FOLDER: unpacks the libraries into FOLDER/libraries. The lists of packages are kept in the folder, too,
+# so the machine's own stay as they are.
+fetch_arm_libraries() {
+    local file packages apt=(-o "Dir::State::Lists=$1/lists" -o Dir::State::status=/dev/null -o "Dir::Cache=$1/cache"
+        -o APT::Architecture=arm64 -o APT::Architectures=arm64)
+    mkdir -p "$1/lists/partial" "$1/cache/archives/partial" "$1/packages"
+    apt-get "${apt[@]}" update
+    packages=$(simulator_libraries "${apt[@]}")
+    (cd "$1/packages" && xargs apt-get "${apt[@]}" download <<<"$packages")
+    for file in "$1"/packages/*.deb; do dpkg -x "$file" "$1/libraries"; done
+    find "$1/libraries" -lname '/*' | while read -r file; do ln -sfn "$1/libraries$(readlink "$file")" "$file"; done
+}
+
+try_arm() {
+    fetch_arm_libraries "$1"
+    build_and_compare_arm "$1"
+}
+
+build_and_compare_arm() {
+    local libraries=$1/libraries machine=aarch64-linux-gnu
+    local folders=$libraries/usr/lib/$machine:$libraries/lib/$machine
+    PKG_CONFIG_SYSROOT_DIR=$libraries PKG_CONFIG_LIBDIR=$libraries/usr/lib/$machine/pkgconfig \
+        build_without_nodes "$1/build" bezant_simulate -DCMAKE_SYSTEM_NAME=Linux -DCMAKE_SYSTEM_PROCESSOR=aarch64 \
+        -DCMAKE_CXX_COMPILER=$machine-g++ -DCMAKE_FIND_ROOT_PATH="$libraries" -DBEZANT_WARNINGS_ARE_ERRORS=OFF \
+        -DCMAKE_FIND_ROOT_PATH_MODE_{INCLUDE,LIBRARY,PACKAGE}=ONLY -DCMAKE_FIND_ROOT_PATH_MODE_PROGRAM=NEVER \
+        -DCMAKE_CXX_FLAGS="-isystem $libraries/usr/include/$machine" -DCMAKE_EXE_LINKER_FLAGS="-Wl,-rpath-link,$folders"
+    compare_digests qemu-aarch64 -L /usr/$machine -E "LD_LIBRARY_PATH=/usr/$machine/lib:$folders" "$1/build/bezant_simulate"
+}
+
+# Debian's libraries in C++ are built for GCC's standard library. So the program takes their code from their headers.
+try_libcxx() {
+    local from_headers="-DFMT_HEADER_ONLY -UFMT_SHARED -USPDLOG_COMPILED_LIB -USPDLOG_SHARED_LIB"
+    printf '#include <%s>\n' boost/json/src.hpp toml++/toml.h |
+        clang++-19 -stdlib=libc++ -std=c++23 -O1 -DTOML_HEADER_ONLY=0 -DTOML_IMPLEMENTATION -c -x c++ - -o "$1/libraries.o"
+    build_without_nodes "$1/build" bezant -DCMAKE_CXX_COMPILER=clang++-19 -DCMAKE_CXX_FLAGS="-stdlib=libc++ $from_headers" \
+        -DCMAKE_EXE_LINKER_FLAGS="-Wl,--as-needed $1/libraries.o" -DBEZANT_MIMALLOC=OFF
+    compare_digests "$1/build/bezant"
+}
+
+main() {
+    local system work=${BEZANT_SYSTEMS_FOLDER:-$root/build/systems}
+    if (($# == 0)); then set -- "${all_systems[@]}"; fi
+    for system in "$@"; do
+        declare -F "try_$system" >/dev/null || fail "There is no system '$system'. The systems are: ${all_systems[*]}"
+    done
+    ((EUID == 0)) || fail "This check makes other systems, which needs root."
+    if [[ " $* " == *" conda "* ]]; then type -P micromamba >/dev/null || fail "The system conda needs micromamba on the PATH."; fi
+    require_packages run systems
+    mkdir -p "$work"
+    work=$(cd "$work" && pwd)
+    for system in "$@"; do
+        echo "== $system"
+        rm -rf --one-file-system "${work:?}/$system"
+        mkdir "$work/$system"
+        "try_$system" "$work/$system" </dev/null
+        echo "== $system: good"
+    done
+}
+
+if [[ ${BASH_SOURCE[0]} == "$0" ]]; then main "$@"; fi
