@@ -89,6 +89,7 @@ endif()
 add_test(NAME tools.check_layers COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers.py)
 add_test(NAME tools.check_layers_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers_test.py)
 add_test(NAME tools.tidy_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/tidy_test.py)
+add_test(NAME tools.environment COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/environment_test.py)
 add_test(NAME tools.version COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/version_test.py)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
   add_test(NAME tools.prefetch COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/prefetch_test.py

@@ -282,11 +282,11 @@ build_locked_preset() {
     return "$status"
 }
 
-# build_program TARGET MESSAGE: builds a program with the preset `release`. Prints the message before the first build, and
-# the first error if the build fails.
+# build_program TARGET MESSAGE [FILE]: builds a program, or a target that makes this file, with the preset `release`. Prints
+# the message before the first build, and the first error if the build fails.
 build_program() {
     local log="$root/build/$1.log"
-    if [[ ! -x $root/build/release/$1 ]]; then echo "$2" >&2; fi
+    if [[ ! -e $root/build/release/${3:-$1} ]]; then echo "$2" >&2; fi
     build_preset release "$log" "$1" || {
         grep -A 20 -m 1 -E 'FAILED|rror' "$log" >&2 || tail -n 20 "$log" >&2
         fail "The build failed. The whole output is in $log"
