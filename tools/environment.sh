@@ -184,8 +184,11 @@ make_conda_environment() {
 # libraries by the path that the linker writes into them.
 use_conda() {
     with_lock "$conda_folder.lock" make_conda_environment || exit
-    if [[ ${CXX:-} == "$conda_folder/bin/c++" ]]; then return; fi
-    export PATH="$conda_folder/bin:$PATH" CXX="$conda_folder/bin/c++" CMAKE_PREFIX_PATH="$conda_folder"
+    # By the compiler's long name CMake finds the archiver that belongs to it.
+    for CXX in "$conda_folder"/bin/*-conda-*-c++ "$conda_folder/bin/c++"; do
+        if [[ -x $CXX ]]; then break; fi
+    done
+    export CXX PATH="$conda_folder/bin:$PATH" CMAKE_PREFIX_PATH="$conda_folder"
     export PKG_CONFIG_PATH="$conda_folder/lib/pkgconfig" LDFLAGS="-Wl,-rpath,$conda_folder/lib"
     use_react_of_npm
 }
