@@ -69,7 +69,7 @@ void note_asked(Turn& turn, Peer& peer, BlockIndex block) {
     peer.blocks_asked.add(block, turn.now);
 }
 
-void ask(Turn& turn, Peer& peer, std::vector<BlockIndex> wanted) {
+void request_blocks(Turn& turn, Peer& peer, std::vector<BlockIndex> wanted) {
     if (wanted.empty()) return;
     for (const BlockIndex block : wanted) note_asked(turn, peer, block);
     if (wanted.size() == 1 && suits_compact_form(turn.self, peer, wanted.front())) {
@@ -115,7 +115,7 @@ void ask_for_branch(Turn& turn, BlockIndex last) {
         if (source == nullptr) break;
         source->to_ask.push_back(block);
     }
-    for (Source& source : sources) ask(turn, *source.peer, std::move(source.to_ask));
+    for (Source& source : sources) request_blocks(turn, *source.peer, std::move(source.to_ask));
 }
 
 }  // namespace

@@ -23,7 +23,7 @@ bool is_far_ahead(const ParticipantState& self, const Peer& peer) {
     return peer.height.value > ours.value + headers_per_message_max;
 }
 
-void ask(Turn& turn, Peer& peer, GetHeaders question) {
+void request_headers(Turn& turn, Peer& peer, GetHeaders question) {
     if (peer.headers_asked) return;
     peer.headers_seen = true;
     peer.headers_asked = HeaderRequest{.stage = RequestStage::asked, .asked_at = turn.now};
@@ -49,7 +49,7 @@ void ask_headers_if_due(Turn& turn, Peer& peer) {
 
 void ask_headers(Turn& turn, Peer& peer, BlockIndex known) {
     if (peer.headers_asked) return;
-    ask(turn, peer, {.locator = turn.self.archive.blocks().locator(known)});
+    request_headers(turn, peer, {.locator = turn.self.archive.blocks().locator(known)});
 }
 
 void ask_headers_beyond(Turn& turn, Peer& peer, const BlockHash& end, BlockIndex start) {
@@ -61,7 +61,7 @@ void ask_headers_beyond(Turn& turn, Peer& peer, const BlockHash& end, BlockIndex
     } else {
         question.beyond = end;
     }
-    ask(turn, peer, std::move(question));
+    request_headers(turn, peer, std::move(question));
 }
 
 void ask_headers_again(Turn& turn, Peer& peer, BlockIndex start) {
