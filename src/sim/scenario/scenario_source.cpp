@@ -25,7 +25,7 @@ namespace {
 
 constexpr std::string_view stand_in_topology = "barabasi-albert:2";
 
-std::string text_of(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
+std::string bytes_as_text(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
 
 bool is_scenario(const BuiltInFile& file) {
     return file.name.ends_with(".toml") && file.text.find("[workload]") != file.text.npos;
@@ -113,7 +113,7 @@ const Setting* flag_of(std::string_view key, const Settings& settings) {
 }
 
 /// Returns the flag or the line of the file that sets a key.
-std::string location_of(std::string_view key, const Source& source, const Settings& settings) {
+std::string location_of_key(std::string_view key, const Source& source, const Settings& settings) {
     if (const Setting* flag = flag_of(key, settings)) return flag->written;
     const auto line = line_of_key(source.text, key);
     return line ? fmt::format("{}:{}", source.name, *line) : source.name;
@@ -121,9 +121,9 @@ std::string location_of(std::string_view key, const Source& source, const Settin
 
 /// Names the flag or the line of the file that set the wrong key.
 Error located(const Error& error, const Source& source, const Settings& settings) {
-    return input_error(
-        fmt::format("{}: {}: {}", location_of(error.key, source, settings), error.key, error.what),
-        error.advice);
+    return input_error(fmt::format("{}: {}: {}", location_of_key(error.key, source, settings),
+                                   error.key, error.what),
+                       error.advice);
 }
 
 /// Returns the settings that change nothing. Those of built-in scenarios are there for users who
@@ -134,7 +134,7 @@ std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Sourc
     for (const IdleKey& key : idle_keys(loaded.scenario, loaded.topology, runner)) {
         const Setting* flag = flag_of(key.key, settings);
         if (flag == nullptr && source.is_built_in) continue;
-        const std::string location = location_of(key.key, source, settings);
+        const std::string location = location_of_key(key.key, source, settings);
         idle.push_back(
             {flag != nullptr ? location : fmt::format("{}: {}", location, key.key), key});
     }
@@ -167,7 +167,7 @@ Result<std::string> named_text(const FileReader& files, const std::string& name,
                                std::size_t bytes_max) {
     const auto path = path_from(folder, name);
     const auto bytes = files(path, bytes_max);
-    if (bytes) return text_of(*bytes);
+    if (bytes) return bytes_as_text(*bytes);
     const Error& error = bytes.error();
     const auto built_in = built_in_file(name);
     if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden))
@@ -279,7 +279,7 @@ std::vector<std::string> doubts_about(const Scenario& scenario, const Source& so
         doubts.push_back(
             fmt::format("{}: {} is {} seconds, so a run takes long; for milliseconds "
                         "write \"{} ms\"",
-                        location_of(key, source, settings), key, count, count));
+                        location_of_key(key, source, settings), key, count, count));
     };
     check("link.latency_min", scenario.link.latency_min);
     check("link.latency_max", scenario.link.latency_max);

@@ -22,12 +22,12 @@ topology.generator = "ring"
 network.proof_of_work = "sampled"
 )";
 const std::string rounds = head + "workload.rounds = 2\n";
-const std::string stream = head + R"(
+const std::string stream_scenario = head + R"(
 workload = { kind = "stream", blocks = 3, payments_per_1000_seconds = 400 }
 )";
 const std::string without_payments = head + "workload = { kind = \"stream\", blocks = 3 }\n";
 const std::string relay = without_payments + "model = \"relay\"\n";
-const std::string majority = without_payments + "attack.kind = \"majority\"\n";
+const std::string majority_scenario = without_payments + "attack.kind = \"majority\"\n";
 
 /// Keys that do not take part: they change no run, say what the run is, or need other keys too.
 const std::set<std::string_view> left_out{
@@ -139,10 +139,10 @@ void compare(const std::string& text) {
 }
 
 TEST(IdleKeys, AreThoseThatChangeNoRunInRounds) { compare(rounds); }
-TEST(IdleKeys, AreThoseThatChangeNoStream) { compare(stream); }
+TEST(IdleKeys, AreThoseThatChangeNoStream) { compare(stream_scenario); }
 TEST(IdleKeys, AreThoseThatChangeNoStreamWithoutPayments) { compare(without_payments); }
 TEST(IdleKeys, AreThoseThatChangeNoRelayOfBlocks) { compare(relay); }
-TEST(IdleKeys, AreThoseThatChangeNoAttack) { compare(majority); }
+TEST(IdleKeys, AreThoseThatChangeNoAttack) { compare(majority_scenario); }
 
 TEST(IdleKeys, AreThoseThatChangeNothingBesideSharesOfTheHashRate) {
     compare(rounds + "mining.shares = [0.1, 0.1, 0.2, 0.2, 0.2, 0.2]\n");

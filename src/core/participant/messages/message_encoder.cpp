@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
+
 #include "core/base/check.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/participant/addresses/network_address_codec.hpp"
@@ -183,8 +185,8 @@ std::size_t message_bytes_max(const Parameters& parameters) {
 }
 
 Bytes encode_block_message(ByteView block) {
-    Bytes bytes{static_cast<Byte>(MessageKind::block)};
-    bytes.insert(bytes.end(), block.begin(), block.end());
+    Bytes bytes(1 + block.size(), static_cast<Byte>(MessageKind::block));
+    std::ranges::copy(block, bytes.data() + 1);
     return bytes;
 }
 

@@ -113,34 +113,34 @@ TEST(OpenRequests, APongClosesOnlyRequestsGivenUpBeforeItsPing) {
     EXPECT_EQ(requests.waiting_since(), at(3));
 }
 
-constexpr TransactionIndex payment{7};
+constexpr TransactionIndex wanted{7};
 constexpr PeerId first{1};
 constexpr PeerId second{2};
 constexpr PeerId third{3};
 
 TEST(PaymentRequests, AreAssignedToOnePeerAfterTheOther) {
     PaymentRequests requests;
-    EXPECT_TRUE(requests.announced(payment, first));
-    EXPECT_FALSE(requests.announced(payment, second));
-    EXPECT_FALSE(requests.announced(payment, third));
-    EXPECT_FALSE(requests.announced(payment, second)) << "counts once";
-    EXPECT_TRUE(requests.is_assigned(payment, first));
-    EXPECT_FALSE(requests.reassign(payment, third)) << "it was not assigned to this peer";
-    EXPECT_EQ(requests.reassign(payment, first), second);
-    EXPECT_TRUE(requests.has_others(payment));
-    EXPECT_EQ(requests.reassign(payment, second), third);
-    EXPECT_FALSE(requests.has_others(payment));
-    EXPECT_FALSE(requests.reassign(payment, third));
-    EXPECT_FALSE(requests.wanted(payment));
+    EXPECT_TRUE(requests.announced(wanted, first));
+    EXPECT_FALSE(requests.announced(wanted, second));
+    EXPECT_FALSE(requests.announced(wanted, third));
+    EXPECT_FALSE(requests.announced(wanted, second)) << "counts once";
+    EXPECT_TRUE(requests.is_assigned(wanted, first));
+    EXPECT_FALSE(requests.reassign(wanted, third)) << "it was not assigned to this peer";
+    EXPECT_EQ(requests.reassign(wanted, first), second);
+    EXPECT_TRUE(requests.has_others(wanted));
+    EXPECT_EQ(requests.reassign(wanted, second), third);
+    EXPECT_FALSE(requests.has_others(wanted));
+    EXPECT_FALSE(requests.reassign(wanted, third));
+    EXPECT_FALSE(requests.wanted(wanted));
 }
 
 TEST(PaymentRequests, ForgettingReturnsAllAnnouncers) {
     PaymentRequests requests;
-    requests.announced(payment, second);
-    requests.announced(payment, first);
-    const auto announcers = requests.forget(payment);
+    requests.announced(wanted, second);
+    requests.announced(wanted, first);
+    const auto announcers = requests.forget(wanted);
     EXPECT_EQ(std::vector(announcers.begin(), announcers.end()), (std::vector{first, second}));
-    EXPECT_TRUE(requests.forget(payment).empty());
+    EXPECT_TRUE(requests.forget(wanted).empty());
 }
 
 TEST(PaymentRequests, AreBounded) {
@@ -153,9 +153,9 @@ TEST(PaymentRequests, AreBounded) {
 
 TEST(PaymentRequests, AreNotAssignedToAPeerThatHasLeft) {
     PaymentRequests requests;
-    for (const PeerId peer : {first, second, third}) requests.announced(payment, peer);
+    for (const PeerId peer : {first, second, third}) requests.announced(wanted, peer);
     requests.forget_peer(second);
-    EXPECT_EQ(requests.reassign(payment, first), third);
+    EXPECT_EQ(requests.reassign(wanted, first), third);
 }
 
 }  // namespace
