@@ -5,7 +5,7 @@ bezant_units(units module ${PROJECT_SOURCE_DIR}/src ${sources})
 add_executable(bezant.wasm ${units})
 target_link_libraries(bezant.wasm PRIVATE bezant_web)
 # Most of a run's time is spent in these layers. The others are optimised for size.
-foreach(layer base crypto)
+foreach(layer base crypto chain participant sim)
   target_compile_options(bezant_${layer} PRIVATE -O2)
 endforeach()
 

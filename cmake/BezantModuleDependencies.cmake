@@ -1,25 +1,27 @@
 # SPDX-License-Identifier: Apache-2.0
-# The libraries of BezantLibraryDependencies.cmake for WebAssembly, under the same names. Boost, fmt and toml++ are
-# compiled from the system's headers, libsodium and Expat from its source packages.
+# The libraries of BezantLibraryDependencies.cmake for WebAssembly, under the same names. Boost and toml++ are compiled
+# from the system's headers; libsodium, Expat and fmt from its source packages.
 enable_language(C)
 set(libraries ${PROJECT_BINARY_DIR}/libraries)
-execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${libraries} libsodium expat
+execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${libraries} libsodium expat fmtlib
                 COMMAND_ERROR_IS_FATAL ANY)
 
 # Links, because the other headers of the system are for its own processor.
 file(MAKE_DIRECTORY ${libraries}/include)
-foreach(folder boost fmt toml++)
+foreach(folder boost toml++)
   file(CREATE_LINK /usr/include/${folder} ${libraries}/include/${folder} SYMBOLIC)
 endforeach()
-add_library(module_headers INTERFACE)
-target_include_directories(module_headers SYSTEM INTERFACE ${libraries}/include)
-target_compile_definitions(module_headers INTERFACE FMT_HEADER_ONLY TOML_HEADER_ONLY=0 TOML_ENABLE_FORMATTERS=1
-                           BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS BOOST_MATH_DISABLE_THREADS)
 add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/web/module/libraries/compiled_parts.cpp)
-target_link_libraries(module_libraries PUBLIC module_headers)
-foreach(name Boost::headers Boost::json fmt::fmt tomlplusplus::tomlplusplus)
+target_include_directories(module_libraries SYSTEM PUBLIC ${libraries}/include)
+target_compile_definitions(module_libraries PUBLIC TOML_HEADER_ONLY=0 BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS
+                                                    BOOST_MATH_DISABLE_THREADS)
+foreach(name Boost::headers Boost::json tomlplusplus::tomlplusplus)
   add_library(${name} ALIAS module_libraries)
 endforeach()
+
+add_library(module_fmt STATIC ${libraries}/fmtlib/src/format.cc)
+target_include_directories(module_fmt SYSTEM PUBLIC ${libraries}/fmtlib/include)
+add_library(fmt::fmt ALIAS module_fmt)
 
 set(sodium ${libraries}/libsodium/src/libsodium)
 set(sources sodium/utils.c sodium/codecs.c crypto_verify/sodium/verify.c crypto_hash/sha256/cp/hash_sha256_cp.c
@@ -52,4 +54,4 @@ file(CONFIGURE OUTPUT ${libraries}/include/expat_config.h CONTENT "#define BYTEO
 target_compile_definitions(module_expat PRIVATE _GNU_SOURCE)
 target_include_directories(module_expat SYSTEM PUBLIC ${expat} ${libraries}/include)
 add_library(EXPAT::EXPAT ALIAS module_expat)
-set_target_properties(module_sodium module_expat PROPERTIES COMPILE_OPTIONS -w)
+set_target_properties(module_sodium module_expat module_fmt PROPERTIES COMPILE_OPTIONS -w)

@@ -9,11 +9,11 @@ namespace bezant::rpc {
 namespace {
 
 Answer estimate_smart_fee(const Call& call) {
-    constexpr std::uint64_t bytes_per_kilobyte = 1'000;
+    constexpr std::uint64_t kilobyte_bytes = 1'000;
     const std::uint32_t blocks = call.arguments.number(0);
     const auto rate = fee_rate_within(call.node, blocks);
     if (!rate) return unexpected{rate.error()};
-    return json::object{{"feerate", in_json(Amount{*rate * bytes_per_kilobyte})},
+    return json::object{{"feerate", in_json(Amount{*rate * kilobyte_bytes})},
                         {"blocks", blocks}};
 }
 
