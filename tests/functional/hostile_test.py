@@ -127,6 +127,11 @@ class HostileTest(unittest.TestCase):
         for caller in self.calls.values():
             caller.close()  # the connection may have been idle for too long; the next call opens a new one
         wait_until(lambda: self.calls[self.alice].call("getconnectioncount") == 1, "the last strangers are gone")
+        is_measured = self.memory_of_alice("VmSize") < SANITIZERS_BYTES_MIN
+        bound = self.memory + SHARED_BYTES_MAX + strangers * STRANGER_BYTES_MAX
+        # A node returns freed memory once a second, and the last attack may have had a higher bound.
+        wait_until(lambda: not is_measured or self.memory_of_alice("VmRSS") < bound - STRANGER_BYTES_MAX,
+                   "the memory of the last strangers is returned")
         # Reset the peak of its memory (proc(5), clear_refs).
         Path(f"/proc/{self.alice.process.pid}/clear_refs").write_text("5")
         with concurrent.futures.ThreadPoolExecutor(1) as honest:
@@ -147,10 +152,10 @@ class HostileTest(unittest.TestCase):
             finding.result()
         self.assertIsNone(self.alice.process.poll())
         self.assertNotIn("peer 1 disconnected", self.alice.log() + self.bob.log())
-        if self.memory_of_alice("VmSize") < SANITIZERS_BYTES_MIN:
+        if is_measured:
             peak = self.memory_of_alice("VmHWM")
             type(self).memory_max = max(self.memory_max, peak)
-            self.assertLess(peak, self.memory + SHARED_BYTES_MAX + strangers * STRANGER_BYTES_MAX)
+            self.assertLess(peak, bound)
 
     # Strangers.
 
