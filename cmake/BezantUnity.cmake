@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# Most of a compiler's time goes into headers: a source of 100 lines takes 5 seconds, 2,000 lines take 20. So builds
+# Most of a compiler's time goes into headers: each source of a layer reads the same ones again. So builds
 # that start from nothing compile units, each of which includes many sources. CMAKE_UNITY_BUILD can do that, too, but
 # its units name their sources by absolute paths, so no compiler cache would know them again in another folder.
 option(BEZANT_UNITY "Compile many sources as one" OFF)
@@ -7,6 +7,14 @@ set(BEZANT_UNIT_BYTES 320000 CACHE STRING "How many bytes of sources a unit has,
 if(BEZANT_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   # GCC takes the sources of a unit for headers, where an unnamed namespace would be a mistake.
   add_compile_options(-Wno-subobject-linkage)
+endif()
+
+# A unit takes up to 2 GB to compile, so no more are compiled at once than the memory holds.
+if(BEZANT_UNITY AND PROJECT_IS_TOP_LEVEL)
+  cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
+  math(EXPR jobs "${memory_mib} / 2560 + 1")
+  set(CMAKE_JOB_POOLS compilers=${jobs})
+  set(CMAKE_JOB_POOL_COMPILE compilers)
 endif()
 
 # bezant_units(RESULT NAME FOLDER source...): the sources; or, with BEZANT_UNITY, units that include them. The folder
