@@ -82,6 +82,8 @@ if(BEZANT_NODES)
   bezant_layer(cli/up/fleet DEPENDS rpc sim)
   bezant_layer(cli/up/live DEPENDS fleet view)
 endif()
+# No test spends much time in these layers.
+bezant_sanitize_quickly(statistics report sweep web view fidelity rpc fleet live)
 include(BezantProgram)
 include(BezantSite)
 include(BezantInstall)

@@ -38,7 +38,7 @@ function(bezant_layer folder)
   target_link_libraries(bezant_${name} ${scope} ${LAYER_DEPENDS} ${LAYER_LIBRARIES})
   bezant_layers_under(layers ${LAYER_DEPENDS})
   if(sources)
-    list(PREPEND layers bezant_${name})
+    list(APPEND layers bezant_${name})
   endif()
   set_target_properties(bezant_${name} PROPERTIES BEZANT_LAYERS "${layers}")
 endfunction()
@@ -58,8 +58,18 @@ function(bezant_layers_under result)
   set(${result} ${layers} PARENT_SCOPE)
 endfunction()
 
+# bezant_sanitize_quickly(name...): with sanitizers these layers are not optimised, which would take most of their time to
+# compile.
+function(bezant_sanitize_quickly)
+  foreach(name ${ARGN})
+    if(BEZANT_SANITIZE AND TARGET bezant_${name})
+      target_compile_options(bezant_${name} PRIVATE -O0)
+    endif()
+  endforeach()
+endfunction()
+
 # bezant_take_functions_of_layers(PROGRAM): to be called when it has all its libraries. Of an inline function that
-# several sources compiled, a linker takes the first that it meets: that shall be the layers', which are optimised
+# several sources compiled, a linker takes the first that it meets: that shall be the lowest layer's, which is optimised
 # where those who use them are not (BEZANT_SANITIZED_QUICKLY). Tests of the simulator take half the time then.
 function(bezant_take_functions_of_layers program)
   if(BEZANT_SANITIZE)
