@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The simulator as a WebAssembly module: bezant.wasm.gz, and the licences of all that the site contains.
+# The simulator as a WebAssembly module: bezant.wasm.gz.
 file(GLOB sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/web/module/*.cpp)
 bezant_units(units module ${PROJECT_SOURCE_DIR}/src ${sources})
 add_executable(bezant.wasm ${units})
@@ -17,4 +17,3 @@ target_link_options(bezant.wasm PRIVATE -mexec-model=reactor ${exports}
 
 find_program(GZIP gzip REQUIRED)
 add_custom_command(TARGET bezant.wasm POST_BUILD COMMAND ${GZIP} --best --no-name --keep --force bezant.wasm VERBATIM)
-file(WRITE ${PROJECT_BINARY_DIR}/licences.txt "")

@@ -10,9 +10,22 @@ add_custom_command(
           --toolchain ${PROJECT_SOURCE_DIR}/cmake/wasm_toolchain.cmake -DBEZANT_UNITY=ON
   COMMENT "Configuring the simulator for browsers"
   VERBATIM)
+
+set(page_libraries ${BEZANT_NODE_PATH}/react ${BEZANT_NODE_PATH}/react-dom ${BEZANT_NODE_PATH}/scheduler)
+# libc++abi and compiler-rt come from the same source package as libc++.
+set(module_libraries ${module_folder}/libraries/libsodium ${module_folder}/libraries/expat ${module_folder}/libraries/fmtlib
+                     /usr/include/boost/version.hpp /usr/include/toml++ /usr/lib/wasm32-wasi/libc.a
+                     /usr/lib/wasm32-wasi/libc++.a)
+add_custom_command(
+  OUTPUT ${module_folder}/licences.txt
+  DEPENDS ${module_folder}/build.ninja tools/licences.sh deploy/debian/copyright
+  COMMAND ${PROJECT_SOURCE_DIR}/tools/licences.sh ${module_folder}/licences.txt ${page_libraries} ${module_libraries}
+  COMMENT "Collecting the licences of the site"
+  VERBATIM)
+
 add_custom_target(
   site
-  DEPENDS ${module_folder}/build.ninja ${page_folder}/main.js ${page_folder}/main.css
+  DEPENDS ${module_folder}/licences.txt ${page_folder}/main.js ${page_folder}/main.css
   COMMAND ${CMAKE_COMMAND} --build ${module_folder}
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}
   COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/worker/worker.ts --outdir=${site_folder}
