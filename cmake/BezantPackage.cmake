@@ -38,5 +38,7 @@ set(CPACK_SET_DESTDIR ON)
 set(CPACK_INSTALL_PREFIX /usr)
 set(CPACK_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS ${CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS})
 # Without the component `mpi`: a cluster has an MPI of its own, for which the program is built there.
-set(CPACK_INSTALL_CMAKE_PROJECTS "${PROJECT_BINARY_DIR};bezant;Unspecified;/;${PROJECT_BINARY_DIR};bezant;debian_only;/")
+foreach(component Unspecified licences debian_only)
+  list(APPEND CPACK_INSTALL_CMAKE_PROJECTS ${PROJECT_BINARY_DIR} bezant ${component} /)
+endforeach()
 include(CPack)

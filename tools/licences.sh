@@ -44,7 +44,7 @@ terms_of() {
     awk -v RS= '
         function is_compiled(patterns,   words, n) {
             for (n = split(patterns, words); n > 0; n--)
-                if (words[n] !~ /(^|\/)(debian|docs?|tests?|testdata|examples?|tools|packaging|java|programs)\//) return 1
+                if (words[n] !~ /(^|\/)(debian|docs?|tests?|examples?|tools|packaging|java|programs|ossfuzz)\//) return 1
             return 0
         }
         {
