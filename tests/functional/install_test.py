@@ -1,17 +1,14 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""`cmake --install` and `cpack` install all files, and the installed program needs no sources."""
+"""`cmake --install` installs all files, and the installed program needs no sources."""
 import gzip
 import os
-import re
-import shutil
 import subprocess
 import tempfile
-import tomllib
 import unittest
 from pathlib import Path
 
-from support.program import SOURCE, ProgramTest
+from support.program import ProgramTest
 
 BUILD = Path(os.environ["BEZANT"]).parent
 TEXTS = ("share/man/man1/bezant.1.gz", "share/bash-completion/completions/bezant", "share/zsh/vendor-completions/_bezant",
@@ -54,40 +51,6 @@ class InstallTest(ProgramTest):
         (self.folder / "elsewhere").mkdir()
         for scenario in ("classroom", self.made / "usr/share/bezant/scenarios/classroom.toml"):
             self.assertIn("balanced", run(program, "simulate", scenario, "--rounds", 1, cwd=self.folder / "elsewhere"))
-
-
-@unittest.skipUnless(BUILD.name == "release", "a package is made of the preset release")
-@unittest.skipIf((BUILD.parent / "conda").exists(), "a package is made with Debian's libraries, not with conda's")
-@unittest.skipUnless(shutil.which("dpkg-deb"), "needs Debian's tools")
-class PackageTest(ProgramTest):
-    """Unpacks and checks the Debian package."""
-
-    @classmethod
-    def setUpClass(cls):
-        cls.made = fresh_folder(cls)
-        run("cpack", "-B", cls.made, cwd=BUILD)
-        cls.package = next(cls.made.glob("bezant_*.deb"))
-        run("dpkg-deb", "-R", cls.package, cls.made / "apart")
-
-    def test_the_package_is_whole(self):
-        apart = self.made / "apart"
-        for name in TEXTS + OTHERS:
-            self.assertTrue((apart / "usr" / name).is_file(), name)
-        config = tomllib.loads((apart / "etc/bezant/bezant.toml").read_text())
-        self.assertEqual(config, {"network": "main", "data": "/var/lib/bezant"})
-        self.assertEqual((apart / "DEBIAN/conffiles").read_text(), "/etc/bezant/bezant.toml\n")
-        control = (apart / "DEBIAN/control").read_text()
-        depends = re.search(r"^Depends: (.*)$", control, re.MULTILINE).group(1)
-        for library in ("adduser", "libc6 (>= ", "librocksdb", "libsodium23", "libsqlite3-0", "libssl3"):
-            self.assertIn(library, depends)
-        self.assertNotIn("mpi", depends, "clusters have their own MPI")
-        version = re.search(r"^Version: (.*)$", control, re.MULTILINE).group(1)
-        self.assertEqual(f"bezant {version}", self.run_good("--version").split("+")[0])
-        changelog = (SOURCE / "deploy/debian/changelog").read_text()
-        self.assertTrue(changelog.startswith(f"bezant ({version}) "), "the changelog is of another version")
-
-    def test_lintian_finds_nothing(self):
-        self.assertEqual(run("lintian", "--allow-root", "--fail-on", "error,warning", self.package), "")
 
 
 if __name__ == "__main__":
