@@ -126,7 +126,7 @@ build_and_compare_arm() {
 
 # Debian's libraries in C++ are built for GCC's standard library. So the program takes their code from their headers.
 try_libcxx() {
-    local from_headers="-DFMT_HEADER_ONLY -UFMT_SHARED -USPDLOG_COMPILED_LIB -USPDLOG_SHARED_LIB"
+    local from_headers="-DFMT_HEADER_ONLY -UFMT_SHARED"
     printf '#include <%s>\n' boost/json/src.hpp toml++/toml.h |
         clang++-19 -stdlib=libc++ -std=c++23 -O1 -DTOML_HEADER_ONLY=0 -DTOML_IMPLEMENTATION -c -x c++ - -o "$1/libraries.o"
     build_without_nodes "$1/build" bezant -DCMAKE_CXX_COMPILER=clang++-19 -DCMAKE_CXX_FLAGS="-stdlib=libc++ $from_headers" \
