@@ -1,19 +1,40 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useSyncExternalStore, type ReactNode } from "react";
+import { useState, useSyncExternalStore, type ReactNode } from "react";
 import { Explorer } from "./explorer/explorer";
+import { Files } from "./files/files";
 import { Page } from "./page";
 import { Problem } from "./problem";
 import type { Session } from "./session";
 
 /** The page, as soon as there is a run or a node; until then, that it starts or why it cannot. */
 export function App({ session }: { session: Session }): ReactNode {
-  const { shown, node, failure } = useSyncExternalStore(session.subscribe, session.state);
-  if (node) return <Explorer start={node} />;
+  const { start, shown, failure } = useSyncExternalStore(session.subscribe, session.state);
+  const [areFilesOpen, setFilesOpen] = useState(false);
+  if (start?.kind === "node") return <Explorer start={start} />;
+  const takesFiles = start?.kind === "simulation";
   return (
     <>
       {shown && <Page key={shown.run.number} session={session} shown={shown} />}
-      {!shown && !failure && <p className="waiting soft">The program starts the simulation …</p>}
-      {failure && <Problem failure={failure} close={shown ? () => session.forgetFailure() : undefined} />}
+      {!shown && !failure && <p className="waiting soft">The simulation starts …</p>}
+      {failure && (
+        <Problem failure={failure}>
+          {shown ? (
+            <button type="button" onClick={() => session.forgetFailure()}>
+              Close
+            </button>
+          ) : (
+            <a className="button" href={location.href.split("#")[0]}>
+              Start again
+            </a>
+          )}
+          {!shown && takesFiles && (
+            <button type="button" onClick={() => setFilesOpen(true)}>
+              Add files
+            </button>
+          )}
+        </Problem>
+      )}
+      {takesFiles && <Files session={session} start={start} isOpen={areFilesOpen} setOpen={setFilesOpen} />}
     </>
   );
 }

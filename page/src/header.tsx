@@ -31,8 +31,8 @@ export function ThemeSwitch(): ReactNode {
   );
 }
 
-export function Header(props: ViewProps & { view: ViewName; attack: () => void }): ReactNode {
-  const { run, start, view, show, attack } = props;
+export function Header(props: ViewProps & { view: ViewName; attack: () => void; save: () => void }): ReactNode {
+  const { run, start, view, show, attack, save } = props;
   const { scenario, seed, attack: attackName } = run.world;
   return (
     <header className="header">
@@ -60,9 +60,9 @@ export function Header(props: ViewProps & { view: ViewName; attack: () => void }
             <button type="button" aria-current={view === "compare" ? "page" : undefined} onClick={() => show("compare")}>
               Compare
             </button>
-            <a className="button" href={`api/report?run=${run.number}`} download>
-              Report
-            </a>
+            <button type="button" onClick={save}>
+              Save
+            </button>
           </>
         )}
         <ThemeSwitch />

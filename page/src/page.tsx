@@ -13,6 +13,7 @@ import { LessonCard } from "./lessons/card";
 import { Lessons } from "./lessons/lessons";
 import { blockNames, type Run } from "./moment";
 import { NetworkView } from "./network/view";
+import { Saving } from "./saving/saving";
 import type { Session, Shown } from "./session";
 import { Controls } from "./timeline/controls";
 import { Timeline } from "./timeline/timeline";
@@ -38,7 +39,7 @@ export function Page({ session, shown }: { session: Session; shown: Shown }): Re
   const { start, choice, run, player } = shown;
   const [view, show] = useState(() => readAddress(location.hash).view);
   const [selected, select] = useState(() => readAddress(location.hash).selection);
-  const [isAttacking, attack] = useState(false);
+  const [dialog, open] = useState<"attacks" | "saving" | null>(null);
   const playing = useSyncExternalStore(player.subscribe, player.state);
   const names = useMemo(() => blockNames(run.blocks), [run.blocks]);
   const selection = existing(selected, run);
@@ -67,8 +68,8 @@ export function Page({ session, shown }: { session: Session; shown: Shown }): Re
   const View = views[view];
   return (
     <ClockContext.Provider value={player}>
-      <Header {...props} view={view} attack={() => attack(true)} />
-      <main className="stage">
+      <Header {...props} view={view} attack={() => open("attacks")} save={() => open("saving")} />
+      <main className="stage" data-run={run.number}>
         {view !== "lessons" && <LessonCard {...props} />}
         <div className={`view ${view}`}>
           <View {...props} />
@@ -78,7 +79,8 @@ export function Page({ session, shown }: { session: Session; shown: Shown }): Re
         <Controls player={player} playing={playing} isLive={start.kind === "nodes"} />
         <Timeline run={run} names={names} player={player} />
       </footer>
-      {isAttacking && <Attacks {...props} close={() => attack(false)} />}
+      {dialog === "attacks" && <Attacks {...props} close={() => open(null)} />}
+      {dialog === "saving" && <Saving run={run} close={() => open(null)} />}
     </ClockContext.Provider>
   );
 }

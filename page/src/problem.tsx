@@ -2,23 +2,13 @@
 import type { ReactNode } from "react";
 import type { Failure } from "./protocol";
 
-/** Says what went wrong, and what the visitor can do. */
-export function Problem({ failure, close }: { failure: Failure; close?: () => void }): ReactNode {
+/** Says what went wrong, and what the visitor can do. The children are buttons. */
+export function Problem({ failure, children }: { failure: Failure; children: ReactNode }): ReactNode {
   return (
     <section className="card problem" role="alert">
       <h2>{failure.what}</h2>
       <p>{failure.advice}</p>
-      <p>
-        {close ? (
-          <button type="button" onClick={close}>
-            Close
-          </button>
-        ) : (
-          <a className="button" href="./">
-            Start again
-          </a>
-        )}
-      </p>
+      <p className="problem-buttons">{children}</p>
     </section>
   );
 }

@@ -1,75 +1,71 @@
 // SPDX-License-Identifier: Apache-2.0
-// Asks the program that serves this page.
+// Asks the simulator: the program that serves this page, or workers if the page is a static site.
+import { type Channel, ProgramError, type Reply } from "./channel/channel";
+import { isSite } from "./channel/parts";
+import { Server } from "./channel/server";
+import { Workers } from "./channel/workers";
 import type { Run } from "./moment";
 import type { Choice, Failure, NodeStart, Part, Start, Started } from "./protocol";
 
-/** The program refused a request, or did not answer. */
-class ProgramError extends Error {
-  readonly failure: Failure;
-
-  constructor(failure: Failure) {
-    super(failure.what);
-    this.failure = failure;
-  }
-}
-
-const silence: Failure = {
-  what: "The program does not answer.",
-  advice: "It may have ended. Start it again in the terminal, and open the address that it prints.",
-};
+const channel: Channel = isSite() ? new Workers() : new Server();
 
 const tooLong: Failure = {
   what: "This request is larger than the program allows.",
-  advice: "Use fewer or shorter settings.",
+  advice: "Use fewer or shorter settings, or smaller files.",
 };
 
 function isFailure(answer: unknown): answer is Failure {
   return typeof answer === "object" && answer !== null && "what" in answer && "advice" in answer;
 }
 
+/** Null if the reply is not JSON. */
+function jsonOf({ body }: Reply): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    return null;
+  }
+}
+
+function errorOf(path: string, reply: Reply): ProgramError {
+  const answer = jsonOf(reply);
+  if (isFailure(answer)) return new ProgramError(answer);
+  if (reply.status === 413) return new ProgramError(tooLong);
+  return new ProgramError({
+    what: `The simulator gave an unexpected answer to ${path} (status ${reply.status}).`,
+    advice: `Reload the page.${isSite() ? "" : " If it happens again, the program's output in the terminal may say more."}`,
+  });
+}
+
+function answerOf<Answer>(path: string, reply: Reply): Answer {
+  const answer = reply.status === 200 ? jsonOf(reply) : null;
+  if (answer === null) throw errorOf(path, reply);
+  return answer as Answer;
+}
+
 /** Sends GET, or POST if there is a body, and gives the JSON answer. Throws a ProgramError. */
 export async function ask<Answer>(path: string, body?: unknown, signal?: AbortSignal): Promise<Answer> {
-  const request: RequestInit = { signal };
-  if (body !== undefined) {
-    request.method = "POST";
-    request.headers = { "Content-Type": "application/json" };
-    request.body = JSON.stringify(body);
-  }
-  const response = await fetch(path, request).catch((error: unknown) => {
-    throw signal?.aborted ? error : new ProgramError(silence);
-  });
-  const answer: unknown = await response.json().catch(() => null);
-  if (response.ok && answer !== null) return answer as Answer;
-  if (isFailure(answer)) throw new ProgramError(answer);
-  if (response.status === 413) throw new ProgramError(tooLong);
-  throw new ProgramError({
-    what: `The program gave an unexpected answer to ${path} (status ${response.status}).`,
-    advice: "Reload the page. If it happens again, the program's output in the terminal may say more.",
-  });
+  return answerOf<Answer>(path, await channel.ask(path, body === undefined ? undefined : JSON.stringify(body), signal));
+}
+
+/** Gives a chart, a report or a ledger. Throws a ProgramError. */
+export async function askFile(path: string, signal?: AbortSignal): Promise<Blob> {
+  const reply = await channel.ask(path, undefined, signal);
+  if (reply.status !== 200) throw errorOf(path, reply);
+  return new Blob([reply.body], { type: reply.type });
 }
 
 export const askStart = (): Promise<Start | NodeStart> => ask<Start | NodeStart>("api/start");
 
-/** Tells this page's runs from those of other pages. */
-const page = 1 + Math.floor(Math.random() * 2 ** 48);
-let hasRuns = false;
-
-export function askRun(choice: Choice): Promise<Started> {
-  hasRuns = true;
-  return ask<Started>(`api/run?page=${page}`, choice);
+export async function askRun(choice: Choice): Promise<Started> {
+  return answerOf<Started>("api/run", await channel.start(JSON.stringify(choice)));
 }
 
-function cancel(which: string): void {
-  fetch(`api/cancel?${which}`, { method: "POST", keepalive: true }).catch(() => undefined);
-}
+/** Ends a simulation that nobody looks at any more. */
+export const cancelRun = (run: number): void => channel.cancel(run);
 
-/** Ends a simulation that nobody waits for any more. */
-export const cancelRun = (run: number): void => cancel(`run=${run}`);
-
-/** Ends all simulations of this page, also those that are being built. This works while the page is being closed. */
-export function cancelAllRuns(): void {
-  if (hasRuns) cancel(`page=${page}`);
-}
+/** Ends all simulations of this page, because it is being closed. */
+export const cancelAllRuns = (): void => channel.close();
 
 type Known = Pick<Run, "events" | "blocks" | "payments" | "transfers">;
 

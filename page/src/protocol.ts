@@ -35,12 +35,20 @@ export type Link = [ParticipantNumber, ParticipantNumber];
 
 /** Everything that decides a run: the same choice gives the same run, event for event. */
 export interface Choice {
-  /** Name of a built-in scenario, or of the file that the program was started with. */
+  /** Name of a built-in scenario, of one of `files`, or of the file that the program was started with. */
   scenario: string;
   /** "KEY=VALUE", as for `--set`. Applied in order. */
   settings: string[];
   /** What users and the world do at chosen moments, in addition to the scenario. */
   actions: Action[];
+  /** The visitor's files: at most 8, with 8,000,000 bytes together. They are read before any other file of their name. */
+  files?: SentFile[];
+}
+
+export interface SentFile {
+  /** Without a folder. */
+  name: string;
+  base64: string;
 }
 
 export type Action =
@@ -204,6 +212,7 @@ export interface Part {
   failure?: Failure;
 }
 
+/** Of a run that is over, GET api/report?run=R gives the report and GET api/ledger?run=R the ledger. Before, they give 409. */
 export interface Result {
   digest: string;
   /** The command that repeats this run. With actions it reads scenario.toml, which the report contains. */

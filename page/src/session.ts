@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run that the page shows: starts it, and fetches what the program has simulated since.
 import { readAddress } from "./address";
+import { withNeededFiles } from "./files/choices";
+import { ownFiles } from "./files/store";
 import { firstRun, longerRun, type Run } from "./moment";
 import { Player } from "./player";
 import { askPart, askRun, askStart, cancelAllRuns, cancelRun, failureOf, pause } from "./program";
@@ -14,9 +16,11 @@ export interface Shown {
 }
 
 interface SessionState {
+  /** Null until the program has answered. A node has no runs. */
+  start: Start | NodeStart | null;
   shown: Shown | null;
-  /** Set if the program is a node, which has no runs. */
-  node: NodeStart | null;
+  /** The visitor's last choice, if it gave no run. A missing file may be the reason. */
+  refused: Choice | null;
   /** What went wrong last, until the visitor has read it. */
   failure: Failure | null;
 }
@@ -24,7 +28,7 @@ interface SessionState {
 const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 export class Session {
-  private current: SessionState = { shown: null, node: null, failure: null };
+  private current: SessionState = { start: null, shown: null, refused: null, failure: null };
   private readonly listeners = new Set<() => void>();
   private fetching = new AbortController();
   /** Counts the visitor's choices: only the last one is shown. */
@@ -41,10 +45,8 @@ export class Session {
   async open(): Promise<void> {
     try {
       const start = await askStart();
-      if (start.kind === "node") {
-        this.change({ node: start });
-        return;
-      }
+      this.change({ start });
+      if (start.kind === "node") return;
       if (start.kind === "nodes") {
         await this.begin(start, start.choice, null, !prefersStillness());
         return;
@@ -70,20 +72,15 @@ export class Session {
 
   /** Starts another run. The one before stays until the new one has come as far as `at`. Real nodes have only one. */
   async restart(choice: Choice, at: number | null = null): Promise<void> {
-    const { shown } = this.current;
-    if (!shown || shown.start.kind === "nodes") return;
-    try {
-      await this.begin(shown.start, choice, at, true);
-    } catch (error) {
-      this.change({ failure: failureOf(error) });
-    }
+    const { start } = this.current;
+    if (start?.kind === "simulation") await this.begin(start, choice, at, true);
   }
 
-  /** Stops fetching the run that is shown, and cancels it if the program still simulates it. */
+  /** Stops fetching the run that is shown, and cancels it, which frees its memory. */
   private leave(): void {
     this.fetching.abort();
     const { shown } = this.current;
-    if (shown?.start.kind === "simulation" && !shown.run.isOver) cancelRun(shown.run.number);
+    if (shown?.start.kind === "simulation") cancelRun(shown.run.number);
   }
 
   /** Ends all that the page has started, because it is being closed. */
@@ -98,6 +95,15 @@ export class Session {
 
   private async begin(start: Start, choice: Choice, at: number | null, plays: boolean): Promise<void> {
     this.choices += 1;
+    const index = this.choices;
+    try {
+      await this.show(start, start.kind === "nodes" ? choice : withNeededFiles(choice, ownFiles()), at, plays);
+    } catch (error) {
+      if (index === this.choices) this.change({ failure: failureOf(error), refused: choice });
+    }
+  }
+
+  private async show(start: Start, choice: Choice, at: number | null, plays: boolean): Promise<void> {
     const index = this.choices;
     const { run: number } = await askRun(choice);
     const before = this.current.shown;
@@ -123,7 +129,7 @@ export class Session {
     this.current.shown?.player.end();
     const player = new Player(run, start.kind === "nodes", before?.player.state());
     if (at !== null) player.go(at);
-    this.change({ shown: { start, choice, run, player }, failure: null });
+    this.change({ shown: { start, choice, run, player }, refused: null, failure: null });
     if (plays && at === null && start.kind === "nodes") player.follow();
     else if (plays) player.play();
     void this.fetch(run, signal);

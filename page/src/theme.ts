@@ -1,17 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Light or dark: as the system says, until the visitor chooses.
+import { recall, remember } from "./storage";
+
 type Theme = "light" | "dark";
 
 const system = matchMedia("(prefers-color-scheme: dark)");
 const listeners = new Set<() => void>();
 const key = "bezant-theme";
+let chosen = recall("localStorage", key);
 
-function chosen(): Theme | null {
-  const theme = localStorage.getItem(key);
-  return theme === "light" || theme === "dark" ? theme : null;
+export function theme(): Theme {
+  if (chosen === "light" || chosen === "dark") return chosen;
+  return system.matches ? "dark" : "light";
 }
-
-export const theme = (): Theme => chosen() ?? (system.matches ? "dark" : "light");
 
 /** Gives the function that ends the subscription. */
 export function onTheme(listener: () => void): () => void {
@@ -25,7 +26,8 @@ function show(): void {
 }
 
 export function switchTheme(): void {
-  localStorage.setItem(key, theme() === "dark" ? "light" : "dark");
+  chosen = theme() === "dark" ? "light" : "dark";
+  remember("localStorage", key, chosen);
   show();
 }
 

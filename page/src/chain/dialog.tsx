@@ -3,19 +3,20 @@ import { type ReactNode, useEffect, useRef } from "react";
 
 interface Props {
   title: string;
+  isNarrow?: boolean;
   close: () => void;
   children: ReactNode;
 }
 
 /** A window above the page. Escape and a click beside it close it, and the keys of the page do not count in it. */
-export function Dialog({ title, close, children }: Props): ReactNode {
+export function Dialog({ title, isNarrow, close, children }: Props): ReactNode {
   const element = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     if (element.current && !element.current.open) element.current.showModal();
   }, []);
   return (
     <dialog
-      className="dialog"
+      className={isNarrow ? "dialog narrow" : "dialog"}
       ref={element}
       aria-label={title}
       onClose={close}

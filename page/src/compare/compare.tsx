@@ -23,7 +23,7 @@ export function Compare(props: ViewProps): ReactNode {
         <p>{isAttack ? "All participants are honest." : "Nobody does anything but what the seed plans."}</p>
         {plain && <PlainPicture {...props} run={plain} />}
         {!plain && (
-          <p role="status">{failure ? `${failure.what} ${failure.advice}` : "The program simulates this run …"}</p>
+          <p role="status">{failure ? `${failure.what} ${failure.advice}` : "This run is being simulated …"}</p>
         )}
       </section>
       <section className="card half">

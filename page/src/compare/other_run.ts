@@ -30,14 +30,16 @@ interface OtherRun {
 /** Lets the program simulate this choice, and fetches it while it grows. */
 export function useOtherRun(choice: Choice | null): OtherRun {
   const [other, setOther] = useState<OtherRun>({ run: null, failure: null });
-  const text = choice === null ? null : JSON.stringify(choice);
+  // This runs for each frame, and files may have megabytes.
+  const text = choice === null ? null : JSON.stringify({ ...choice, files: undefined });
+  const files = choice?.files;
   useEffect(() => {
     setOther({ run: null, failure: null });
     if (text === null) return undefined;
     const fetching = new AbortController();
     const { signal } = fetching;
     const fetchAll = async (): Promise<void> => {
-      const { run: number } = await askRun(JSON.parse(text) as Choice);
+      const { run: number } = await askRun({ ...(JSON.parse(text) as Choice), files });
       if (signal.aborted) return cancelRun(number);
       signal.addEventListener("abort", () => cancelRun(number));
       let run = firstRun(number, await askPart(number, null, signal));
@@ -54,6 +56,6 @@ export function useOtherRun(choice: Choice | null): OtherRun {
       if (!signal.aborted) setOther({ run: null, failure: failureOf(error) });
     });
     return () => fetching.abort();
-  }, [text]);
+  }, [text, files]);
   return other;
 }

@@ -21,7 +21,7 @@ export function Figures({ start, run }: ViewProps): ReactNode {
     return (
       <Message
         title="The run is not over yet"
-        text="Figures cover a whole run. They appear here as soon as the program has simulated all of it."
+        text="Figures cover a whole run. They appear here as soon as all of it is simulated."
       />
     );
   }

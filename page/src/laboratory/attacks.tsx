@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Another run: with an attack, in another scenario, or with other settings.
+// Another run: with an attack, in another scenario, with other settings, or with the visitor's files.
 import { type ReactNode, useState } from "react";
 import { Dialog } from "../chain/dialog";
+import { FileList } from "../files/file_list";
 import type { Choice } from "../protocol";
 import type { ViewProps } from "../view";
 import { AttackList } from "./attack_list";
@@ -9,7 +10,7 @@ import "./attacks.css";
 import { KeyList } from "./key_list";
 import { ScenarioList } from "./scenario_list";
 
-const parts = ["Attacks", "Scenarios", "Settings"] as const;
+const parts = ["Attacks", "Scenarios", "Settings", "Files"] as const;
 
 export function Attacks(props: ViewProps & { close: () => void }): ReactNode {
   const { close, restart } = props;
@@ -30,6 +31,7 @@ export function Attacks(props: ViewProps & { close: () => void }): ReactNode {
       {part === "Attacks" && <AttackList {...props} begin={begin} />}
       {part === "Scenarios" && <ScenarioList {...props} begin={begin} />}
       {part === "Settings" && <KeyList {...props} begin={begin} />}
+      {part === "Files" && <FileList {...props} begin={begin} />}
     </Dialog>
   );
 }

@@ -31,5 +31,5 @@ export function attackChoice(start: Start, choice: Choice, attack: string, share
   const kept = scenario === choice.scenario ? without(choice.settings, (key) => key.startsWith("attack.")) : [];
   const settings = [...kept, `attack.kind=${attack}`];
   if (share !== "") settings.push(`attack.hash_share=${share}`);
-  return { scenario, settings, actions: [] };
+  return { ...choice, scenario, settings, actions: [] };
 }

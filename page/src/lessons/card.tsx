@@ -35,7 +35,7 @@ function Card(props: ViewProps & { progress: Progress }): ReactNode {
         <p>{textIn(run, step.text)}</p>
         {step.scene && (
           <button type="button" className="primary" onClick={() => requestScene(props, progress)}>
-            {progress.isWaiting ? "The program simulates …" : step.scene.label}
+            {progress.isWaiting ? "The simulation runs …" : step.scene.label}
           </button>
         )}
         {step.task && (

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which lesson the visitor takes, and how far it has come. It outlives a reload of the page, but not its tab.
 import { useSyncExternalStore } from "react";
+import { recall, remember } from "../storage";
 
 export interface Progress {
   lesson: number;
@@ -17,7 +18,7 @@ let current = read();
 
 function read(): Progress | null {
   try {
-    const saved = JSON.parse(sessionStorage.getItem(key) ?? "null") as Partial<Progress> | null;
+    const saved = JSON.parse(recall("sessionStorage", key) ?? "null") as Partial<Progress> | null;
     if (typeof saved?.lesson !== "number" || typeof saved.step !== "number") return null;
     return { lesson: saved.lesson, step: saved.step, isAnswered: saved.isAnswered === true, isWaiting: false };
   } catch {
@@ -27,8 +28,7 @@ function read(): Progress | null {
 
 export function setProgress(progress: Progress | null): void {
   current = progress;
-  if (progress) sessionStorage.setItem(key, JSON.stringify(progress));
-  else sessionStorage.removeItem(key);
+  remember("sessionStorage", key, progress && JSON.stringify(progress));
   for (const listener of listeners) listener();
 }
 

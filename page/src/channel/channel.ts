@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// The one way from the page to the simulator, which is a server or runs in workers of the browser.
+import type { Failure } from "../protocol";
+
+export interface Reply {
+  /** As in HTTP. From 400 on the body is a Failure. */
+  status: number;
+  /** The content type. */
+  type: string;
+  body: ArrayBuffer;
+}
+
+/** Carries the requests of protocol.ts. A request that gets no reply throws a ProgramError. */
+export interface Channel {
+  /** Sends a request such as "api/start". With a body it is a POST. */
+  ask(target: string, body?: string, signal?: AbortSignal): Promise<Reply>;
+  /** Starts the run of a Choice in JSON. The reply is a Started. */
+  start(choice: string): Promise<Reply>;
+  /** Ends a run and frees its memory. */
+  cancel(run: number): void;
+  /** Ends all runs of this page, also those that are being built. This works while the page is being closed. */
+  close(): void;
+}
+
+/** The simulator refused a request, or did not answer. */
+export class ProgramError extends Error {
+  readonly failure: Failure;
+
+  constructor(failure: Failure) {
+    super(failure.what);
+    this.failure = failure;
+  }
+}

@@ -1,0 +1,75 @@
+// SPDX-License-Identifier: Apache-2.0
+// Loads the parts of a site that site.html names. They lie beside it, or in it as data: URLs.
+import { ProgramError } from "./channel";
+
+type PartName = "worker" | "module" | "licences";
+
+const linkTo = (part: PartName): HTMLLinkElement | null => document.querySelector(`link#${part}`);
+
+/** Whether `bezant site` has written this page. Otherwise the program serves it. */
+export const isSite = (): boolean => linkTo("module") !== null;
+
+const folderOnDisk = {
+  what: "This page needs a web server: a browser cannot load its other files from a disk.",
+  advice: "Put the folder on a web server, or use the single file that “bezant site FILE.html” writes.",
+};
+
+function missing(part: PartName, why: string): ProgramError {
+  const address = linkTo(part)?.getAttribute("href") ?? "data:";
+  return new ProgramError({
+    what: `The page cannot load ${address.startsWith("data:") ? `its ${part}` : address}: ${why}.`,
+    advice: "Reload the page. If it happens again, this copy of Bezant is not complete: tell whoever gave it to you.",
+  });
+}
+
+function unfitBrowser(why: string): ProgramError {
+  return new ProgramError({
+    what: `This browser cannot run the simulator: ${why}.`,
+    advice: "Use a current Chrome, Edge, Firefox or Safari, and allow WebAssembly in it.",
+  });
+}
+
+/** Throws a ProgramError if the part cannot be loaded. */
+export async function loadPart(part: PartName): Promise<ArrayBuffer> {
+  const address = linkTo(part)?.href ?? "";
+  if (address.startsWith("file:")) throw new ProgramError(folderOnDisk);
+  const unreachable = (): never => {
+    throw missing(part, "the server does not answer");
+  };
+  const response = await fetch(address).catch(unreachable);
+  if (!response.ok) throw missing(part, `the server answers with status ${response.status}`);
+  return response.arrayBuffer().catch(unreachable);
+}
+
+const beginsWith = (bytes: ArrayBuffer, magic: string): boolean =>
+  String.fromCharCode(...new Uint8Array(bytes.slice(0, magic.length))) === magic;
+
+/** Some web servers unpack a .gz file on its way, so the bytes decide and not the name. */
+async function unpacked(bytes: ArrayBuffer): Promise<ArrayBuffer> {
+  if (!beginsWith(bytes, "\x1f\x8b")) return bytes;
+  if (typeof DecompressionStream === "undefined") throw unfitBrowser("it has no DecompressionStream");
+  return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer().catch(() => {
+    throw missing("module", "it is damaged");
+  });
+}
+
+async function compiledModule(): Promise<WebAssembly.Module> {
+  if (typeof WebAssembly === "undefined") throw unfitBrowser("it has no WebAssembly");
+  const bytes = await unpacked(await loadPart("module"));
+  if (!beginsWith(bytes, "\0asm")) throw missing("module", "it is not WebAssembly");
+  return WebAssembly.compile(bytes).catch((error: unknown) => {
+    throw unfitBrowser(`it needs WebAssembly with SIMD (${String(error)})`);
+  });
+}
+
+/** What each worker is made of. */
+export interface Code {
+  /** A blob: URL, because a page that was opened from a disk can start no other worker. */
+  script: string;
+  module: WebAssembly.Module;
+}
+
+export async function loadCode(): Promise<Code> {
+  const [module, script] = await Promise.all([compiledModule(), loadPart("worker")]);
+  return { module, script: URL.createObjectURL(new Blob([script], { type: "text/javascript" })) };
+}

@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page's side of a worker, which holds at most one run.
+import type { Failure } from "../protocol";
+import type { FromWorker, ToWorker } from "../worker/messages";
+import { ProgramError, type Reply } from "./channel";
+import type { Code } from "./parts";
+
+export const runIsGone: Failure = { what: "This run is no longer kept.", advice: "Reload the page." };
+
+const workerFailed = (why: string): Failure => ({
+  what: `The browser's worker for the simulation failed: ${why}`,
+  advice: "Start another run, or reload the page.",
+});
+
+export class RunWorker {
+  private readonly worker: Worker;
+  /** The requests that wait for their replies, which come in the same order. */
+  private readonly waiting: { resolve: (reply: Reply) => void; reject: (error: ProgramError) => void }[] = [];
+  /** Why the worker has ended; null while it works. */
+  private failure: Failure | null = null;
+
+  constructor({ script, module }: Code) {
+    this.worker = new Worker(script);
+    this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+      if ("failure" in data) this.end(data.failure);
+      else this.waiting.shift()?.resolve(data);
+    };
+    this.worker.onerror = (event) => this.end(workerFailed(event.message || "it did not start."));
+    this.send({ module });
+  }
+
+  /** Throws a ProgramError if the worker has ended, or ends before it replies. */
+  ask(target: string, body = ""): Promise<Reply> {
+    if (this.failure) return Promise.reject(new ProgramError(this.failure));
+    this.send({ target: `/${target}`, body });
+    return new Promise((resolve, reject) => this.waiting.push({ resolve, reject }));
+  }
+
+  /** Ends the worker at any point of its run. */
+  end(failure = runIsGone): void {
+    this.failure ??= failure;
+    this.worker.terminate();
+    for (const { reject } of this.waiting.splice(0)) reject(new ProgramError(this.failure));
+  }
+
+  private send(message: ToWorker): void {
+    this.worker.postMessage(message);
+  }
+}
