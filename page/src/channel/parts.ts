@@ -58,7 +58,7 @@ async function compiledModule(): Promise<WebAssembly.Module> {
   const bytes = await unpacked(await loadPart("module"));
   if (!beginsWith(bytes, "\0asm")) throw missing("module", "it is not WebAssembly");
   return WebAssembly.compile(bytes).catch((error: unknown) => {
-    throw unfitBrowser(`it needs WebAssembly with SIMD (${String(error)})`);
+    throw unfitBrowser(`its WebAssembly is too old or switched off (${String(error)})`);
   });
 }
 

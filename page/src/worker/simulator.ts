@@ -73,6 +73,11 @@ export class Simulator {
         for (const pointer of [count, bytes]) this.wordsAt(pointer).setUint32(0, 0, true);
         return errno.success;
       },
+      // Expat salts its hash tables with these bytes. No result depends on them.
+      random_get: (pointer, length) => {
+        crypto.getRandomValues(this.bytesAt(pointer, length));
+        return errno.success;
+      },
       proc_exit: (code) => {
         throw code === exitCodeWithoutMemory ? new ProgramError(noMemory) : new Error(`exit code ${code}`);
       },
