@@ -6,11 +6,6 @@ import { eventually, visits, type Visitor } from "./visit";
 
 const visit = visits();
 
-async function shownDigest(visitor: Visitor): Promise<string> {
-  await visitor.press("Figures");
-  return (await visitor.page.locator("code[title]").first().getAttribute("title")) ?? "";
-}
-
 const participants = ({ page }: Visitor): Promise<string> => page.locator(".participants table").innerText();
 
 visit("steps lead back and forth, and a run that starts again has the same digest", async (visitor) => {
@@ -30,12 +25,12 @@ visit("steps lead back and forth, and a run that starts again has the same diges
   assert.ok(Math.abs((await visitor.time()) - run.now / 2) < run.now / 100);
   assert.notEqual(await participants(visitor), atEnd);
 
-  const digest = await shownDigest(visitor);
+  const digest = await visitor.digest();
   assert.equal(digest, run.result?.digest);
   await page.reload();
   await page.getByRole("slider", { name: "Time" }).waitFor();
   assert.notEqual((await visitor.run()).number, run.number);
-  assert.equal(await shownDigest(visitor), digest);
+  assert.equal(await visitor.digest(), digest);
 });
 
 visit("a link restores scenario, seed, settings, actions, moment and view", async (visitor) => {

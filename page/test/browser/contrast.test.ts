@@ -72,8 +72,13 @@ for (const colorScheme of ["light", "dark"] as const) {
         faint.push(...(await page.evaluate(faintTexts)).map((text) => `${view}: ${text}`));
       }
       await visitor.press("Try an attack");
-      for (const part of ["Attacks", "Scenarios", "Settings"]) {
+      for (const part of ["Attacks", "Scenarios", "Settings", "Files", "Save"]) {
+        if (part === "Save") await visitor.press("Close");
         await visitor.press(part);
+        if (part === "Files") {
+          await visitor.drop({ "class.txt": "Anna\nBen\n" });
+          await page.getByText("class.txt").waitFor();
+        }
         faint.push(...(await page.evaluate(faintTexts)).map((text) => `${part}: ${text}`));
       }
       assert.deepEqual(faint, []);

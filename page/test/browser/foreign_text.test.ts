@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // Text from outside stays text, wherever the page shows it.
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after } from "node:test";
-import { visits } from "./visit";
+import { scratchFolder } from "./program";
+import { isSite, visits } from "./visit";
 
 const names = ["<img src=x>", "<script>throw 1</script>", "\"'&amp;<b>"];
-const folder = mkdtempSync(join(tmpdir(), "bezant-page-"));
-const file = join(folder, "names.graphml");
+const file = join(scratchFolder(), "names.graphml");
 const escaped = names.map((name) => name.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll('"', "&quot;"));
 writeFileSync(
   file,
@@ -18,13 +16,16 @@ writeFileSync(
   <edge source="${escaped[0]}" target="${escaped[1]}" /><edge source="${escaped[1]}" target="${escaped[2]}" />
   </graph></graphml>`,
 );
-after(() => rmSync(folder, { recursive: true }));
 
 const visit = visits("--topology", file);
 
 visit("names that look like elements are shown as they are", async (visitor) => {
   const { page } = visitor;
   await visitor.open();
+  if (isSite) {
+    await visitor.drop({ "names.graphml": readFileSync(file) });
+    await visitor.begin(() => visitor.press("Run it"));
+  }
   const run = await visitor.goToEnd();
   assert.deepEqual(
     run.world.participants.map(({ name }) => name),
@@ -40,13 +41,14 @@ visit("names that look like elements are shown as they are", async (visitor) => 
     await visitor.press(view);
     assert.equal(await elements.count(), 0, view);
   }
-  const report = await (await fetch(`${visitor.program.address}api/report?run=${run.number}`)).text();
+  await visitor.press("Save");
+  const report = readFileSync((await visitor.save("Report")).path, "utf8");
   assert.ok(report.includes("&lt;img src=x&gt;"));
   for (const name of names) assert.ok(!report.includes(name));
 });
 
 visit("an address with a wrong scenario shows its text", async (visitor) => {
-  await visitor.page.goto(`${visitor.program.address}#scenario=${encodeURIComponent(names[0])}`);
+  await visitor.page.goto(`${visitor.address}#scenario=${encodeURIComponent(names[0])}`);
   await visitor.page.getByRole("alert").getByText(names[0]).waitFor();
   assert.equal(await visitor.page.locator("img").count(), 0);
   // The browser reports the refusal by itself.

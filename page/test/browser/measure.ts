@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
-// Measures how large and how fast the page is. Only its size must keep to its limit: the rest depends on the machine and on
-// what else it does.
+// Measures how large and how fast the page is, served by the program and as a site. Only sizes must keep to their limits:
+// the rest depends on the machine and on what else it does.
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
+import { readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
+import type { Browser, Page } from "playwright-core";
 import { blockNumber } from "../../src/numbers";
 import { largeRun, secondsBetweenBlocks } from "./large_run";
+import { notePlaying, playingSince } from "./playing";
 import { Program } from "./program";
+import { serveSite, writeSite } from "./site";
 import { eventually, openBrowser, Visitor } from "./visit";
 
 const mostBytes = 150_000;
+const mostSiteBytes = 1_500_000;
 const frames = 120;
 
 /** Compressed bytes of the page itself, and milliseconds until it can be used. */
@@ -53,6 +59,18 @@ async function showLargeRun(page: Page): Promise<void> {
   await page.getByText("10,000 participants", { exact: true }).waitFor();
 }
 
+/** Prints the size of one form of the site, and when its classroom plays. Returns the size. */
+async function measureSite(browser: Browser, form: string, address: string, files: Buffer[]): Promise<number> {
+  const bytes = files.reduce((sum, file) => sum + Math.min(file.length, gzipSync(file).length), 0);
+  console.log(`${form}: ${bytes} bytes compressed (at most ${mostSiteBytes})`);
+  const page = await browser.newPage();
+  await page.addInitScript(notePlaying);
+  await page.goto(address);
+  console.log(`${form}: the classroom plays after ${(await page.evaluate(playingSince)).toFixed(0)} ms (2000)`);
+  await page.close();
+  return bytes;
+}
+
 const program = await Program.start();
 const browser = await openBrowser();
 try {
@@ -64,7 +82,12 @@ try {
   console.log(`ten participants: ${(await frameRate(visitor, firstBlock)).toFixed(0)} frames a second (60)`);
   await showLargeRun(visitor.page);
   console.log(`10,000 participants: ${(await frameRate(visitor, secondsBetweenBlocks)).toFixed(0)} frames a second (30)`);
+  await visitor.page.close();
+  const [site, file] = [await serveSite(), writeSite("bezant.html")];
+  const siteBytes = await measureSite(browser, "site", site.address, Array.from(site.parts.values()));
+  const fileBytes = await measureSite(browser, "single file", pathToFileURL(file).href, [readFileSync(file)]);
   if (bytes >= mostBytes) throw new Error("the page is too large");
+  if (Math.max(siteBytes, fileBytes) > mostSiteBytes) throw new Error("the site is too large");
 } finally {
   await browser.close();
   await program.end();

@@ -1,10 +1,36 @@
 // SPDX-License-Identifier: Apache-2.0
 // Starts the program that serves the page, and asks it as the page does.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
+import { execFileSync, spawn } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { firstRun, longerRun, type Run } from "../../src/moment";
 import type { Choice, Part, Started } from "../../src/protocol";
+
+export function programPath(): string {
+  const path = process.env.BEZANT;
+  assert.ok(path, "set BEZANT to the path of the program, such as BEZANT=../build/release/bezant");
+  return path;
+}
+
+/** Runs `bezant` with these words, and gives what it prints. Throws if it fails. */
+export const command = (...words: string[]): string =>
+  execFileSync(programPath(), words, { encoding: "utf8", stdio: "pipe", maxBuffer: Infinity });
+
+/** The digest that the program gives for this choice, which has no actions and no files. */
+export function nativeDigest({ scenario, settings }: Choice): string {
+  const output = command("simulate", scenario, "--json", ...settings.flatMap((setting) => ["--set", setting]));
+  return (JSON.parse(output) as { digest: string }).digest;
+}
+
+/** A new folder, which is removed when this process ends. */
+export function scratchFolder(): string {
+  const folder = mkdtempSync(join(tmpdir(), "bezant-page-"));
+  process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
+  return folder;
+}
 
 export class Program {
   /** Where the page is, such as "http://127.0.0.1:7390/". */
@@ -22,12 +48,10 @@ export class Program {
    * variable BEZANT names the program.
    */
   static async start(...words: string[]): Promise<Program> {
-    const [command, ...flags] = words.length === 0 || words[0].startsWith("-") ? ["simulate", ...words] : words;
-    const path = process.env.BEZANT;
-    assert.ok(path, "set BEZANT to the path of the program, such as BEZANT=../build/release/bezant");
+    const [name, ...flags] = words.length === 0 || words[0].startsWith("-") ? ["simulate", ...words] : words;
     // Without a display the program opens no browser.
     const env = { ...process.env, DISPLAY: undefined, WAYLAND_DISPLAY: undefined };
-    const child = spawn(path, [command, "--view", "--view-port", "0", ...flags], {
+    const child = spawn(programPath(), [name, "--view", "--view-port", "0", ...flags], {
       env,
       stdio: ["ignore", "pipe", "inherit"],
     });

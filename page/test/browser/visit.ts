@@ -1,13 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Lets a visitor use the page in Chromium. Whatever the visitor does, the page must not fail, and must ask nobody but the
-// program that serves it.
+// server that it came from. With BEZANT_SITE=1 the page is the static site, and the program only says what it must show.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { chromium, type Browser, type BrowserContextOptions, type Page } from "playwright-core";
+import { readAddress } from "../../src/address";
 import type { Run } from "../../src/moment";
+import type { SentFile } from "../../src/protocol";
 import { Program } from "./program";
+import { serveSite, type Site } from "./site";
 
 const patience = 60_000;
+
+export const isSite = process.env.BEZANT_SITE === "1";
 
 /** No other machine can be reached, not even by what the browser does of its own accord. */
 const offline = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1";
@@ -36,12 +41,17 @@ export async function eventually<Value>(attempt: () => Promise<Value>): Promise<
 export class Visitor {
   readonly page: Page;
   readonly program: Program;
+  /** Where the page is: at the program, or in a site. */
+  address: string;
   /** What must not happen. */
   problems: string[] = [];
 
-  constructor(page: Page, program: Program) {
+  private readonly dropped = new Map<string, SentFile>();
+
+  constructor(page: Page, program: Program, address = program.address) {
     this.page = page;
     this.program = program;
+    this.address = address;
     page.setDefaultTimeout(patience);
     page.on("pageerror", (error) => this.problems.push(`error: ${error.message}`));
     page.on("console", (message) => {
@@ -49,7 +59,7 @@ export class Visitor {
     });
     page.on("request", (request) => {
       const url = request.url();
-      if (!/^(data|blob):/.test(url) && !url.startsWith(program.address)) this.problems.push(`request to ${url}`);
+      if (!/^(data|blob):/.test(url) && !url.startsWith(this.address)) this.problems.push(`request to ${url}`);
     });
   }
 
@@ -60,7 +70,7 @@ export class Visitor {
 
   /** Opens what a fragment such as "#view=chain" shows, and waits until a run is there. */
   async open(fragment = ""): Promise<void> {
-    await this.page.goto(this.program.address + fragment);
+    await this.page.goto(this.address + fragment);
     await this.page.getByRole("slider", { name: "Time" }).waitFor();
   }
 
@@ -74,15 +84,51 @@ export class Visitor {
     await this.page.getByRole("heading", { name, exact: true }).waitFor();
   }
 
-  /** The program's number of the run that is shown. */
+  /** Drops files on the page, as a file manager does. */
+  async drop(contents: Record<string, string | Buffer>): Promise<void> {
+    const files = Object.entries(contents).map(([name, content]) => ({ name, base64: Buffer.from(content).toString("base64") }));
+    for (const file of files) this.dropped.set(file.name, file);
+    const isTaken = await this.page.evaluate((sent) => {
+      const dataTransfer = new DataTransfer();
+      for (const { name, base64 } of sent) {
+        dataTransfer.items.add(new File([Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0))], name));
+      }
+      const events = ["dragenter", "dragover", "drop"].map((type) => new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+      return events.every((event) => !document.body.dispatchEvent(event));
+    }, files);
+    assert.ok(isTaken, "the page leaves the files to the browser");
+  }
+
+  /** Presses a button that saves a file. Gives the file's name, and the path where it lies. */
+  async save(button: string): Promise<{ name: string; path: string }> {
+    const [download] = await Promise.all([
+      this.page.waitForEvent("download"),
+      this.page.getByRole("button", { name: button, exact: true }).first().click(),
+    ]);
+    return { name: download.suggestedFilename(), path: await download.path() };
+  }
+
+  /** The page's number of the run that is shown. */
   async number(): Promise<number> {
-    const report = await this.page.getByRole("link", { name: "Report" }).getAttribute("href");
-    return Number(report?.split("run=")[1]);
+    return Number(await this.page.getByRole("main").getAttribute("data-run"));
+  }
+
+  /** The digest that the page shows for its run. Waits until the run is over. */
+  async digest(): Promise<string | null> {
+    await this.press("Figures");
+    return this.page.locator("code[title]").first().getAttribute("title");
+  }
+
+  /** A site asks no program. So the program simulates what the address says, which must give the same run. */
+  private async twin(): Promise<Run> {
+    const { choice } = readAddress(await this.page.evaluate(() => location.hash));
+    assert.ok(choice);
+    return this.program.simulate({ ...choice, files: Array.from(this.dropped.values()) });
   }
 
   /** The run that is shown, as the program knows it. Waits until it is over, and the page has all of it. */
   async run(): Promise<Run> {
-    const run = await this.program.run(await this.number());
+    const run = await (this.address === this.program.address ? this.program.run(await this.number()) : this.twin());
     const line = this.page.getByRole("slider", { name: "Time" });
     await eventually(async () => assert.equal(await line.getAttribute("aria-valuemax"), `${run.now}`));
     return run;
@@ -124,18 +170,20 @@ export function visits(
   ...flags: string[]
 ): (title: string, steps: (visitor: Visitor) => Promise<void>, options?: BrowserContextOptions) => void {
   let program: Promise<Program> | null = null;
+  let site: Promise<Site> | null = null;
   let browser: Promise<Browser> | null = null;
   after(async () => {
     await (await browser)?.close();
     await (await program)?.end();
   });
   return (title, steps, options) =>
-    void test(title, async () => {
+    void test(title, { skip: isSite && flags[0] === "up" && "a site has no real nodes" }, async () => {
       program ??= Program.start(...flags);
+      if (isSite) site ??= serveSite();
       browser ??= openBrowser();
       const context = await (await browser).newContext({ viewport: { width: 1280, height: 800 }, ...options });
       try {
-        const visitor = new Visitor(await context.newPage(), await program);
+        const visitor = new Visitor(await context.newPage(), await program, (await site)?.address);
         await steps(visitor);
         assert.deepEqual(visitor.problems, []);
       } finally {
