@@ -3,7 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { choiceOf, withNeededFiles } from "../src/files/choices";
 import { type OwnFile, ownFile, refusalOf, withFiles } from "../src/files/own_file";
-import type { Choice } from "../src/protocol";
+import { attackChoice } from "../src/laboratory/settings";
+import type { Choice, Start } from "../src/protocol";
 
 const file = (name: string, text: string | Buffer): OwnFile => ownFile(name, Buffer.from(text));
 const choice = (scenario: string, ...settings: string[]): Choice => ({ scenario, settings, actions: [] });
@@ -49,4 +50,13 @@ void test("files replace the settings that contradict them, and take their own w
   assert.deepEqual(chosen, choice("race", "seed=3", "names=class.txt", "topology=net.edges"));
   assert.deepEqual(choiceOf([], withNeededFiles(chosen, own), first), choice("race", "seed=3"));
   assert.deepEqual(choiceOf([], withNeededFiles(choice("a.toml"), [file("a.toml", "")]), first), first);
+});
+
+void test("an attack keeps the visitor's network, and its attacker is in it", () => {
+  const named = (name: string): Start["attacks"] => [{ name, meaning: "" }];
+  const [scenarios, attacks] = [named("classroom"), named("race")];
+  const start: Start = { kind: "simulation", version: "", choice: choice("classroom"), scenarios, attacks, keys: [] };
+  const shown = withNeededFiles(choice("race", "workload.rounds=1", "topology=net.edges"), [network]);
+  const expected = choice("classroom", "topology=net.edges", "attack.kind=forge", "attack.attacker=1");
+  assert.deepEqual(attackChoice(start, shown, 2, "forge", ""), { ...expected, files: shown.files });
 });

@@ -53,7 +53,7 @@ function grouped(attacks: Named[]): { title: string; members: Named[] }[] {
   return found.filter(({ members }) => members.length > 0);
 }
 
-export function AttackList({ start, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
+export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
   const [chosen, setChosen] = useState(() => {
     const current = settingOf(choice.settings, "attack.kind");
     return start.attacks.some(({ name }) => name === current) ? (current ?? "") : "double-spend";
@@ -69,7 +69,7 @@ export function AttackList({ start, choice, begin }: ViewProps & { begin: (choic
       className="choices"
       onSubmit={(event) => {
         event.preventDefault();
-        begin(attackChoice(start, choice, chosen, share));
+        begin(attackChoice(start, choice, run.world.participants.length, chosen, share));
       }}
     >
       <div className="choice-groups">

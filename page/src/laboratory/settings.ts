@@ -23,13 +23,26 @@ export function titled(name: string): string {
 /** Needs a network on which participants find each other, which only its own scenario has. */
 const ownScenarioOnly = new Set(["eclipse"]);
 
-/** The same world with this attack. Worlds that were made for another attack give way to the ordinary one. */
-export function attackChoice(start: Start, choice: Choice, attack: string, share: string): Choice {
+/** The keys by which the page names the visitor's files. */
+const fileKeys = new Set(["topology", "names", "topology.regions"]);
+
+/** The attacker of built-in scenarios. A smaller world has no such participant. */
+const usualAttacker = 9;
+
+/**
+ * The same world, which has so many participants, with this attack. Worlds that were made for another attack give way to
+ * the ordinary one, but the visitor's network and names stay.
+ */
+export function attackChoice(start: Start, choice: Choice, participants: number, attack: string, share: string): Choice {
   const isMadeForAttack = (scenario: string): boolean => start.attacks.some(({ name }) => name === scenario);
   const ordinary = [choice.scenario, start.choice.scenario, "classroom"].find((scenario) => !isMadeForAttack(scenario));
   const scenario = ownScenarioOnly.has(attack) ? attack : (ordinary ?? choice.scenario);
-  const kept = scenario === choice.scenario ? without(choice.settings, (key) => key.startsWith("attack.")) : [];
+  const isSame = scenario === choice.scenario;
+  const keepsFiles = choice.files !== undefined && !ownScenarioOnly.has(attack);
+  const kept = without(choice.settings, (key) => (isSame ? key.startsWith("attack.") : !keepsFiles || !fileKeys.has(key)));
   const settings = [...kept, `attack.kind=${attack}`];
+  const isBuiltIn = start.scenarios.some(({ name }) => name === scenario);
+  if (isBuiltIn && kept.length > 0 && participants <= usualAttacker) settings.push(`attack.attacker=${participants - 1}`);
   if (share !== "") settings.push(`attack.hash_share=${share}`);
   return { ...choice, scenario, settings, actions: [] };
 }

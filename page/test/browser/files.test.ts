@@ -48,12 +48,14 @@ visit("a dropped scenario runs with its network, and again when it has changed",
 
 visit("a network and names in UTF-16 are chosen by keys, and stay for an attack", async (visitor) => {
   const { page } = visitor;
-  await visitor.open("#scenario=classroom&set=attack.attacker=3&set=workload.rounds=1&at=0");
+  await visitor.open("#scenario=classroom&set=workload.rounds=1&at=0");
+  // Playwright needs a moment before it sees the browser's window for files.
+  const chooser = page.waitForEvent("filechooser");
   await visitor.press("Try an attack");
   await visitor.press("Files");
   await page.keyboard.press("Tab");
-  const [chooser] = await Promise.all([page.waitForEvent("filechooser"), page.keyboard.press("Enter")]);
-  await chooser.setFiles([
+  await page.keyboard.press("Enter");
+  await (await chooser).setFiles([
     { name: "class 7b.txt", mimeType: "text/plain", buffer: Buffer.from(`\ufeff${names.join("\r\n")}`, "utf16le") },
     { name: "ring.csv", mimeType: "text/csv", buffer: Buffer.from("0,1\n1,2\n2,3\n3,0\n") },
   ]);
