@@ -2,7 +2,8 @@
 // The visitor's own files come into the page, and files of a run go out.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { command } from "./program";
+import { join } from "node:path";
+import { command, scratchFolder } from "./program";
 import { eventually, visits, type Visitor } from "./visit";
 
 const visit = visits();
@@ -92,7 +93,7 @@ visit("a link waits for the files that it names, and too many are refused", asyn
 
 visit("ledger, report and charts are saved", async (visitor) => {
   await visitor.open("#scenario=classroom&set=seed=4&at=0");
-  const { result, blocks } = await visitor.run();
+  const { result } = await visitor.run();
   assert.ok(result);
   assert.equal(await visitor.digest(), result.digest);
   await visitor.page.getByRole("img", { name: result.figures[0].title }).evaluate((image: HTMLImageElement) => image.decode());
@@ -108,6 +109,8 @@ visit("ledger, report and charts are saved", async (visitor) => {
   assert.ok(readFileSync(report.path, "utf8").includes(result.digest));
   const ledger = await visitor.save("Ledger");
   assert.equal(ledger.name, "ledger.bzt");
-  const verdict = command("verify", ledger.path, "--json");
-  assert.ok(blocks.filter(({ height }) => height === result.height).some(({ hash }) => verdict.includes(hash)), verdict);
+  assert.match(command("verify", ledger.path), /intact/);
+  const out = scratchFolder();
+  command("simulate", "classroom", "--seed", "4", "--out", out);
+  assert.ok(readFileSync(ledger.path).equals(readFileSync(join(out, "ledger.bzt"))), "it is the ledger of this run");
 });
