@@ -40,30 +40,31 @@ constexpr const char* footer =
     "'bezant help COMMAND' explains a command. Try: bezant simulate";
 
 /// Prints --help: descriptions are wrapped to fit the terminal, and options show only a placeholder
-/// for their value.
+/// for their value. The layout is our own, because that of CLI11 differs between its versions.
 class HelpFormatter final : public CLI::Formatter {
 public:
-    HelpFormatter() {
-        label("Positionals", "Arguments");
-        label("SUBCOMMAND", "COMMAND");
-    }
+    HelpFormatter() { label("SUBCOMMAND", "COMMAND"); }
 
-    std::string make_group(std::string group, bool is_positional,
-                           std::vector<const CLI::Option*> options) const override {
-        const bool is_first = is_positional || group == "Options";
-        const std::string text = Formatter::make_group(std::move(group), is_positional, options);
-        return is_first ? text
-                        : text.substr(1);  // CLI11 would leave two empty lines between groups
-    }
-    std::string make_option_name(const CLI::Option* option, bool /*is_positional*/) const override {
-        return shown_name(*option);
+    std::string make_help(const CLI::App* app, std::string name,
+                          CLI::AppFormatMode mode) const override {
+        std::string text = line_of(make_description(app));
+        // Without a name all versions of CLI11 begin with "Usage:".
+        text += line_of(make_usage(app, "")).insert(std::string_view{"Usage:"}.size(), " " + name);
+        text += section("Arguments", app->get_options([](const CLI::Option* option) {
+            return option->get_positional() && !option->get_group().empty();
+        }));
+        for (const std::string& group : app->get_groups()) {
+            if (group.empty()) continue;  // hidden options
+            text += section(group == "OPTIONS" ? "Options" : group,
+                            app->get_options([&](const CLI::Option* option) {
+                                return option->nonpositional() && option->get_group() == group;
+                            }));
+        }
+        return text + make_subcommands(app, mode) + "\n" + line_of(app->get_footer());
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const std::string& placeholder = option->get_option_text();
         return placeholder.empty() || option->get_positional() ? "" : " " + placeholder;
-    }
-    std::string make_option_desc(const CLI::Option* option) const override {
-        return wrapped(option->get_description());
     }
     std::string make_subcommand(const CLI::App* command) const override {
         const std::string lead = fmt::format("  {:<{}}", command->get_name(), column_width_ - 2);
@@ -71,13 +72,28 @@ public:
     }
 
 private:
-    /// Lines that fit the right column. CLI11 indents all but the first.
-    std::string wrapped(const std::string& text) const {
+    /// The text without empty lines around it, and with a newline unless it is empty.
+    static std::string line_of(std::string text) {
+        return CLI::detail::trim(text, "\n").empty() ? text : text + "\n";
+    }
+
+    std::string section(const std::string& title,
+                        const std::vector<const CLI::Option*>& options) const {
+        std::string text = options.empty() ? "" : "\n" + title + ":\n";
+        for (const CLI::Option* option : options) text += entry(*option);
+        return text;
+    }
+
+    /// The option in the left column, and its description wrapped in the right one.
+    std::string entry(const CLI::Option& option) const {
+        const std::string indent(column_width_, ' ');
+        std::string text = "  " + shown_name(option) + make_option_opts(&option);
+        text += text.size() < column_width_ ? indent.substr(text.size()) : "\n" + indent;
         report::TextStyle column = style_;
         column.columns -= column_width_;
-        std::string lines = report::wrapped(column, "", text);
+        std::string lines = report::wrapped(column, "", option.get_description());
         lines.pop_back();  // the newline at the end
-        return lines;
+        return text + CLI::detail::find_and_replace(lines, "\n", "\n" + indent) + "\n";
     }
 
     report::TextStyle style_ = output_style(Colour::never);

@@ -167,7 +167,7 @@ auto option_adder(CLI::App& app, const char* group) {
 }
 
 void add_general_flags(CLI::App& app, NodeFlags& flags) {
-    const auto option = option_adder(app, "Options");
+    const auto option = option_adder(app, app.option_defaults()->get_group().c_str());
     option("--network", flags.network, "NAME|FILE",
            "Network to join: main, test, local or classroom; or a ledger file (.bzt), to join the "
            "network of that ledger (default: local)")
