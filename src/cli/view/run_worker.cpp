@@ -2,7 +2,6 @@
 #include "cli/view/run_worker.hpp"
 
 #include <poll.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 
 #include <chrono>
@@ -12,21 +11,17 @@
 #include <thread>
 #include <utility>
 
+#include "system/peak_memory.hpp"
+
 namespace bezant::cli {
 
 namespace {
-
-std::size_t most_resident_bytes() {
-    rusage usage{};
-    getrusage(RUSAGE_SELF, &usage);
-    return static_cast<std::size_t>(usage.ru_maxrss) * 1'024;
-}
 
 /// Ends the process if the server is gone or the memory is used up, whatever other threads do.
 [[noreturn]] void watch_over_worker(int socket, std::size_t memory_bytes_max) {
     constexpr int interval_milliseconds = 50;
     pollfd hang_up{.fd = socket, .events = 0, .revents = 0};
-    while (most_resident_bytes() <= memory_bytes_max) {
+    while (system::peak_memory_bytes() <= memory_bytes_max) {
         if (poll(&hang_up, 1, interval_milliseconds) > 0) std::_Exit(0);
     }
     std::_Exit(web::host_out_of_memory);

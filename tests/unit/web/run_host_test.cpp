@@ -17,11 +17,13 @@ namespace {
 using testing::HasSubstr;
 using Texts = std::map<std::string, std::string>;
 
-std::string choice_with(std::string_view scenario, const json::array& settings, const Texts& texts) {
+std::string choice_with(std::string_view scenario, const json::array& settings,
+                        const Texts& texts) {
     json::array files;
     for (const auto& [name, text] : texts)
         files.push_back(json::object{{"name", name}, {"base64", base64(text)}});
-    return json_text(json::object{{"scenario", scenario}, {"settings", settings}, {"files", files}});
+    return json_text(
+        json::object{{"scenario", scenario}, {"settings", settings}, {"files", files}});
 }
 
 class Host : public testing::Test {
@@ -52,13 +54,15 @@ TEST_F(Host, ShowsTheBeginningAndEndsAsARunInOnePiece) {
     world.keep_history();
     EXPECT_EQ(std::string{part().at("result").at("digest").as_string()}, world.run()->digest);
     const Bytes ledger = report::ledger_file_of(world);
-    EXPECT_EQ(host_.answer("/api/ledger?run=1", "").body, std::string(ledger.begin(), ledger.end()));
+    EXPECT_EQ(host_.answer("/api/ledger?run=1", "").body,
+              std::string(ledger.begin(), ledger.end()));
 }
 
 TEST_F(Host, ReadsTheVisitorsFilesWhateverFolderTheScenarioNames) {
-    const Texts files{{"mine.toml", "names = \"../lists/class.txt\"\n[topology]\nfile = \"/nets/three.edges\"\n"},
-                      {"three.edges", "0 1\n1 2\n"},
-                      {"class.txt", std::string{"\xff\xfeZ\0o\0\xeb\0\n\0X\0\n\0Y\0", 16}}};
+    const Texts files{
+        {"mine.toml", "names = \"../lists/class.txt\"\n[topology]\nfile = \"/nets/three.edges\"\n"},
+        {"three.edges", "0 1\n1 2\n"},
+        {"class.txt", std::string{"\xff\xfeZ\0o\0\xeb\0\n\0X\0\n\0Y\0", 16}}};
     const Reply reply = host_.answer("/api/run", choice_with("mine.toml", {}, files));
     ASSERT_EQ(reply.status, 200U) << reply.body;
     const json::value people = part().at("world").at("participants");
@@ -77,7 +81,8 @@ TEST_F(Host, RefusesFilesBeyondTheLimits) {
     Texts many;
     for (char name = 'a'; name <= 'i'; ++name) many[{name}] = "";
     EXPECT_THAT(refusal(choice_with("classroom", {}, many)), HasSubstr("at most 8"));
-    EXPECT_THAT(refusal(choice_with("classroom", {}, {{"a/b", ""}})), HasSubstr("without a folder"));
+    EXPECT_THAT(refusal(choice_with("classroom", {}, {{"a/b", ""}})),
+                HasSubstr("without a folder"));
     EXPECT_THAT(refusal(R"({"scenario": "a", "files": [{"name": "a", "base64": "?"}]})"),
                 HasSubstr("Base64"));
     const std::string half(visitor_bytes_max / 2, 'x');
@@ -89,7 +94,9 @@ TEST_F(Host, RefusesFilesBeyondTheLimits) {
 }
 
 TEST_F(Host, SaysThatAFailedRunHasNoReport) {
-    ASSERT_EQ(host_.answer("/api/run", choice_with("classroom", {"virtual_time_max=1s"}, {})).status, 200U);
+    ASSERT_EQ(
+        host_.answer("/api/run", choice_with("classroom", {"virtual_time_max=1s"}, {})).status,
+        200U);
     while (host_.advance()) {
     }
     EXPECT_THAT(host_.answer("/api/report?run=1", "").body, HasSubstr("broke off"));

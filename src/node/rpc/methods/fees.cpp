@@ -13,8 +13,7 @@ Answer estimate_smart_fee(const Call& call) {
     const std::uint32_t blocks = call.arguments.number(0);
     const auto rate = fee_rate_within(call.node, blocks);
     if (!rate) return unexpected{rate.error()};
-    return json::object{{"feerate", in_json(Amount{*rate * kilobyte_bytes})},
-                        {"blocks", blocks}};
+    return json::object{{"feerate", in_json(Amount{*rate * kilobyte_bytes})}, {"blocks", blocks}};
 }
 
 }  // namespace

@@ -73,8 +73,7 @@ protected:
     }
 
 private:
-    SimulationSite site_{{.scenario = "classroom"},
-                         load};
+    SimulationSite site_{{.scenario = "classroom"}, load};
 };
 
 std::size_t index(const json::value& value) { return value.to_number<std::size_t>(); }

@@ -28,8 +28,26 @@ void expect_as_from_chars(const std::string& text) {
 }
 
 TEST(LeadingNumber, ReadsWhatFromCharsReads) {
-    constexpr std::array pieces{"0", "1", "7", "00", "12345678901234567", "9007199254740993", ".",
-                                ".", "-", "+", "e", "E-", "e30", "x", " ", ",", "ms", "inf", "inity", "NaN"};
+    constexpr std::array pieces{"0",
+                                "1",
+                                "7",
+                                "00",
+                                "12345678901234567",
+                                "9007199254740993",
+                                ".",
+                                ".",
+                                "-",
+                                "+",
+                                "e",
+                                "E-",
+                                "e30",
+                                "x",
+                                " ",
+                                ",",
+                                "ms",
+                                "inf",
+                                "inity",
+                                "NaN"};
     Random random{1};
     for (int i = 0; i < 50'000 && !HasFailure(); ++i) {
         std::string text;
