@@ -51,7 +51,7 @@ std::vector<TransactionIndex> Mempool::evict() {
     std::vector<TransactionIndex> evicted;
     reset_floor_if_roomy();
     if (graph_.bytes() <= limits_.bytes_max) return evicted;
-    const std::size_t bytes_wanted = limits_.bytes_max / 10 * 9;
+    const std::uint64_t bytes_wanted = limits_.bytes_max / 10 * 9;
     for (const Candidate& candidate : worst_first(graph_, limits_.descendants_max)) {
         if (graph_.bytes() <= bytes_wanted) break;
         if (!contains(candidate.payment)) continue;

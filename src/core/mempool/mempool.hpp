@@ -17,7 +17,7 @@
 namespace bezant {
 
 struct MempoolLimits {
-    std::size_t bytes_max = 100'000'000;  ///< sum of the payments' encoded lengths
+    std::uint64_t bytes_max = 100'000'000;  ///< sum of the payments' encoded lengths
     /// Maximum number of unconfirmed ancestors of a new payment, itself included. Payments that
     /// return from a disconnected block may have more.
     std::size_t ancestors_max = 25;

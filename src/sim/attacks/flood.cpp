@@ -21,7 +21,7 @@ constexpr std::uint32_t spam_count = 400;
 constexpr Amount spam_fee{1};
 constexpr Amount split_fee{1'000'000};
 /// Less than the size of all these payments, so that not all fit into a pool.
-constexpr std::size_t pool_bytes = 40'000;
+constexpr std::uint64_t pool_bytes = 40'000;
 constexpr std::uint32_t flood_blocks_default = 40;
 /// By then the payments have reached everyone, and no block has confirmed any.
 constexpr Duration high_water = milliseconds(500);

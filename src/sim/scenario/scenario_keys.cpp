@@ -28,11 +28,14 @@ constexpr Duration ten_years = seconds(std::int64_t{86'400} * 3'650);
 /// that the value fits.
 template <class Field, class T>
 void store(Field& field, T value) {
+    if constexpr (std::is_integral_v<Field> && std::is_integral_v<T>)
+        CHECK(static_cast<T>(static_cast<Field>(value)) == value,
+              "a field holds all values of its key");
     field = static_cast<Field>(std::move(value));
 }
 template <class Field, class T>
 void store(std::optional<Field>& field, T value) {
-    field = static_cast<Field>(std::move(value));
+    store(field.emplace(), std::move(value));
 }
 
 /// Returns a function that writes the value of a key as TOML, or an empty text if it is not set.
