@@ -33,6 +33,8 @@ export class Session {
   private fetching = new AbortController();
   /** Counts the visitor's choices: only the last one is shown. */
   private choices = 0;
+  /** The run that is built, and not shown yet. */
+  private coming: number | null = null;
 
   readonly state = (): SessionState => this.current;
 
@@ -96,11 +98,19 @@ export class Session {
   private async begin(start: Start, choice: Choice, at: number | null, plays: boolean): Promise<void> {
     this.choices += 1;
     const index = this.choices;
+    this.cancelComing();
     try {
       await this.show(start, start.kind === "nodes" ? choice : withNeededFiles(choice, ownFiles()), at, plays);
     } catch (error) {
-      if (index === this.choices) this.change({ failure: failureOf(error), refused: choice });
+      if (index !== this.choices) return;
+      this.cancelComing();
+      this.change({ failure: failureOf(error), refused: choice });
     }
+  }
+
+  private cancelComing(): void {
+    if (this.coming !== null && this.current.start?.kind === "simulation") cancelRun(this.coming);
+    this.coming = null;
   }
 
   private async show(start: Start, choice: Choice, at: number | null, plays: boolean): Promise<void> {
@@ -111,6 +121,11 @@ export class Session {
       this.change({ shown: { ...before, choice }, failure: null });
       return;
     }
+    if (index !== this.choices) {
+      if (start.kind === "simulation") cancelRun(number);
+      return;
+    }
+    this.coming = number;
     const fetching = new AbortController();
     const { signal } = fetching;
     let part = await askPart(number, null, signal);
@@ -120,10 +135,8 @@ export class Session {
       run = longerRun(run, part);
       if (part.events.length === 0) await pause(50);
     }
-    if (index !== this.choices) {
-      if (start.kind === "simulation") cancelRun(number);
-      return;
-    }
+    if (index !== this.choices) return;
+    this.coming = null;
     this.leave();
     this.fetching = fetching;
     this.current.shown?.player.end();

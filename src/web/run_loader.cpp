@@ -34,7 +34,7 @@ constexpr std::array special_flags{
 FileReader reader_with(const VisitorFiles& files, FileReader others) {
     return [&files, others = std::move(others)](const std::string& path,
                                                 std::size_t bytes_max) -> Result<Bytes> {
-        const auto file = files.find(path.substr(folder_part(path).size()));
+        const auto file = files.find(path.substr(path.find_last_of("/\\") + 1));
         if (file == files.end()) return others(path, bytes_max);
         if (file->second.size() > bytes_max) return unexpected(oversized_file(path, bytes_max));
         return file->second;

@@ -24,9 +24,12 @@ bool SimulatedRun::advance() {
     constexpr int events_at_once = 8;
     if (recording_.has_ended()) return false;
     for (int i = 0; i < events_at_once; ++i) {
-        if (world_.step()) continue;
-        finish();
-        return false;
+        const std::uint64_t events = world_.events();
+        if (!world_.step()) {
+            finish();
+            return false;
+        }
+        if (world_.events() == events) break;  // it may have been a long search for a nonce
     }
     return true;
 }

@@ -39,7 +39,9 @@ export function choiceOf(files: OwnFile[], shown: Choice, first: Choice): Choice
   for (const { name, role } of files) {
     const setting = settingsOf[role];
     if (!setting) continue;
-    settings = [...without(settings, (key) => key === setting.key || setting.replaces.includes(key)), `${setting.key}=${name}`];
+    // Without quotes, a name such as 2024 would be a number. The setting `topology` is no TOML.
+    const value = role === "network" || /^[a-z][\w.-]*\.\w+$/i.test(name) ? name : JSON.stringify(name);
+    settings = [...without(settings, (key) => key === setting.key || setting.replaces.includes(key)), `${setting.key}=${value}`];
   }
   return { scenario, settings, actions: [] };
 }

@@ -60,7 +60,7 @@ TEST_F(Host, ShowsTheBeginningAndEndsAsARunInOnePiece) {
 
 TEST_F(Host, ReadsTheVisitorsFilesWhateverFolderTheScenarioNames) {
     const Texts files{
-        {"mine.toml", "names = \"../lists/class.txt\"\n[topology]\nfile = \"/nets/three.edges\"\n"},
+        {"mine.toml", "names = 'lists\\class.txt'\n[topology]\nfile = \"/nets/three.edges\"\n"},
         {"three.edges", "0 1\n1 2\n"},
         {"class.txt", std::string{"\xff\xfeZ\0o\0\xeb\0\n\0X\0\n\0Y\0", 16}}};
     const Reply reply = host_.answer("/api/run", choice_with("mine.toml", {}, files));

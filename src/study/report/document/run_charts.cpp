@@ -131,7 +131,7 @@ ChartSeries shares_of_miners(std::span<const FoundBlock> blocks,
              .y = static_cast<double>(found[i]) / static_cast<double>(blocks.size()),
              .interval = {{.low = interval.low, .high = interval.high}}});
     }
-    std::ranges::sort(measured.points, {}, &ChartPoint::x);
+    std::ranges::stable_sort(measured.points, {}, &ChartPoint::x);
     return measured;
 }
 
