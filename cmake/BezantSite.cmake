@@ -32,6 +32,7 @@ add_custom_target(
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/site.html ${site_folder}/index.html
   COMMAND ${CMAKE_COMMAND} -E copy ${page_folder}/main.js ${page_folder}/main.css ${module_folder}/licences.txt
           ${module_folder}/bezant.wasm.gz ${site_folder}
+  COMMAND bezant_simulate --version > ${site_folder}/version.txt
   COMMENT "Building the simulator for browsers"
   USES_TERMINAL VERBATIM)
 

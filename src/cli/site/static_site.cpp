@@ -8,6 +8,7 @@
 
 #include "core/base/check.hpp"
 #include "core/crypto/base64.hpp"
+#include "core/version/version.hpp"
 #include "system/files.hpp"
 #include "system/program_path.hpp"
 
@@ -16,27 +17,28 @@ namespace bezant::cli {
 namespace {
 
 constexpr std::size_t site_file_bytes_max = 50'000'000;
-constexpr std::string_view page_name = "index.html";
 constexpr std::string_view module_name = "bezant.wasm.gz";
-
-Result<std::filesystem::path> folder_of_site() {
-    const auto program = system::program_path();
-    if (!program) return unexpected(program.error());
-    const auto beside = program->parent_path();
-    const auto installed = (beside / BEZANT_SITE_FOLDER).lexically_normal();
-    std::error_code error;
-    for (const auto& folder : {beside / "site_files", installed})
-        if (std::filesystem::exists(folder / module_name, error)) return folder;
-    return unexpected(environment_error(
-        fmt::format("the simulator for browsers is not in {}", installed.string()),
-        "use the package or the archive of a release, or build the target 'site' and install "
-        "again"));
-}
 
 Result<std::string> content_of(const std::filesystem::path& path) {
     const auto bytes = system::read_file(path, site_file_bytes_max);
     if (!bytes) return unexpected(bytes.error());
     return std::string{bytes->begin(), bytes->end()};
+}
+
+/// The site is built only on request, so one of an earlier version may be left.
+Result<std::filesystem::path> folder_of_site() {
+    const auto program = system::program_path();
+    if (!program) return unexpected(program.error());
+    const auto beside = program->parent_path();
+    const auto installed = (beside / BEZANT_SITE_FOLDER).lexically_normal();
+    for (const auto& folder : {beside / "site_files", installed}) {
+        const auto version = content_of(folder / "version.txt");
+        if (version && *version == fmt::format("bezant {}\n", program_version())) return folder;
+    }
+    return unexpected(environment_error(
+        fmt::format("{} has no simulator for browsers of this version", installed.string()),
+        "use the package or the archive of a release, or build the target 'site' and install "
+        "again"));
 }
 
 Result<void> write_part(const std::filesystem::path& path, std::string_view content) {
@@ -63,7 +65,7 @@ Result<StaticSite> StaticSite::installed() {
                    {"main.js", "text/javascript;charset=utf-8"},
                    {"main.css", "text/css;charset=utf-8"},
                    {"licences.txt", "text/plain;charset=utf-8"},
-                   {page_name, "text/html"}};
+                   {"index.html", "text/html"}};
     for (File& file : site.files_) {
         auto content = content_of(*folder / file.name);
         if (!content)
@@ -75,10 +77,11 @@ Result<StaticSite> StaticSite::installed() {
 
 Result<void> StaticSite::write_to_folder(const std::filesystem::path& folder) const {
     std::error_code error;
-    if (std::filesystem::exists(folder / page_name, error) &&
-        !std::filesystem::exists(folder / module_name, error)) {
+    const bool is_ours = std::filesystem::exists(folder / module_name, error);
+    for (const File& file : files_) {
+        if (is_ours || !std::filesystem::exists(folder / file.name, error)) continue;
         return unexpected(environment_error(
-            fmt::format("{} is the page of another site", (folder / page_name).string()),
+            fmt::format("{} belongs to another site", (folder / file.name).string()),
             fmt::format("choose a folder of its own, such as {}", (folder / "bezant").string())));
     }
     std::filesystem::create_directories(folder, error);

@@ -19,8 +19,8 @@ public:
     /// Reads the files that are installed with the program, or built beside it.
     [[nodiscard]] static Result<StaticSite> installed();
 
-    /// Makes the folder if necessary. Other files in it stay. An index.html that is not Bezant's
-    /// is an error.
+    /// Makes the folder if necessary. Other files in it stay. Files of the same names that are not
+    /// Bezant's are an error.
     [[nodiscard]] Result<void> write_to_folder(const std::filesystem::path& folder) const;
     /// Writes the page with all other files in it, as data URLs (RFC 2397).
     [[nodiscard]] Result<void> write_as_one_file(const std::filesystem::path& path) const;
