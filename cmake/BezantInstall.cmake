@@ -8,6 +8,7 @@ set(CMAKE_INSTALL_DEFAULT_DIRECTORY_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXE
 set(BEZANT_TEXTS ${PROJECT_BINARY_DIR}/texts)
 install(CODE "
   set(program \"$<TARGET_FILE:bezant>\")
+  set(has_nodes ${BEZANT_NODES})
   set(texts_folder \"${BEZANT_TEXTS}\")")
 install(SCRIPT cmake/write_texts.cmake)
 install(FILES ${BEZANT_TEXTS}/bezant.1.gz DESTINATION ${CMAKE_INSTALL_MANDIR}/man1)
@@ -15,8 +16,11 @@ install(FILES ${BEZANT_TEXTS}/bezant DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-c
 install(FILES ${BEZANT_TEXTS}/_bezant DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/vendor-completions)
 install(FILES ${BEZANT_TEXTS}/bezant.fish DESTINATION ${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d)
 
-install(FILES README.md SECURITY.md ${BEZANT_TEXTS}/bezant.toml DESTINATION ${CMAKE_INSTALL_DOCDIR})
+install(FILES README.md SECURITY.md DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(FILES deploy/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY docs deploy DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN debian EXCLUDE)
 install(DIRECTORY scenarios data DESTINATION ${CMAKE_INSTALL_DATADIR}/bezant)
-install(FILES deploy/systemd/bezant.service DESTINATION lib/systemd/system)
+if(BEZANT_NODES)
+  install(FILES ${BEZANT_TEXTS}/bezant.toml DESTINATION ${CMAKE_INSTALL_DOCDIR})
+  install(FILES deploy/systemd/bezant.service DESTINATION lib/systemd/system)
+endif()

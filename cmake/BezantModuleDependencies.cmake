@@ -5,6 +5,7 @@ enable_language(C)
 set(libraries ${PROJECT_BINARY_DIR}/libraries)
 execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${libraries} libsodium expat fmtlib
                 COMMAND_ERROR_IS_FATAL ANY)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS /var/lib/dpkg/status)
 
 # Links, because the other headers of the system are for its own processor.
 file(MAKE_DIRECTORY ${libraries}/include)

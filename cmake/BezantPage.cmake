@@ -3,11 +3,10 @@
 # contains them compressed.
 find_program(ESBUILD esbuild REQUIRED)
 find_program(GZIP gzip REQUIRED)
-set(node_path /usr/share/nodejs)
+set(BEZANT_NODE_PATH /usr/share/nodejs CACHE PATH "The folder that holds react and react-dom")
 if(DEFINED ENV{BEZANT_NODE_PATH})
-  set(node_path $ENV{BEZANT_NODE_PATH})
+  set_property(CACHE BEZANT_NODE_PATH PROPERTY VALUE $ENV{BEZANT_NODE_PATH})
 endif()
-set(BEZANT_NODE_PATH ${node_path} CACHE PATH "The folder that holds react and react-dom")
 file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/src/*)
 set(page_folder ${PROJECT_BINARY_DIR}/page)
 file(MAKE_DIRECTORY ${page_folder})

@@ -9,8 +9,8 @@ set(CMAKE_CXX_COMPILER_TARGET wasm32-wasi)
 # The linker needs no index of an archive, so the native archiver serves.
 find_program(CMAKE_AR ar REQUIRED)
 # Set, and not added to: the variables CFLAGS, CXXFLAGS and LDFLAGS are meant for the native compiler.
-set(CMAKE_C_FLAGS "-mbulk-memory -mnontrapping-fptoint" CACHE STRING "")
-set(CMAKE_CXX_FLAGS "${CMAKE_C_FLAGS} -stdlib=libc++ -fno-exceptions" CACHE STRING "")
-set(CMAKE_EXE_LINKER_FLAGS "" CACHE STRING "")
-set(CMAKE_C_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "")
-set(CMAKE_CXX_FLAGS_RELEASE "-Os -DNDEBUG" CACHE STRING "")
+set(CMAKE_C_FLAGS "-mbulk-memory -mnontrapping-fptoint" CACHE STRING "" FORCE)
+set(CMAKE_CXX_FLAGS "${CMAKE_C_FLAGS} -stdlib=libc++ -fno-exceptions" CACHE STRING "" FORCE)
+set(CMAKE_EXE_LINKER_FLAGS "" CACHE STRING "" FORCE)
+set(CMAKE_C_FLAGS_RELEASE "-O2 -DNDEBUG" CACHE STRING "" FORCE)
+set(CMAKE_CXX_FLAGS_RELEASE "-Os -DNDEBUG" CACHE STRING "" FORCE)

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
 # Usage: fetch_sources.sh FOLDER PACKAGE...
-# Unpacks source packages of the system, with their patches, to FOLDER/PACKAGE, unless they are there. They come from the
-# repositories of the system's binary packages. This needs no root, and changes no setting of the system.
+# Unpacks source packages of the system, with their patches, to FOLDER/PACKAGE, and again after the system has
+# updated them. They come from the repositories of its binary packages. This needs no root, and changes no setting.
 set -euo pipefail
 
 folder=$1
@@ -28,7 +28,9 @@ fetch() {
     local version
     for version in $(apt-cache "${options[@]}" madison "$1" | awk '/Sources$/ { print $3 }' | sort -ruV); do
         if (cd "$state" && apt-get -qq "${options[@]}" source "$1=$version") >>"$state/log" 2>&1; then
+            rm -rf "${folder:?}/$1"
             mv "$state/$1"-*/ "$folder/$1"
+            find "$folder/$1" -type f -exec touch {} +  # newer than the objects of another version
             return
         fi
         echo "Version $version of the source package $1 could not be fetched." >&2
@@ -40,8 +42,10 @@ fetch() {
 
 rm -rf "$state"
 for package in "$@"; do
-    if [[ -d $folder/$package ]]; then continue; fi
+    installed=$(dpkg-query -W -f '${source:Package} ${source:Version}\n' | awk -v name="$package" '$1 == name' | sort -u)
+    if [[ -e $folder/$package/installed && $(<"$folder/$package/installed") == "$installed" ]]; then continue; fi
     if [[ ! -d $state ]]; then read_lists; fi
     fetch "$package"
+    echo "$installed" >"$folder/$package/installed"
 done
 rm -rf "$state"
