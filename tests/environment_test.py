@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Runs tools/environment.sh on made-up systems. Package managers and build tools are mocks that note how they are called,
-and the PATH has nothing else but a few tools of POSIX. BEZANT_BASH names another Bash than the usual one."""
+and the PATH has nothing else but Perl and a few tools of POSIX. BEZANT_BASH names another Bash than the usual one."""
 import os
 import shutil
 import signal
@@ -12,7 +12,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 BASH = os.environ.get("BEZANT_BASH") or shutil.which("bash")
-POSIX_TOOLS = "cat cmp cp date dirname env grep ln mkdir paste readlink rm rmdir sh sleep tail uname".split()
+POSIX_TOOLS = "cat cmp cp date dirname env grep mkdir paste perl rm rmdir sh sleep tail".split()
 PACKAGES = "run compiler a compiler\nrun boost-new|boost-default headers\ncheck linter a linter\n"
 RUN = "require_packages run; build_program program 'first build'"
 MOCKS = {
@@ -24,7 +24,8 @@ MOCKS = {
     "micromamba": 'mkdir -p "$4/bin"; [ -z "$CONDA_FAILS" ]',
     "npm": "mkdir -p node_modules",
     "cmake": 'if [ "$1" = -S ]; then [ -n "$HAS_LIBRARIES" ]; exit; fi\n'
-             'echo "$CXX $BEZANT_NODE_PATH" >"build/$2/CMakeCache.txt"; : >"build/$2/build.ninja"',
+             'printf "%s\\n" "$CXX" "BEZANT_NODE_PATH:PATH=$BEZANT_NODE_PATH" >"build/$2/CMakeCache.txt"\n'
+             ': >"build/$2/build.ninja"',
     "ninja": 'if [ -n "$BUILD_WAITS" ]; then echo >"$BUILD_WAITS"; read -r _; fi',
 }
 
@@ -79,7 +80,7 @@ class System(unittest.TestCase):
         return [word for call in self.calls("apt-get install") for word in call.split()[2:] if word[0] != "-"]
 
     def configured_with(self):
-        return (self.project / "build/release/CMakeCache.txt").read_text().strip()
+        return (self.project / "build/release/CMakeCache.txt").read_text().replace("\nBEZANT_NODE_PATH:PATH=", " ").strip()
 
 
 class WithApt(System):
@@ -88,6 +89,10 @@ class WithApt(System):
         self.assertEqual(self.installed(), ["compiler", "boost-new"])
         self.shell("require_packages run check", OFFERED="compiler boost-default linter")
         self.assertEqual(self.installed(), ["compiler", "boost-default", "linter"])
+
+    def test_a_tool_that_is_not_offered_does_not_stop_the_others(self):
+        self.assertIn("does not offer the package linter", self.shell("require_packages run check", OFFERED="compiler boost-new"))
+        self.assertEqual(self.installed(), ["compiler", "boost-new"])
 
     def test_any_installed_alternative_is_enough(self):
         self.shell(INSTALLED="compiler boost-default")
@@ -219,7 +224,7 @@ class Lock(System):
     def test_a_second_build_waits_for_the_first(self):
         first = self.start_long_build()
         second = self.start("build_preset release build/log all")
-        self.assertIn("Waiting for process", second.stderr.readline())
+        self.assertIn("Waiting for another process", second.stderr.readline())
         self.assertEqual(len(self.calls("ninja")), 1)
         first.communicate("\n")
         self.assertEqual((first.returncode, second.wait(60), len(self.calls("ninja"))), (0, 0, 2))
@@ -230,14 +235,21 @@ class Lock(System):
         first.wait()
         self.shell()
 
-    def test_the_lock_of_another_machine_is_respected(self):
-        (self.project / "build").mkdir()
-        (self.project / "build/release.lock").symlink_to("99999999 0@another")
-        self.assertIn("on another", self.start("build_preset release build/log all").stderr.readline())
+    def test_the_children_of_a_killed_build_keep_its_lock(self):
+        first = self.start_long_build()
+        first.kill()
+        first.wait()
+        second = self.start("build_preset release build/log all")
+        self.assertIn("Waiting for another process", second.stderr.readline())
+        os.killpg(first.pid, signal.SIGKILL)
+        self.assertEqual(second.wait(60), 0)
 
-    def test_one_at_a_time_takes_over_a_dead_lock(self):
-        self.shell('ln -s "99999999 $EUID@$(uname -n)" lock; alone() { mkdir inside && sleep 0.1 && rmdir inside; }\n'
-                   'for _ in 1 2 3; do with_lock "$PWD/lock" alone & all+=" $!"; done; for one in $all; do wait $one; done')
+    def test_one_at_a_time_holds_a_lock_with_flock_or_without(self):
+        (self.bin / "flock").symlink_to(shutil.which("flock"))
+        for has_flock in ("true", "false"):
+            self.shell(f'has_command() {{ {has_flock}; }}; alone() {{ mkdir inside && sleep 0.1 && rmdir inside; }}\n'
+                       'for _ in 1 2 3; do with_lock "$PWD/lock" alone & all+=" $!"; done\n'
+                       'for one in $all; do wait $one || exit; done')
 
 
 if __name__ == "__main__":

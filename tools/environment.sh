@@ -30,34 +30,22 @@ show_progress() {
     if [[ -t 2 ]]; then printf '\r\033[K%s' "${1:-}" >&2; fi
 }
 
-# with_lock LOCK COMMAND...: runs the command in a subshell, as soon as no other process holds the lock. A lock is a symbolic
-# link whose text names its holder, so that the lock of a killed process can be removed.
-with_lock() (
-    lock=$1 place="$EUID@$(uname -n)" failures=0 seconds=0
-    shift
-    process=$(exec sh -c 'echo $PPID')
-    mkdir -p "$(dirname "$lock")"
-    until ln -s "$process $place" "$lock" 2>/dev/null; do
-        if ! holder=$(readlink "$lock"); then
-            ((++failures < 10)) || fail "cannot make the symbolic link $lock"
-        elif [[ ${holder#* } != "$place" ]] || kill -0 "${holder%% *}" 2>/dev/null || ! remove_lock "$lock" "$holder"; then
-            if ((++seconds == 3)); then
-                echo "Waiting for process ${holder%% *} on ${holder#*@}. If it has ended, remove $lock" >&2
-            fi
-            sleep 1
-        fi
-    done
-    trap 'rm -f "$lock"' EXIT
-    "$@"
-)
-
-# remove_lock LOCK HOLDER: removes the lock if it still names this holder. Only one process at a time tries, because a second
-# one might remove the lock that the first has taken meanwhile.
-remove_lock() {
-    mkdir "$1.${2%% *}" 2>/dev/null || return
-    if [[ $(readlink "$1") == "$2" ]]; then rm -f "$1"; fi
-    rmdir "$1.${2%% *}"
+# lock_descriptor [-n]: locks descriptor 9; with -n it fails instead of waiting. macOS has no command flock.
+lock_descriptor() {
+    if has_command flock; then flock ${1+"$1"} 9; else perl -e 'flock STDIN, @ARGV ? 6 : 2 or exit 1' -- ${1+"$1"} <&9; fi
 }
+
+# with_lock FILE COMMAND...: runs the command in a subshell, as soon as no other process has locked the file. The system
+# releases the lock when the command and all its children have ended. Where files cannot be locked, the command runs at once.
+with_lock() (
+    mkdir -p "$(dirname "$1")"
+    exec 9<>"$1"
+    if ! lock_descriptor -n 2>/dev/null; then
+        echo "Waiting for another process that uses ${1%.lock}" >&2
+        lock_descriptor || true
+    fi
+    "${@:2}"
+)
 
 # system_release: prints the name and the release of a Linux distribution, or nothing.
 system_release() { grep -s -E '^(ID|VERSION_ID)=' /etc/os-release || true; }
@@ -113,21 +101,22 @@ may_install() {
 }
 
 # install_packages GROUP...: installs the missing packages with apt. Returns 1 if there is no apt, this user may not use it,
-# or it does not offer them all. Exits if it fails for another reason.
+# or it lacks one of the group `run`. Exits if it fails for another reason.
 install_packages() {
     has_apt || return
-    local missing entry packages="" is_updated=true log="$root/build/packages.log"
+    local missing entry package packages="" is_updated=true log="$root/build/packages.log"
     missing=$(missing_packages "$@")
     if [[ ! $missing ]]; then return; fi
     may_install || return
     # One repository may be unreachable while another has all packages.
     as_root env apt-get update -qq -o APT::Update::Error-Mode=any >"$log" 2>&1 </dev/null || is_updated=false
     for entry in $missing; do
-        if packages+=" $(offered_package "$entry")"; then continue; fi
+        if package=$(offered_package "$entry"); then packages+=" $package" && continue; fi
         $is_updated || fail_with_log "$log" "The list of packages could not be fetched. Check the network."
         echo "This system does not offer the package $entry." >&2
-        return 1
+        if packages_of run | grep -qxF "$entry"; then return 1; fi
     done
+    if [[ ! $packages ]]; then return; fi
     echo "Installing packages:$packages" >&2
     # shellcheck disable=SC2086  # one word per package
     as_root env DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends $packages \
@@ -268,6 +257,9 @@ build_locked_preset() {
     start_anew_if_tools_differ "$folder"
     mkdir -p "$(dirname "$log")"
     : >"$log"
+    if [[ ${BEZANT_NODE_PATH:-} ]] && ! grep -qsxF "BEZANT_NODE_PATH:PATH=$BEZANT_NODE_PATH" "$folder/CMakeCache.txt"; then
+        rm -f "$folder/build.ninja"
+    fi
     if [[ ! -e $folder/build.ninja || $# -gt 0 ]]; then
         show_progress "configuring ($preset)"
         (cd_root && cmake --preset "$preset" ${1+"$@"}) >>"$log" 2>&1 || status=$?
