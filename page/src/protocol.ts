@@ -107,6 +107,8 @@ export interface World {
   scenario: string;
   description: string;
   seed: number;
+  /** About input that is not used, or may mean something else. Real nodes have none. */
+  warnings?: string[];
   participants: ByParticipant<{
     name: string;
     /** Place in the picture, from 0 to 1 in both directions. */

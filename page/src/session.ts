@@ -27,6 +27,12 @@ interface SessionState {
 
 const prefersStillness = (): boolean => matchMedia("(prefers-reduced-motion: reduce)").matches;
 
+/** The warnings of a run, unless the visitor has seen them with the run before. */
+function newWarning(run: Run, before: Run | undefined): Failure | null {
+  const fresh = (run.world.warnings ?? []).filter((warning) => !before?.world.warnings?.includes(warning));
+  return fresh.length === 0 ? null : { what: "This run may not be what you meant", advice: `${fresh.join(". ")}.` };
+}
+
 export class Session {
   private current: SessionState = { start: null, shown: null, refused: null, failure: null };
   private readonly listeners = new Set<() => void>();
@@ -142,7 +148,7 @@ export class Session {
     this.current.shown?.player.end();
     const player = new Player(run, start.kind === "nodes", before?.player.state());
     if (at !== null) player.go(at);
-    this.change({ shown: { start, choice, run, player }, refused: null, failure: null });
+    this.change({ shown: { start, choice, run, player }, refused: null, failure: newWarning(run, before?.run) });
     if (plays && at === null && start.kind === "nodes") player.follow();
     else if (plays) player.play();
     void this.fetch(run, signal);

@@ -91,10 +91,13 @@ Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access)
     // What visitors do is only in the scenario file, which the report contains.
     if (!choice.faults.empty() || !choice.actions.empty())
         source.command = "bezant simulate scenario.toml";
+    loaded->idle.clear();  // the page itself sets keys that change nothing, as in a comparison
+    auto warnings = sim::warnings_of(*loaded);
     return RunSetup{.scenario = std::move(scenario),
                     .graph = std::move(loaded->topology.graph),
                     .labels = std::move(loaded->topology.labels),
-                    .source = std::move(source)};
+                    .source = std::move(source),
+                    .warnings = std::move(warnings)};
 }
 
 Loader loader_of_requests(KeptFiles files, const RunLimits& limits) {

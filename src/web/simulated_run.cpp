@@ -13,7 +13,9 @@ SimulatedRun::SimulatedRun(RunSetup setup)
       world_(setup.scenario, std::move(setup.graph), sim::make_attack(setup.scenario.attack)),
       people_(world_, setup.labels),
       recorder_(recording_, people_) {
-    recording_.set_world(world_in_json(world_, world_.graph(), people_));
+    json::object world = world_in_json(world_, world_.graph(), people_);
+    world["warnings"] = json::array(setup.warnings.begin(), setup.warnings.end());
+    recording_.set_world(std::move(world));
     world_.add_observer(recorder_);
     world_.add_observer(payments_);
     world_.keep_history();

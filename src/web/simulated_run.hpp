@@ -20,6 +20,8 @@ struct RunSetup {
     sim::Graph graph;
     std::vector<std::string> labels;  ///< of the participants; empty: they get names
     report::RunSource source;
+    std::vector<std::string>
+        warnings{};  ///< about input that is not used, or may mean something else
 };
 
 /// A simulation that may be looked at between its steps.

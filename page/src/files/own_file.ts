@@ -40,7 +40,7 @@ function isEdgeList(text: string): boolean {
 }
 
 function guessRole(name: string, text: string): Role {
-  if (/\.toml$/i.test(name)) return /^[ \t]*region_share[ \t]*=/m.test(text) ? "regions" : "scenario";
+  if (/\.toml(\.txt)?$/i.test(name)) return /^[ \t]*region_share[ \t]*=/m.test(text) ? "regions" : "scenario";
   // The simulator says how to convert the formats of networks that it does not read.
   if (/\.(graphml|edges|edgelist|gexf|gml|dot|net|json)$/i.test(name) || text.trimStart().startsWith("<")) return "network";
   return isEdgeList(text) ? "network" : "names";

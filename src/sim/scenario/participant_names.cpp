@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <string_view>
 
+#include "sim/topology/edge_columns.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/labelled_graph.hpp"
+#include "sim/topology/text_rows.hpp"
 
 namespace bezant::sim {
 
@@ -24,6 +26,59 @@ std::vector<std::string> lines_of(std::string_view text) {
     return lines;
 }
 
+/// The separator of a table's first line. Without one, the table has a single column.
+char separator_of_table(std::string_view text) {
+    bool is_quoted = false;
+    for (const char sign : text.substr(0, text.find('\n', text.find_first_not_of(" \r\n")))) {
+        if (sign == '"') is_quoted = !is_quoted;
+        if (!is_quoted && std::string_view{";\t,"}.contains(sign)) return sign;
+    }
+    return '\t';
+}
+
+/// The columns whose titles end in "name", as "First name" and "Nachname" do.
+std::vector<std::size_t> columns_of_names(const TextRow& titles) {
+    std::vector<std::size_t> columns;
+    for (std::size_t i = 0; i < titles.fields.size(); ++i) {
+        const std::string title = plain_title(titles.fields[i]);
+        if (title.ends_with("name") || title == "names") columns.push_back(i);
+    }
+    return columns;
+}
+
+/// Joins these columns; if there are none, all fields except a running number.
+std::string name_in_row(const TextRow& row, const std::vector<std::size_t>& columns) {
+    std::string name;
+    for (std::size_t i = 0; i < row.fields.size(); ++i) {
+        const std::string_view field = trimmed(row.fields[i]);
+        const bool is_part = columns.empty() ? row.fields.size() == 1 || !is_whole_number(field)
+                                             : std::ranges::binary_search(columns, i);
+        if (!is_part || field.empty()) continue;
+        if (!name.empty()) name += ' ';
+        name += field;
+    }
+    return name;
+}
+
+/// Returns the name in each line of a table, as lines_of does.
+std::vector<std::string> names_in_table(std::string_view text) {
+    TextRows rows{text, separator_of_table(text)};
+    std::vector<std::string> names;
+    std::vector<std::size_t> columns;
+    for (TextRow row; rows.next(row);) {
+        const bool is_first = names.empty();
+        names.resize(row.line);
+        if (is_first) columns = columns_of_names(row);
+        if (!is_first || columns.empty()) names.back() = name_in_row(row, columns);
+    }
+    return names;
+}
+
+bool is_name_of_table(std::string_view path) {
+    const std::string ending = plain_title(path.substr(path.rfind('.') + 1));
+    return ending == "csv" || ending == "tsv";
+}
+
 }  // namespace
 
 Result<std::vector<std::string>> participant_names(const ParticipantNames& names,
@@ -35,8 +90,10 @@ Result<std::vector<std::string>> participant_names(const ParticipantNames& names
         where = path_from(folder, names.file);
         const auto text = read_text(files, where, names_bytes_max);
         if (!text)
-            return unexpected(file_problem(text.error(), "name a file with one name a line"));
-        found = lines_of(*text);
+            return unexpected(file_problem(
+                text.error(),
+                "name a text with one name a line; from a spreadsheet, save it as \"CSV UTF-8\""));
+        found = is_name_of_table(where) ? names_in_table(*text) : lines_of(*text);
     }
     for (std::size_t i = 0; i < found.size(); ++i) {
         if (can_be_label(found[i]) || (found[i].empty() && !names.file.empty())) continue;

@@ -417,10 +417,19 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         scenario.participants = loaded.topology.graph.node_count();
     if (auto checked = check_network(scenario, loaded.topology); !checked)
         return wrong(checked.error());
+    const std::size_t name_count = names.size();
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     loaded.doubts = doubts_about(scenario, *source, *settings);
+    if (name_count > scenario.participants && !scenario.names.file.empty() &&
+        !choice.participants) {
+        loaded.doubts.push_back(fmt::format("{} has {} names, and only the first {} take part",
+                                            scenario.names.file, name_count,
+                                            scenario.participants));
+    }
+    if (name_count == 0 && !scenario.names.file.empty())
+        loaded.doubts.push_back(fmt::format("{} has no names", scenario.names.file));
     loaded.source = texts.finish();
     return loaded;
 }

@@ -30,6 +30,7 @@ class TextRows {
 public:
     /// The text must outlive the rows.
     explicit TextRows(std::string_view text) : rest_(text) {}
+    TextRows(std::string_view text, char separator) : rest_(text), separator_(separator) {}
 
     /// Reads the next row into `row`. Returns false at the end.
     bool next(TextRow& row);

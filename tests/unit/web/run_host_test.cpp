@@ -70,6 +70,30 @@ TEST_F(Host, ReadsTheVisitorsFilesWhateverFolderTheScenarioNames) {
     EXPECT_EQ(people.at(0).at("name"), "Zoë");
 }
 
+TEST(ClassList, IsReadAsASpreadsheetSavesIt) {
+    const auto names = [](const std::string& text) {
+        const Choice choice{.scenario = "classroom",
+                            .settings = {"names=Class.CSV"},
+                            .files = {{"Class.CSV", {text.begin(), text.end()}}}};
+        return load_run(choice, {.files = KeptFiles{nullptr}.reader()}).value().labels;
+    };
+    for (const char* text : {"Al Ax\nBo By\nCy Cz\n", "Full name\r\nAl Ax\r\n\r\nBo By\r\nCy Cz",
+                             "1,Al,Ax\n2,Bo,By\n3,Cy,Cz\n,,\n",
+                             "Nr;Vorname;Nachname;Mail\n1;Al;Ax;a@x\n2;Bo;By;\n3;Cy;Cz;c@z\n"})
+        EXPECT_THAT(names(text), testing::ElementsAre("Al Ax", "Bo By", "Cy Cz")) << text;
+    EXPECT_THAT(names("\"Ax, Al\"\n\"By, Bo\"\nCy\n"),
+                testing::ElementsAre("Ax, Al", "By, Bo", "Cy"));
+}
+
+TEST_F(Host, WarnsOfNamesThatAreLeftOut) {
+    const Texts files{{"three.edges", "0 1\n1 2\n"}, {"class.txt", "A\nB\nC\nD\n"}};
+    const std::string choice =
+        choice_with("classroom", {"topology=three.edges", "names=class.txt"}, files);
+    ASSERT_EQ(host_.answer("/api/run", choice).status, 200U);
+    EXPECT_EQ(part().at("world").at("warnings"),
+              json::array{"class.txt has 4 names, and only the first 3 take part"});
+}
+
 TEST_F(Host, AsksForAFileThatWasNotDropped) {
     EXPECT_THAT(refusal(choice_with("mine.toml", {}, {})), HasSubstr("drop its file"));
     EXPECT_THAT(refusal(choice_with("classroom", {"names=class.txt"}, {{"other.txt", "Ann"}})),
