@@ -47,6 +47,13 @@ class SiteTest(ProgramTest):
         self.assertIn("main.css belongs to another site", self.site("course", ENVIRONMENT))
         self.assertEqual([path.read_text() for path in (self.folder / "course").iterdir()], ["mine"])
 
+    def test_only_its_own_page_is_replaced(self):
+        self.site("new/one.html")
+        self.site("new/one.html")
+        (self.folder / "lecture.html").write_text("mine")
+        self.assertIn("is not a page of Bezant", self.site("lecture.html", ENVIRONMENT))
+        self.assertEqual((self.folder / "lecture.html").read_text(), "mine")
+
     def test_the_site_of_another_version_is_not_handed_out(self):
         (self.parts / "version.txt").write_text("bezant 0.0.1\n")
         self.assertIn("of this version", self.site("one.html", ENVIRONMENT))

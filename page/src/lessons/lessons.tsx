@@ -21,6 +21,7 @@ export function Lessons(props: ViewProps): ReactNode {
   }
   const begin = (number: number): void => {
     show("network");
+    scrollTo(0, 0); // on a phone the card is above where the list was
     if (progress?.lesson === number) return;
     setProgress(stepOf(number, 0));
     requestScene(props, stepOf(number, 0));

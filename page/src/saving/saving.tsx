@@ -14,7 +14,7 @@ const offers = [
   {
     title: "Report",
     path: "api/report",
-    file: "bezant.html",
+    file: "report.html",
     meaning: "What happened, with figures, charts and all settings. It opens offline and prints well.",
   },
   {

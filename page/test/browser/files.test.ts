@@ -105,7 +105,7 @@ visit("ledger, report and charts are saved", async (visitor) => {
 
   await visitor.press("Save");
   const report = await visitor.save("Report");
-  assert.equal(report.name, "bezant.html");
+  assert.equal(report.name, "report.html");
   assert.ok(readFileSync(report.path, "utf8").includes(result.digest));
   const ledger = await visitor.save("Ledger");
   assert.equal(ledger.name, "ledger.bzt");

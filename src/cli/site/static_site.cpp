@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t site_file_bytes_max = 50'000'000;
 constexpr std::string_view module_name = "bezant.wasm.gz";
+constexpr std::string_view module_link = R"("data:application/gzip;base64,)";
 
 Result<std::string> content_of(const std::filesystem::path& path) {
     const auto bytes = system::read_file(path, site_file_bytes_max);
@@ -45,6 +46,15 @@ Result<void> write_part(const std::filesystem::path& path, std::string_view cont
     const auto done = system::write_file(path, as_bytes(content));
     if (done) return {};
     return unexpected(environment_error(done.error().what, "choose a folder that you can write"));
+}
+
+Result<void> make_folder(const std::filesystem::path& folder) {
+    std::error_code error;
+    if (!folder.empty()) std::filesystem::create_directories(folder, error);
+    if (!error) return {};
+    return unexpected(environment_error(
+        fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
+        "choose another folder"));
 }
 
 }  // namespace
@@ -84,18 +94,20 @@ Result<void> StaticSite::write_to_folder(const std::filesystem::path& folder) co
             fmt::format("{} belongs to another site", (folder / file.name).string()),
             fmt::format("choose a folder of its own, such as {}", (folder / "bezant").string())));
     }
-    std::filesystem::create_directories(folder, error);
-    if (error) {
-        return unexpected(environment_error(
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message()),
-            "choose another folder, or a name that ends in .html"));
-    }
+    if (auto made = make_folder(folder); !made) return made;
     for (const File& file : files_)
         if (auto done = write_part(folder / file.name, file.content); !done) return done;
     return {};
 }
 
 Result<void> StaticSite::write_as_one_file(const std::filesystem::path& path) const {
+    std::error_code error;
+    if (std::filesystem::exists(path, error) &&
+        !content_of(path).value_or("").contains(module_link))
+        return unexpected(
+            environment_error(fmt::format("{} exists, and is not a page of Bezant", path.string()),
+                              "choose another name, or remove it"));
+    if (auto made = make_folder(path.parent_path()); !made) return made;
     std::string page = files_.back().content;
     for (const File& file : std::span{files_}.first(files_.size() - 1)) {
         const std::size_t quote = page.find(fmt::format("\"{}\"", file.name));

@@ -22,7 +22,8 @@ public:
     /// Makes the folder if necessary. Other files in it stay. Files of the same names that are not
     /// Bezant's are an error.
     [[nodiscard]] Result<void> write_to_folder(const std::filesystem::path& folder) const;
-    /// Writes the page with all other files in it, as data URLs (RFC 2397).
+    /// Writes the page with all other files in it, as data URLs (RFC 2397). It replaces only such a
+    /// page.
     [[nodiscard]] Result<void> write_as_one_file(const std::filesystem::path& path) const;
 
 private:
