@@ -35,3 +35,18 @@ for (const { title, steps } of lessons) {
     await eventually(async () => assert.equal(await card.count(), 0));
   });
 }
+
+visit(
+  "on a phone the last lesson begins on the screen",
+  async (visitor) => {
+    const { title } = lessons[lessons.length - 1];
+    await visitor.open("#view=lessons");
+    await visitor.press(`Begin “${title}”`);
+    const heading = visitor.page.getByRole("heading", { name: `${title}, step 1 of` });
+    await eventually(async () => {
+      const top = (await heading.boundingBox())?.y ?? -1;
+      assert.ok(top >= 0 && top < 667, `its heading is at ${top}`);
+    });
+  },
+  { viewport: { width: 375, height: 667 } },
+);

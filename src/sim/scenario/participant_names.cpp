@@ -9,6 +9,7 @@
 #include "sim/topology/edge_columns.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/labelled_graph.hpp"
+#include "sim/topology/link_attributes.hpp"
 #include "sim/topology/text_rows.hpp"
 
 namespace bezant::sim {
