@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <string_view>
 
 #include "sim/topology/edge_columns.hpp"
@@ -28,13 +29,13 @@ std::vector<std::string> lines_of(std::string_view text) {
 }
 
 /// The separator of a table's first line. Without one, the table has a single column.
-char separator_of_table(std::string_view text) {
+std::optional<char> separator_of_table(std::string_view text) {
     bool is_quoted = false;
     for (const char sign : text.substr(0, text.find('\n', text.find_first_not_of(" \r\n")))) {
         if (sign == '"') is_quoted = !is_quoted;
         if (!is_quoted && std::string_view{";\t,"}.contains(sign)) return sign;
     }
-    return '\t';
+    return std::nullopt;
 }
 
 /// The columns whose titles end in "name", as "First name" and "Nachname" do.
@@ -47,14 +48,16 @@ std::vector<std::size_t> columns_of_names(const TextRow& titles) {
     return columns;
 }
 
-/// Joins these columns; if there are none, all fields except a running number.
-std::string name_in_row(const TextRow& row, const std::vector<std::size_t>& columns) {
+/// Joins the fields that belong to a name: all words of a single column, else those of the columns
+/// of names, else all but numbers.
+std::string name_in_row(const TextRow& row, bool has_columns,
+                        const std::vector<std::size_t>& columns) {
     std::string name;
     for (std::size_t i = 0; i < row.fields.size(); ++i) {
         const std::string_view field = trimmed(row.fields[i]);
-        const bool is_part = columns.empty() ? row.fields.size() == 1 || !is_whole_number(field)
-                                             : std::ranges::binary_search(columns, i);
-        if (!is_part || field.empty()) continue;
+        const bool is_other =
+            columns.empty() ? is_whole_number(field) : !std::ranges::binary_search(columns, i);
+        if ((has_columns && is_other) || field.empty()) continue;
         if (!name.empty()) name += ' ';
         name += field;
     }
@@ -63,14 +66,16 @@ std::string name_in_row(const TextRow& row, const std::vector<std::size_t>& colu
 
 /// Returns the name in each line of a table, as lines_of does.
 std::vector<std::string> names_in_table(std::string_view text) {
-    TextRows rows{text, separator_of_table(text)};
+    const std::optional<char> separator = separator_of_table(text);
+    TextRows rows{text, separator.value_or(' ')};
     std::vector<std::string> names;
     std::vector<std::size_t> columns;
     for (TextRow row; rows.next(row);) {
         const bool is_first = names.empty();
         names.resize(row.line);
         if (is_first) columns = columns_of_names(row);
-        if (!is_first || columns.empty()) names.back() = name_in_row(row, columns);
+        if (!is_first || columns.empty())
+            names.back() = name_in_row(row, separator.has_value(), columns);
     }
     return names;
 }
