@@ -30,7 +30,7 @@ private:
     void look_into_pools(const World& world);
 
     AttackSettings settings_;
-    std::size_t pool_bytes_max_ = 0;
+    std::uint64_t pool_bytes_max_ = 0;
     TransactionIndex split_ = no_transaction;
     std::set<TransactionIndex> spam_;
     std::size_t spam_bytes_ = 0;
