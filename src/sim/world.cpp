@@ -71,8 +71,11 @@ Result<Summary, RunFailure> World::finish() {
     if (!parts.failure) {
         parts.facts.signatures().settle();
         auto checked = parts.summarise();
-        if (checked) summary = *std::move(checked);
-        if (!checked) parts.fail(checked.error().check, checked.error().detail);
+        if (checked) {
+            summary = *std::move(checked);
+        } else {
+            parts.fail(checked.error().check, checked.error().detail);
+        }
     }
     for (Observer* observer : parts.observers) observer->finished(*this);
     if (parts.failure) return unexpected{*parts.failure};

@@ -240,7 +240,7 @@ private:
             options.access == Access::write
                 ? rocksdb::DB::Open(chosen, folder, descriptors, &handles, &opened)
                 : rocksdb::DB::OpenForReadOnly(chosen, folder, descriptors, &handles, &opened);
-        database = std::unique_ptr<rocksdb::DB>{std::move(opened)};
+        database = std::unique_ptr<rocksdb::DB>{std::exchange(opened, nullptr)};
         for (std::size_t i = 0; i < handles.size(); ++i)
             families[static_cast<std::size_t>(*family_named(names[i]))] = handles[i];
         return status;

@@ -307,6 +307,16 @@ Result<bool> take_names(LoadedScenario& loaded, const Source& source, const Sett
     return true;
 }
 
+/// Doubts a file that has no names, or more than the network has participants.
+void doubt_names(LoadedScenario& loaded, std::size_t count, const ScenarioChoice& choice) {
+    const std::string& file = loaded.scenario.names.file;
+    if (file.empty()) return;
+    if (count == 0) loaded.doubts.push_back(fmt::format("{} has no names", file));
+    if (count <= loaded.scenario.participants || choice.participants) return;
+    loaded.doubts.push_back(fmt::format("{} has {} names, and only the first {} take part", file,
+                                        count, loaded.scenario.participants));
+}
+
 /// Gives the participants their names.
 Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
     if (names.empty()) return {};
@@ -417,19 +427,11 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         scenario.participants = loaded.topology.graph.node_count();
     if (auto checked = check_network(scenario, loaded.topology); !checked)
         return wrong(checked.error());
-    const std::size_t name_count = names.size();
+    loaded.doubts = doubts_about(scenario, *source, *settings);
+    doubt_names(loaded, names.size(), choice);
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
-    loaded.doubts = doubts_about(scenario, *source, *settings);
-    if (name_count > scenario.participants && !scenario.names.file.empty() &&
-        !choice.participants) {
-        loaded.doubts.push_back(fmt::format("{} has {} names, and only the first {} take part",
-                                            scenario.names.file, name_count,
-                                            scenario.participants));
-    }
-    if (name_count == 0 && !scenario.names.file.empty())
-        loaded.doubts.push_back(fmt::format("{} has no names", scenario.names.file));
     loaded.source = texts.finish();
     return loaded;
 }

@@ -77,7 +77,7 @@ Result<void> work(const Task& task, const SweepIdentity& identity, Coordinator& 
         run_jobs(coordinator, task.plan, task.prepare, task.threads);
         return {};
     }
-    const auto here =
+    [[maybe_unused]] const auto here =  // its end waits for the jobs
         in_background([&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); });
     return serve(*port, coordinator, common_hash(identity));
 }
