@@ -7,7 +7,7 @@ namespace bezant::cli {
 
 namespace {
 
-constexpr auto commands = std::to_array<AddCommand>({
+constexpr auto program_commands = std::to_array<AddCommand>({
     add_simulate,
     add_site,
     add_sweep,
@@ -32,5 +32,5 @@ constexpr auto commands = std::to_array<AddCommand>({
 }  // namespace bezant::cli
 
 int main(int argc, char** argv) {
-    return bezant::cli::run_program(argc, argv, bezant::cli::commands);
+    return bezant::cli::run_program(argc, argv, bezant::cli::program_commands);
 }
