@@ -15,7 +15,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
 
 readonly all_systems=(debian13 conda arm libcxx)
 readonly first_steps='./run && bin/bezant up --rounds 2 && ./check release'
-readonly compared_runs=(classroom "hundred --rounds 2" "compact --rounds 2" "selfish --rounds 200" partition race stormy)
+readonly compared_runs=(classroom hundred compact selfish partition race stormy)
 
 # isolated FUNCTION ARGUMENT...: calls a function of this file with mounts and processes of its own, which end with it.
 isolated() {
