@@ -181,6 +181,8 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     // From here on signals are queued until the loop runs.
     boost::asio::signal_set stop_signals{loop, SIGINT, SIGTERM};
     boost::asio::signal_set reopen_signals{loop, SIGHUP};
+    // Scripts wait for this file to go, so it goes only after the store is closed.
+    std::unique_ptr<rpc::AddressFile> address_file;
     const auto node =
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
@@ -194,6 +196,7 @@ ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
     const auto service = start_rpc(
         loop, **node, *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, **log);
     if (!service) return print_failure(service.error());
+    if (*service) address_file = std::make_unique<rpc::AddressFile>(std::move((*service)->address));
     stop_on_signal(stop_signals, **node);
     InputEnd input_end{loop, **node};
     if (flags.until_input_ends) {
