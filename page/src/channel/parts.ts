@@ -18,7 +18,7 @@ function missing(part: PartName, why: string): ProgramError {
   const address = linkTo(part)?.getAttribute("href") ?? "data:";
   return new ProgramError({
     what: `The page cannot load ${address.startsWith("data:") ? `its ${part}` : address}: ${why}.`,
-    advice: "Reload the page. If it happens again, this copy of Bezant is not complete: tell whoever gave it to you.",
+    advice: "Reload the page. If it happens again, this copy of Bezant is incomplete. Ask for a new one.",
   });
 }
 

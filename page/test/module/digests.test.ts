@@ -21,7 +21,7 @@ const limits = [
 /** The short forms of scenarios for which these limits are too wide. */
 const shorter: Record<string, string[] | undefined> = {
   compact: ["workload.blocks=15"],
-  // This limit was once cut to 32 bits.
+  // This limit does not fit in 32 bits.
   hundred: ["workload.blocks=60", "participant.mempool_bytes_max=4294967296"],
   "ten-thousand": ["participants=300", "workload.duration=30min"],
 };
