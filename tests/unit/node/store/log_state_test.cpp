@@ -95,6 +95,14 @@ TEST_F(Log, IsWholeBetweenTwoWrites) {
     EXPECT_EQ(state_of_log(log()), LogState::whole);
 }
 
+TEST_F(Log, IsWholeIfItBeginsWithAnEmptyWrite) {
+    make_store_with_first_write_up_to(100);
+    Bytes bytes{0x05, 0x2b, 0x28, 0x43, 0, 0, 1};
+    const Bytes others = read(log());
+    bytes.insert(bytes.end(), others.begin(), others.end());
+    EXPECT_EQ(state_of(bytes), LogState::whole);
+}
+
 // With seven bytes left in a block, the next write begins with an empty record.
 TEST_F(Log, IsWholeHoweverFewBytesAWriteLeavesInItsBlock) {
     for (std::size_t left = 0; left <= 16; ++left) {
