@@ -7,18 +7,25 @@
 
 namespace bezant::cli {
 
+CLI::Option* add_text_flag(CLI::App& app, const char* name, std::optional<std::string>& value,
+                           const char* type, const char* meaning) {
+    const auto keep = [&value](const std::string& text) { value = text; };
+    return app.add_option_function<std::string>(name, keep, meaning)->option_text(type);
+}
+
 void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice) {
-    const auto option = [&](const char* name, auto& value, const char* type, const char* meaning) {
-        return app.add_option(name, value, meaning)->option_text(type);
-    };
-    option("scenario", choice.scenario, "NAME|FILE",
-           "Scenario to run: a built-in one, or a TOML file (default: classroom)");
-    option("--seed", choice.seed, "NUMBER", "Random seed: the same seed gives the same run");
-    option("--participants", choice.participants, "NUMBER", "Number of participants");
-    option("--topology", choice.topology, "FILE|NAME",
-           "Network that connects them: a file, or a generator such as ring or regular:8");
-    option("--rounds", choice.rounds, "NUMBER", "Number of rounds of payments and mining");
-    option("--set", choice.settings, "KEY=VALUE", "Set any key of the scenario; may be repeated")
+    app.add_option("scenario", choice.scenario,
+                   "Scenario to run: a built-in one, or a TOML file (default: classroom)")
+        ->option_text("NAME|FILE");
+    add_text_flag(app, "--seed", choice.seed, "NUMBER",
+                  "Random seed: the same seed gives the same run");
+    add_text_flag(app, "--participants", choice.participants, "NUMBER", "Number of participants");
+    add_text_flag(app, "--topology", choice.topology, "FILE|NAME",
+                  "Network that connects them: a file, or a generator such as ring or regular:8");
+    add_text_flag(app, "--rounds", choice.rounds, "NUMBER",
+                  "Number of rounds of payments and mining");
+    app.add_option("--set", choice.settings, "Set any key of the scenario; may be repeated")
+        ->option_text("KEY=VALUE")
         ->allow_extra_args(false);
 }
 

@@ -2,12 +2,17 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <optional>
 #include <string>
 
 #include "cli/common/terminal.hpp"
 #include "sim/scenario/scenario_source.hpp"
 
 namespace bezant::cli {
+
+/// Adds a flag whose value is kept as it is typed. CLI11 2.7 would take an empty one for none.
+CLI::Option* add_text_flag(CLI::App& app, const char* name, std::optional<std::string>& value,
+                           const char* type, const char* meaning);
 
 /// Adds the flags that choose a scenario and change it, for all commands that run one.
 void add_scenario_flags(CLI::App& app, sim::ScenarioChoice& choice);

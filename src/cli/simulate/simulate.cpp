@@ -222,11 +222,12 @@ void add_flags(CLI::App& app, Options& options) {
         return app.add_option(name, value, meaning)->option_text(type);
     };
     add_scenario_flags(app, options.choice);
-    option("--pow", options.choice.proof_of_work, "KIND",
-           "Proof of work: real (miners search for nonces) or sampled (the time of each block is "
-           "drawn at random)");
-    option("--attack", options.choice.attack, "NAME",
-           "Let one participant attack the others, for example by double-spend or forge");
+    add_text_flag(
+        app, "--pow", options.choice.proof_of_work, "KIND",
+        "Proof of work: real (miners search for nonces) or sampled (the time of each block is "
+        "drawn at random)");
+    add_text_flag(app, "--attack", options.choice.attack, "NAME",
+                  "Let one participant attack the others, for example by double-spend or forge");
     option("--out", options.out, "FOLDER",
            "Write the ledger, the events and the summary to this folder")
         ->check(allow_name_of("folder"));

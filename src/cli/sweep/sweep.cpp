@@ -195,9 +195,10 @@ Command add_sweep(CLI::App& program) {
     option("--out", options->out, "FOLDER",
            "Write the results to this folder (default: NAME.sweep, after the plan)")
         ->check(allow_name_of("folder"));
-    option("--seeds", options->choice.seeds, "NUMBER",
-           "Number of runs, each with its own seed, for each combination of settings (default: as "
-           "in the plan)");
+    add_text_flag(
+        *app, "--seeds", options->choice.seeds, "NUMBER",
+        "Number of runs, each with its own seed, for each combination of settings (default: as "
+        "in the plan)");
     option("--set", options->choice.settings, "KEY=VALUE",
            "Set any key of the scenario for all runs; may be repeated")
         ->allow_extra_args(false);
