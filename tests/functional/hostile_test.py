@@ -84,7 +84,8 @@ class HostileTest(unittest.TestCase):
 
     @classmethod
     def start(cls, name, *flags, **options):
-        node = Node(cls.folder / name, *flags, **options)
+        # Without --core-files only root may reset the peak of a node's memory.
+        node = Node(cls.folder / name, "--core-files", *flags, **options)
         cls.addClassCleanup(node.stop, signal.SIGKILL)
         return node
 

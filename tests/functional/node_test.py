@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """`bezant node` from its command line: two nodes agree, stop when they are asked to, and continue after a restart."""
+import fcntl
 import json
 import os
 import re
@@ -31,6 +32,16 @@ class NodeTest(ProgramTest):
         self.assertEqual(bob.stop(signal.SIGTERM), GOOD)
         for name in ("alice", "bob"):
             self.assertIn("intact", self.run_good("verify", f"{name}/data"))
+
+    def test_the_store_is_free_when_the_address_file_has_gone(self):
+        alice = self.start("alice")
+        address = alice.folder / "data/rpc.address"
+        wait_until(address.exists, "the node answers calls")
+        with open(alice.folder / "data/store/LOCK", "r+") as lock:
+            alice.process.terminate()
+            while address.exists() and alice.process.poll() is None:
+                pass
+            fcntl.lockf(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
 
     def test_a_restart_keeps_chain_and_key(self):
         alice = self.start("alice", "--mine", 1, "--hash-rate", 100)
