@@ -32,7 +32,7 @@ system::HttpResponse response_of(web::Reply reply) {
     response.status = reply.status;
     response.content_type = web::content_type_of(reply.form);
     if (reply.form == web::Reply::Form::report)
-        response.more_headers = {{"Content-Disposition", "attachment; filename=\"bezant.html\""}};
+        response.more_headers = {{"Content-Disposition", "attachment; filename=\"report.html\""}};
     return response;
 }
 
