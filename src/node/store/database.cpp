@@ -17,7 +17,7 @@
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
 #include "core/base/result.hpp"
-#include "node/store/blob_check.hpp"
+#include "node/store/file_check.hpp"
 #include "node/store/folder_state.hpp"
 #include "node/store/open_error.hpp"
 #include "node/store/opened_database.hpp"
@@ -207,7 +207,7 @@ struct Database::Handle {
 private:
     /// Checks what RocksDB does not check when it opens a store.
     [[nodiscard]] std::optional<Error> accept() {
-        if (const auto damage = blob_damage(*database, folder)) return damaged(folder, *damage);
+        if (const auto damage = file_damage(*database, folder)) return damaged(folder, *damage);
         is_writable = options.access == Access::write;
         if (is_writable) mark_open(folder);
         return std::nullopt;

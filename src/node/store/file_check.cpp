@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/store/blob_check.hpp"
+#include "node/store/file_check.hpp"
 
 #include <filesystem>
 #include <vector>
@@ -10,20 +10,20 @@ namespace bezant::store {
 
 namespace {
 
-std::optional<std::string> damage_of_blob(const rocksdb::BlobMetaData& blob,
+std::optional<std::string> damage_of_file(const std::filesystem::path& file, std::uint64_t expected,
                                           const std::filesystem::path& folder) {
-    const std::string name = std::filesystem::path{blob.blob_file_name}.filename();
+    const std::string name = file.filename();
     std::error_code failure;
     const std::uintmax_t bytes = std::filesystem::file_size(folder / name, failure);
     if (failure == std::errc::no_such_file_or_directory) return missing_file(name);
-    if (failure || bytes == blob.blob_file_size) return std::nullopt;
+    if (failure || bytes == expected) return std::nullopt;
     return "the file " + name + " has " + std::to_string(bytes) + " bytes, expected " +
-           std::to_string(blob.blob_file_size);
+           std::to_string(expected);
 }
 
 }  // namespace
 
-std::optional<std::string> blob_damage(rocksdb::DB& database, const std::string& folder) {
+std::optional<std::string> file_damage(rocksdb::DB& database, const std::string& folder) {
     // A compaction may be deleting files. With read access there is none, and these calls fail.
     (void)database.DisableFileDeletions();
     std::vector<rocksdb::ColumnFamilyMetaData> families;
@@ -31,7 +31,10 @@ std::optional<std::string> blob_damage(rocksdb::DB& database, const std::string&
     std::optional<std::string> damage;
     for (const rocksdb::ColumnFamilyMetaData& family : families) {
         for (const rocksdb::BlobMetaData& blob : family.blob_files)
-            if (!damage) damage = damage_of_blob(blob, folder);
+            if (!damage) damage = damage_of_file(blob.blob_file_name, blob.blob_file_size, folder);
+        for (const rocksdb::LevelMetaData& level : family.levels)
+            for (const rocksdb::SstFileMetaData& table : level.files)
+                if (!damage) damage = damage_of_file(table.name, table.size, folder);
     }
     (void)database.EnableFileDeletions();
     return damage;
