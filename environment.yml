@@ -24,7 +24,6 @@ dependencies:
   - rocksdb
   - openssl>=3
   - spdlog>=1.15
-  - mimalloc
   - zlib
   # Tests
   - gtest

@@ -8,6 +8,8 @@
 #include <cstdint>
 #include <unordered_set>
 #include <vector>
+#elif defined(__GLIBC__)
+#include <malloc.h>
 #endif
 
 namespace bezant::cli {
@@ -82,7 +84,13 @@ void use_memory_freely() {
 #else
 
 void keep_freed_memory_for(std::chrono::milliseconds /*time*/) {}
-void return_freed_memory() {}
+
+void return_freed_memory() {
+#ifdef __GLIBC__
+    (void)malloc_trim(0);
+#endif
+}
+
 void use_memory_freely() {}
 
 #endif
