@@ -179,16 +179,14 @@ class HostileTest(unittest.TestCase):
         with contextlib.closing(self.stranger()) as stranger:
             last_ping = bytes([st.PING]) + os.urandom(8)
             began, said = time.monotonic(), 0
-            with concurrent.futures.ThreadPoolExecutor(1) as ears:
-                is_tolerated = ears.submit(lambda: any(heard[1:] == last_ping[1:] for heard in iter(stranger.hear, None)))
-                with contextlib.suppress(ssl.SSLError, ConnectionError):
-                    while said < 4 * CREDIT_MESSAGES // cost:
-                        stranger.say(message())
-                        said += 1
-                    stranger.say(last_ping)
-                if is_tolerated.result():
-                    self.assertLessEqual(said * cost,
-                                         CREDIT_MESSAGES + CREDIT_A_SECOND * (time.monotonic() - began))
+            with contextlib.suppress(ssl.SSLError, ConnectionError):
+                while said < 4 * CREDIT_MESSAGES // cost:
+                    stranger.say(message())
+                    said += 1
+                    stranger.skip_what_has_arrived()
+                stranger.say(last_ping)
+            if any(heard[1:] == last_ping[1:] for heard in iter(stranger.hear, None)):
+                self.assertLessEqual(said * cost, CREDIT_MESSAGES + CREDIT_A_SECOND * (time.monotonic() - began))
         return said
 
     def test_other_protocols(self):

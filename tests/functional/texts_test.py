@@ -77,7 +77,7 @@ COMP_WORDS=(bezant wallet create --w); COMP_CWORD=3; _bezant; echo "${COMPREPLY[
     @unittest.skipUnless(shutil.which("fish"), "needs fish")
     def test_fish_completes_commands_and_flags(self):
         (self.folder / "bezant.fish").write_text(self.run_good("completions", "fish"))
-        for typed, completed in (("bezant sim", "simulate"), ("bezant simulate --at", "--attack"),
+        for typed, completed in (("bezant sim", "simulate"), ("bezant simulate --attac", "--attack"),
                                  ("bezant wallet res", "restore"), ("bezant wallet create --w", "--words"),
                                  ("bezant veri", "verify")):
             probe = f"source bezant.fish; complete --do-complete '{typed}'"

@@ -47,8 +47,8 @@ std::optional<std::size_t> valid_record(ByteView rest) {
     if (rest.size() < head_bytes) return std::nullopt;
     const Byte kind = rest[kind_position];
     const std::size_t content = rest[4] + (std::size_t{rest[5]} << 8U);
-    // A write begins with an empty record if its block has room only for a head. In RocksDB 11 a
-    // manifest begins with an empty write.
+    // A write begins with an empty record if its block has room only for a head. In RocksDB 9.10
+    // and later a manifest begins with an empty write.
     const bool may_be_empty =
         kind == whole_write || (kind == first_of_write && rest.size() == head_bytes);
     const bool is_possible = kind >= whole_write && kind <= last_of_write &&

@@ -5,6 +5,7 @@ libsodium, which the program needs anyway.
 import base64
 import ctypes
 import os
+import select
 import socket
 import ssl
 import struct
@@ -123,6 +124,11 @@ class Stranger:
         """Receives the next message; None if the node has closed the connection."""
         head = self.hear_bytes(4)
         return head and self.hear_bytes(struct.unpack("<I", head)[0])
+
+    def skip_what_has_arrived(self):
+        """Reads answers between two messages. Another thread may not do that, because a TLS connection is not thread-safe."""
+        while (self.stream.pending() or select.select([self.stream], [], [], 0)[0]) and self.hear() is not None:
+            pass
 
     def hear_bytes(self, count):
         heard = b""
