@@ -96,7 +96,7 @@ TEST_F(Log, IsWholeBetweenTwoWrites) {
 }
 
 TEST_F(Log, IsWholeIfItBeginsWithAnEmptyWrite) {
-    make_store_with_first_write_up_to(1'000);
+    make_store_with_first_write_up_to(20'000);
     Bytes bytes{0x05, 0x2b, 0x28, 0x43, 0, 0, 1};
     const Bytes others = read(log());
     bytes.insert(bytes.end(), others.begin(), others.end());
