@@ -77,14 +77,16 @@ COMP_WORDS=(bezant wallet create --w); COMP_CWORD=3; _bezant; echo "${COMPREPLY[
     @unittest.skipUnless(shutil.which("fish"), "needs fish")
     def test_fish_completes_commands_and_flags(self):
         (self.folder / "bezant.fish").write_text(self.run_good("completions", "fish"))
-        for typed, completed in (("bezant sim", "simulate"), ("bezant simulate --attac", "--attack"),
+        for typed, completed in (("bezant sim", "simulate"), ("bezant simulate --at", "--attack"),
                                  ("bezant wallet res", "restore"), ("bezant wallet create --w", "--words"),
                                  ("bezant veri", "verify")):
             probe = f"source bezant.fish; complete --do-complete '{typed}'"
             result = subprocess.run(["fish", "--no-config", "--command", probe], cwd=self.folder, capture_output=True,
                                     text=True, check=True, env={**os.environ, "HOME": str(self.folder)})
             self.assertEqual(result.stderr, "")
-            self.assertEqual([line.split("\t")[0] for line in result.stdout.splitlines()], [completed])
+            # Fish 4 adds words that have the typed letters somewhere inside.
+            offered = [line.split("\t")[0] for line in result.stdout.splitlines()]
+            self.assertEqual([word for word in offered if word.startswith(typed.split()[-1])], [completed])
 
 
 if __name__ == "__main__":
