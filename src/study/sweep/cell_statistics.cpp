@@ -85,7 +85,7 @@ Estimate difference_of(const StoredCell& cell, const StoredCell& baseline,
     return difference_of(measure.law, pairs);
 }
 
-void bind_or_null(Statement& statement, const std::optional<double>& value) {
+void bind_or_null(sqlite::Statement& statement, const std::optional<double>& value) {
     if (value) {
         statement.bind(*value);
     } else {
@@ -95,7 +95,7 @@ void bind_or_null(Statement& statement, const std::optional<double>& value) {
 
 class StatisticsTables {
 public:
-    StatisticsTables(Database& database, const Plan& plan,
+    StatisticsTables(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures)
         : plan_(plan),
           measures_(judged(measures)),
@@ -140,7 +140,8 @@ private:
     }
 
     /// Binds the last five columns, which both tables have, and adds the row.
-    static void add(Statement& row, const JudgedMeasure& measure, const Estimate& estimate) {
+    static void add(sqlite::Statement& row, const JudgedMeasure& measure,
+                    const Estimate& estimate) {
         const auto& interval = estimate.interval;
         row.bind(std::string_view{measure.name}).bind(static_cast<std::int64_t>(estimate.runs));
         bind_or_null(row, estimate.mean);
@@ -151,15 +152,15 @@ private:
 
     const Plan& plan_;
     std::vector<JudgedMeasure> measures_;
-    Statement runs_;
-    Statement values_;
-    Statement add_mean_;
-    Statement add_difference_;
+    sqlite::Statement runs_;
+    sqlite::Statement values_;
+    sqlite::Statement add_mean_;
+    sqlite::Statement add_difference_;
 };
 
 }  // namespace
 
-void make_statistics(Database& database, const Plan& plan,
+void make_statistics(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures) {
     database.run("DELETE FROM statistics; DELETE FROM differences;");
     StatisticsTables{database, plan, measures}.fill();

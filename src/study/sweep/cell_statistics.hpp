@@ -6,7 +6,7 @@
 
 #include "study/report/measures.hpp"
 #include "study/sweep/plan.hpp"
-#include "study/sweep/results/database.hpp"
+#include "system/sqlite/database.hpp"
 
 namespace bezant::sweep {
 
@@ -17,7 +17,7 @@ struct KnownMeasure {
 };
 
 /// Fills the tables `statistics` and `differences` (docs/sweeps.md) from the stored runs.
-void make_statistics(Database& database, const Plan& plan,
+void make_statistics(sqlite::Database& database, const Plan& plan,
                      const std::vector<KnownMeasure>& measures);
 
 }  // namespace bezant::sweep

@@ -63,7 +63,7 @@ std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
     return stored;
 }
 
-void bind_or_null(Statement& statement, const std::string& text) {
+void bind_or_null(sqlite::Statement& statement, const std::string& text) {
     if (text.empty()) {
         statement.bind_null();
     } else {
@@ -73,14 +73,14 @@ void bind_or_null(Statement& statement, const std::string& text) {
 
 }  // namespace
 
-std::vector<KnownMeasure> measures_in(Database& database) {
+std::vector<KnownMeasure> measures_in(sqlite::Database& database) {
     std::vector<KnownMeasure> known;
     auto rows = database.prepare("SELECT measure, kind FROM measure_kinds ORDER BY measure");
     while (rows.step()) known.push_back({rows.text(0), kind_from(rows.text(1))});
     return known;
 }
 
-ResultFile::ResultFile(Database database, const Plan& plan)
+ResultFile::ResultFile(sqlite::Database database, const Plan& plan)
     : database_(std::move(database)), plan_(&plan), stored_measures_(stored_measures(plan)) {}
 
 Result<ResultFile> ResultFile::open(const std::string& path, const Plan& plan,
@@ -90,7 +90,7 @@ Result<ResultFile> ResultFile::open(const std::string& path, const Plan& plan,
                                             "if another sweep uses this folder, wait for its end; "
                                             "otherwise choose another folder with --out"));
     };
-    auto opened = Database::open(path);
+    auto opened = sqlite::Database::open(path);
     if (!opened) return unusable(opened.error().what);
     ResultFile file{*std::move(opened), plan};
     auto count = file.database_.prepare("SELECT count(*) FROM sqlite_schema");
@@ -140,7 +140,7 @@ void ResultFile::create(const SweepIdentity& identity) {
     std::string columns = "cell INTEGER PRIMARY KEY";
     std::string placeholders = "?";
     for (const std::string& key : plan_->keys) {
-        columns += ", " + quoted_name(key);
+        columns += ", " + sqlite::quoted_name(key);
         placeholders += ", ?";
     }
     database_.run(fmt::format("CREATE TABLE cells ({})", columns));
@@ -232,7 +232,7 @@ void ResultFile::finish() {
 
 void ResultFile::make_view() {
     std::string columns = "runs.cell, runs.number, runs.seed";
-    for (const std::string& key : plan_->keys) columns += ", cells." + quoted_name(key);
+    for (const std::string& key : plan_->keys) columns += ", cells." + sqlite::quoted_name(key);
     columns += ", runs.error, runs.digest";
     for (const auto& [name, kind] : measures()) {
         std::string literal;
@@ -240,7 +240,7 @@ void ResultFile::make_view() {
         const bool is_count = kind == report::MeasureKind::count;
         columns += fmt::format(
             ", max(CASE WHEN measures.measure = '{}' THEN measures.value{} END) AS {}", literal,
-            is_count ? " WHEN runs.error IS NULL THEN 0" : "", quoted_name(name));
+            is_count ? " WHEN runs.error IS NULL THEN 0" : "", sqlite::quoted_name(name));
     }
     database_.run("DROP VIEW IF EXISTS results");
     database_.run(

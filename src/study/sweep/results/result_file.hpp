@@ -11,14 +11,14 @@
 #include "core/base/result.hpp"
 #include "study/sweep/cell_statistics.hpp"
 #include "study/sweep/plan.hpp"
-#include "study/sweep/results/database.hpp"
 #include "study/sweep/run.hpp"
 #include "study/sweep/sweep_identity.hpp"
+#include "system/sqlite/database.hpp"
 
 namespace bezant::sweep {
 
 /// Returns the measures that the runs of a result file have, by name.
-[[nodiscard]] std::vector<KnownMeasure> measures_in(Database& database);
+[[nodiscard]] std::vector<KnownMeasure> measures_in(sqlite::Database& database);
 
 /// The results of a sweep in an SQLite file (docs/sweeps.md). Each run is stored completely or not
 /// at all.
@@ -48,25 +48,25 @@ public:
 
     /// The measures, in the order of the plan, or by name if the plan keeps all.
     [[nodiscard]] std::vector<KnownMeasure> measures();
-    [[nodiscard]] Database& database() { return database_; }
+    [[nodiscard]] sqlite::Database& database() { return database_; }
     /// The reason for the first failure; empty if there was none.
     [[nodiscard]] const std::string& error() const { return database_.error(); }
 
 private:
-    ResultFile(Database database, const Plan& plan);
+    ResultFile(sqlite::Database database, const Plan& plan);
 
     [[nodiscard]] Result<void> check(const std::string& path, const SweepIdentity& identity);
     void prepare_to_write(const SweepIdentity& identity, bool is_new);
     void create(const SweepIdentity& identity);
     void make_view();
 
-    Database database_;
+    sqlite::Database database_;
     const Plan* plan_;
     std::string version_;
     std::set<std::string, std::less<>> stored_measures_;  ///< empty: all
-    std::optional<Statement> add_run_;
-    std::optional<Statement> add_measure_;
-    std::optional<Statement> add_kind_;
+    std::optional<sqlite::Statement> add_run_;
+    std::optional<sqlite::Statement> add_measure_;
+    std::optional<sqlite::Statement> add_kind_;
 };
 
 }  // namespace bezant::sweep

@@ -13,7 +13,7 @@ namespace bezant::sweep {
 namespace {
 
 /// A value of a row as a field of a CSV file. Numbers have the shortest text that identifies them.
-std::string field_of(const Statement& row, int column) {
+std::string field_of(const sqlite::Statement& row, int column) {
     if (row.is_null(column)) return {};
     if (row.is_text(column)) return row.text(column);
     if (row.is_integer(column)) return fmt::format("{}", row.integer(column));
@@ -41,7 +41,7 @@ Result<void> write_csv(ResultFile& file, const std::string& path,
 /// The names of the columns for keys in the table `cells`, each preceded by a comma.
 std::string key_columns(const Plan& plan) {
     std::string columns;
-    for (const std::string& key : plan.keys) columns += ", cells." + quoted_name(key);
+    for (const std::string& key : plan.keys) columns += ", cells." + sqlite::quoted_name(key);
     return columns;
 }
 
@@ -57,13 +57,13 @@ std::string order_of(const std::vector<KnownMeasure>& measures) {
     return measures.empty() ? "measure" : order + " END";
 }
 
-std::optional<double> number_or_nothing(const Statement& row, int column) {
+std::optional<double> number_or_nothing(const sqlite::Statement& row, int column) {
     return row.is_null(column) ? std::nullopt : std::optional{row.number(column)};
 }
 
 /// Reads a table of estimates, by measure, then by cell. The columns are: cell, measure, n, mean,
 /// low, high.
-std::vector<std::vector<Estimate>> estimates_in(Database& database, const Plan& plan,
+std::vector<std::vector<Estimate>> estimates_in(sqlite::Database& database, const Plan& plan,
                                                 const std::vector<KnownMeasure>& measures,
                                                 std::string_view table) {
     std::vector<std::vector<Estimate>> estimates(measures.size(),
@@ -96,7 +96,7 @@ Result<void> write_estimates(ResultFile& file, const Plan& plan, const std::stri
 
 }  // namespace
 
-Results results_of(Database& database, const Plan& plan,
+Results results_of(sqlite::Database& database, const Plan& plan,
                    const std::vector<KnownMeasure>& measures) {
     Results results{.measures = measures,
                     .estimates = estimates_in(database, plan, measures, "statistics"),

@@ -29,7 +29,7 @@ struct Results {
 };
 
 /// Reads the results of these measures from a result file whose statistics are made.
-[[nodiscard]] Results results_of(Database& database, const Plan& plan,
+[[nodiscard]] Results results_of(sqlite::Database& database, const Plan& plan,
                                  const std::vector<KnownMeasure>& measures);
 
 /// Writes runs.csv, cells.csv and differences.csv (docs/sweeps.md) into this folder. An error names

@@ -13,7 +13,7 @@ namespace {
 /// Far more than a run has. Results take memory for each measure of each cell.
 constexpr std::size_t stored_measures_max = 1'000;
 
-unexpected<Error> unreadable(const std::string& path, const Database& database) {
+unexpected<Error> unreadable(const std::string& path, const sqlite::Database& database) {
     const std::string what = fmt::format("cannot read {}: {}", path, database.error());
     if (database.is_locked()) {
         return unexpected(
@@ -23,7 +23,7 @@ unexpected<Error> unreadable(const std::string& path, const Database& database) 
 }
 
 /// The measures of a finished sweep in the order of its plan, which the view `results` keeps.
-std::vector<KnownMeasure> measures_of_view(Database& database, const Plan& plan) {
+std::vector<KnownMeasure> measures_of_view(sqlite::Database& database, const Plan& plan) {
     constexpr std::int64_t other_columns = 5;  // cell, number, seed, error, digest
     auto columns = database.prepare("SELECT name FROM pragma_table_info('results') WHERE cid >= ?");
     columns.bind(other_columns + std::ssize(plan.keys));
@@ -37,7 +37,7 @@ std::vector<KnownMeasure> measures_of_view(Database& database, const Plan& plan)
 }
 
 /// Returns for each cell the baseline of its stored differences, or the cell itself.
-std::vector<std::uint32_t> stored_baselines(Database& database, const StoredSweep& stored) {
+std::vector<std::uint32_t> stored_baselines(sqlite::Database& database, const StoredSweep& stored) {
     std::vector<std::uint32_t> baselines(stored.plan.cells.size());
     std::iota(baselines.begin(), baselines.end(), 0U);
     if (!stored.is_finished || !has_table(database, "differences")) return baselines;
@@ -51,7 +51,7 @@ std::vector<std::uint32_t> stored_baselines(Database& database, const StoredSwee
 
 /// Makes the tables that the file lacks, or has not filled yet. They are temporary, so they hide
 /// those of the file and do not change it.
-void complete_tables(Database& database, const StoredSweep& stored,
+void complete_tables(sqlite::Database& database, const StoredSweep& stored,
                      const std::vector<KnownMeasure>& measures) {
     if (stored.is_finished && has_table(database, "differences")) return;
     database.run("CREATE TEMP TABLE differences (cell, baseline, measure, n, mean, low, high)");
@@ -61,7 +61,7 @@ void complete_tables(Database& database, const StoredSweep& stored,
     database.run("COMMIT");
 }
 
-Result<StoredResults> results_in(Database& database, const std::string& path) {
+Result<StoredResults> results_in(sqlite::Database& database, const std::string& path) {
     auto stored = read_stored_sweep(database, path);
     if (!stored) return unexpected(stored.error());
     stored->plan.baselines = stored_baselines(database, *stored);
@@ -94,7 +94,7 @@ Result<StoredResults> read_results(const std::string& location) {
         return unexpected(input_error(fmt::format("there is no file {}", path),
                                       "name the folder of a sweep's results"));
     }
-    Database database = Database::open_to_read(path);
+    sqlite::Database database = sqlite::Database::open_existing(path);
     auto results = results_in(database, path);
     if (database.failed()) return unreadable(path, database);
     if (!results) return unexpected(results.error());

@@ -37,21 +37,22 @@ std::string written_number(double number, const std::optional<Quantity>& quantit
                                            : fmt::format("{}", number);
 }
 
-KeyValue key_value_in(const Statement& row, int column, const std::optional<Quantity>& quantity) {
+KeyValue key_value_in(const sqlite::Statement& row, int column,
+                      const std::optional<Quantity>& quantity) {
     if (row.is_text(column)) return {row.text(column), row.text(column)};
     if (row.is_integer(column)) return {row.text(column), row.integer(column)};
     return {written_number(row.number(column), quantity), row.number(column)};
 }
 
 /// Reads keys and cells. Returns false unless the cells have the numbers from 0, without a gap.
-bool read_cells(Database& database, Plan& plan) {
+bool read_cells(sqlite::Database& database, Plan& plan) {
     auto columns = database.prepare("SELECT name FROM pragma_table_info('cells') WHERE cid > 0");
     std::vector<std::optional<Quantity>> quantities;
     std::string names = "cell";
     while (columns.step()) {
         plan.keys.push_back(columns.text(0));
         quantities.push_back(quantity_of_key(plan.keys.back()));
-        names += ", " + quoted_name(plan.keys.back());
+        names += ", " + sqlite::quoted_name(plan.keys.back());
     }
     auto rows = database.prepare(fmt::format("SELECT {} FROM cells ORDER BY cell", names));
     while (rows.step()) {
@@ -64,7 +65,7 @@ bool read_cells(Database& database, Plan& plan) {
     return !plan.cells.empty();
 }
 
-bool names_unknown_cell(Database& database, const char* table, const char* column,
+bool names_unknown_cell(sqlite::Database& database, const char* table, const char* column,
                         const Plan& plan) {
     if (!has_table(database, table)) return false;
     return database
@@ -74,14 +75,14 @@ bool names_unknown_cell(Database& database, const char* table, const char* colum
         .step();
 }
 
-void read_seeds(Database& database, Plan& plan) {
+void read_seeds(sqlite::Database& database, Plan& plan) {
     auto row = database.prepare("SELECT max(number) + 1, min(seed - number) FROM runs");
     if (!row.step()) return;
     plan.seeds = static_cast<std::uint32_t>(row.integer(0));
     plan.first_seed = row.integer(1);
 }
 
-PlanFacts read_facts(Database& database) {
+PlanFacts read_facts(sqlite::Database& database) {
     PlanFacts facts;
     if (!has_table(database, "plan")) return facts;
     auto rows = database.prepare("SELECT name, value FROM plan");
@@ -90,7 +91,7 @@ PlanFacts read_facts(Database& database) {
 }
 
 /// Reads everything but the table `sweep`. The error says what is damaged.
-Result<void> read_plan_tables(Database& database, StoredSweep& stored) {
+Result<void> read_plan_tables(sqlite::Database& database, StoredSweep& stored) {
     for (const char* table : first_tables) {
         if (!has_table(database, table))
             return unexpected(input_error(fmt::format("the table '{}' is missing", table)));
@@ -120,14 +121,14 @@ std::string StoredSweep::fact(const std::string& name) const {
     return found == facts.end() ? std::string{} : found->second;
 }
 
-bool has_table(Database& database, std::string_view name) {
+bool has_table(sqlite::Database& database, std::string_view name) {
     return database
         .prepare("SELECT 1 FROM sqlite_schema WHERE type = 'table' AND rootpage > 0 AND name = ?")
         .bind(name)
         .step();
 }
 
-Result<StoredSweep> read_stored_sweep(Database& database, const std::string& path) {
+Result<StoredSweep> read_stored_sweep(sqlite::Database& database, const std::string& path) {
     const auto damaged = [&](const std::string& why) {
         return unexpected(
             input_error(fmt::format("{} is damaged: {}", path, why),

@@ -8,7 +8,7 @@
 #include "core/base/result.hpp"
 #include "core/crypto/hash.hpp"
 #include "study/sweep/plan.hpp"
-#include "study/sweep/results/database.hpp"
+#include "system/sqlite/database.hpp"
 
 namespace bezant::sweep {
 
@@ -34,10 +34,11 @@ struct StoredSweep {
 
 /// Whether the database has a table with this name that holds rows itself. A view does not count,
 /// because reading it may never end.
-[[nodiscard]] bool has_table(Database& database, std::string_view name);
+[[nodiscard]] bool has_table(sqlite::Database& database, std::string_view name);
 
 /// Reads what the file at `path` says about its sweep, and checks that all its rows belong to one
 /// of its cells. If the database itself fails, its `error` has the reason.
-[[nodiscard]] Result<StoredSweep> read_stored_sweep(Database& database, const std::string& path);
+[[nodiscard]] Result<StoredSweep> read_stored_sweep(sqlite::Database& database,
+                                                    const std::string& path);
 
 }  // namespace bezant::sweep

@@ -76,7 +76,7 @@ protected:
 using Numbers = std::map<std::pair<std::int64_t, std::string>, std::vector<double>>;
 
 Numbers in_database(const Task& task, const std::string& table) {
-    auto database = Database::open(task.folder + "/results.sqlite").value();
+    auto database = sqlite::Database::open(task.folder + "/results.sqlite").value();
     Numbers numbers;
     auto rows = database.prepare("SELECT cell, measure, n, mean, low, high FROM " + table);
     while (rows.step())
@@ -209,7 +209,7 @@ TEST_F(SweepResults, OfTheFirstFormatOpenWholeAndCanBeContinued) {
     const Hash256 source = relaying_ring(old.plan, 0, 1)->source;
     std::filesystem::create_directories(old.folder);
     {
-        auto database = Database::open(old.folder + "/results.sqlite").value();
+        auto database = sqlite::Database::open(old.folder + "/results.sqlite").value();
         database.run(first_format);
         database.run(fmt::format("INSERT INTO sweep VALUES (1, '', 'classroom', '1', '{}', 0)",
                                  to_hex(hash_of(old.plan, {source, source}).view())));

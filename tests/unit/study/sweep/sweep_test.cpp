@@ -82,7 +82,7 @@ protected:
 
     /// The content of the file without `wall_seconds`.
     static std::string content_of(const Task& task) {
-        auto database = Database::open(task.folder + "/results.sqlite").value();
+        auto database = sqlite::Database::open(task.folder + "/results.sqlite").value();
         std::string content;
         for (const char* query :
              {"SELECT * FROM sweep", "SELECT * FROM cells ORDER BY cell",
@@ -212,7 +212,7 @@ TEST_F(Sweep, RefusesResultsOfAnotherPlan) {
 TEST_F(Sweep, RefusesAFileThatAnotherSweepUses) {
     const Task first = task(small_plan, "results");
     std::filesystem::create_directories(first.folder);
-    const auto other = Database::open(first.folder + "/results.sqlite");
+    const auto other = sqlite::Database::open(first.folder + "/results.sqlite");
     ASSERT_TRUE(other);
     EXPECT_THAT(error_of(first), HasSubstr("locked"));
 }
@@ -262,7 +262,7 @@ TEST_F(Sweep, StoresTheMeasuresOfRuns) {
     const Task stored = task("seeds = 1\n[grid]\nparticipants = [4]\n", "stored");
     good(stored);
     const RunResult expected = result_of(*small_world(stored.plan, 0, 1));
-    auto database = Database::open(stored.folder + "/results.sqlite").value();
+    auto database = sqlite::Database::open(stored.folder + "/results.sqlite").value();
     auto runs = database.prepare("SELECT seed, digest, error FROM runs");
     ASSERT_TRUE(runs.step());
     EXPECT_EQ(runs.integer(0), 1);

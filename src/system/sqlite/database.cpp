@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "study/sweep/results/database.hpp"
+#include "system/sqlite/database.hpp"
 
 #include <sqlite3.h>
 
-namespace bezant::sweep {
+namespace bezant::sqlite {
 
 Database::State::~State() { sqlite3_close_v2(handle); }
 
 void Database::note_failure(State& state) {
     if (!state.error.empty()) return;
     state.error = sqlite3_errmsg(state.handle);
-    state.is_locked = sqlite3_errcode(state.handle) == SQLITE_BUSY;
+    const int code = sqlite3_errcode(state.handle);
+    state.is_locked = code == SQLITE_BUSY;
+    state.is_damaged = code == SQLITE_CORRUPT || code == SQLITE_NOTADB;
 }
 
 Database::Database(const std::string& path, int flags) : state_(std::make_shared<State>()) {
@@ -27,7 +29,7 @@ Result<Database> Database::open(const std::string& path) {
 }
 
 // With SQLITE_OPEN_READONLY, SQLite would leave a file of its own beside an interrupted sweep.
-Database Database::open_to_read(const std::string& path) { return {path, SQLITE_OPEN_READWRITE}; }
+Database Database::open_existing(const std::string& path) { return {path, SQLITE_OPEN_READWRITE}; }
 
 void Database::run(const std::string& statements) {
     if (failed()) return;
@@ -62,11 +64,20 @@ Statement& Statement::bind(double value) {
     return *this;
 }
 
+// Texts and bytes that are empty may have a null pointer, which would bind NULL.
 Statement& Statement::bind(std::string_view value) {
     if (statement_) {
-        check(sqlite3_bind_text64(statement_.get(), ++bound_, value.data(), value.size(),
-                                  SQLITE_TRANSIENT, SQLITE_UTF8));
+        check(sqlite3_bind_text64(statement_.get(), ++bound_, value.empty() ? "" : value.data(),
+                                  value.size(), SQLITE_TRANSIENT, SQLITE_UTF8));
     }
+    return *this;
+}
+
+Statement& Statement::bind_bytes(ByteView value) {
+    const void* const data = value.empty() ? static_cast<const void*>("") : value.data();
+    if (statement_)
+        check(
+            sqlite3_bind_blob64(statement_.get(), ++bound_, data, value.size(), SQLITE_TRANSIENT));
     return *this;
 }
 
@@ -105,6 +116,11 @@ std::string Statement::text(int column) const {
     return bytes == nullptr ? std::string{} : std::string{bytes, bytes + size};
 }
 
+ByteView Statement::bytes(int column) const {
+    const auto* data = static_cast<const Byte*>(sqlite3_column_blob(statement_.get(), column));
+    return {data, static_cast<std::size_t>(sqlite3_column_bytes(statement_.get(), column))};
+}
+
 bool Statement::is_null(int column) const {
     return sqlite3_column_type(statement_.get(), column) == SQLITE_NULL;
 }
@@ -126,4 +142,4 @@ std::string quoted_name(std::string_view name) {
     return quoted + '"';
 }
 
-}  // namespace bezant::sweep
+}  // namespace bezant::sqlite

@@ -6,16 +6,17 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 
 struct sqlite3;
 struct sqlite3_stmt;
 
-namespace bezant::sweep {
+namespace bezant::sqlite {
 
 class Statement;
 
-/// An SQLite file that only this process uses. After the first failure, all further operations do
+/// An SQLite file. After the first failure, all further operations do
 /// nothing, and `error` gives the reason. So it is enough to check once, after a series of
 /// operations.
 class Database {
@@ -23,8 +24,9 @@ public:
     /// Opens the file, or creates it, and locks it against all other processes. The error gives the
     /// reason without the file's name.
     [[nodiscard]] static Result<Database> open(const std::string& path);
-    /// Opens a file that exists, and may be write-protected. `error` says if that has failed.
-    [[nodiscard]] static Database open_to_read(const std::string& path);
+    /// Opens a file that exists, and may be write-protected. Other processes may use it, too.
+    /// `error` says if that has failed.
+    [[nodiscard]] static Database open_existing(const std::string& path);
 
     /// Runs one or more statements that have no results.
     void run(const std::string& statements);
@@ -35,6 +37,8 @@ public:
     [[nodiscard]] bool failed() const { return !state_->error.empty(); }
     /// Whether the first failure was that another process uses the file.
     [[nodiscard]] bool is_locked() const { return state_->is_locked; }
+    /// Whether the first failure was that the file is damaged, or no database.
+    [[nodiscard]] bool is_damaged() const { return state_->is_damaged; }
 
 private:
     friend class Statement;
@@ -44,6 +48,7 @@ private:
         sqlite3* handle = nullptr;
         std::string error;
         bool is_locked = false;
+        bool is_damaged = false;
     };
     Database(const std::string& path, int flags);
     static void note_failure(State& state);
@@ -61,6 +66,7 @@ public:
     Statement& bind(std::int64_t value);
     Statement& bind(double value);
     Statement& bind(std::string_view value);
+    Statement& bind_bytes(ByteView value);
     Statement& bind_null();
 
     /// Goes to the next row. Returns false if there is none.
@@ -72,6 +78,8 @@ public:
     [[nodiscard]] std::int64_t integer(int column) const;
     [[nodiscard]] double number(int column) const;
     [[nodiscard]] std::string text(int column) const;
+    /// The bytes are valid until the next step.
+    [[nodiscard]] ByteView bytes(int column) const;
     [[nodiscard]] bool is_null(int column) const;
     [[nodiscard]] bool is_text(int column) const;
     [[nodiscard]] bool is_integer(int column) const;
@@ -95,4 +103,4 @@ private:
 /// Quotes a name for SQL. It may contain any characters.
 [[nodiscard]] std::string quoted_name(std::string_view name);
 
-}  // namespace bezant::sweep
+}  // namespace bezant::sqlite
