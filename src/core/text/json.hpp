@@ -58,7 +58,8 @@ private:
     std::vector<std::size_t> starts_;
 };
 
-/// Reads a JSON text that is nested at most this deeply. The advice of an error is its reason.
+/// Reads a JSON text that is nested at most this deeply. An object may not have a name twice,
+/// because one of the values would be dropped. The advice of an error is its reason.
 [[nodiscard]] Result<json::value> json_from_text(std::string_view text, std::size_t depth_max = 32);
 /// Reads a JSON text. Returns null if it is malformed.
 [[nodiscard]] json::value json_or_null(std::string_view text);

@@ -24,16 +24,39 @@ struct JsonBuilder {
     static constexpr std::size_t max_string_size = json::string::max_size();
 
     Stack stack;
+    /// The names of the members of all open objects; the last one is being read.
+    std::vector<std::string> names{""};
+    std::optional<std::string> repeated_name;
+
+    /// Forgets the names of an object that ends, and notes one that it has twice.
+    void end_names(std::size_t count) {
+        const auto last = names.end() - 1;
+        const auto first = last - static_cast<std::ptrdiff_t>(count);
+        std::sort(first, last);
+        if (const auto twice = std::adjacent_find(first, last); twice != last)
+            repeated_name = *twice;
+        names.erase(first, last);
+    }
 
     bool apply(auto step, auto... arguments) {
         (stack.*step)(std::move(arguments)...);
         return true;
     }
     bool on_document_begin(auto&&...) { return apply(&Stack::reset, json::storage_ptr{}); }
-    bool on_object_end(auto size, auto&&...) { return apply(&Stack::push_object, size); }
+    bool on_object_end(auto size, auto&&...) {
+        end_names(size);
+        return apply(&Stack::push_object, size);
+    }
     bool on_array_end(auto size, auto&&...) { return apply(&Stack::push_array, size); }
-    bool on_key_part(Text text, auto&&...) { return apply(&Stack::push_chars, text); }
-    bool on_key(Text text, auto&&...) { return apply(&Stack::push_key, text); }
+    bool on_key_part(Text text, auto&&...) {
+        names.back().append(text.data(), text.size());
+        return true;
+    }
+    bool on_key(Text text, auto&&...) {
+        stack.push_key(names.back().append(text.data(), text.size()));
+        names.emplace_back();
+        return true;
+    }
     bool on_string_part(Text text, auto&&...) { return apply(&Stack::push_chars, text); }
     bool on_string(Text text, auto&&...) { return apply(&Stack::push_string, text); }
     bool on_int64(auto number, Text, auto&&...) { return apply(&Stack::push_int64, number); }
@@ -97,6 +120,12 @@ Result<json::value> json_from_text(std::string_view text, std::size_t depth_max)
     const std::size_t read = parser.write_some(false, text.data(), text.size(), error);
     if (!error && read < text.size()) error = json::error::extra_data;
     if (error) return unexpected(input_error("this is not JSON", error.message()));
+    if (const auto& name = parser.handler().repeated_name) {
+        constexpr std::size_t shown_max = 80;
+        const std::string shown = name->size() > shown_max ? "one name" : '"' + *name + '"';
+        return unexpected(
+            input_error("this JSON is ambiguous", "an object has " + shown + " twice"));
+    }
     return parser.handler().stack.release();
 }
 

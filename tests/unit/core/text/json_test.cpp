@@ -108,6 +108,13 @@ TEST(JsonText, MalformedTextIsRefusedAsByTheLibrary) {
     EXPECT_TRUE(json_from_text(" [[1.5]] \n", 2));
 }
 
+TEST(JsonText, ANameThatAnObjectHasTwiceIsRefused) {
+    for (const char* text : {R"({"a":1,"b":{},"a":2})", R"([{"b":{"a":1,"\u0061":[{"c":1}]}}])"})
+        EXPECT_EQ(json_from_text(text).error().advice, "an object has \"a\" twice") << text;
+    EXPECT_EQ(json_text(json_or_null(R"({"a":{"a":1,"":2},"\u0062":[{"a":1},{"a":1}],"":0})")),
+              R"({"a":{"a":1,"":2},"b":[{"a":1},{"a":1}],"":0})");
+}
+
 TEST(JsonText, IndentingKeepsNumbersAndStrings) {
     EXPECT_EQ(indented_json_text(json_or_null(R"({"a":0.10000000,"b":[1,"x,{}\"[",[ ]],"c":{}})")),
               "{\n  \"a\": 0.10000000,\n  \"b\": [\n    1,\n    \"x,{}\\\"[\",\n    []\n  ],\n"
