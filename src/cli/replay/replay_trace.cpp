@@ -106,6 +106,9 @@ struct EventWords {
     std::string operator()(const PaymentSubmitted& event) const {
         return fmt::format("payment submitted: {}", name_of(archive, event.payment));
     }
+    std::string operator()(const PaymentExpired& event) const {
+        return fmt::format("payment expired: {}", name_of(archive, event.payment));
+    }
     std::string operator()(const DialFailed& event) const {
         return fmt::format("no answer from {}", to_text(event.address));
     }

@@ -68,6 +68,14 @@ void Mempool::reset_floor_if_roomy() {
     if (graph_.bytes() < limits_.bytes_max / 2) floor_.reset();
 }
 
+std::vector<TransactionIndex> Mempool::remove(TransactionIndex payment) {
+    if (!contains(payment)) return {};
+    std::vector<TransactionIndex> gone = descendants(payment);
+    remove_with_descendants(payment);
+    reset_floor_if_roomy();
+    return gone;
+}
+
 void Mempool::remove_with_descendants(TransactionIndex payment) {
     for (const TransactionIndex gone : graph_.descendants(payment)) {
         graph_.remove(gone, archive_.transactions()[gone]);

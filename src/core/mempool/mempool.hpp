@@ -69,6 +69,9 @@ public:
     /// they arrive. The pool must have followed the chain to `tip`.
     Result<Admission, Refusal> add(TransactionIndex payment, BlockIndex tip);
 
+    /// Removes a payment and its descendants, and returns them; none if it is not held.
+    std::vector<TransactionIndex> remove(TransactionIndex payment);
+
     /// Updates the pool after a change of tip. Confirmed payments are removed, those of
     /// disconnected blocks return, and those that conflict with the chain are dropped.
     PoolChange follow(const TipChange& tip);

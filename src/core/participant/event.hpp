@@ -96,8 +96,15 @@ struct BlockSubmitted {
     Boxed<Block> block;
 };
 
-using Event = std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
-                           MiningSwitched, NonceFound, BlockGranted, PaymentOrdered,
-                           PaymentSubmitted, DialFailed, AddressesGiven, BlockSubmitted>;
+/// A payment has waited too long. It leaves the pool with all that depend on it. The driver chooses
+/// the time limit.
+struct PaymentExpired {
+    TransactionIndex payment = no_transaction;
+};
+
+using Event =
+    std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
+                 MiningSwitched, NonceFound, BlockGranted, PaymentOrdered, PaymentSubmitted,
+                 DialFailed, AddressesGiven, BlockSubmitted, PaymentExpired>;
 
 }  // namespace bezant

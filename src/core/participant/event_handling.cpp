@@ -145,6 +145,8 @@ void on_event(Turn& turn, const AddressesGiven& event) {
 
 void on_event(Turn& turn, const BlockSubmitted& event) { submit_block(turn, *event.block); }
 
+void on_event(Turn& turn, const PaymentExpired& event) { expire(turn, event.payment); }
+
 void remove_dropped_peers(Turn& turn) {
     while (turn.self.peers_dropped) {
         turn.self.peers_dropped = false;

@@ -22,6 +22,7 @@ void on_event(Turn& turn, const PaymentSubmitted& event);
 void on_event(Turn& turn, const DialFailed& event);
 void on_event(Turn& turn, const AddressesGiven& event);
 void on_event(Turn& turn, const BlockSubmitted& event);
+void on_event(Turn& turn, const PaymentExpired& event);
 
 /// Ends the turn: removes the peers that were disconnected, and requests from others what they had
 /// been asked for.

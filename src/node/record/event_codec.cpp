@@ -24,6 +24,7 @@ enum class EventKind : std::uint8_t {
     dial_failed = 10,
     addresses_given = 11,
     block_submitted = 12,
+    payment_expired = 13,
 };
 
 void begin(Encoder& out, EventKind kind, Time at) {
@@ -96,6 +97,10 @@ public:
         begin(EventKind::block_submitted);
         encode(out_, *event.block);
     }
+    void operator()(const PaymentExpired& event) {
+        begin(EventKind::payment_expired);
+        out_.raw(archive_.transactions()[event.payment].full_id.view());
+    }
 
 private:
     void begin(EventKind kind) { bezant::node::begin(out_, kind, at_); }
@@ -143,11 +148,11 @@ Event read_payment_ordered(Decoder& in) {
     return PaymentOrdered{order};
 }
 
-Event read_payment_submitted(Decoder& in, const Archive& archive) {
+TransactionIndex read_known_payment(Decoder& in, const Archive& archive) {
     const auto payment = archive.transactions().find(in.fixed<FullTransactionId>("payment"));
     if (!payment || !archive.transactions().is_known(*payment))
         in.fail(DecodeReason::bad_value, "payment");
-    return PaymentSubmitted{payment.value_or(no_transaction)};
+    return payment.value_or(no_transaction);
 }
 
 Event read_addresses_given(Decoder& in) {
@@ -178,13 +183,15 @@ Event read_event(EventKind kind, Decoder& in, Archive& archive) {
         case EventKind::payment_ordered:
             return read_payment_ordered(in);
         case EventKind::payment_submitted:
-            return read_payment_submitted(in, archive);
+            return PaymentSubmitted{read_known_payment(in, archive)};
         case EventKind::dial_failed:
             return DialFailed{read_address(in)};
         case EventKind::addresses_given:
             return read_addresses_given(in);
         case EventKind::block_submitted:
             return BlockSubmitted{Boxed{decode_block(in)}};
+        case EventKind::payment_expired:
+            return PaymentExpired{read_known_payment(in, archive)};
     }
     in.fail(DecodeReason::bad_value, "event kind");
     return Started{};

@@ -35,6 +35,8 @@ public:
         mixer_.bytes(event.order.to);
     }
     void operator()(const PaymentSubmitted& event) { words(event.payment.value); }
+    /// The second word tells it from a submission.
+    void operator()(const PaymentExpired& event) { words(event.payment.value, 0U); }
     void operator()(const DialFailed& event) { address(event.address); }
     void operator()(const AddressesGiven& event) {
         words(event.addresses.size());

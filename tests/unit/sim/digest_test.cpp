@@ -45,6 +45,7 @@ TEST(RunDigest, DependsOnEveryFieldOfAnEvent) {
         PaymentOrdered{{.order = 1, .to = {}, .amount = Amount{2}, .fee = Amount{3}}},
         PaymentOrdered{{.order = 1, .to = {}, .amount = Amount{3}, .fee = Amount{2}}},
         PaymentSubmitted{TransactionIndex{9}},
+        PaymentExpired{TransactionIndex{9}},
         DialFailed{address},
         DialFailed{elsewhere},
         AddressesGiven{{address}},

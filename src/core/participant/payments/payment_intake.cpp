@@ -156,6 +156,11 @@ void submit(Turn& turn, TransactionIndex payment) {
             PaymentRefused{.from = std::nullopt, .payment = payment, .refusal = *refusal});
 }
 
+void expire(Turn& turn, TransactionIndex payment) {
+    remove_evicted(turn.self, turn.self.pool.remove(payment));
+    consider_fee_floor(turn);
+}
+
 void follow_pool(Turn& turn, const PoolChange& change) {
     ParticipantState& self = turn.self;
     self.relay.remove_all(change.confirmed);

@@ -21,6 +21,9 @@ std::optional<Refusal> take_payment(Turn& turn, TransactionIndex payment, Peer* 
 /// parents.
 void submit(Turn& turn, TransactionIndex payment);
 
+/// Removes a payment from the pool, with all that depend on it.
+void expire(Turn& turn, TransactionIndex payment);
+
 /// Updates the relay after the pool has followed the chain: stops announcing payments that left it,
 /// announces those that returned and the orphans that it adopted, and reports double spends.
 void follow_pool(Turn& turn, const PoolChange& change);
