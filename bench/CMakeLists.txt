@@ -7,6 +7,7 @@ set(layers_of_catch_up bezant_node bezant_allocator)
 set(layers_of_paying bezant_keys)
 set(layers_of_start bezant_node bezant_allocator)
 set(layers_of_store bezant_store)
+set(layers_of_wallet bezant_rpc bezant_allocator)
 set(layers_of_coverage bezant_sweep)
 set(layers_of_sweep bezant_sweep)
 

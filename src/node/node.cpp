@@ -14,7 +14,7 @@ namespace bezant::node {
 
 namespace {
 
-constexpr Duration save_interval = seconds(900);
+constexpr Duration tidy_interval = seconds(900);
 constexpr std::size_t default_outbound_slots = 8;
 constexpr std::size_t default_inbound_slots = 117;
 
@@ -103,7 +103,7 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
       bans_(driver_->database()),
       log_(log, driver_->archive()),
       network_(std::make_unique<Network>(executor, tls_, limits_for(options), *driver_, hooks())),
-      saving_(executor) {}
+      tidying_(executor) {}
 
 Node::~Node() { close(); }
 
@@ -119,14 +119,15 @@ Result<void> Node::begin(const NodeOptions& options) {
                        [this] { log_.indexed(*index_->ledger_index().height()); });
     if (options.wallet) {
         auto wallet = NodeWallet::open(executor_, *driver_, *options.wallet,
-                                       [this](const WalletNotice& notice) { log_.warn(notice); });
+                                       {.spare_folder = options.folder});
         if (!wallet) return unexpected{wallet.error()};
         wallet_ = *std::move(wallet);
+        log_.wallet_opened(*wallet_);
     }
     driver_->begin(*network_);
     for (const NetworkAddress& address : options.dial) network_->keep_dialling(address);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
-    save_again_later();
+    tidy_up_later();
     return {};
 }
 
@@ -169,6 +170,7 @@ const Archive& Node::archive() const {
 
 NodeWallet* Node::wallet() {
     driver_->flush();
+    if (wallet_) wallet_->update();
     return wallet_.get();
 }
 
@@ -195,12 +197,13 @@ void Node::ban(const Host& host, Duration length) {
 
 bool Node::lift_ban(const Host& host) { return bans_.lift(host); }
 
-void Node::save_again_later() {
-    saving_.expires_after(real(save_interval));
-    saving_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
+void Node::tidy_up_later() {
+    tidying_.expires_after(real(tidy_interval));
+    tidying_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive) return;
         driver_->save_addresses();
-        save_again_later();
+        expiry_.sweep(*driver_, now());
+        tidy_up_later();
     });
 }
 

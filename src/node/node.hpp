@@ -16,6 +16,7 @@
 #include "node/peers/ban_list.hpp"
 #include "node/peers/network.hpp"
 #include "node/peers/tls_context.hpp"
+#include "node/pool_expiry.hpp"
 #include "node/running_node.hpp"
 #include "node/wallet/node_wallet.hpp"
 
@@ -105,7 +106,7 @@ private:
     [[nodiscard]] Result<void> begin(const NodeOptions& options);
     [[nodiscard]] Network::Hooks hooks();
     void punish(const PeerReport& peer, Misconduct why);
-    void save_again_later();
+    void tidy_up_later();
     void close();
 
     boost::asio::any_io_executor executor_;
@@ -119,7 +120,8 @@ private:
     std::unique_ptr<Network> network_;
     std::optional<NodeIndex> index_;
     std::unique_ptr<NodeWallet> wallet_;
-    boost::asio::steady_timer saving_;
+    PoolExpiry expiry_;
+    boost::asio::steady_timer tidying_;
     Lifetime lifetime_;
     bool is_closed_ = false;
 };

@@ -7,6 +7,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/participant/payments/payment_blame.hpp"
+#include "node/wallet/node_wallet.hpp"
 
 namespace bezant::node {
 
@@ -91,9 +92,14 @@ void NodeLog::banned(const PeerReport& peer, Misconduct why) const {
         .warn("banned the host of {}: {}", to_text(peer.address), to_text(why));
 }
 
-void NodeLog::warn(const WalletNotice& notice) const {
-    log_.of(LogCategory::wallet)
-        .warn("{}", bezant::node::to_text(notice, archive_.parameters().address_prefix));
+void NodeLog::wallet_opened(const NodeWallet& wallet) const {
+    if (const auto warning = wallet.database_warning())
+        log_.of(LogCategory::wallet).warn("{}", *warning);
+}
+
+void NodeLog::wallet_noticed(const WalletNotice& notice) {
+    if (const auto warning = warning_of(notice, archive_.parameters().address_prefix))
+        log_.of(LogCategory::wallet).warn("{}", *warning);
 }
 
 void NodeLog::write(const TipMoved& notice) const {

@@ -4,7 +4,6 @@
 #include "node/log.hpp"
 #include "node/record/recorder.hpp"
 #include "node/running_node.hpp"
-#include "node/wallet/live_wallet.hpp"
 
 namespace bezant::node {
 
@@ -18,6 +17,8 @@ public:
     void peer_connected(const PeerReport& peer) override;
     /// Does nothing: `closed` logs the same event with its reason.
     void peer_gone(const PeerReport&) override {}
+    /// Logs a warning if the owner may be losing money.
+    void wallet_noticed(const WalletNotice& notice) override;
 
     void started(const NodeAbout& about, Height height) const;
     void stopped() const;
@@ -28,8 +29,7 @@ public:
     void indexed(Height height) const;
     void closed(const PeerReport& peer, std::string_view why) const;
     void refused(const NetworkAddress& address, std::string_view why) const;
-    /// Logs a notice of the wallet as a warning, because the owner may be losing money.
-    void warn(const WalletNotice& notice) const;
+    void wallet_opened(const NodeWallet& wallet) const;
     void banned(const PeerReport& peer, Misconduct why) const;
 
 private:

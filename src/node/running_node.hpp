@@ -21,6 +21,7 @@ class LedgerIndex;
 namespace bezant::node {
 
 class NodeWallet;
+struct WalletNotice;
 
 /// Facts about a node that do not change while it runs.
 struct NodeAbout {
@@ -74,6 +75,7 @@ public:
     virtual void noticed(const Notice& notice, Time now) = 0;
     virtual void peer_connected(const PeerReport& peer) = 0;
     virtual void peer_gone(const PeerReport& peer) = 0;
+    virtual void wallet_noticed(const WalletNotice& /*notice*/) {}
 };
 
 /// A node that runs in this process, as other parts of the program see and control it. All that it
@@ -128,7 +130,7 @@ public:
     /// Returns false if the host was not banned.
     virtual bool lift_ban(const Host& host) = 0;
 
-    /// The operator's wallet, or null if the node has none.
+    /// The operator's wallet, brought up to date, or null if the node has none.
     [[nodiscard]] virtual NodeWallet* wallet() = 0;
 
     /// The index of transactions and addresses, which may still be catching up, or null if there is

@@ -54,6 +54,15 @@ public:
         bytes.resize(filled);
         return bytes;
     }
+    /// Gives the file to the owner of another one, if that exists. Only root can.
+    [[nodiscard]] bool take_owner_of(const std::filesystem::path& model) const {
+        struct stat about{};
+        if (geteuid() != 0 || stat(model.c_str(), &about) != 0) return true;
+        // Some file systems give all files one owner.
+        struct stat own{};
+        if (fstat(descriptor_, &own) == 0 && own.st_uid == about.st_uid) return true;
+        return fchown(descriptor_, about.st_uid, about.st_gid) == 0;
+    }
     [[nodiscard]] bool sync() const { return fsync(descriptor_) == 0; }
 
 private:
@@ -153,13 +162,14 @@ Result<std::optional<SecretBuffer>> read_private_file(const std::filesystem::pat
 }
 
 Result<void> write_private_file(const std::filesystem::path& path, ByteView bytes,
-                                Existing existing) {
+                                Existing existing, const std::filesystem::path& owned_like) {
     // An early check. A file that appears after it is detected when renaming.
     if (existing == Existing::keep && is_taken(path)) return unexpected{taken_error(path)};
     std::string fresh = path.string() + ".XXXXXX";
     const File file{mkostemp(fresh.data(), O_CLOEXEC)};  // mode 0600
     if (!file.is_open()) return unexpected{system_error(path, "write")};
-    if (file.write_all(bytes) && file.sync() && give_name(fresh, path, existing)) {
+    if (file.take_owner_of(owned_like) && file.write_all(bytes) && file.sync() &&
+        give_name(fresh, path, existing)) {
         if (sync_folder(folder_of(path))) return {};
         return unexpected{system_error(path, "write")};
     }

@@ -27,9 +27,11 @@ enum class Existing : std::uint8_t { replace, keep };
 /// Writes a file that only this user can read. When this succeeds, the whole file is on the disk;
 /// otherwise the old file is unchanged. To achieve this, a new file is written beside it, flushed
 /// and renamed. With `Existing::keep`, an existing name is refused, even if it appears in the
-/// meantime.
+/// meantime. If the file `owned_like` exists, root gives the new one its owner, so that it takes no
+/// file away from a service.
 [[nodiscard]] Result<void> write_private_file(const std::filesystem::path& path, ByteView bytes,
-                                              Existing existing = Existing::replace);
+                                              Existing existing = Existing::replace,
+                                              const std::filesystem::path& owned_like = {});
 
 /// A new file that only this user can read, and to which bytes are appended.
 class PrivateStream {

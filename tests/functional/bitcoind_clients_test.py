@@ -100,7 +100,7 @@ class CallFormsTest(WalletNodesTest):
         self.assertEqual(self.ask("getbalance", "*"), everything)
         self.assertEqual(self.ask("getbalance", "", 1, "false"), everything)
         self.assertEqual(self.ask("getbalance", "*", 14), 0)
-        self.assertIn("no labels or accounts", self.refusal("getbalance", "savings"))
+        self.assertIn("no accounts", self.refusal("getbalance", "savings"))
         usable = self.ask("listunspent", 1, 9999999)
         self.assertEqual(sum(coin["amount"] for coin in usable), everything)
         self.assertEqual([coin for coin in self.ask("listunspent") if coin["spendable"]], usable)
@@ -130,7 +130,7 @@ class CallFormsTest(WalletNodesTest):
         self.assertEqual(shown["decoded"]["txid"], payment)
         self.assertEqual(self.ask("decoderawtransaction", shown["hex"]), shown["decoded"])
         self.assertIn("(-5)", self.refusal("gettransaction", "0" * 64))
-        self.assertIn("no labels or accounts", self.refusal("listtransactions", "savings", 3))
+        self.assertEqual(self.ask("listtransactions", "savings", 3), [])
 
     def test_payments_since_a_block(self):
         everything = self.ask("listsinceblock")

@@ -153,13 +153,13 @@ class AbandonTest(WalletNodesTest):
         lost = next(item for item in self.call(alice, "listtransactions") if item["txid"] == payment)
         self.assertEqual(lost["status"], "lost")
         self.assertEqual(self.call(alice, "abandontransaction", payment), "")
-        self.assertIn("no payment of this id", self.refused(alice, "abandontransaction", payment))
+        self.assertIn("given up already", self.refused(alice, "abandontransaction", payment))
         self.assertIn("is confirmed", self.refused(alice, "abandontransaction", rival))
         self.assertEqual(self.call(alice, "getbalances"), self.call(bob, "getbalances"))
         alice.stop()
         alice = self.start("alice")
         self.assertEqual(self.call(alice, "getrawmempool"), [])
-        self.assertNotIn(payment, [item["txid"] for item in self.call(alice, "listtransactions", 1000)])
+        self.assertEqual(self.call(alice, "gettransaction", payment)["status"], "abandoned")
 
 
 class ResultTest(unittest.TestCase):

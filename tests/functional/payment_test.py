@@ -39,7 +39,7 @@ class PaymentTest(WalletNodesTest):
         received = self.call(bob, "listtransactions")[0]
         self.assertEqual((received["txid"], received["category"]), (payment, "receive"))
         sent = next(item for item in self.call(alice, "listtransactions", 1000) if item["txid"] == payment)
-        self.assertEqual(sent["counterparts"], [{"address": address, "amount": Decimal("1.5")}])
+        self.assertEqual(sent["counterparts"], [{"address": address, "amount": Decimal("1.5"), "label": ""}])
         self.assertEqual(sent["sent"] - sent["received"], Decimal("1.5") + sent["fee"])
         coins = self.call(bob, "listunspent")
         self.assertEqual([(coin["txid"], coin["address"]) for coin in coins], [(payment, address)])

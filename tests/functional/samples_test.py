@@ -1,14 +1,16 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 """Files that released programs have written (tests/samples) open with their whole content."""
+import itertools
 import json
+import os
 import shutil
 import signal
 import unittest
 from decimal import Decimal
 
 from support.nodes import Node, wait_until
-from support.program import INPUT, SOURCE, ProgramTest, bezant
+from support.program import ENVIRONMENT, INPUT, SOURCE, ProgramTest, bezant
 from support.wallet_nodes import rpc_result
 
 SAMPLES = SOURCE / "tests/samples"
@@ -28,9 +30,9 @@ class Samples:
             secret.chmod(0o600)  # git does not keep this
         self.expected = json.loads((self.folder / "expected.json").read_text())
 
-    def start(self):
+    def start(self, wallet=None):
         """Starts a node on the sample, and waits until it has submitted its wallet's waiting payment again."""
-        node = Node(self.folder, "--wallet", self.folder / "wallet.bzw", "--index", "--outbound", 0)
+        node = Node(self.folder, "--wallet", wallet or self.folder / "wallet.bzw", "--index", "--outbound", 0)
         self.addCleanup(node.stop, signal.SIGKILL)
         wait_until(lambda: self.call("getrawmempool"), "the waiting payment is in the pool")
         return node
@@ -74,6 +76,35 @@ class Samples:
         self.start()
         for words in calls.keys() - {"getnewaddress"}:
             self.assert_contains(self.call(*words.split()), rpc_result(calls[words]), f"{words} after a restart")
+
+    def test_the_import_of_the_wallet_can_end_at_any_write(self):
+        """A node whose disk is full ends at once, as if it were killed."""
+        home = self.folder / "wallet"
+        for writes in itertools.count(step=max(1, 700 // int(os.environ.get("BEZANT_SEEDS", 100)))):
+            shutil.rmtree(home, ignore_errors=True)
+            shutil.rmtree(self.data / "store")
+            shutil.copytree(SAMPLES / self.commit / "node/store", self.data / "store")
+            home.mkdir()
+            wallet = shutil.copy(self.folder / "wallet.bzw", home)
+            full = {"LD_PRELOAD": os.environ["BEZANT_FAILING_DISK"], "BEZANT_FULL_FOLDER": str(home),
+                    "BEZANT_FULL_AFTER": str(writes)}
+            node = Node(self.folder, "--wallet", wallet, "--log", "debug", waits=False, env=os.environ | full)
+            self.addCleanup(node.stop, signal.SIGKILL)
+            wait_until(lambda: node.process.poll() is not None or self.waiting_payment() in node.log(), "the import")
+            ended = node.process.poll()
+            node.kill()
+            node = self.start(wallet)
+            for words in ("getbalances", "listtransactions count=100"):
+                expected = rpc_result(self.expected["calls"][words])
+                self.assert_contains(self.call(*words.split()), expected, f"{words} after {writes} writes")
+            node.kill()
+            if ended is None:
+                break
+            self.assertEqual(ended, ENVIRONMENT)
+        self.assertGreater(writes, 20)
+
+    def waiting_payment(self):
+        return rpc_result(self.expected["calls"]["getrawmempool"])[0]
 
     def test_the_wallet_and_the_miner_key_can_spend(self):
         self.run_good("wallet", "create", "new.bzw", "--network", "local", "--password-file", "password")

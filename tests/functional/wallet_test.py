@@ -166,6 +166,29 @@ class WalletTest(ProgramTest):
         bits = "".join(f"{letters.index(c):05b}" for c in address.split("1", 1)[1][1:-6])
         return bytes(int(bits[i:i + 8], 2) for i in range(0, 256, 8))
 
+    def test_the_gap_limit_is_asked_for_and_can_be_raised(self):
+        code, printed = self.at_terminal([WORDS.strip().encode() + b"\n", b"21\n"], "restore", "my.bzw", "--network", "local",
+                                         "--password-file", "password")
+        self.assertEqual(code, GOOD, printed)
+        self.assertEqual(len({self.good("address", "my.bzw") for _ in range(21)}), 21)
+        self.refused(INPUT, "wallet gap-limit", "address", "my.bzw")
+        self.refused(USAGE, "cannot be lowered", "gap-limit", "my.bzw", 20)
+        self.good("gap-limit", "my.bzw", 300, "--password-file", "password")
+        self.assertIn("400 keys, 21 given out", self.good("show", "my.bzw"))
+        self.good("address", "my.bzw")
+
+    def test_exported_keys_stay_in_the_wallet_that_must_sign_for_them(self):
+        self.restore()
+        self.good("export", "my.bzw", "shop.bzw", "--keys", 1000, "--password-file", "password")
+        for name in ("my.bzw", "shop.bzw"):
+            self.assertEqual(self.good("show", name).count("1000 keys"), 2)
+
+    @unittest.skipUnless(os.geteuid() == 0, "needs root")
+    def test_root_does_not_take_the_file_from_its_owner(self):
+        os.chown(self.restore(), 65534, 65534)
+        self.good("address", "my.bzw")
+        self.assertEqual((self.folder / "my.bzw").stat().st_uid, 65534)
+
     def test_the_password_can_be_typed(self):
         code, printed = self.at_terminal([b"pass wort\x7fd\r", b"pass word\r"], "create", "t.bzw")
         self.assertEqual(code, GOOD, printed)

@@ -19,7 +19,6 @@
 #include "cli/node/miner_key_warning.hpp"
 #include "cli/node/node_options.hpp"
 #include "cli/node/service_manager.hpp"
-#include "cli/wallet/wallet_access.hpp"
 #include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/client/address_file.hpp"
@@ -131,15 +130,16 @@ Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, nod
 }
 
 /// Reads the wallet of --wallet. It receives the rewards of mining unless --payout names an
-/// address.
+/// address. They go to a key for change, because no payer is ever given one of those.
 Result<void> add_wallet(const NodeFlags& flags, node::NodeOptions& options) {
     if (flags.wallet_file.empty()) return {};
-    auto file = read_wallet(flags.wallet_file);
+    auto file = node::read_wallet_file(flags.wallet_file);
     if (!file) return unexpected{file.error()};
-    const keys::Keyring keyring = file->keyring();
-    const auto path = keyring.next_unused(keys::KeyBranch::receiving);
-    if (!options.participant.payout && path)
-        options.participant.payout = public_key_hash(keyring.public_key(*path));
+    const keys::BranchKeys& change = file->keys.back();
+    if (!options.participant.payout && !change.keys.empty()) {
+        const std::size_t index = std::min<std::size_t>(change.used, change.keys.size() - 1);
+        options.participant.payout = public_key_hash(change.keys[index]);
+    }
     options.wallet = node::WalletSource{.path = flags.wallet_file, .file = *std::move(file)};
     return {};
 }

@@ -1,19 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/wallet/wallet_access.hpp"
 
-#include <fmt/format.h>
-
 #include <filesystem>
 
 #include "cli/client/secret_input.hpp"
+#include "system/entropy.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
 
 namespace {
 
-/// Far more than a wallet file with the keys of the largest gap limit, or a payment that fills a
-/// block.
+/// Far more than a payment that fills a block.
 constexpr std::size_t small_file_bytes_max = std::size_t{256} << 20U;
 
 }  // namespace
@@ -24,38 +22,43 @@ Result<Bytes> read_small_file(const std::string& path, std::string_view advice) 
     return bytes;
 }
 
-Result<void> write_durably(const std::filesystem::path& path, ByteView bytes,
-                           system::Existing existing) {
-    const auto written = system::write_private_file(path, bytes, existing);
-    if (written) return {};
-    std::error_code ignored;
-    const bool name_is_taken =
-        existing == system::Existing::keep &&
-        std::filesystem::exists(std::filesystem::symlink_status(path, ignored));
-    return unexpected{Error{.what = written.error().what,
-                            .advice = written.error().advice,
-                            .kind = name_is_taken ? ErrorKind::input : ErrorKind::environment}};
+Result<void> write_new_file(const std::filesystem::path& path, ByteView bytes) {
+    return system::write_private_file(path, bytes, system::Existing::keep);
 }
 
-Result<keys::WalletFile> read_wallet(const std::string& path) {
-    const auto bytes =
-        read_small_file(path, "name a wallet file, as 'bezant wallet create' writes it");
-    if (!bytes) return unexpected{bytes.error()};
-    auto file = keys::wallet_file_from_bytes(*bytes);
-    if (file) return std::move(*file);
-    return unexpected{input_error(
-        fmt::format("{} is not a whole wallet file: {}", path, to_text(file.error())),
-        "it may be another kind of file, or damaged; 'bezant wallet restore' restores the "
-        "wallet from its seed phrase")};
+void add_password_file(CLI::App& app, std::string& password_file) {
+    app.add_option("--password-file", password_file,
+                   "Read the password from the first line of this file instead of asking for it")
+        ->option_text("FILE");
 }
 
-Result<void> write_wallet(const std::string& path, const keys::WalletFile& file,
-                          system::Existing existing) {
-    if (existing == system::Existing::keep) return write_durably(path, encoded(file), existing);
-    return write_durably(system::resolve_links(path), encoded(file), existing);
+Result<std::unique_ptr<node::WalletDatabase>> database_of(const std::string& path) {
+    const std::filesystem::path beside = node::database_beside(path);
+    if (!system::is_taken(beside)) return nullptr;
+    auto database = node::WalletDatabase::open(beside, path);
+    if (!database) return unexpected{database.error()};
+    return std::make_unique<node::WalletDatabase>(*std::move(database));
 }
 
-Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
+Result<keys::WalletFile> change_wallet(const std::string& path, keys::Keyring& keyring) {
+    const auto database = database_of(path);
+    if (!database) return unexpected{database.error()};
+    return node::change_wallet(path, database->get(), keyring);
+}
+
+Result<keys::WalletFile> sealed_wallet(const BlockHash& genesis, const keys::Keyring& keyring,
+                                       const keys::WalletSecret& secret,
+                                       const SecretBuffer& password) {
+    const SealLock lock{.cost = seal_cost_default,
+                        .salt = system::random_bytes<SealSalt>(),
+                        .nonce = system::random_bytes<SealNonce>()};
+    auto file = keys::make_wallet_file(genesis, keyring, secret, as_text(password), lock);
+    if (file) return *std::move(file);
+    return unexpected{environment_error(std::string{keys::to_text(file.error())},
+                                        "close other programs and try again")};
+}
+
+Result<keys::WalletSecret> secret_of(const keys::WalletFile& file,
                                      const std::string& password_file) {
     if (!file.secret) {
         return unexpected{input_error("this is a watch-only wallet: it has no secret",
@@ -72,6 +75,13 @@ Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
                               ? environment_error(what, "close other programs and try again")
                               : input_error(what, "nothing was signed or written")};
     }
+    return *std::move(secret);
+}
+
+Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
+                                     const std::string& password_file) {
+    const auto secret = secret_of(file, password_file);
+    if (!secret) return unexpected{secret.error()};
     keys::Keyring keyring = file.keyring();
     if (const auto unlocked = keyring.unlock(secret->seed()); !unlocked) {
         return unexpected{

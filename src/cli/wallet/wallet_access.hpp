@@ -1,31 +1,43 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <CLI/CLI.hpp>
 #include <filesystem>
+#include <memory>
 #include <string>
 #include <string_view>
 
 #include "cli/common/failure.hpp"
 #include "core/base/bytes.hpp"
-#include "core/keys/wallet_file.hpp"
+#include "node/wallet/shared_wallet_file.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::cli {
 
-[[nodiscard]] Result<keys::WalletFile> read_wallet(const std::string& path);
-/// Writes a wallet file. If it replaces a symbolic link's target, the link stays.
-[[nodiscard]] Result<void> write_wallet(const std::string& path, const keys::WalletFile& file,
-                                        system::Existing existing);
+void add_password_file(CLI::App& app, std::string& password_file);
 
-/// Unlocks the keys of a wallet file, and derives those that are missing. The password comes from
-/// the first line of `password_file` or, if that is empty, from the terminal.
+/// Decrypts the secret of a wallet file. The password comes from the first line of `password_file`
+/// or, if that is empty, from the terminal.
+[[nodiscard]] Result<keys::WalletSecret> secret_of(const keys::WalletFile& file,
+                                                   const std::string& password_file);
+/// Unlocks the keys of a wallet file in the same way, and derives those that are missing.
 [[nodiscard]] Result<keys::Keyring> unlock_keyring(const keys::WalletFile& file,
                                                    const std::string& password_file);
+/// Returns the file of these keys, with the secret encrypted by a password.
+[[nodiscard]] Result<keys::WalletFile> sealed_wallet(const BlockHash& genesis,
+                                                     const keys::Keyring& keyring,
+                                                     const keys::WalletSecret& secret,
+                                                     const SecretBuffer& password);
+
+/// Opens the database beside a wallet's file; null if there is none.
+[[nodiscard]] Result<std::unique_ptr<node::WalletDatabase>> database_of(const std::string& path);
+/// Does what node::change_wallet does, with that database.
+[[nodiscard]] Result<keys::WalletFile> change_wallet(const std::string& path,
+                                                     keys::Keyring& keyring);
 
 /// Reads any file of at most 256 MiB. `advice` says what kind of file to name if that fails.
 [[nodiscard]] Result<Bytes> read_small_file(const std::string& path, std::string_view advice);
-/// Writes a file that only this user may read, and syncs it to the disk.
-[[nodiscard]] Result<void> write_durably(const std::filesystem::path& path, ByteView bytes,
-                                         system::Existing existing);
+/// Writes a new file that only this user may read, and syncs it to the disk.
+[[nodiscard]] Result<void> write_new_file(const std::filesystem::path& path, ByteView bytes);
 
 }  // namespace bezant::cli

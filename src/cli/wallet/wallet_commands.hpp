@@ -11,10 +11,12 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_create(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_restore(CLI::App& wallet);
 
-// These read a wallet file and need no password.
+// These show or change a wallet file.
 [[nodiscard]] Command add_wallet_show(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_address(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_export(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_gap_limit(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_password(CLI::App& wallet);
 
 // These sign, and check signatures.
 [[nodiscard]] Command add_wallet_sign(CLI::App& wallet);
@@ -24,6 +26,8 @@ namespace bezant::cli {
 // These use the wallet of a running node.
 [[nodiscard]] Command add_wallet_balance(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_send(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_bump(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_merge(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_prepare(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_history(CLI::App& wallet);
 

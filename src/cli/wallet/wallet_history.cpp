@@ -3,18 +3,55 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <chrono>
+#include <cstdio>
 #include <memory>
+#include <optional>
 #include <string>
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/node_call.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "core/text/csv.hpp"
 #include "core/text/json.hpp"
 
 namespace bezant::cli {
 
 namespace {
+
+struct HistoryFlags {
+    NodeLocation location;
+    std::optional<std::uint32_t> count;
+    std::string since;
+    std::string until;
+    bool is_csv = false;
+    bool is_json = false;
+};
+
+/// Reads a date with or without a time of day, in UTC. Missing parts are those of the first second,
+/// or with `is_end` of the last. The result is in seconds since 1970.
+std::optional<std::uint32_t> moment_from_text(std::string text, bool is_end) {
+    const std::string whole = is_end ? "0000-00-00 23:59:59" : "0000-00-00 00:00:00";
+    if (text.ends_with('Z')) text.pop_back();
+    if (text.size() != 10 && text.size() != 16 && text.size() != 19) return std::nullopt;
+    text += whole.substr(text.size());
+    if (text[10] == 'T') text[10] = ' ';
+    const auto is_digit = [](char letter) { return letter >= '0' && letter <= '9'; };
+    for (std::size_t i = 0; i < whole.size(); ++i)
+        if (is_digit(whole[i]) ? !is_digit(text[i]) : text[i] != whole[i]) return std::nullopt;
+    const auto part = [&](std::size_t at) {
+        return static_cast<unsigned>(std::stoi(text.substr(at, 2)));
+    };
+    namespace chrono = std::chrono;
+    const chrono::year_month_day date{chrono::year{std::stoi(text)}, chrono::month{part(5)},
+                                      chrono::day{part(8)}};
+    if (!date.ok() || part(11) > 23 || part(14) > 59 || part(17) > 59) return std::nullopt;
+    const auto moment = chrono::sys_days{date} + chrono::hours{part(11)} +
+                        chrono::minutes{part(14)} + chrono::seconds{part(17)};
+    return static_cast<std::uint32_t>(
+        std::clamp<std::int64_t>(moment.time_since_epoch().count(), 0, UINT32_MAX));
+}
 
 std::string time_text(const json::value& item) {
     const auto time = static_cast<std::time_t>(count_in(item, "time"));
@@ -24,43 +61,126 @@ std::string time_text(const json::value& item) {
 std::string state_text(const json::value& item) {
     const std::string status = text_in(item, "status");
     if (status == "waiting") return "not confirmed yet";
-    if (status == "lost") return "LOST: another payment spent the same coins";
+    if (status == "lost") return "LOST: it cannot be confirmed on this chain";
+    if (status == "abandoned") return "given up";
     const auto count = count_in(item, "confirmations");
     return fmt::format("{} confirmation{}", count, count == 1 ? "" : "s");
 }
 
-/// The change of the wallet's balance: "+1.50", "-0.25". Nothing if the answer is not understood.
-std::optional<std::string> sum_text(const json::value& item) {
-    const auto received = amount_in(item, "received");
-    const auto sent = amount_in(item, "sent");
-    if (!received || !sent) return std::nullopt;
-    const bool gained = *received >= *sent;
-    const Amount sum{gained ? received->value - sent->value : sent->value - received->value};
-    return fmt::format("{}{}", gained ? '+' : '-', to_text(sum));
+Amount amount_or_zero(const json::value& item, std::string_view name) {
+    return amount_in(item, name).value_or(Amount{});
 }
 
-Result<void> show_item(const json::value& item) {
-    const auto sum = sum_text(item);
-    if (!sum) return not_understood("listtransactions");
+/// What the wallet gains by a payment, as "1.50" or "-0.25". `refund` is not counted as spent.
+std::string gain_text(const json::value& item, Amount refund) {
+    const std::uint64_t in = amount_or_zero(item, "received").value + refund.value;
+    const std::uint64_t out = amount_or_zero(item, "sent").value;
+    return in >= out ? to_text(Amount{in - out}) : '-' + to_text(Amount{out - in});
+}
+
+/// A text in quotes after two spaces, with its control characters escaped; nothing for none.
+std::string remark_in(const json::value& object, std::string_view name) {
+    return text_in(object, name).empty() ? "" : "  " + json_text(member_of(object, name));
+}
+
+void print_for_people(const json::value& item) {
+    const std::string gain = gain_text(item, {});
     const std::string category = text_in(item, "category");
-    fmt::print("{}  {:>16} BZT  {}\n", time_text(item), *sum,
-               category == "generate" ? "mined, " + state_text(item) : state_text(item));
-    for (const json::value& other : items_of(member_of(item, "counterparts")))
-        fmt::print("    {} {}\n", category == "send" ? "to  " : "from", text_in(other, "address"));
+    fmt::print("{}  {:>16} BZT  {}{}{}{}\n", time_text(item),
+               gain.starts_with('-') ? gain : '+' + gain, category == "generate" ? "mined, " : "",
+               state_text(item), remark_in(item, "comment"), remark_in(item, "to"));
+    for (const json::value& other : items_of(member_of(item, "counterparts"))) {
+        fmt::print("    {} {}{}\n", amount_or_zero(item, "sent") > Amount{} ? "to  " : "from",
+                   text_in(other, "address"), remark_in(other, "label"));
+    }
+    for (const json::value& own : items_of(member_of(item, "addresses")))
+        if (!remark_in(own, "label").empty()) fmt::print("    for{}\n", remark_in(own, "label"));
     fmt::print("    payment {}\n", text_in(item, "txid"));
-    return {};
 }
 
-Result<void> show_history(const NodeLocation& location, std::uint32_t count) {
-    auto node = connect_to_node(location);
-    if (!node) return unexpected{node.error()};
-    const auto answer = call(*node, "listtransactions", std::array{std::to_string(count)});
+/// The addresses that a payment pays, or their labels, in one field.
+std::string payees_field(const json::value& item, std::string_view member) {
+    std::string field;
+    for (const char* list : {"counterparts", "addresses"}) {
+        if (list == std::string_view{"counterparts"} && amount_or_zero(item, "sent") == Amount{})
+            continue;
+        for (const json::value& payee : items_of(member_of(item, list)))
+            if (const std::string text = text_in(payee, member); !text.empty())
+                field += (field.empty() ? "" : " | ") + text;
+    }
+    return spreadsheet_text(field);
+}
+
+constexpr std::string_view csv_head =
+    "time,txid,category,status,confirmations,height,amount,fee,addresses,labels,comment,to\n";
+
+void print_as_csv(const json::value& item) {
+    const bool is_confirmed = text_in(item, "status") == "confirmed";
+    const Amount fee = amount_or_zero(item, "fee");
+    fmt::print("{}",
+               csv_line_of(time_text(item), text_in(item, "txid"), text_in(item, "category"),
+                           text_in(item, "status"), count_in(item, "confirmations"),
+                           is_confirmed ? std::to_string(count_in(item, "blockheight")) : "",
+                           gain_text(item, fee), to_text(fee), payees_field(item, "address"),
+                           payees_field(item, "label"), spreadsheet_text(text_in(item, "comment")),
+                           spreadsheet_text(text_in(item, "to"))));
+}
+
+void print_as_json(json::value item, bool is_first) {
+    item.get_object()["date"] = time_text(item).replace(10, 1, "T") + 'Z';
+    fmt::print("{}\n{}", is_first ? "" : ",", json_text(item));
+}
+
+/// Asks for the next payments after one, or for the first.
+Result<json::value> history_page(rpc::HttpClient& node, const HistoryFlags& flags,
+                                 std::size_t count, const std::string& after) {
+    std::vector arguments{fmt::format("count={}", count)};
+    if (!after.empty()) arguments.push_back("after=" + after);
+    if (!flags.since.empty())
+        arguments.push_back(fmt::format("since={}", *moment_from_text(flags.since, false)));
+    if (!flags.until.empty())
+        arguments.push_back(fmt::format("until={}", *moment_from_text(flags.until, true)));
+    const auto answer = call_named(node, "listtransactions", arguments);
     if (!answer) return unexpected{answer.error()};
-    const json::value list = json_or_null(*answer);
-    const auto items = items_of(list);
-    if (items.empty()) fmt::print("no payments yet\n");
-    for (const json::value& item : items)
-        if (auto shown = show_item(item); !shown) return shown;
+    json::value page = json_or_null(*answer);
+    const auto is_understood = [](const json::value& item) {
+        return amount_in(item, "received") && amount_in(item, "sent");
+    };
+    if (!std::ranges::all_of(items_of(page), is_understood))
+        return not_understood("listtransactions");
+    return page;
+}
+
+Result<void> show_history(const HistoryFlags& flags) {
+    constexpr std::size_t page_max = 2'000;
+    if (moment_from_text(flags.since, false) >
+        moment_from_text(flags.until, true).value_or(UINT32_MAX))
+        return unexpected{usage_error("--since is later than --until", "exchange the two")};
+    auto node = connect_to_node(flags.location);
+    if (!node) return unexpected{node.error()};
+    const bool has_range = !flags.since.empty() || !flags.until.empty();
+    const std::size_t wanted =
+        flags.count.value_or(flags.is_csv || flags.is_json || has_range ? UINT32_MAX : 10);
+    std::size_t shown = 0;
+    std::string last;
+    do {
+        const auto page = history_page(*node, flags, std::min(page_max, wanted - shown), last);
+        if (!page) return unexpected{page.error()};
+        if (shown == 0) fmt::print("{}", flags.is_csv ? csv_head : flags.is_json ? "[" : "");
+        for (const json::value& item : items_of(*page)) {
+            if (flags.is_json) {
+                print_as_json(item, shown == 0);
+            } else {
+                (flags.is_csv ? print_as_csv : print_for_people)(item);
+            }
+            last = text_in(item, "txid");
+            ++shown;
+        }
+        if (items_of(*page).size() < page_max) break;
+    } while (shown < wanted);
+    if (flags.is_json) fmt::print("\n]\n");
+    if (shown == 0 && wanted > 0 && !flags.is_csv && !flags.is_json)
+        fmt::print("no payments {}\n", has_range ? "in this time" : "yet");
     return {};
 }
 
@@ -69,14 +189,27 @@ Result<void> show_history(const NodeLocation& location, std::uint32_t count) {
 Command add_wallet_history(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("history", "List the payments of a node's wallet, newest first");
-    const auto location = std::make_shared<NodeLocation>();
-    const auto count = std::make_shared<std::uint32_t>(10);
-    app->add_option("--count", *count, "Number of payments to list (default: 10)")
+    const auto flags = std::make_shared<HistoryFlags>();
+    app->add_option("--count", flags->count,
+                    "Number of payments to list (default: 10; all with any of the next four flags)")
         ->option_text("NUMBER")
-        ->check(allow_whole_number(0, 10'000));
-    add_node_location(*app, *location);
-    app->footer("Example: bezant wallet history --data one --count 20");
-    return {app, [location, count] { return exit_code_of(show_history(*location, *count)); }};
+        ->check(allow_whole_number(0, UINT32_MAX));
+    const ValueCheck is_date =
+        allow("a date in UTC, such as 2026-12-31 or 2026-12-31T18:30",
+              [](const std::string& text) { return moment_from_text(text, false).has_value(); });
+    app->add_option("--since", flags->since, "First day or moment to list, in UTC")
+        ->option_text("DATE")
+        ->check(is_date);
+    app->add_option("--until", flags->until, "Last day or moment to list, in UTC")
+        ->option_text("DATE")
+        ->check(is_date);
+    CLI::Option* const csv =
+        app->add_flag("--csv", flags->is_csv, "Print a table for a spreadsheet");
+    app->add_flag("--json", flags->is_json, "Print JSON")->excludes(csv);
+    add_node_location(*app, flags->location);
+    app->footer(
+        "Example: bezant wallet history --data one --since 2026-01-01 --until 2026-12-31 --csv");
+    return {app, [flags] { return exit_code_of(show_history(*flags)); }};
 }
 
 }  // namespace bezant::cli

@@ -1,14 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet show`, `address` and `export`, which need no password.
+// The commands that show or change the file of a wallet.
 #include <fmt/format.h>
 
 #include <memory>
 
+#include "cli/client/secret_input.hpp"
+#include "cli/common/flag_values.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
+#include "core/base/check.hpp"
 #include "core/ledger/address.hpp"
-#include "system/file_lock.hpp"
 
 namespace bezant::cli {
 
@@ -20,7 +22,7 @@ std::string address_at(const keys::Keyring& keyring, const keys::KeyPath& path,
 }
 
 Result<void> show(const std::string& path) {
-    const auto file = read_wallet(path);
+    const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
     const auto line = [](std::string_view label, const std::string& text) {
         fmt::print("  {:<14}{}\n", label, text);
@@ -40,7 +42,7 @@ Result<void> show(const std::string& path) {
 }
 
 Result<void> list_addresses(const std::string& path) {
-    const auto file = read_wallet(path);
+    const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
     const WalletNetwork network = network_of(*file);
     const keys::Keyring keyring = file->keyring();
@@ -50,30 +52,80 @@ Result<void> list_addresses(const std::string& path) {
     return {};
 }
 
+/// The address is printed only after the file notes it, so that it is never given out twice.
 Result<void> issue_address(const std::string& path) {
-    // A node that uses the wallet may give out an address at the same time.
-    const auto lock = system::FileLock::to_change(path);
-    if (!lock) return unexpected{environment_error(lock.error().what, lock.error().advice)};
-    auto file = read_wallet(path);
+    const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
-    const auto issued = keys::issue_address(*file);
-    if (!issued) {
-        return unexpected{input_error(std::string{keys::to_text(issued.error())},
-                                      "'bezant wallet address FILE --list' lists those given out")};
-    }
-    // The address is printed only after the file notes it, so that it is never given out twice.
-    if (auto written = write_wallet(path, *file, system::Existing::replace); !written)
-        return written;
-    fmt::print("{}\n", address_of(*issued, network_of(*file).address_prefix));
+    keys::Keyring keyring = file->keyring();
+    const auto database = database_of(path);
+    if (!database) return unexpected{database.error()};
+    const auto owner = node::issue_address(path, database->get(), keyring);
+    if (!owner) return unexpected{owner.error()};
+    fmt::print("{}\n", address_of(*owner, network_of(*file).address_prefix));
     return {};
 }
 
-Result<void> export_watch_only(const std::string& path, const std::string& out) {
-    const auto file = read_wallet(path);
+struct ExportFlags {
+    std::string out;
+    std::uint32_t keys = 0;
+    std::string password_file;
+};
+
+/// New keys go into the wallet's own file, too, so that it can sign for them.
+Result<void> export_watch_only(const std::string& path, const ExportFlags& flags) {
+    const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
-    auto written = write_wallet(out, keys::watch_only(*file), system::Existing::keep);
-    if (written) fmt::print("{}: a watch-only wallet of {}; it cannot spend\n", out, path);
+    auto keyring = flags.keys > 0 ? unlock_keyring(*file, flags.password_file) : file->keyring();
+    if (!keyring) return unexpected{keyring.error()};
+    if (flags.keys > 0) keyring->derive_keys(flags.keys);
+    const auto changed = change_wallet(path, *keyring);
+    if (!changed) return unexpected{changed.error()};
+    auto written = write_new_file(flags.out, encoded(keys::watch_only(*changed)));
+    if (written) fmt::print("{}: a watch-only wallet of {}; it cannot spend\n", flags.out, path);
     return written;
+}
+
+/// Deriving keys needs the password; a watch-only wallet keeps those that it has.
+Result<void> raise_gap_limit(const std::string& path, std::uint32_t limit,
+                             const std::string& password_file) {
+    const auto file = node::read_wallet_file(path);
+    if (!file) return unexpected{file.error()};
+    if (limit < file->gap_limit) {
+        return unexpected{usage_error(
+            fmt::format("the gap limit of {} is {}, and cannot be lowered: coins could be missed",
+                        path, file->gap_limit),
+            "name a higher one")};
+    }
+    auto keyring = file->secret ? unlock_keyring(*file, password_file) : file->keyring();
+    if (!keyring) return unexpected{keyring.error()};
+    CHECK(keyring->merge({}, limit), "no keys differ from any");
+    const auto changed = change_wallet(path, *keyring);
+    if (!changed) return unexpected{changed.error()};
+    fmt::print(
+        "{}: the gap limit is {}; write it down with the words, because restoring needs it\n", path,
+        changed->gap_limit);
+    return {};
+}
+
+Result<void> change_password(const std::string& path, const std::string& old_file,
+                             const std::string& new_file) {
+    const auto file = node::read_wallet_file(path);
+    if (!file) return unexpected{file.error()};
+    const auto secret = secret_of(*file, old_file);
+    if (!secret) return unexpected{secret.error()};
+    const auto password = new_password_from(new_file);
+    if (!password) return unexpected{password.error()};
+    keys::Keyring keyring = file->keyring();
+    const auto sealed = sealed_wallet(file->genesis, keyring, *secret, *password);
+    if (!sealed) return unexpected{sealed.error()};
+    const auto changed = node::change_wallet(path, nullptr, keyring, [&](keys::WalletFile& now) {
+        now.secret = sealed->secret;
+        return Result<void>{};
+    });
+    if (!changed) return unexpected{changed.error()};
+    fmt::print("{}: the password is changed; copies of the file still open with the old one\n",
+               path);
+    return {};
 }
 
 std::shared_ptr<std::string> add_file_argument(CLI::App& app) {
@@ -107,10 +159,49 @@ Command add_wallet_export(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand(
         "export", "Write a watch-only wallet: it sees coins and cannot spend");
     const auto path = add_file_argument(*app);
-    const auto out = std::make_shared<std::string>();
-    app->add_option("out", *out, "File to write; must not exist")->required();
-    app->footer("Example: bezant wallet export my.bzw watch-only.bzw");
-    return {app, [path, out] { return exit_code_of(export_watch_only(*path, *out)); }};
+    const auto flags = std::make_shared<ExportFlags>();
+    app->add_option("out", flags->out, "File to write; must not exist")->required();
+    CLI::Option* const count =
+        app->add_option("--keys", flags->keys,
+                        "Export at least so many addresses, and as many keys for change; needs the "
+                        "password (default: those in the file)")
+            ->option_text("NUMBER")
+            ->check(allow_whole_number(1, keys::requested_keys_max));
+    add_password_file(*app, flags->password_file);
+    app->get_option("--password-file")->needs(count);
+    app->footer("Example: bezant wallet export my.bzw watch-only.bzw --keys 5000");
+    return {app, [path, flags] { return exit_code_of(export_watch_only(*path, *flags)); }};
+}
+
+Command add_wallet_gap_limit(CLI::App& wallet) {
+    CLI::App* app =
+        wallet.add_subcommand("gap-limit", "Allow more addresses in a row to stay unpaid");
+    const auto path = add_file_argument(*app);
+    const auto limit = std::make_shared<std::uint32_t>();
+    const auto password_file = std::make_shared<std::string>();
+    app->add_option("limit", *limit, "The new gap limit")
+        ->required()
+        ->check(allow_whole_number(1, keys::gap_limit_max));
+    add_password_file(*app, *password_file);
+    app->footer(
+        "A node that uses the wallet need not be stopped.\nExample: bezant wallet gap-limit my.bzw "
+        "2000");
+    return {app, [=] { return exit_code_of(raise_gap_limit(*path, *limit, *password_file)); }};
+}
+
+Command add_wallet_password(CLI::App& wallet) {
+    CLI::App* app = wallet.add_subcommand("password", "Change the password of a wallet");
+    const auto path = add_file_argument(*app);
+    const auto old_file = std::make_shared<std::string>();
+    const auto new_file = std::make_shared<std::string>();
+    add_password_file(*app, *old_file);
+    app->add_option(
+           "--new-password-file", *new_file,
+           "Read the new password from the first line of this file instead of asking for it")
+        ->option_text("FILE");
+    app->footer(
+        "A node that uses the wallet need not be stopped.\nExample: bezant wallet password my.bzw");
+    return {app, [=] { return exit_code_of(change_password(*path, *old_file, *new_file)); }};
 }
 
 }  // namespace bezant::cli

@@ -4,7 +4,9 @@
 #include <unistd.h>
 
 #include <cstdio>
+#include <iostream>
 #include <memory>
+#include <optional>
 
 #include "cli/client/secret_input.hpp"
 #include "cli/common/flag_values.hpp"
@@ -25,6 +27,7 @@ struct MakingFlags {
     NetworkFlags network;
     std::uint32_t account = 0;
     std::size_t words = 12;
+    std::optional<std::uint32_t> gap_limit;
     std::string password_file;
     std::string passphrase_file;
 };
@@ -54,19 +57,12 @@ Result<void> make(const MakingFlags& flags, const keys::WalletSecret& secret,
     const auto password = new_password_from(flags.password_file);
     if (!password) return unexpected{password.error()};
     keys::Keyring keyring{
-        {.coin_type = keys::coin_type_of(network.address_prefix), .account = flags.account}};
+        {.coin_type = keys::coin_type_of(network.address_prefix), .account = flags.account},
+        flags.gap_limit.value_or(keys::gap_limit_default)};
     CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
-    const SealLock lock{.cost = seal_cost_default,
-                        .salt = system::random_bytes<SealSalt>(),
-                        .nonce = system::random_bytes<SealNonce>()};
-    const auto file =
-        keys::make_wallet_file(network.genesis, keyring, secret, as_text(*password), lock);
-    if (!file) {
-        return unexpected{environment_error(std::string{keys::to_text(file.error())},
-                                            "close other programs and try again")};
-    }
-    if (auto written = write_wallet(flags.path, *file, system::Existing::keep); !written)
-        return written;
+    const auto file = sealed_wallet(network.genesis, keyring, secret, *password);
+    if (!file) return unexpected{file.error()};
+    if (auto written = write_new_file(flags.path, encoded(*file)); !written) return written;
     fmt::print("{}: a wallet on network {}, account {}\n", flags.path, network.name, flags.account);
     return {};
 }
@@ -88,6 +84,9 @@ Result<void> create(const MakingFlags& flags) {
     const SecretBuffer shown = entropy;
     if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, network); !made)
         return made;
+    if (flags.gap_limit > keys::gap_limit_default)
+        fmt::print("Write down the gap limit, {}, with the words: restoring needs it.\n",
+                   *flags.gap_limit);
     show_words(shown);
     return {};
 }
@@ -100,7 +99,18 @@ Error bad_words(const MnemonicError& error, bool typed) {
                        "type the words on a terminal to see the nearest word of the list");
 }
 
-Result<void> restore(const MakingFlags& flags) {
+/// Asks on standard input, which is a terminal.
+Result<std::uint32_t> ask_for_gap_limit() {
+    fmt::print(stderr, "Gap limit (Enter for {}): ", keys::gap_limit_default);
+    std::string answer;
+    std::getline(std::cin, answer);
+    if (answer.empty()) return keys::gap_limit_default;
+    const std::string refusal = allow_whole_number(1, keys::gap_limit_max)(answer);
+    if (!refusal.empty()) return unexpected{usage_error("gap limit: " + refusal)};
+    return static_cast<std::uint32_t>(std::stoul(answer));
+}
+
+Result<void> restore(MakingFlags flags) {
     const WalletNetwork network = network_of(flags.network);
     const bool typed = ::isatty(STDIN_FILENO) == 1;
     if (typed) fmt::print(stderr, "Words: ");
@@ -110,7 +120,19 @@ Result<void> restore(const MakingFlags& flags) {
     if (!entropy) return unexpected{bad_words(entropy.error(), typed)};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
-    return make(flags, {std::move(*entropy), std::move(*passphrase)}, network);
+    if (typed && !flags.gap_limit) {
+        const auto limit = ask_for_gap_limit();
+        if (!limit) return unexpected{limit.error()};
+        flags.gap_limit = *limit;
+    }
+    auto made = make(flags, {std::move(*entropy), std::move(*passphrase)}, network);
+    if (made && !flags.gap_limit) {
+        fmt::print(
+            "its gap limit is {}; if it had a higher one, set that with 'bezant wallet "
+            "gap-limit'\n",
+            keys::gap_limit_default);
+    }
+    return made;
 }
 
 void add_making_flags(CLI::App& app, MakingFlags& flags) {
@@ -121,9 +143,12 @@ void add_making_flags(CLI::App& app, MakingFlags& flags) {
            "Number of the account: each has its own keys from the same seed phrase (default: 0)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, child_index_end - 1));
-    app.add_option("--password-file", flags.password_file,
-                   "Read the password from the first line of this file instead of asking for it")
-        ->option_text("FILE");
+    app.add_option(
+           "--gap-limit", flags.gap_limit,
+           "Number of addresses in a row that may stay unpaid; a shop needs many (default: 20)")
+        ->option_text("NUMBER")
+        ->check(allow_whole_number(1, keys::gap_limit_max));
+    add_password_file(app, flags.password_file);
     app.add_option("--passphrase-file", flags.passphrase_file,
                    "Read a passphrase from the first line of this file. The seed phrase restores "
                    "the wallet "
@@ -152,7 +177,7 @@ Command add_wallet_restore(CLI::App& wallet) {
     const auto flags = std::make_shared<MakingFlags>();
     add_making_flags(*app, *flags);
     app->footer(
-        "Use the same network, account and passphrase as when the wallet was created.\n"
+        "Use the same network, account, passphrase and gap limit as when the wallet was created.\n"
         "Example: bezant wallet restore my.bzw --network local");
     return {app, [flags] { return exit_code_of(restore(*flags)); }};
 }

@@ -30,9 +30,7 @@ Result<void> prepare(const PrepareOptions& options) {
     const auto payment =
         keys::unsigned_payment_from_text(text_in(json_or_null(*answer), "payment"));
     if (!payment) return not_understood("preparepayment");
-    if (auto written = write_durably(options.out, encoded(*payment), system::Existing::keep);
-        !written)
-        return written;
+    if (auto written = write_new_file(options.out, encoded(*payment)); !written) return written;
     fmt::print("{}: {} BZT to {}, fee {} BZT; sign it with 'bezant wallet sign'\n", options.out,
                to_text(cost->amount), options.payment.address, to_text(cost->fee));
     return {};

@@ -66,22 +66,20 @@ Result<void> write_signed(const std::string& out, keys::UnsignedPayment payment,
                           const keys::SignedPayment& done) {
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
-        if (auto written = write_durably(out, as_bytes(text), system::Existing::keep); !written)
-            return written;
+        if (auto written = write_new_file(out, as_bytes(text)); !written) return written;
         fmt::print("{}: the signed transaction; send it with 'bezant rpc sendrawtransaction'\n",
                    out);
         return {};
     }
     payment.transaction = done.transaction;
-    if (auto written = write_durably(out, encoded(payment), system::Existing::keep); !written)
-        return written;
+    if (auto written = write_new_file(out, encoded(payment)); !written) return written;
     fmt::print("{}: signed for {} of {} coins; the owners of the others must sign it too\n", out,
                done.signed_inputs, payment.spent.size());
     return {};
 }
 
 Result<void> sign(const SigningFlags& flags) {
-    const auto file = read_wallet(flags.path);
+    const auto file = node::read_wallet_file(flags.path);
     if (!file) return unexpected{file.error()};
     auto payment = read_payment(flags.payment);
     if (!payment) return unexpected{payment.error()};
@@ -104,7 +102,7 @@ Result<PublicKeyHash> owner_from(const std::string& address, std::string_view pr
 }
 
 Result<void> sign_text(const SigningFlags& flags) {
-    const auto file = read_wallet(flags.path);
+    const auto file = node::read_wallet_file(flags.path);
     if (!file) return unexpected{file.error()};
     const auto owner = owner_from(flags.address, network_of(*file).address_prefix);
     if (!owner) return unexpected{owner.error()};
@@ -154,9 +152,7 @@ Result<void> verify_text(const SigningFlags& flags) {
 
 void add_wallet_flags(CLI::App& app, SigningFlags& flags) {
     app.add_option("file", flags.path, "Wallet file (.bzw)")->required();
-    app.add_option("--password-file", flags.password_file,
-                   "Read the password from the first line of this file instead of asking for it")
-        ->option_text("FILE");
+    add_password_file(app, flags.password_file);
 }
 
 }  // namespace

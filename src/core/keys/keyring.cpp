@@ -30,10 +30,12 @@ bool is_valid(const AccountKeys& keys) {
 std::string_view to_text(KeyringError error) {
     switch (error) {
         case KeyringError::gap_limit:
-            return "the last addresses handed out were never paid; give out one of them again, "
-                   "because a wallet restored from its words would not find further ones";
+            return "the last addresses handed out were never paid, and a wallet restored from its "
+                   "words would not find further ones; allow more with 'bezant wallet gap-limit'";
         case KeyringError::no_key_left:
-            return "no unused key is left; unlock the wallet to create more";
+            return "no unused key is left; unlock the wallet to create more, or export a "
+                   "watch-only "
+                   "wallet again with more --keys";
         case KeyringError::other_seed:
             return "the secret does not belong to the public keys of this wallet: they are from "
                    "another "
@@ -97,19 +99,49 @@ Result<KeyPath, KeyringError> Keyring::next_unused(KeyBranch branch) const {
     return KeyPath{branch, known.used};
 }
 
-Result<KeyPath, KeyringError> Keyring::issue(KeyBranch branch) {
-    BranchKeys& known = of(branch);
+Result<KeyPath, KeyringError> Keyring::next_to_issue(KeyBranch branch) const {
+    const BranchKeys& known = of(branch);
     const std::uint32_t index = std::max(known.used, known.issued);
     if (index - known.used >= gap_limit_) return unexpected{KeyringError::gap_limit};
     if (index == known.keys.size()) return unexpected{KeyringError::no_key_left};
-    known.issued = index + 1;
     return KeyPath{branch, index};
 }
 
-void Keyring::note_issued(KeyBranch branch, std::uint32_t count) {
-    BranchKeys& known = of(branch);
-    CHECK(count <= known.keys.size(), "an issued address has a known key");
-    known.issued = std::max(known.issued, count);
+Result<KeyPath, KeyringError> Keyring::issue(KeyBranch branch) {
+    const auto path = next_to_issue(branch);
+    if (path) of(branch).issued = path->index + 1;
+    return path;
+}
+
+void Keyring::note_issued(std::uint32_t count) {
+    BranchKeys& known = of(KeyBranch::receiving);
+    known.issued =
+        std::max(known.issued, std::min(count, static_cast<std::uint32_t>(known.keys.size())));
+}
+
+void Keyring::derive_keys(std::size_t count) {
+    CHECK(is_unlocked(), "the keyring is unlocked");
+    for (const KeyBranch branch : key_branches) derive_ahead(branch, count);
+}
+
+/// An unlocked keyring derives the further keys itself, so it takes none that someone has inserted.
+bool Keyring::merge(const AccountKeys& other, std::uint32_t gap_limit) {
+    gap_limit_ = std::max(gap_limit_, gap_limit);
+    for (const KeyBranch branch : key_branches) {
+        const BranchKeys& more = other[static_cast<Byte>(branch)];
+        BranchKeys& known = of(branch);
+        derive_ahead(branch, more.keys.size());
+        auto [own_end, next] = std::ranges::mismatch(known.keys, more.keys);
+        if (own_end != known.keys.end() && next != more.keys.end()) return false;
+        for (; next != more.keys.end(); ++next) {
+            known.keys.push_back(*next);
+            remember({branch, static_cast<std::uint32_t>(known.keys.size() - 1)});
+        }
+        known.used = std::max(known.used, more.used);
+        known.issued = std::max(known.issued, more.issued);
+        derive_ahead(branch);
+    }
+    return true;
 }
 
 Keyring::Secret Keyring::branch_secrets(const SecretBytes<64>& seed) const {
@@ -126,24 +158,27 @@ Keyring::Secret Keyring::branch_secrets(const SecretBytes<64>& seed) const {
 bool Keyring::derives_known_keys(const Secret& secret) const {
     for (const KeyBranch branch : key_branches) {
         const ExtendedKey& parent = secret[static_cast<Byte>(branch)];
-        std::uint32_t index = 0;
-        for (const PublicKey& known : of(branch).keys) {
-            if (key_at(parent, index++).public_key() != known) return false;
-        }
+        const std::vector<PublicKey>& known = of(branch).keys;
+        const std::size_t unchecked = checked_[static_cast<Byte>(branch)];
+        for (std::size_t i = 0; i < known.size(); i = std::max(i + 1, unchecked))
+            if (key_at(parent, static_cast<std::uint32_t>(i)).public_key() != known[i])
+                return false;
     }
     return true;
 }
 
-void Keyring::derive_ahead(KeyBranch branch) {
+void Keyring::derive_ahead(KeyBranch branch, std::size_t count_min) {
     if (!secret_) return;
     BranchKeys& known = of(branch);
-    const std::size_t wanted = std::size_t{known.used} + gap_limit_ + reserve_keys;
+    const std::size_t wanted =
+        std::max(count_min, std::size_t{known.used} + gap_limit_ + reserve_keys);
     while (known.keys.size() < wanted) {
         const auto index = static_cast<std::uint32_t>(known.keys.size());
         const ExtendedKey& parent = (*secret_)[static_cast<Byte>(branch)];
         known.keys.push_back(key_at(parent, index).public_key());
         remember({branch, index});
     }
+    checked_[static_cast<Byte>(branch)] = known.keys.size();
 }
 
 void Keyring::remember(const KeyPath& path) {

@@ -40,6 +40,9 @@ using AccountKeys = std::array<BranchKeys, key_branches.size()>;
 /// of keys.
 [[nodiscard]] bool is_valid(const AccountKeys& keys);
 
+/// An account has at most this many keys in a branch on request.
+inline constexpr std::uint32_t requested_keys_max = 1'000'000;
+
 enum class KeyringError : Byte {
     gap_limit,    ///< the last `gap_limit` issued addresses have not been paid
     no_key_left,  ///< all known keys are used or issued; deriving more needs the secret
@@ -65,7 +68,8 @@ public:
 
     /// Derives the secret from the seed, and then missing keys: each branch gets gap_limit() +
     /// reserve_keys keys beyond the last used one. Refuses a seed that does not lead to every known
-    /// key, which also detects keys that someone has inserted. Costs about 20 microseconds a key.
+    /// key, which also detects keys that someone has inserted. Costs about 20 microseconds for each
+    /// key that it has not checked before.
     [[nodiscard]] Result<void, KeyringError> unlock(const SecretBytes<64>& seed);
 
     /// Wipes the secret.
@@ -97,13 +101,23 @@ public:
     /// Returns the first key of the branch after all used ones.
     [[nodiscard]] Result<KeyPath, KeyringError> next_unused(KeyBranch branch) const;
 
+    /// Returns the key that `issue` would return.
+    [[nodiscard]] Result<KeyPath, KeyringError> next_to_issue(KeyBranch branch) const;
+
     /// Returns a new key each time, for an address to hand out. Stops at the gap limit, because a
     /// restored wallet would not search further.
     [[nodiscard]] Result<KeyPath, KeyringError> issue(KeyBranch branch);
 
-    /// Records that the first `count` addresses of the branch were issued elsewhere. They must be
+    /// Records that so many receiving addresses were issued elsewhere, as far as their keys are
     /// known.
-    void note_issued(KeyBranch branch, std::uint32_t count);
+    void note_issued(std::uint32_t count);
+
+    /// Derives keys until each branch has this many. The keyring must be unlocked.
+    void derive_keys(std::size_t count);
+
+    /// Adds what another copy of the account knows: further keys, higher counts and a higher gap
+    /// limit. Returns false if its keys are different ones.
+    [[nodiscard]] bool merge(const AccountKeys& other, std::uint32_t gap_limit);
 
 private:
     using Secret = std::array<ExtendedKey, key_branches.size()>;  ///< one for each branch
@@ -114,7 +128,7 @@ private:
     [[nodiscard]] const BranchKeys& of(KeyBranch branch) const {
         return keys_[static_cast<Byte>(branch)];
     }
-    void derive_ahead(KeyBranch branch);
+    void derive_ahead(KeyBranch branch, std::size_t count_min = 0);
     void remember(const KeyPath& path);
 
     KeyAccount account_;
@@ -122,6 +136,8 @@ private:
     AccountKeys keys_;
     boost::unordered_flat_map<PublicKeyHash, KeyPath, DigestHasher> paths_;
     std::optional<Secret> secret_;
+    /// How many keys of each branch are known to come from the same seed as the first.
+    std::array<std::size_t, key_branches.size()> checked_{};
 };
 
 }  // namespace bezant::keys

@@ -100,14 +100,6 @@ Result<WalletSecret, SecretError> open_secret(const WalletFile& file, std::strin
                        head_of(file.genesis, file.account, &file.secret->lock));
 }
 
-Result<PublicKeyHash, KeyringError> issue_address(WalletFile& file) {
-    Keyring keyring = file.keyring();
-    const auto path = keyring.issue(KeyBranch::receiving);
-    if (!path) return unexpected{path.error()};
-    file.keys = keyring.keys();
-    return public_key_hash(keyring.public_key(*path));
-}
-
 void encode(Encoder& out, const WalletFile& file) {
     CHECK(is_valid(file.keys), "the keys of a wallet file are valid");
     Bytes bytes = head_of(file.genesis, file.account, file.secret ? &file.secret->lock : nullptr);

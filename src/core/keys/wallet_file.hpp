@@ -53,9 +53,6 @@ struct WalletFile {
 [[nodiscard]] Result<WalletSecret, SecretError> open_secret(const WalletFile& file,
                                                             std::string_view password);
 
-/// Returns the owner of a new address to hand out, and records in the file that it was issued.
-[[nodiscard]] Result<PublicKeyHash, KeyringError> issue_address(WalletFile& file);
-
 /// Writes a wallet file. Its keys, gap limit and account must be valid for Keyring, and the
 /// password's cost within its bounds.
 void encode(Encoder& out, const WalletFile& file);

@@ -3,6 +3,10 @@
 
 namespace bezant {
 
+std::string spreadsheet_text(const std::string& text) {
+    return text.find_first_of("=+-@0123456789.,($' \t\r\n") == 0 ? '\'' + text : text;
+}
+
 std::string csv_line(std::span<const std::string> fields) {
     std::string line;
     for (const std::string& field : fields) {

@@ -75,7 +75,8 @@ batches, and notifications. (A notification has no `id` and gets no answer; if a
 status 204.) A call without `"jsonrpc": "2.0"` is answered as bitcoind answers version 1, with both `result` and
 `error`, one of which is null. The status is 200 for every other answer in JSON, errors included.
 
-If a result is not all that was asked for, as when a block is refused, the answer has a further member, `warning`, that
+If a result is not all that was asked for, as when a block is refused, an argument has no effect, or the wallet lacks
+blocks, the answer has a further member, `warning`, that
 says why. The HTTP header `X-Bezant-Warning` repeats the first warning of a request, and `bezant rpc` prints it.
 
 Methods and members have the names of bitcoind where they mean the same.
@@ -90,7 +91,7 @@ expected. These codes are common to all methods:
 
 | code | meaning |
 |---|---|
-| -32700 | the request is not valid JSON, or nested too deeply |
+| -32700 | the request is not valid JSON, is nested too deeply, or has an object with one name twice |
 | -32600 | the request is not a call: it has no `method` or an invalid `id`, or it is a batch that is empty or too long |
 | -32601 | there is no such method; the message names a similar one |
 | -32602 | an argument is missing or unknown, or there are too many |
@@ -108,7 +109,7 @@ and `address` of the coin that it spends.
 | `/rest/chaininfo.json` | the result of getblockchaininfo |
 | `/rest/block/HASH.json`, `.hex`, `.bin` | the block with its transactions; its bytes |
 | `/rest/block/notxdetails/HASH.json` | the block with the ids of its transactions |
-| `/rest/headers/COUNT/HASH.json` | up to 2,000 headers of the best chain, starting with this one |
+| `/rest/headers/HASH.json?count=COUNT`, `/rest/headers/COUNT/HASH.json` | up to 2,000 headers of the best chain, starting with this one; 5 without a count |
 | `/rest/blockhashbyheight/HEIGHT.json` | an object with `blockhash` |
 | `/rest/tx/ID.json` | a payment in the pool or, if the node keeps an index, any transaction of the best chain |
 | `/rest/address/ADDRESS.json` | the result of getaddressbalance |
@@ -132,6 +133,7 @@ A WebSocket at `/events` gets a text message for each event. It is a JSON object
 | `block_refused` | `hash`, `height`, `reason` | a block breaks a rule |
 | `payment_accepted` | `txid` | a payment entered the pool |
 | `double_spend_attempted` | `held`, `offered`, `pays_us` | the payment `offered` spends a coin that the payment `held` spends already; `pays_us` says whether one of the two pays the node's wallet |
+| `wallet_payment` | `txid`, `status`, `before`, `hash`, `height`, `received`, `sent` | a payment of the wallet is new, or has another status or block. `before` is its last status, if it had one; `hash` and `height` are of its block, if it is confirmed; the rest is as in listtransactions |
 | `peer_connected`, `peer_gone` | `id`, `addr`, `inbound` | a peer connected or disconnected |
 
 Messages from the client are ignored. A client that reads fast enough gets every event. One that stops reading is
@@ -151,13 +153,13 @@ differences:
 | `version` of getnetworkinfo | a number | a number for calls without `"jsonrpc": "2.0"`, otherwise a text |
 | wallets | several, at the paths `/wallet/NAME` | one, at the path `/` |
 | password of the wallet | may be missing | always there: call walletpassphrase before you pay |
-| labels and accounts | kept | none: getnewaddress ignores a label; elsewhere only `"*"` and `""` are accepted, for everything |
-| comments on payments | kept | ignored |
+| `confirmations` of a lost payment | minus those of its rival | -1 |
+| `listsinceblock` while the wallet scans | answers | error -4 |
 | `getbalance` without arguments | counts change that is not confirmed | does not; `getbalance "*" 0` does |
 | `listunspent` without arguments | only coins that can be spent | all coins, with `spendable`; with `minconf` as in bitcoind |
 | `listtransactions` | an entry for each output, the newest last | an object for each payment, the newest first; with `"*"` as first argument as in bitcoind |
 | third argument of sendtoaddress | a comment | the fee rate; if it is a string, all arguments are taken in bitcoind's order |
-| replacing a payment by one with a higher fee | possible | impossible: `replaceable` may only be false, and there is no bumpfee |
+| replacing a payment by one with a higher fee | possible | impossible: `replaceable` may only be false, and bumppayment takes the place of bumpfee |
 | `estimatesmartfee` | estimates from the past | estimates from the payments that wait now |
 )md";
 

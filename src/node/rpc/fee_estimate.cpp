@@ -44,8 +44,8 @@ Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::ui
     const std::uint64_t floor = pool.fee_floor().value / bytes_per_kilobyte + 1;
     const std::uint64_t left_out =
         pool.bytes() <= room ? 0 : highest_rate_left_out(payments_in(pool), room);
-    return std::max({fee_rate_default, pool.fee_floor() > Amount{} ? floor : 0,
-                     left_out > 0 ? left_out + 1 : 0});
+    return std::max(
+        {fee_rate_min, pool.fee_floor() > Amount{} ? floor : 0, left_out > 0 ? left_out + 1 : 0});
 }
 
 }  // namespace bezant::rpc

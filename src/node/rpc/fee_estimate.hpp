@@ -9,9 +9,8 @@
 
 namespace bezant::rpc {
 
-/// The fee that a payment from the wallet pays for each byte if the caller gives no other, in units
-/// of 0.00000001 BZT.
-inline constexpr std::uint64_t fee_rate_default = 2;
+/// The lowest estimate of the fee for each byte, in units of 0.00000001 BZT.
+inline constexpr std::uint64_t fee_rate_min = 2;
 
 /// Maximum number of blocks for which a fee is estimated; that of bitcoind.
 inline constexpr std::uint32_t fee_target_max = 1'008;
@@ -29,8 +28,8 @@ struct WaitingPayment {
 
 /// Estimates the lowest fee for each byte with which a payment is confirmed within so many blocks,
 /// in units of 0.00000001 BZT: more than what the payments in the pool pay that do not fit into
-/// these blocks, and no less than the pool demands or the default. Payments that arrive later are
-/// not foreseen. An error if `blocks` is out of range.
+/// these blocks, and no less than the pool demands or `fee_rate_min`. Payments that arrive later
+/// are not foreseen. An error if `blocks` is out of range.
 [[nodiscard]] Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node,
                                                               std::uint32_t blocks);
 

@@ -30,6 +30,9 @@ struct Afterwards {
     bool stop_node = false;                                           ///< after the answer was sent
     std::vector<std::pair<std::string_view, std::string>> headers{};  ///< of HTTP, for the answer
     std::string warning{};  ///< of the present call: why a result is not all that was asked for
+
+    /// Adds a sentence to the warning.
+    void warn(std::string_view text) { warning.append(warning.empty() ? "" : "; ").append(text); }
 };
 
 /// Everything that a method gets for one call.

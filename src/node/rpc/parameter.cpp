@@ -58,6 +58,14 @@ std::string shown_argument(std::span<const Parameter> parameters, const json::va
 RpcError type_error(std::span<const Parameter> parameters, const Parameter& parameter,
                     const json::value& value) {
     const bool is_text = parameter.type == ParameterType::hash && value.is_string();
+    // `bezant rpc` sends a word as a string if it is no JSON.
+    if (const auto* word = value.if_string();
+        word != nullptr && word->starts_with('{') && parameter.type == ParameterType::object) {
+        if (const auto read = json_from_text(*word); !read) {
+            return {ErrorCode::type_error,
+                    fmt::format("parameter '{}': {}", parameter.name, to_text(read.error()))};
+        }
+    }
     return {is_text ? ErrorCode::invalid_parameter : ErrorCode::type_error,
             fmt::format("parameter '{}': got {}, expected {}", parameter.name,
                         shown_argument(parameters, value), to_text(parameter.type))};
@@ -188,6 +196,22 @@ std::string_view to_text(ParameterType type) {
     CHECK(false, "all types are listed above");
 }
 
+std::optional<std::size_t> Arguments::find(std::string_view name) const {
+    for (std::size_t i = 0; i < parameters_.size(); ++i)
+        if (parameters_[i].name == name && has(i)) return i;
+    return std::nullopt;
+}
+
+std::string Arguments::warning() const {
+    std::string names;
+    for (std::size_t i = 0; i < parameters_.size(); ++i) {
+        const Parameter& parameter = parameters_[i];
+        if (!parameter.has_effect && values_[i] != json_or_null(*parameter.default_value))
+            names += fmt::format("{}'{}'", names.empty() ? "" : ", ", parameter.name);
+    }
+    return names.empty() ? names : "this node takes no notice of " + names;
+}
+
 std::string Arguments::text(std::size_t i) const { return std::string{values_.at(i).as_string()}; }
 
 std::uint32_t Arguments::number(std::size_t i) const {
@@ -223,7 +247,7 @@ Result<Arguments, RpcError> bind_arguments(std::span<const Parameter> parameters
         if (!value) return unexpected{std::move(value).error()};
         values.push_back(*std::move(value));
     }
-    return Arguments{std::move(values)};
+    return Arguments{parameters, std::move(values)};
 }
 
 }  // namespace bezant::rpc

@@ -44,7 +44,15 @@ struct Parameter {
     /// The default in JSON; "null" if the method treats a missing argument as a case of its own.
     /// Nothing if the parameter is required.
     std::optional<std::string_view> default_value{};
+    bool has_effect = true;
 };
+
+/// Returns a parameter that only programs written for bitcoind need. A call that gives it another
+/// value than this default gets a warning.
+[[nodiscard]] inline Parameter without_effect(std::string_view name, ParameterType type,
+                                              std::string_view default_value) {
+    return {name, type, "has no effect; bitcoind has it", default_value, false};
+}
 
 /// Whether an argument of this type may have this value.
 [[nodiscard]] bool has_type(const json::value& value, ParameterType type);
@@ -56,7 +64,14 @@ struct Parameter {
 /// or is null if it was left out and the default is null.
 class Arguments {
 public:
-    explicit Arguments(std::vector<json::value> values) : values_(std::move(values)) {}
+    /// The parameters must outlive the arguments.
+    Arguments(std::span<const Parameter> parameters, std::vector<json::value> values)
+        : parameters_(parameters), values_(std::move(values)) {}
+
+    /// The position of the argument with this name; nothing if it is null, or no parameter.
+    [[nodiscard]] std::optional<std::size_t> find(std::string_view name) const;
+    /// The warning for arguments that have no effect; empty if none was given.
+    [[nodiscard]] std::string warning() const;
 
     [[nodiscard]] bool has(std::size_t i) const { return !values_.at(i).is_null(); }
     [[nodiscard]] std::string text(std::size_t i) const;
@@ -80,6 +95,7 @@ public:
     }
 
 private:
+    std::span<const Parameter> parameters_;
     std::vector<json::value> values_;
 };
 

@@ -2,125 +2,292 @@
 #include "node/wallet/live_wallet.hpp"
 
 #include <algorithm>
+#include <cstdio>
+#include <cstdlib>
 
-#include "core/base/check.hpp"
-#include "node/store/records.hpp"
+#include "core/ledger/codec.hpp"
+#include "node/pool_expiry.hpp"
+#include "node/store/stored_block.hpp"
 
 namespace bezant::node {
 
-using store::Database;
-using store::Family;
+namespace {
 
-std::string_view to_text(WalletError error) {
-    switch (error) {
-        case WalletError::other_network:
-            return "the wallet is for another network than this node";
-        case WalletError::no_keys:
-            return "the wallet has no key to receive with";
-        case WalletError::not_written:
-            return "the wallet's records cannot be written to the node's store; check the free "
-                   "space "
-                   "on the disk";
+bool has_expired(const PaymentFacts& payment, Time now) {
+    return now >= payment.offered_at + pool_time_max;
+}
+
+/// Returns the coins that a payment spends, or none if one of them is unknown.
+std::vector<Output> coins_spent(const TransactionFact& fact, const Archive& archive) {
+    std::vector<Output> spent;
+    for (const CoinIndex coin : fact.spends) {
+        const Output* output = archive.coins().output(coin);
+        if (output == nullptr) return {};
+        spent.push_back(*output);
     }
-    CHECK(false, "every error has a text");
+    return spent;
 }
 
-Result<std::unique_ptr<LiveWallet>, WalletError> LiveWallet::open(keys::WalletFile file,
-                                                                  store::StoredLedger& ledger,
-                                                                  const Archive& archive,
-                                                                  Options options) {
-    if (file.genesis != archive.parameters().genesis_hash)
-        return unexpected{WalletError::other_network};
-    if (file.keys.front().keys.empty()) return unexpected{WalletError::no_keys};
-    std::unique_ptr<LiveWallet> opened{
-        new LiveWallet{std::move(file), ledger, archive, std::move(options)}};
-    const bool is_good = opened->must_start_over() ? opened->start_over().has_value() : true;
-    if (!is_good) return unexpected{WalletError::not_written};
-    return opened;
+/// Ends the program as a store does that cannot be written (docs/output.md, "Exit codes").
+[[noreturn]] void exit_with(const Error& error) {
+    std::fprintf(stderr, "bezant: error: %s\n", to_text(error).c_str());
+    std::_Exit(error.kind == ErrorKind::environment ? 4 : 3);
 }
 
-LiveWallet::LiveWallet(keys::WalletFile file, store::StoredLedger& ledger, const Archive& archive,
-                       Options options)
-    : file_(std::move(file)),
-      keyring_(file_.keyring()),
-      ledger_(ledger),
-      archive_(archive),
-      options_(std::move(options)),
-      id_(public_key_hash(file_.keys.front().keys.front())),
-      free_(books_, keyring_, archive.parameters().coinbase_maturity) {
-    read_books();
-    merge_key_counts();
-    free_.read_all(next_height());
+}  // namespace
+
+LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
+                       Driver& driver, const WalletLimits& limits, OnNotice on_notice)
+    : content_(std::move(content)),
+      database_(database),
+      keyring_(keyring),
+      driver_(driver),
+      limits_(limits),
+      on_notice_(std::move(on_notice)),
+      books_(content_.graph, keyring, driver),
+      saved_progress_(content_.progress) {}
+
+// The chain.
+
+bool LiveWallet::is_complete() const {
+    const Archive& archive = driver_.archive();
+    return content_.progress.tip == archive.blocks()[archive.stored_tip()].hash &&
+           !must_read_again();
 }
 
-void LiveWallet::read_books() {
-    ledger_.database().scan(Family::wallet, [&](ByteView key, ByteView value) {
-        const auto read = read_record(books_, id_, key, value);
-        if (!read) ledger_.database().fail(to_text(read.error()));
-        return true;
+bool LiveWallet::is_behind() const {
+    return !is_complete() || scanned_height() < content_.progress.reach;
+}
+
+Height LiveWallet::scanned_height() const {
+    const BlockTree& blocks = driver_.archive().blocks();
+    return blocks.height_of(blocks.find(content_.progress.tip).value_or(genesis_index));
+}
+
+/// Returns whether blocks that were read may have coins of keys that were unknown then. Addresses
+/// beyond the gap limit were not issued that early, so this matters only once the limit passes the
+/// watched keys, or is raised.
+bool LiveWallet::must_read_again() const {
+    if (keyring_.gap_limit() > content_.progress.gap_limit) return true;
+    for (std::size_t i = 0; i < keyring_.keys().size(); ++i) {
+        const keys::BranchKeys& branch = keyring_.keys()[i];
+        const std::size_t needed = std::size_t{branch.used} + keyring_.gap_limit();
+        if (std::min(needed, branch.keys.size()) > content_.progress.watched[i]) return true;
+    }
+    return false;
+}
+
+void LiveWallet::note_watched_keys() {
+    for (std::size_t i = 0; i < keyring_.keys().size(); ++i)
+        content_.progress.watched[i] = keyring_.keys()[i].keys.size();
+}
+
+void LiveWallet::read_blocks(Time now) {
+    const BlockTree& blocks = driver_.archive().blocks();
+    std::size_t transactions = 0;
+    for (std::size_t count = 0; count < limits_.portion_blocks && !is_complete(); ++count) {
+        const auto last = blocks.find(content_.progress.tip);
+        if (last && !blocks.is_ancestor(*last, driver_.archive().stored_tip())) {
+            step_back(*last, now);
+        } else if (last && !must_read_again()) {
+            transactions += step_forward(next(blocks.height_of(*last)), now);
+        } else {
+            step_forward(Height{}, now);
+            content_.progress.genesis = content_.progress.tip;
+            content_.progress.gap_limit = keyring_.gap_limit();
+            for (const TransactionIndex payment : driver_.participant().mempool().payments())
+                take_waiting(payment, now);
+        }
+        if (transactions >= limits_.portion_transactions) break;
+    }
+    save();
+}
+
+/// Reads a block that has left the chain, for the ancestors of the wallet's payments: they wait
+/// again, or are lost. The wallet's own are known, unless released records were imported.
+void LiveWallet::step_back(BlockIndex block, Time now) {
+    const BlockNode& stale = driver_.archive().blocks()[block];
+    const Block body = driver_.ledger().block(stale.hash).value_or(Block{});
+    for (auto i = static_cast<std::uint32_t>(body.transactions.size()); i-- > 0;) {
+        const PaymentFacts facts = facts_of(body.transactions[i], {}, {}, now);
+        if (graph().has_child(facts.id) || concerns(facts.transaction, facts.spent, keyring_))
+            take_confirmed(facts.transaction, {}, {stale.height, i, stale.hash, stale.header.time},
+                           now);
+    }
+    content_.progress.tip = stale.header.previous;
+}
+
+/// Reads a block of the stored chain, and returns the number of its transactions.
+std::size_t LiveWallet::step_forward(Height height, Time now) {
+    const auto stored = store::read_stored_block(driver_.ledger(), driver_.archive(), height);
+    auto coin = stored.spent.begin();
+    std::vector<Output> spent;
+    for (std::uint32_t i = 0; i < stored.block.transactions.size(); ++i) {
+        const Transaction& transaction = stored.block.transactions[i];
+        spent.resize(transaction.is_coinbase() ? 0 : transaction.inputs.size());
+        for (Output& output : spent) output = coin++->coin.output;
+        if (!concerns(transaction, spent, keyring_) && !is_known_or_rival(transaction)) continue;
+        take_confirmed(transaction, spent, {height, i, stored.hash, stored.block.header.time}, now);
+        for (const Output& output : transaction.outputs) keyring_.mark_used(output.owner);
+    }
+    content_.progress.tip = stored.hash;
+    content_.progress.reach = std::max(content_.progress.reach, height);
+    note_watched_keys();
+    return stored.block.transactions.size();
+}
+
+void LiveWallet::take_confirmed(const Transaction& transaction, std::vector<Output> spent,
+                                const Sighting& sighting, Time now) {
+    PaymentFacts facts = facts_of(transaction, std::move(spent), sighting.height, now);
+    facts.sightings.insert(sighting);
+    facts.seen_at = std::min(now, from_unix_seconds(sighting.time));
+    take(std::move(facts), now);
+}
+
+bool LiveWallet::is_known_or_rival(const Transaction& transaction) const {
+    // Two blocks of one height can have the same coinbase.
+    if (transaction.is_coinbase()) return graph().find(transaction_id(transaction)) != nullptr;
+    return std::ranges::any_of(transaction.inputs, [&](const Input& input) {
+        return !graph().spenders(input.previous).empty();
     });
 }
 
-/// Merges the key counts of the file and the store, since either may be out of date. Coins of keys
-/// that the file does not have are ignored.
-void LiveWallet::merge_key_counts() {
-    for (std::size_t i = 0; i < file_.keys.size(); ++i) {
-        keys::BranchKeys& branch = file_.keys[i];
-        KeyCounts& counts = books_.position.keys[i];
-        const auto known = static_cast<std::uint32_t>(branch.keys.size());
-        if (counts.used > known) starts_over_ = true;
-        counts.watched = std::min(known, counts.watched);
-        counts.used = branch.used = std::min(known, std::max(branch.used, counts.used));
-        counts.issued = branch.issued = std::min(known, std::max(branch.issued, counts.issued));
+/// A payment that is seen again gets a new time in the pool only if its last one is over.
+void LiveWallet::take(PaymentFacts facts, Time now) {
+    const PaymentFacts* const known = graph().find(facts.id);
+    if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
+    const PaymentFacts* const changed = content_.graph.add(std::move(facts));
+    if (changed != nullptr) unsaved_.insert(changed);
+    // One that was given up depends on whether the pool has it.
+    if (changed != nullptr || known->is_given_up) books_.note(changed != nullptr ? changed : known);
+}
+
+// The pool.
+
+bool LiveWallet::noticed(const Notice& notice, Time now) {
+    if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
+        return take_waiting(accepted->payment, now);
+    if (const auto* moved = std::get_if<TipMoved>(&notice))
+        for (const TransactionIndex payment : moved->pool.returned) take_waiting(payment, now);
+    if (const auto* attempt = std::get_if<DoubleSpendAttempted>(&notice))
+        report_double_spend(*attempt);
+    return false;
+}
+
+PaymentFacts LiveWallet::facts_in_archive(TransactionIndex payment, Time now) const {
+    const Archive& archive = driver_.archive();
+    const TransactionFact& fact = archive.transactions()[payment];
+    return facts_of(fact.transaction, coins_spent(fact, archive),
+                    next(archive.blocks().height_of(archive.stored_tip())), now);
+}
+
+/// Takes a payment that the pool has accepted, with its ancestors there, if it matters.
+bool LiveWallet::take_waiting(TransactionIndex payment, Time now) {
+    const Archive& archive = driver_.archive();
+    const TransactionFact& fact = archive.transactions()[payment];
+    const std::vector<Output> spent = coins_spent(fact, archive);
+    if (!concerns(fact.transaction, spent, keyring_) && !is_known_or_rival(fact.transaction) &&
+        !graph().has_child(fact.id))
+        return false;
+    const bool is_own = concerns({}, spent, keyring_);
+    const Mempool& pool = driver_.participant().mempool();
+    std::vector<TransactionIndex> family =
+        pool.contains(payment) ? pool.ancestors(payment) : std::vector<TransactionIndex>{};
+    std::erase_if(family, [&](TransactionIndex each) {
+        return each == payment || graph().find(archive.transactions()[each].id) != nullptr;
+    });
+    std::ranges::sort(family, {},
+                      [&](TransactionIndex each) { return pool.entry(each)->sequence; });
+    family.push_back(payment);
+    if (graph().find(fact.id) == nullptr) {
+        std::size_t bytes = waiting_bytes_;
+        for (const TransactionIndex each : family) bytes += archive.transactions()[each].bytes;
+        if (bytes > limits_.waiting_bytes && !is_own) return false;
+        waiting_bytes_ = bytes;
     }
-    keyring_ = file_.keyring();
+    for (const TransactionIndex each : family) take(facts_in_archive(each, now), now);
+    if (is_own && !unsaved_.empty()) add({});  // it was signed elsewhere
+    return true;
 }
 
-Result<SecretBytes<64>> unsealed_seed(const keys::WalletFile& file, std::string_view password) {
-    if (!file.secret) return unexpected{input_error("this wallet only watches")};
-    const auto secret = keys::open_secret(file, password);
-    if (!secret) return unexpected{input_error(std::string{to_text(secret.error())})};
-    return secret->seed();
+std::vector<WalletBooks::Payment> LiveWallet::offered(Time now) {
+    std::vector<WalletBooks::Payment> payments = books_.waiting();
+    std::erase_if(payments, [&](const PaymentFacts* each) { return has_expired(*each, now); });
+    payments = books_.with_ancestors(std::move(payments));
+    waiting_bytes_ = 0;
+    for (const PaymentFacts* payment : payments)
+        waiting_bytes_ += encoded_size(payment->transaction);
+    return payments;
 }
 
-Result<void> LiveWallet::unlock(const SecretBytes<64>& seed, Time until) {
-    if (const auto unlocked = keyring_.unlock(seed); !unlocked)
-        return unexpected{input_error(std::string{to_text(unlocked.error())})};
-    locks_at_ = until;
-    update_watched_keys({});
-    return {};
+// The owner.
+
+void LiveWallet::update(Time now) {
+    read_blocks(now);
+    books_.update(is_behind());
+    if (!is_behind()) report_changes();
 }
 
-void LiveWallet::lock() {
-    keyring_.lock();
-    locks_at_.reset();
-}
-
-keys::WalletFile LiveWallet::file() const {
-    keys::WalletFile file = file_;
-    file.keys = keyring_.keys();
-    return file;
-}
-
-/// Stores the counts, too, in case an old copy of the file replaces this one. An error is ignored,
-/// because the file has the counts already.
-void LiveWallet::note_issued(const keys::AccountKeys& keys) {
-    bool has_changed = false;
-    for (const keys::KeyBranch branch : keys::key_branches) {
-        const auto index = static_cast<std::size_t>(branch);
-        has_changed |= keys[index].issued > keyring_.keys()[index].issued;
-        keyring_.note_issued(branch, keys[index].issued);
+void LiveWallet::report_changes() {
+    std::vector<WalletNotice> notices;
+    for (const PaymentFacts* payment : books_.take_changed()) {
+        auto item = books_.item_of(payment);
+        if (!item) continue;
+        const Reported state{item->status, item->block ? item->block->block : BlockHash{}};
+        const auto [entry, is_new] = content_.reported.try_emplace(payment->id, state);
+        if (!is_new && entry->second == state) continue;
+        const auto before = is_new ? std::nullopt : std::optional{entry->second.first};
+        notices.push_back({WalletNotice::Kind::changed, *std::move(item), before});
+        entry->second = state;
+        unsaved_reports_.insert(payment->id);
     }
-    if (!has_changed) return;
-    [[maybe_unused]] const auto written = write_position();
+    std::ranges::sort(notices, {}, [](const WalletNotice& notice) {
+        return std::tie(notice.item.block, notice.item.time, notice.item.payment.id);
+    });
+    // After a kill between the two, the owner is told again.
+    for (const WalletNotice& notice : notices) on_notice_(notice);
+    save();
 }
 
-Result<void, StorageError> LiveWallet::write_position() {
-    for (std::size_t i = 0; i < keyring_.keys().size(); ++i)
-        books_.position.keys[i].issued = keyring_.keys()[i].issued;
-    Database::Batch batch{ledger_.database()};
-    batch.put(Family::wallet, position_key(id_), store::bytes_of(books_.position));
-    return ledger_.database().write(std::move(batch));
+void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
+    PaymentFacts ours = facts_in_archive(attempt.held, {});
+    PaymentFacts rival = facts_in_archive(attempt.offered, {});
+    if (!concerns(ours.transaction, ours.spent, keyring_)) std::swap(ours, rival);
+    if (!concerns(ours.transaction, ours.spent, keyring_)) return;
+    on_notice_({.kind = WalletNotice::Kind::double_spend_attempted,
+                .item = {.payment = meaning_of(ours, graph(), keyring_), .rivals = {rival.id}}});
+}
+
+void LiveWallet::add(Deeds deeds) {
+    for (PaymentFacts& facts : deeds.payments) {
+        const PaymentFacts* const changed = content_.graph.add(std::move(facts));
+        if (changed == nullptr) continue;
+        unsaved_.insert(changed);
+        books_.note(changed);
+    }
+    for (const Invoice& invoice : deeds.invoices) content_.invoices.emplace(invoice.key, invoice);
+    for (const auto& [subject, label] : deeds.labels) content_.labels[subject] = label;
+    save(&deeds);
+}
+
+/// Waits for the disk unless all that is new comes again by itself: the progress, and payments of
+/// the pool.
+void LiveWallet::save(const Deeds* deeds) {
+    const bool has_moved = saved_progress_ != content_.progress;
+    if (deeds == nullptr && !has_moved && unsaved_.empty() && unsaved_reports_.empty()) return;
+    const bool was_seen = std::ranges::any_of(
+        unsaved_, [](const PaymentFacts* payment) { return !payment->sightings.empty(); });
+    database_.begin(deeds != nullptr || was_seen);
+    if (deeds != nullptr || has_moved) database_.put(keyring_.keys());
+    if (has_moved) database_.put(saved_progress_ = content_.progress);
+    for (const PaymentFacts* payment : std::exchange(unsaved_, {})) database_.put(*payment);
+    for (const TransactionId& id : std::exchange(unsaved_reports_, {}))
+        database_.put(id, content_.reported.at(id));
+    if (deeds != nullptr) {
+        for (const Invoice& invoice : deeds->invoices) database_.put(invoice);
+        for (const auto& [subject, label] : deeds->labels) database_.put(subject, label);
+    }
+    if (const auto written = database_.commit(); !written) exit_with(written.error());
 }
 
 }  // namespace bezant::node

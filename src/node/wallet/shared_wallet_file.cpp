@@ -1,86 +1,93 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/wallet/shared_wallet_file.hpp"
 
-#include <algorithm>
-#include <fstream>
-#include <iterator>
+#include <fmt/format.h>
+#include <sys/stat.h>
+
 #include <utility>
 
+#include "core/base/check.hpp"
+#include "system/file_lock.hpp"
+#include "system/files.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::node {
 
-namespace {
-
-Result<keys::WalletFile> read_file(const std::filesystem::path& path) {
-    std::ifstream in{path, std::ios::binary};
-    const std::string text{std::istreambuf_iterator<char>{in}, {}};
-    auto file = keys::wallet_file_from_bytes(as_bytes(text));
+Result<keys::WalletFile> read_wallet_file(const std::filesystem::path& path) {
+    constexpr std::size_t bytes_max = std::size_t{256} << 20U;  // eight million keys
+    auto bytes = system::read_file(path, bytes_max);
+    if (!bytes) {
+        bytes.error().advice = "name a wallet file, as 'bezant wallet create' writes it";
+        return unexpected{bytes.error()};
+    }
+    auto file = keys::wallet_file_from_bytes(*bytes);
     if (file) return *std::move(file);
-    return unexpected{
-        input_error(path.string() + " is not a whole wallet file: " + to_text(file.error()))};
-}
-
-/// Adds the known keys to those of a file. Returns false if the file's keys are not an earlier
-/// state of them.
-bool bring_up_to_date(keys::AccountKeys& keys, const keys::AccountKeys& known) {
-    for (std::size_t i = 0; i < keys.size(); ++i) {
-        keys::BranchKeys& branch = keys[i];
-        const auto& all = known[i].keys;
-        if (branch.keys.size() > all.size() ||
-            !std::equal(branch.keys.begin(), branch.keys.end(), all.begin()))
-            return false;
-        branch = {.keys = all,
-                  .used = std::max(branch.used, known[i].used),
-                  .issued = std::max(branch.issued, known[i].issued)};
-    }
-    return true;
-}
-
-}  // namespace
-
-Result<SharedWalletFile> SharedWalletFile::open(const std::filesystem::path& path,
-                                                const keys::AccountKeys& keys) {
-    auto use = system::FileLock::to_use(path);
-    if (!use) return unexpected{use.error()};
-    return SharedWalletFile{*std::move(use), path, keys};
-}
-
-SharedWalletFile::SharedWalletFile(system::FileLock use, std::filesystem::path path,
-                                   const keys::AccountKeys& keys)
-    : use_(std::move(use)), path_(std::move(path)) {
-    remember(keys);
-}
-
-Result<SharedWalletFile::Draft> SharedWalletFile::draft(const keys::AccountKeys& known) const {
-    auto lock = system::FileLock::to_change(path_);
-    if (!lock) return unexpected{lock.error()};
-    auto file = read_file(path_);
-    if (!file) return unexpected{file.error()};
-    Draft draft{.lock = *std::move(lock), .before = *file, .file = *std::move(file)};
-    if (bring_up_to_date(draft.file.keys, known)) return draft;
     return unexpected{input_error(
-        path_.string() + " has other keys than when the node was started; restart the node")};
+        fmt::format("{} is not a whole wallet file: {}", path.string(), to_text(file.error())),
+        "it may be another kind of file, or damaged; 'bezant wallet restore' restores the "
+        "wallet from its seed phrase")};
 }
 
-Result<void> SharedWalletFile::write(const Draft& draft) {
-    if (draft.file != draft.before) {
-        const auto written =
-            system::write_private_file(system::resolve_links(path_), encoded(draft.file));
-        if (!written) return unexpected{written.error()};
+FileStamp stamp_of(const std::filesystem::path& path) {
+    struct stat about{};
+    if (stat(path.c_str(), &about) != 0) return {};
+    return {static_cast<std::int64_t>(about.st_ino), about.st_ctim.tv_sec, about.st_ctim.tv_nsec};
+}
+
+std::filesystem::path database_beside(const std::filesystem::path& wallet_file) {
+    return system::resolve_links(wallet_file) += ".db";
+}
+
+Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, WalletDatabase* database,
+                                       keys::Keyring& keyring, const WalletChange& change) {
+    const auto lock = system::FileLock::to_change(path);
+    if (!lock) return unexpected{lock.error()};
+    auto file = read_wallet_file(path);
+    if (!file) return file;
+    const keys::WalletFile before = *file;
+    if (!keyring.merge(file->keys, file->gap_limit)) {
+        return unexpected{input_error(path.string() + " has other keys than when it was opened",
+                                      "put the wallet back, or start again")};
     }
-    remember(draft.file.keys);
-    return {};
+    auto done = database == nullptr ? Result<void>{} : database->merge_keys_into(keyring);
+    file->keys = keyring.keys();
+    file->gap_limit = keyring.gap_limit();
+    if (done && change) done = change(*file);
+    if (done && *file != before) {
+        done = system::write_private_file(system::resolve_links(path), encoded(*file),
+                                          system::Existing::replace, path);
+    }
+    if (done && database != nullptr) {
+        database->begin(true);
+        database->put(file->keys);
+        done = database->commit();
+    }
+    if (!done) return unexpected{done.error()};
+    CHECK(keyring.merge(file->keys, file->gap_limit), "a change keeps the keys");
+    return file;
 }
 
-bool SharedWalletFile::has_issued_keys(const keys::AccountKeys& known) const {
-    for (std::size_t i = 0; i < known.size(); ++i)
-        if (known[i].issued > key_counts_[i]) return false;
-    return true;
+Result<PublicKeyHash> issue_address(const std::filesystem::path& path, WalletDatabase* database,
+                                    keys::Keyring& keyring, std::uint32_t issued_elsewhere) {
+    PublicKeyHash owner;
+    const auto changed =
+        change_wallet(path, database, keyring, [&](keys::WalletFile& file) -> Result<void> {
+            keyring.note_issued(issued_elsewhere);
+            const auto key = keyring.next_to_issue(keys::KeyBranch::receiving);
+            if (!key) return unexpected{input_error(std::string{to_text(key.error())})};
+            file.keys.front().issued = key->index + 1;
+            owner = public_key_hash(keyring.public_key(*key));
+            return {};
+        });
+    if (!changed) return unexpected{changed.error()};
+    return owner;
 }
 
-void SharedWalletFile::remember(const keys::AccountKeys& keys) {
-    for (std::size_t i = 0; i < keys.size(); ++i) key_counts_[i] = keys[i].keys.size();
+Result<SecretBytes<64>> unsealed_seed(const keys::WalletFile& file, std::string_view password) {
+    if (!file.secret) return unexpected{input_error("this wallet only watches")};
+    const auto secret = keys::open_secret(file, password);
+    if (!secret) return unexpected{input_error(std::string{to_text(secret.error())})};
+    return secret->seed();
 }
 
 }  // namespace bezant::node

@@ -2,47 +2,47 @@
 #pragma once
 
 #include <array>
-#include <cstddef>
 #include <filesystem>
-#include <string>
+#include <functional>
+#include <string_view>
 
 #include "core/keys/wallet_file.hpp"
-#include "system/file_lock.hpp"
+#include "node/wallet/wallet_database.hpp"
 
 namespace bezant::node {
 
-/// The wallet file of a running node. No other node can use it, but `bezant wallet address` may
-/// issue addresses at the same time. So each change starts by reading the file again.
-class SharedWalletFile {
-public:
-    /// Opens a wallet file for this node. Fails if another node uses it. `keys` are those that were
-    /// read from it.
-    [[nodiscard]] static Result<SharedWalletFile> open(const std::filesystem::path& path,
-                                                       const keys::AccountKeys& keys);
+// A wallet's file, which a running node and `bezant wallet` may change at the same time.
 
-    /// The file's content for a change. No other process can change the file while this exists.
-    struct Draft {
-        system::FileLock lock;
-        keys::WalletFile before;
-        keys::WalletFile file;
-    };
-    /// Reads the file again and adds all known keys, with the higher of both counts. An error is a
-    /// sentence.
-    [[nodiscard]] Result<Draft> draft(const keys::AccountKeys& known) const;
-    /// Writes the draft if it differs from the file. When this succeeds, it is on the disk.
-    [[nodiscard]] Result<void> write(const Draft& draft);
+[[nodiscard]] Result<keys::WalletFile> read_wallet_file(const std::filesystem::path& path);
 
-    /// Returns whether the file has the key of every issued address.
-    [[nodiscard]] bool has_issued_keys(const keys::AccountKeys& known) const;
+/// Differs after a file was changed or replaced.
+using FileStamp = std::array<std::int64_t, 3>;
+[[nodiscard]] FileStamp stamp_of(const std::filesystem::path& path);
 
-private:
-    SharedWalletFile(system::FileLock use, std::filesystem::path path,
-                     const keys::AccountKeys& keys);
-    void remember(const keys::AccountKeys& keys);
+/// Returns the path of the database beside a wallet's file.
+[[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);
 
-    system::FileLock use_;
-    std::filesystem::path path_;
-    std::array<std::size_t, keys::key_branches.size()> key_counts_{};
-};
+/// Changes the counts or the secret of a file. The keyring follows only if the file is written.
+using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
+
+/// Adds to a keyring what the file and the database know now, makes a change, and writes the
+/// keyring to both. So an old copy of either cannot make the wallet issue an address again. No
+/// other process changes the file meanwhile. Returns the file, which is on the disk. The database
+/// may be null.
+[[nodiscard]] Result<keys::WalletFile> change_wallet(const std::filesystem::path& path,
+                                                     WalletDatabase* database,
+                                                     keys::Keyring& keyring,
+                                                     const WalletChange& change = {});
+
+/// Does that in order to hand out a new address, and returns its owner. `issued_elsewhere` is the
+/// number of addresses that a store knows to be issued.
+[[nodiscard]] Result<PublicKeyHash> issue_address(const std::filesystem::path& path,
+                                                  WalletDatabase* database, keys::Keyring& keyring,
+                                                  std::uint32_t issued_elsewhere = 0);
+
+/// Decrypts the seed of a wallet file, or says why that fails. Takes about half a second, on any
+/// thread.
+[[nodiscard]] Result<SecretBytes<64>> unsealed_seed(const keys::WalletFile& file,
+                                                    std::string_view password);
 
 }  // namespace bezant::node

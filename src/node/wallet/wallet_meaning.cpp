@@ -1,117 +1,115 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/wallet/wallet_meaning.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
 
-#include "core/base/check.hpp"
+#include <algorithm>
+#include <array>
+
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
 
 namespace bezant::node {
 
 namespace {
 
-void note_counterpart(WalletPayment& payment, const Output& other) {
-    ++payment.counterpart_count;
-    if (payment.counterparts.size() < counterparts_max) payment.counterparts.push_back(other);
-}
-
-Amount sum_of(std::span<const Output> outputs) {
-    Amount sum;
-    for (const Output& output : outputs) add(sum, output.amount);
-    return sum;
-}
-
-/// Maps each pending payment to the ones that spend its coins.
-std::multimap<TransactionId, TransactionId> children_among(const PendingPayments& pending) {
-    std::multimap<TransactionId, TransactionId> children;
-    for (const auto& [id, payment] : pending) {
-        for (const Input& input : payment.transaction.inputs) {
-            if (pending.contains(input.previous.transaction))
-                children.emplace(input.previous.transaction, id);
-        }
+std::vector<Output> coins_spent_by(const PaymentFacts& facts, const PaymentGraph& graph) {
+    std::vector<Output> spent = facts.spent;
+    for (std::size_t i = 0; i < spent.size(); ++i) {
+        const auto& [id, index] = facts.transaction.inputs[i].previous;
+        const PaymentFacts* parent = spent[i].amount == Amount{} ? graph.find(id) : nullptr;
+        if (parent != nullptr && index < parent->transaction.outputs.size())
+            spent[i] = parent->transaction.outputs[index];
     }
-    return children;
+    return spent;
+}
+
+std::string described(const WalletPayment& payment, std::string_view address_prefix) {
+    const bool we_pay = payment.sent > Amount{};
+    std::string text = fmt::format("{}, which {} {} BZT", to_hex_reversed(payment.id.view()),
+                                   we_pay ? "spends" : "pays you",
+                                   to_text(we_pay ? payment.sent : payment.received));
+    if (payment.counterparts.empty()) return text;
+    return text + (we_pay ? " to " : " from ") +
+           address_of(payment.counterparts.front().owner, address_prefix);
+}
+
+std::string why_lost(const HistoryItem& item) {
+    if (item.payment.kind == PaymentKind::coinbase) return "its block has left the chain";
+    if (item.rivals.empty()) return "its coins are not on the chain";
+    return "its coins were spent by, or disappeared with, " +
+           to_hex_reversed(item.rivals.front().view());
 }
 
 }  // namespace
 
-void add(Amount& sum, Amount amount) {
-    const auto result = checked_add(sum, amount);
-    CHECK(result, "sums in a valid ledger do not exceed its supply");
-    sum = *result;
+std::string_view to_text(PaymentStatus status) {
+    constexpr std::array names{"confirmed", "waiting", "lost", "abandoned"};
+    return names.at(static_cast<std::size_t>(status));
 }
 
-WalletPayment meaning_of(const Transaction& transaction, const TransactionId& id,
-                         std::span<const Output> spent, const keys::Keyring& keyring) {
+std::optional<std::string> warning_of(const WalletNotice& notice, std::string_view address_prefix) {
+    using enum PaymentStatus;
+    const HistoryItem& item = notice.item;
+    const auto warning = [&](std::string_view title, const std::string& why) {
+        return fmt::format("{}: {}: {}", title, described(item.payment, address_prefix), why);
+    };
+    if (notice.kind == WalletNotice::Kind::double_spend_attempted) {
+        return warning("ATTEMPTED DOUBLE SPEND", "another payment tries to spend the same coins, " +
+                                                     to_hex_reversed(item.rivals.front().view()));
+    }
+    if (notice.kind == WalletNotice::Kind::expired) {
+        return warning("PAYMENT EXPIRED",
+                       "it has waited for two weeks, and is no longer submitted; give it up with "
+                       "abandontransaction");
+    }
+    if (item.status == lost) return warning("PAYMENT LOST", why_lost(item));
+    if (notice.before == confirmed && item.status != confirmed)
+        return warning("PAYMENT UNDONE", "its block has left the chain");
+    if ((notice.before == lost || notice.before == abandoned) && item.status != abandoned) {
+        return warning(
+            "PAYMENT IS BACK",
+            fmt::format("it was {}, and is {} now", to_text(*notice.before), to_text(item.status)));
+    }
+    return std::nullopt;
+}
+
+bool concerns(const Transaction& transaction, std::span<const Output> spent,
+              const keys::Keyring& keyring) {
+    const auto ours = [&](const Output& output) { return is_ours(output, keyring); };
+    return std::ranges::any_of(spent, ours) || std::ranges::any_of(transaction.outputs, ours);
+}
+
+WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
+                         const keys::Keyring& keyring) {
+    const std::vector<Output> spent = coins_spent_by(facts, graph);
+    const std::vector<Output>& outputs = facts.transaction.outputs;
     WalletPayment payment;
-    payment.id = id;
-    bool all_ours = !spent.empty();
+    payment.id = facts.id;
+    payment.kind = spent.empty() ? PaymentKind::coinbase : PaymentKind::ours;
     for (const Output& coin : spent) {
         if (is_ours(coin, keyring)) {
             add(payment.sent, coin.amount);
         } else {
-            all_ours = false;
+            payment.kind = PaymentKind::others;
         }
     }
-    for (const Output& output : transaction.outputs)
+    Amount paid;
+    for (const Output& output : outputs) {
+        add(paid, output.amount);
         if (is_ours(output, keyring)) add(payment.received, output.amount);
-    payment.kind = transaction.is_coinbase() ? PaymentKind::coinbase
-                   : all_ours                ? PaymentKind::ours
-                                             : PaymentKind::others;
-    if (all_ours) payment.fee = Amount{payment.sent.value - sum_of(transaction.outputs).value};
-    const bool we_pay = payment.sent > Amount{};
-    for (const Output& other : we_pay ? std::span{transaction.outputs} : spent)
-        if (!is_ours(other, keyring)) note_counterpart(payment, other);
+    }
+    if (payment.kind == PaymentKind::ours && payment.sent > paid)
+        payment.fee = Amount{payment.sent.value - paid.value};
+    for (const Output& other : payment.sent > Amount{} ? outputs : spent) {
+        if (!is_ours(other, keyring) && payment.counterparts.size() < counterparts_max)
+            payment.counterparts.push_back(other);
+    }
     return payment;
 }
 
-std::uint32_t wallet_seconds(Time now) {
-    return static_cast<std::uint32_t>(std::clamp<std::int64_t>(unix_seconds(now), 0, UINT32_MAX));
-}
-
-std::set<TransactionId> with_descendants(const PendingPayments& pending,
-                                         std::vector<TransactionId> first) {
-    std::set<TransactionId> all;
-    if (first.empty()) return all;
-    const auto children = children_among(pending);
-    while (!first.empty()) {
-        const TransactionId id = first.back();
-        first.pop_back();
-        if (!all.insert(id).second) continue;
-        const auto [begin, end] = children.equal_range(id);
-        for (auto child = begin; child != end; ++child) first.push_back(child->second);
-    }
-    return all;
-}
-
-std::vector<TransactionId> parents_beyond(const PendingPayments& pending,
-                                          const PendingPayment& payment) {
-    std::set<TransactionId> parents;
-    for (const Input& input : payment.transaction.inputs)
-        if (!pending.contains(input.previous.transaction))
-            parents.insert(input.previous.transaction);
-    return {parents.begin(), parents.end()};
-}
-
-std::vector<TransactionId> parents_first(const PendingPayments& pending) {
-    const auto children = children_among(pending);
-    std::map<TransactionId, std::size_t> missing;  // inputs whose parents are not in `order` yet
-    for (const auto& [parent, child] : children) ++missing[child];
-    std::vector<TransactionId> order;
-    for (const auto& [id, payment] : pending)
-        if (!missing.contains(id)) order.push_back(id);
-    for (std::size_t next = 0; next < order.size(); ++next) {
-        const auto [begin, end] = children.equal_range(order[next]);
-        for (auto child = begin; child != end; ++child)
-            if (--missing[child->second] == 0) order.push_back(child->second);
-    }
-    return order;
-}
-
-std::set<TransactionId> dead_among(const PendingPayments& pending) {
-    std::vector<TransactionId> first;
-    for (const auto& [id, payment] : pending)
-        if (!payment.rivals.empty()) first.push_back(id);
-    return with_descendants(pending, std::move(first));
+void add(Amount& sum, Amount amount) {
+    sum = checked_add(sum, amount).value_or(Amount{UINT64_MAX});
 }
 
 }  // namespace bezant::node

@@ -204,7 +204,8 @@ class Disk:
     def check_account(self):
         """Checks that the journal explains the contents of the folder, except for one operation that was interrupted.
         Otherwise the process has written in a way that the library does not record."""
-        differing = set(self.differences(self.root, self.folder))
+        # SQLite maps its index of the log into memory, and makes it anew when it opens a database.
+        differing = {path for path in self.differences(self.root, self.folder) if not path.name.endswith("-shm")}
         if len(differing) > 2 or len({os.path.dirname(path) for path in differing}) > 1:
             raise AssertionError(f"the journal does not account for {sorted(map(str, differing))}")
 

@@ -87,6 +87,8 @@ Result<std::string> request_of_named_words(std::string_view method,
         if (equals == word.npos || equals == 0)
             return unexpected{usage_error(fmt::format("'{}' is not of the form NAME=VALUE", word))};
         const std::string name = word.substr(0, equals);
+        if (arguments.contains(name))
+            return unexpected{usage_error(fmt::format("'{}' is given twice", name))};
         arguments[name] =
             argument_of(word.substr(equals + 1), parameter_named(find_method(method), name));
     }

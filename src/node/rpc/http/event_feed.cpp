@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/wallet/wallet_meaning.hpp"
 
 namespace bezant::rpc {
 
@@ -64,6 +65,21 @@ void EventFeed::noticed(const Notice& notice, Time now) {
                  {"offered", payment_id(*node_, attempt->offered)},
                  {"pays_us", attempt->pays_us}});
     }
+}
+
+void EventFeed::wallet_noticed(const node::WalletNotice& notice) {
+    if (subscribers_.empty() || notice.kind != node::WalletNotice::Kind::changed) return;
+    const node::HistoryItem& item = notice.item;
+    json::object what{{"txid", shown_hash(item.payment.id)},
+                      {"status", to_text(item.status)},
+                      {"received", in_json(item.payment.received)},
+                      {"sent", in_json(item.payment.sent)}};
+    if (notice.before) what["before"] = to_text(*notice.before);
+    if (item.block) {
+        what["hash"] = shown_hash(item.block->block);
+        what["height"] = item.block->height.value;
+    }
+    publish("wallet_payment", node_->now(), std::move(what));
 }
 
 void EventFeed::peer_connected(const node::PeerReport& peer) {

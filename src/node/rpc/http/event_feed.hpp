@@ -12,7 +12,7 @@ namespace bezant::rpc {
 
 /// Reports the events of a node as JSON to its subscribers: blocks that join or leave the best
 /// chain, are mined, stale or refused; accepted payments and attempted double spends; peers that
-/// connect or disconnect.
+/// connect or disconnect; changes of the wallet's payments.
 class EventFeed final : public node::NodeListener {
 public:
     using Text = std::shared_ptr<const std::string>;
@@ -44,6 +44,7 @@ public:
     void noticed(const Notice& notice, Time now) override;
     void peer_connected(const node::PeerReport& peer) override;
     void peer_gone(const node::PeerReport& peer) override;
+    void wallet_noticed(const node::WalletNotice& notice) override;
 
 private:
     void publish(std::string_view event, Time now, json::object what);

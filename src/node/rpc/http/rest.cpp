@@ -239,7 +239,17 @@ RestResult json_path(node::RunningNode& node, Parts parts) {
 
 RestResult answer_rest(node::RunningNode& node, std::string_view path) {
     constexpr std::string_view prefix = "/rest/";
-    auto parts = parts_of(path.substr(prefix.size()));
+    constexpr std::string_view count_query = "?count=";
+    const std::size_t query =
+        path.starts_with("/rest/headers/") ? path.find(count_query) : path.npos;
+    auto parts = parts_of(path.substr(0, query).substr(prefix.size()));
+    if (parts.size() == 2 && parts[0] == "headers") {
+        // Bitcoin Core's default.
+        parts.insert(parts.begin() + 1,
+                     query == path.npos ? "5" : path.substr(query + count_query.size()));
+    } else if (query != path.npos) {
+        return malformed("expected the count either in the path or after it");
+    }
     const auto format = take_format(parts.back());
     if (!format) return not_found("there is nothing at this path: it must end in .json");
     if (parts.size() == 2 && parts[0] == "block") return block(node, parts[1], *format);

@@ -126,7 +126,7 @@ Answer submit_block(const Call& call) {
                     "parameter 'hexdata': " + to_text(block.error()));
     }
     const BlockVerdict verdict = stratum::submit(call.node, *std::move(block));
-    if (verdict.rejection) call.afterwards.warning = to_text(*verdict.rejection);
+    if (verdict.rejection) call.afterwards.warn(to_text(*verdict.rejection));
     return bip22_verdict(verdict);
 }
 
@@ -159,7 +159,7 @@ std::vector<Method> block_making_methods() {
          group,
          "Submits a block that was mined elsewhere",
          {{"hexdata", text, "the bytes of the block in hexadecimal digits"},
-          {"parameters", object, "ignored; BIP 22 has it", "{}"}},
+          without_effect("parameters", object, "{}")},
          "Null if the block is now on the best chain. Otherwise a string, as in BIP 22: "
          "`duplicate` (the node had the block already), `inconclusive` (valid, but a block seen "
          "before has as much work), or the reason for the rejection: `high-hash`, `bad-diffbits`, "

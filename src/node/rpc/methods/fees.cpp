@@ -20,18 +20,19 @@ Answer estimate_smart_fee(const Call& call) {
 
 std::vector<Method> fee_methods() {
     using enum ParameterType;
-    return {{"estimatesmartfee",
-             "Pool",
-             "Estimates the fee with which a payment is confirmed in time, from the payments that "
-             "wait now",
-             {{"conf_target", number,
-               "number of blocks within which it should be confirmed, from 1 to 1008"},
-              {"estimate_mode", text, "ignored; bitcoind has it", "null"}},
-             "An object: `feerate` (BZT per kilobyte; at least what sendtoaddress pays if no other "
-             "is given), `blocks` (as `conf_target`).",
-             {{ErrorCode::invalid_parameter, "`conf_target` is out of range"}},
-             "6",
-             estimate_smart_fee}};
+    return {
+        {"estimatesmartfee",
+         "Pool",
+         "Estimates the fee with which a payment is confirmed in time, from the payments that "
+         "wait now",
+         {{"conf_target", number,
+           "number of blocks within which it should be confirmed, from 1 to 1008"},
+          without_effect("estimate_mode", text, "\"unset\"")},
+         "An object: `feerate` (BZT per kilobyte; sendtoaddress pays that of 1 block if no other "
+         "is given), `blocks` (as `conf_target`).",
+         {{ErrorCode::invalid_parameter, "`conf_target` is out of range"}},
+         "6",
+         estimate_smart_fee}};
 }
 
 }  // namespace bezant::rpc

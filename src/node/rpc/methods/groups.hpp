@@ -27,6 +27,9 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> wallet_methods();
 [[nodiscard]] std::vector<Method> wallet_history_methods();
 [[nodiscard]] std::vector<Method> wallet_address_methods();
+[[nodiscard]] std::vector<Method> wallet_label_methods();
+[[nodiscard]] std::vector<Method> wallet_polling_methods();
+[[nodiscard]] std::vector<Method> wallet_tidying_methods();
 [[nodiscard]] std::vector<Method> wallet_paying_methods();
 [[nodiscard]] std::vector<Method> wallet_paying_many_methods();
 [[nodiscard]] std::vector<Method> wallet_preparing_methods();
@@ -52,6 +55,9 @@ inline constexpr std::array method_files{chain_methods,
                                          wallet_methods,
                                          wallet_history_methods,
                                          wallet_address_methods,
+                                         wallet_label_methods,
+                                         wallet_polling_methods,
+                                         wallet_tidying_methods,
                                          wallet_paying_methods,
                                          wallet_paying_many_methods,
                                          wallet_preparing_methods,

@@ -3,8 +3,11 @@
 
 #include <fmt/format.h>
 
+#include <boost/json.hpp>
+
 #include "core/ledger/address.hpp"
 #include "node/rpc/fee_estimate.hpp"
+#include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 #include "node/rpc/payment_verdict.hpp"
 
@@ -18,11 +21,14 @@ ErrorCode code_of(node::SendError error) {
         case insufficient_funds:
             return ErrorCode::wallet_insufficient_funds;
         case chain_too_long:
+        case change_not_held:
             return ErrorCode::verify_rejected;
         case no_key_for_change:
             return ErrorCode::wallet_keypool_ran_out;
         case key_of_another:
             return ErrorCode::invalid_parameter;
+        case not_held:
+            return ErrorCode::invalid_address_or_key;
         case locked:
             return ErrorCode::wallet_unlock_needed;
         case scanning:
@@ -30,7 +36,9 @@ ErrorCode code_of(node::SendError error) {
         case too_many_coins:
         case fee_above_amount:
         case fee_too_high:
-        case not_written:
+        case no_coin_to_bump:
+        case fee_is_enough:
+        case nothing_to_merge:
             return ErrorCode::wallet_error;
     }
     return ErrorCode::wallet_error;
@@ -38,12 +46,44 @@ ErrorCode code_of(node::SendError error) {
 
 bool asks_for_too_much(node::SendError error) {
     using enum node::SendError;
-    return error == insufficient_funds || error == chain_too_long || error == too_many_coins;
+    return error == insufficient_funds || error == chain_too_long || error == change_not_held ||
+           error == too_many_coins;
 }
 
 keys::AmountMeaning meaning_of(const Arguments& arguments) {
     if (arguments.is_all(1)) return keys::AmountMeaning::all;
     return arguments.flag(3) ? keys::AmountMeaning::spent : keys::AmountMeaning::paid;
+}
+
+std::string text_named(const Arguments& arguments, std::string_view name) {
+    const auto position = arguments.find(name);
+    return position ? arguments.text(*position) : std::string{};
+}
+
+bool is_set(const Arguments& arguments, std::string_view name) {
+    const auto position = arguments.find(name);
+    return position && arguments.flag(*position);
+}
+
+/// The id of the payment, or, if `verbose` is set, an object with amount and fee, too.
+Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet,
+                       const node::Receipt& receipt) {
+    const node::PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
+    const node::PaymentStatus status = wallet.books().status_of(payment);
+    if (status != node::PaymentStatus::confirmed &&
+        !call.node.participant().mempool().find(payment->id)) {
+        call.afterwards.warn(
+            fmt::format("the payment of this idempotency key is {}, and not in the node's pool; to "
+                        "pay again with the key, give it up with abandontransaction",
+                        to_text(status)));
+    }
+    if (const auto warning = wallet.database_warning();
+        warning && call.arguments.find("idempotency_key"))
+        call.afterwards.warn(*warning);
+    const std::string id = shown_hash(receipt.payment);
+    if (!is_set(call.arguments, "verbose")) return json::value(id);
+    return json::object{
+        {"txid", id}, {"amount", in_json(receipt.paid)}, {"fee", in_json(receipt.fee)}};
 }
 
 }  // namespace
@@ -52,10 +92,55 @@ std::vector<Parameter> payment_parameters() {
     using enum ParameterType;
     return {{"address", text, "the address to pay"},
             {"amount", amount_or_all, "amount in BZT; all: everything that can be paid now"},
-            {"fee_rate", number, "fee for each byte of the transaction, in units of 0.00000001 BZT",
-             "2"},
+            fee_rate_parameter,
             {"subtractfeefromamount", boolean, "whether the fee is taken from the amount", "false"},
-            {"max_fee", amount, "highest fee allowed, in BZT", "0.1"}};
+            max_fee_parameter};
+}
+
+std::vector<Parameter> wish_parameters() {
+    using enum ParameterType;
+    return {{"replaceable", boolean, "only false: no payment can be replaced by another", "false"},
+            {"conf_target", number,
+             "instead of `fee_rate`: number of blocks within which the payment should be "
+             "confirmed, as for estimatesmartfee",
+             "null"},
+            without_effect("estimate_mode", text, "\"unset\"")};
+}
+
+Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
+    const Arguments& arguments = call.arguments;
+    const auto given = arguments.find("fee_rate");
+    const auto target = arguments.find("conf_target");
+    if (given && target) {
+        return fail(ErrorCode::invalid_parameter,
+                    "parameters 'fee_rate' and 'conf_target' both set the fee; give one of them");
+    }
+    const Amount fee_max = arguments.amount(*arguments.find("max_fee"));
+    if (given) return node::FeeOrder{arguments.number(*given), fee_max};
+    const auto rate = fee_rate_within(call.node, target ? arguments.number(*target) : 1);
+    if (!rate) return unexpected{rate.error()};
+    return node::FeeOrder{*rate, fee_max};
+}
+
+Result<node::SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
+                                           keys::AmountMeaning meaning) {
+    const Arguments& arguments = call.arguments;
+    if (is_set(arguments, "replaceable")) {
+        return fail(ErrorCode::invalid_parameter,
+                    "parameter 'replaceable': got true, but no payment can be replaced by another");
+    }
+    const auto fee = fee_order_of(call);
+    if (!fee) return unexpected{fee.error()};
+    node::SendOrder order{.outputs = std::move(outputs),
+                          .fee = *fee,
+                          .meaning = meaning,
+                          .idempotency_key = text_named(arguments, "idempotency_key"),
+                          .label = text_named(arguments, "comment"),
+                          .payee = text_named(arguments, "comment_to")};
+    if (arguments.find("idempotency_key") && order.idempotency_key.empty())
+        return fail(ErrorCode::invalid_parameter,
+                    "parameter 'idempotency_key': got an empty string");
+    return order;
 }
 
 Result<node::SendOrder, RpcError> order_of(const Call& call) {
@@ -65,59 +150,82 @@ Result<node::SendOrder, RpcError> order_of(const Call& call) {
     if (!owner)
         return fail(ErrorCode::invalid_address_or_key,
                     "parameter 'address': " + owner.error().text);
-    const keys::AmountMeaning meaning = meaning_of(arguments);
-    const bool is_all = meaning == keys::AmountMeaning::all;
-    return node::SendOrder{
-        .outputs = {{.amount = is_all ? Amount{} : arguments.amount(1), .owner = *owner}},
-        .units_per_byte = arguments.number(2),
-        .fee_max = arguments.amount(4),
-        .meaning = meaning};
+    const Amount amount = arguments.is_all(1) ? Amount{} : arguments.amount(1);
+    return order_of(call, {{amount, *owner}}, meaning_of(arguments));
 }
 
-RpcError send_error(node::NodeWallet& wallet, const node::SendOrder& order, node::SendError error) {
-    std::string message{to_text(error)};
-    if (error == node::SendError::locked) message += ": call walletpassphrase first";
-    if (error == node::SendError::fee_too_high)
-        message += fmt::format(" (fee_rate {}, max_fee {} BZT)", order.units_per_byte,
-                               to_text(order.fee_max));
-    if (asks_for_too_much(error))
-        message += fmt::format("; at most {} BZT can be paid now", to_text(wallet.payable(order)));
-    return {code_of(error), std::move(message)};
-}
-
-std::vector<Parameter> wish_parameters() {
-    using enum ParameterType;
-    return {{"replaceable", boolean, "only false: no payment can be replaced by another", "false"},
-            {"conf_target", number,
-             "number of blocks within which the payment should be confirmed: sets `fee_rate` as "
-             "estimatesmartfee estimates it",
-             "null"},
-            {"estimate_mode", text, "ignored; bitcoind has it", "null"}};
-}
-
-std::optional<RpcError> apply_wishes(const Call& call, std::size_t first, node::SendOrder& order) {
-    if (call.arguments.flag(first)) {
-        return RpcError{ErrorCode::invalid_parameter,
-                        "parameter 'replaceable': got true, but no payment can be replaced by "
-                        "another"};
+/// No other call can run between unlocking and locking, so this neither uses nor changes what other
+/// callers have unlocked.
+boost::asio::awaitable<Answer> with_passphrase(const Call& call, const Paying& paying) {
+    const auto found = wallet_of(call);
+    if (!found) co_return unexpected{found.error()};
+    node::NodeWallet& wallet = **found;
+    if (!call.arguments.find("passphrase")) co_return paying(wallet);
+    if (wallet.keyring().is_unlocked()) {
+        call.afterwards.warn("'passphrase' was not checked, because the wallet is unlocked");
+        co_return paying(wallet);
     }
-    if (!call.arguments.has(first + 1)) return std::nullopt;
-    const auto rate = fee_rate_within(call.node, call.arguments.number(first + 1));
-    if (!rate) return rate.error();
-    order.units_per_byte = *rate;
-    return std::nullopt;
+    const keys::WalletFile file = wallet.file();
+    const std::string password = text_named(call.arguments, "passphrase");
+    const auto seed =
+        co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
+    if (!seed) co_return json::value(nullptr);
+    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
+    if (call.node.wallet()->keyring().is_unlocked()) co_return paying(wallet);
+    const auto unlocked = wallet.unlock(**seed, seconds(60));
+    if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
+    Answer answer = paying(wallet);
+    wallet.lock();
+    co_return answer;
 }
 
-Result<node::Receipt, RpcError> pay(const Call& call, node::NodeWallet& wallet,
-                                    const node::SendOrder& order) {
-    const auto before = wallet.live().made_before(order);
-    if (!before) return unexpected{send_error(wallet, order, before.error())};
-    if (*before) return **before;
-    const auto receipt = wallet.pay(order, call.node.now());
-    if (receipt) return *receipt;
-    if (const auto* refusal = std::get_if<Refusal>(&receipt.error()))
-        return unexpected{error_for(call.node.archive(), *refusal)};
-    return unexpected{send_error(wallet, order, std::get<node::SendError>(receipt.error()))};
+boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& order) {
+    const Paying paying = [&](node::NodeWallet& wallet) -> Answer {
+        const auto receipt = wallet.pay(order);
+        if (!receipt) return unexpected{payment_error(call, receipt.error(), order)};
+        return receipt_in_json(call, wallet, *receipt);
+    };
+    co_return co_await with_passphrase(call, paying);
+}
+
+RpcError payment_error(const Call& call, const node::PaymentError& error,
+                       const node::FeeOrder& fee) {
+    if (const auto* refusal = std::get_if<Refusal>(&error))
+        return error_for(call.node.archive(), *refusal);
+    const node::SendError why = std::get<node::SendError>(error);
+    std::string message{to_text(why)};
+    if (why == node::SendError::locked) {
+        message +=
+            call.node.wallet()->has_secret()
+                ? ": call walletpassphrase first"
+                : ", because it only watches; preparepayment makes a payment to sign elsewhere";
+    }
+    if (why == node::SendError::fee_too_high)
+        message +=
+            fmt::format(" (fee_rate {}, max_fee {} BZT)", fee.units_per_byte, to_text(fee.fee_max));
+    return {code_of(why), std::move(message)};
+}
+
+RpcError payment_error(const Call& call, const node::PaymentError& error,
+                       const node::SendOrder& order) {
+    RpcError refusal = payment_error(call, error, order.fee);
+    if (const auto* why = std::get_if<node::SendError>(&error);
+        why != nullptr && asks_for_too_much(*why)) {
+        refusal.message += fmt::format("; at most {} BZT can be paid now",
+                                       to_text(call.node.wallet()->payable(order)));
+    }
+    return refusal;
+}
+
+std::vector<ErrorCase> sending_errors() {
+    std::vector<ErrorCase> errors = payment_errors();
+    errors.insert(errors.end(),
+                  {wallet_is_locked,
+                   wrong_password,
+                   {ErrorCode::invalid_parameter,
+                    "the idempotency key was used for a different payment, both `fee_rate` and "
+                    "`conf_target` are given, or `replaceable` is true"}});
+    return errors;
 }
 
 std::vector<ErrorCase> payment_errors() {
@@ -126,7 +234,8 @@ std::vector<ErrorCase> payment_errors() {
             {ErrorCode::wallet_insufficient_funds,
              "the wallet cannot pay so much; the message says how much it can pay"},
             {ErrorCode::verify_rejected,
-             "the money is change from too long a chain of unconfirmed payments"},
+             "the money is change from too long a chain of unconfirmed payments, or from one that "
+             "is not in the pool"},
             {ErrorCode::wallet_error,
              "the wallet is still scanning blocks, the payment needs too many coins, or the fee is "
              "above `max_fee`"}};

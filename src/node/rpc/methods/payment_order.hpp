@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <optional>
+#include <functional>
 #include <vector>
 
 #include "node/rpc/method.hpp"
@@ -9,35 +9,64 @@
 
 namespace bezant::rpc {
 
-// What all methods that pay an address have in common. Their parameters begin with the same five.
+// What the methods that pay have in common. The functions find arguments by their names.
 
-/// The five parameters: address, amount, fee_rate, subtractfeefromamount, max_fee.
+inline constexpr Parameter fee_rate_parameter{
+    "fee_rate", ParameterType::number,
+    "fee for each byte, in units of 0.00000001 BZT; without it, what estimatesmartfee estimates "
+    "for the next block",
+    "null"};
+inline constexpr Parameter max_fee_parameter{"max_fee", ParameterType::amount,
+                                             "highest fee allowed, in BZT", "0.1"};
+inline constexpr Parameter passphrase_parameter{
+    "passphrase", ParameterType::secret,
+    "the wallet's password, which unlocks a locked wallet for this payment only", "null"};
+inline constexpr Parameter idempotency_parameter{
+    "idempotency_key", ParameterType::text,
+    "any text that identifies this payment for the caller: a second call with the same key returns "
+    "the first result and pays nothing more",
+    "null"};
+inline constexpr Parameter verbose_parameter{"verbose", ParameterType::boolean,
+                                             "whether to return an object", "false"};
+inline constexpr Parameter comment_parameter{"comment", ParameterType::text,
+                                             "a text to keep with the payment", "null"};
+
+/// The first parameters of a method that pays one address: address, amount, fee_rate,
+/// subtractfeefromamount, max_fee.
 [[nodiscard]] std::vector<Parameter> payment_parameters();
-/// The order that these five arguments describe; an error if the address is invalid.
+/// What bitcoind lets a caller wish for: replaceable, conf_target, estimate_mode.
+[[nodiscard]] std::vector<Parameter> wish_parameters();
+
+/// The fee that fee_rate or conf_target, and max_fee ask for.
+[[nodiscard]] Result<node::FeeOrder, RpcError> fee_order_of(const Call& call);
+/// The order to pay these outputs, with all else that the arguments say.
+[[nodiscard]] Result<node::SendOrder, RpcError> order_of(const Call& call,
+                                                         std::vector<Output> outputs,
+                                                         keys::AmountMeaning meaning);
+/// The order of a method whose parameters begin with `payment_parameters`.
 [[nodiscard]] Result<node::SendOrder, RpcError> order_of(const Call& call);
 
-// What bitcoind lets a caller wish for beside that.
+using Paying = std::function<Answer(node::NodeWallet& wallet)>;
+/// Calls `paying` with the node's wallet, which is unlocked meanwhile if there is a passphrase.
+[[nodiscard]] boost::asio::awaitable<Answer> with_passphrase(const Call& call,
+                                                             const Paying& paying);
+/// Carries out an order, and answers as sendtoaddress does.
+[[nodiscard]] boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& order);
 
-/// The parameters: replaceable, conf_target, estimate_mode.
-[[nodiscard]] std::vector<Parameter> wish_parameters();
-/// Applies these three arguments, of which `first` is the position of the first. Returns the error
-/// if one of them asks for what does not exist.
-[[nodiscard]] std::optional<RpcError> apply_wishes(const Call& call, std::size_t first,
-                                                   node::SendOrder& order);
-/// The error of `apply_wishes`, for documentation.
-inline constexpr ErrorCase no_replacing{
-    ErrorCode::invalid_parameter, "`replaceable` is true: no payment can be replaced by another"};
+/// The error for a payment that is refused.
+[[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
+                                     const node::FeeOrder& fee);
+/// The same for an order. If it asks for too much, the message says how much can be paid now.
+[[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
+                                     const node::SendOrder& order);
 
-/// Makes the payment, unless a call with the same idempotency key made it before. The wallet must
-/// be unlocked.
-[[nodiscard]] Result<node::Receipt, RpcError> pay(const Call& call, node::NodeWallet& wallet,
-                                                  const node::SendOrder& order);
-
-/// The error for an order that the wallet refuses. If it asks for too much, the message says how
-/// much can be paid now.
-[[nodiscard]] RpcError send_error(node::NodeWallet& wallet, const node::SendOrder& order,
-                                  node::SendError error);
-/// The errors that these methods share, for their documentation.
+/// The errors of methods that choose coins, for their documentation.
 [[nodiscard]] std::vector<ErrorCase> payment_errors();
+/// Those, and the errors of methods that also send the payment.
+[[nodiscard]] std::vector<ErrorCase> sending_errors();
+inline constexpr ErrorCase wallet_is_locked{ErrorCode::wallet_unlock_needed,
+                                            "the wallet is locked"};
+inline constexpr ErrorCase wrong_password{ErrorCode::wallet_passphrase_incorrect,
+                                          "the password is wrong"};
 
 }  // namespace bezant::rpc

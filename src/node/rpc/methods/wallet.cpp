@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <fmt/format.h>
+
 #include <boost/json.hpp>
 #include <set>
 
@@ -12,43 +14,34 @@ namespace bezant::rpc {
 
 namespace {
 
-/// Whether the coin can be spent and has so many confirmations. With none, change of own payments
-/// counts, too, as in bitcoind.
-bool is_in_balance(const node::UnspentCoin& coin, std::uint32_t confirmations_min) {
-    if (!coin.is_mature || coin.is_reserved) return false;
-    if (coin.confirmations == 0) return confirmations_min == 0 && coin.is_change;
-    return coin.confirmations >= confirmations_min;
-}
-
 Answer get_balance(const Call& call) {
-    const auto wallet = wallet_of(call);
+    const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    if (auto refused = refuse_label(call, 0)) return unexpected{*std::move(refused)};
-    Amount sum;
-    for (const node::UnspentCoin& coin : (*wallet)->live().unspent())
-        if (is_in_balance(coin, call.arguments.number(1))) node::add(sum, coin.output.amount);
-    return in_json(sum);
+    if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
+    return in_json((*wallet)->books().spendable(call.arguments.number(1)));
 }
 
 Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    const node::WalletBalance balance = (*wallet)->live().balance();
+    const node::WalletBalance balance = (*wallet)->books().balance();
     return json::object{
         {"mine", json::object{{"trusted", in_json(balance.spendable)},
                               {"change", in_json(balance.waiting_change)},
                               {"untrusted_pending", in_json(balance.waiting_incoming)},
                               {"immature", in_json(balance.immature)}}},
-        {"warnings", warnings_of((*wallet)->live())}};
+        {"warnings", warnings_of(**wallet)}};
 }
 
-json::object coin_in_json(const Call& call, const node::UnspentCoin& coin) {
+json::object coin_in_json(const Call& call, const node::NodeWallet& wallet,
+                          const node::UnspentCoin& coin) {
     return {{"txid", shown_hash(coin.outpoint.transaction)},
             {"vout", coin.outpoint.index},
             {"address", shown_address(call, coin.output.owner)},
+            {"label", label_of(wallet, coin.output.owner)},
             {"amount", in_json(coin.output.amount)},
             {"confirmations", coin.confirmations},
-            {"spendable", coin.is_usable()},
+            {"spendable", coin.is_usable},
             {"safe", coin.confirmations > 0 || coin.is_change}};
 }
 
@@ -59,14 +52,39 @@ struct CoinFilter {
     std::uint32_t confirmations_max = 0;
     std::set<PublicKeyHash> owners{};  ///< empty: all
     bool include_unsafe = true;
+    bool include_immature = false;  ///< in spite of `only_free`
+    Amount amount_min{};
+    Amount amount_max{UINT64_MAX};
+    Amount sum_enough{UINT64_MAX};  ///< the list ends when its coins are worth this much
+    std::size_t count_max = SIZE_MAX;
 
     [[nodiscard]] bool accepts(const node::UnspentCoin& coin) const {
-        if (only_free && (!coin.is_mature || coin.is_reserved)) return false;
+        if (only_free && ((!coin.is_mature && !include_immature) || coin.is_reserved)) return false;
+        if (coin.output.amount < amount_min || coin.output.amount > amount_max) return false;
         if (!include_unsafe && coin.confirmations == 0 && !coin.is_change) return false;
         return coin.confirmations >= confirmations_min && coin.confirmations <= confirmations_max &&
                (owners.empty() || owners.contains(coin.output.owner));
     }
 };
+
+/// Applies a member of `query_options`. Returns false if its name or its value is not allowed.
+bool apply_query_option(CoinFilter& filter, std::string_view name, const json::value& value) {
+    const auto amount = amount_from_json(value);
+    if (name == "minimumAmount" && amount) {
+        filter.amount_min = *amount;
+    } else if (name == "maximumAmount" && amount) {
+        filter.amount_max = *amount;
+    } else if (name == "minimumSumAmount" && amount) {
+        filter.sum_enough = *amount;
+    } else if (name == "maximumCount" && has_type(value, ParameterType::number)) {
+        if (value.get_int64() > 0) filter.count_max = static_cast<std::size_t>(value.get_int64());
+    } else if (name == "include_immature_coinbase" && value.is_bool()) {
+        filter.include_immature = value.get_bool();
+    } else {
+        return false;
+    }
+    return true;
+}
 
 Result<CoinFilter, RpcError> filter_of(const Call& call) {
     const Arguments& arguments = call.arguments;
@@ -79,17 +97,29 @@ Result<CoinFilter, RpcError> filter_of(const Call& call) {
         if (!owner) return unexpected{owner.error()};
         filter.owners.insert(*owner);
     }
+    for (const auto& [name, value] : arguments.object(4)) {
+        if (apply_query_option(filter, name, value)) continue;
+        return fail(ErrorCode::invalid_parameter,
+                    fmt::format("parameter 'query_options': '{:.80}' is unknown, or has a value of "
+                                "another type; see 'bezant rpc help listunspent'",
+                                std::string_view{name}));
+    }
     return filter;
 }
 
 Answer list_unspent(const Call& call) {
-    const auto wallet = wallet_of(call);
+    const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
     const auto filter = filter_of(call);
     if (!filter) return unexpected{filter.error()};
     json::array coins;
-    for (const node::UnspentCoin& coin : (*wallet)->live().unspent())
-        if (filter->accepts(coin)) coins.emplace_back(coin_in_json(call, coin));
+    Amount sum;
+    for (const node::UnspentCoin& coin : (*wallet)->books().unspent()) {
+        if (!filter->accepts(coin)) continue;
+        coins.emplace_back(coin_in_json(call, **wallet, coin));
+        node::add(sum, coin.output.amount);
+        if (coins.size() >= filter->count_max || sum >= filter->sum_enough) break;
+    }
     return coins;
 }
 
@@ -108,9 +138,9 @@ std::vector<Method> wallet_methods() {
            "lowest number of confirmations; with 0, change of own payments that are not confirmed "
            "counts, too",
            "1"},
-          {"include_watchonly", boolean, "ignored; bitcoind has it", "false"}},
-         "An amount in BZT. The `warnings` of getbalances say whether the wallet may own more.",
-         {no_wallet, no_labels},
+          without_effect("include_watchonly", boolean, "false")},
+         "An amount in BZT. The answer has a warning if the wallet may own more.",
+         {no_wallet, no_accounts},
          "",
          get_balance},
         {"getbalances",
@@ -119,7 +149,8 @@ std::vector<Method> wallet_methods() {
          {},
          "An object: `mine` and `warnings`. `mine` has amounts in BZT: `trusted` (can be spent "
          "now, as in getbalance), `change` (of own payments that are not confirmed), "
-         "`untrusted_pending` (from payments of others that are not confirmed) and `immature` "
+         "`untrusted_pending` (from payments of others in the pool, and from own ones that depend "
+         "on them) and `immature` "
          "(from coinbases). `warnings` are sentences that say why the wallet may own more, and "
          "what to do; the list is empty if this is all.",
          {no_wallet},
@@ -135,14 +166,20 @@ std::vector<Method> wallet_methods() {
           {"maxconf", number, "highest number of confirmations", "4294967295"},
           {"addresses", texts, "addresses whose coins to list; if there is none, all", "[]"},
           {"include_unsafe", boolean,
-           "whether to list coins of other people's payments that are not confirmed", "true"}},
-         "A list of objects: `txid`, `vout`, `address`, `amount` (BZT), `confirmations`, "
+           "whether to list coins of other people's payments that are not confirmed", "true"},
+          {"query_options", object,
+           "further limits, as in bitcoind: `minimumAmount`, `maximumAmount` and "
+           "`minimumSumAmount` (BZT), `maximumCount`, `include_immature_coinbase`",
+           "{}"}},
+         "A list of objects: `txid`, `vout`, `address`, `label`, `amount` (BZT), `confirmations`, "
          "`spendable` (whether it can be spent now), `safe` (false: of a payment by others that is "
          "not confirmed).",
          {no_wallet,
           {ErrorCode::invalid_address_or_key,
            "one of `addresses` is not an address of this "
-           "network"}},
+           "network"},
+          {ErrorCode::invalid_parameter,
+           "`query_options` has an unknown member, or a wrong value"}},
          "",
          list_unspent},
     };

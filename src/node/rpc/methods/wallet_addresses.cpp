@@ -4,6 +4,8 @@
 
 #include <boost/json.hpp>
 #include <cstdint>
+#include <map>
+#include <ranges>
 
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
@@ -19,17 +21,49 @@ using boost::asio::awaitable;
 
 constexpr std::string_view address_kind = "bech32m";
 
-Answer get_new_address(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
+/// Waits until the wallet has read the chain, which may show that addresses are in use.
+awaitable<Answer> get_new_address(const Call& call) {
+    auto wallet = wallet_of(call);
+    if (!wallet) co_return unexpected{wallet.error()};
     if (call.arguments.has(1) && call.arguments.text(1) != address_kind) {
-        return fail(ErrorCode::invalid_address_or_key,
-                    fmt::format("parameter 'address_type': there are only addresses of the type {}",
-                                address_kind));
+        co_return fail(
+            ErrorCode::invalid_address_or_key,
+            fmt::format("parameter 'address_type': there are only addresses of the type {}",
+                        address_kind));
+    }
+    while (!(*wallet)->live().is_complete()) {
+        const bool is_open = co_await call.watch.yield();
+        if (!is_open) co_return json::value(nullptr);
+        wallet = wallet_of(call);
     }
     const auto owner = (*wallet)->issue_address();
-    if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, owner.error().what);
-    return json::value(shown_address(call, *owner));
+    if (!owner) co_return fail(ErrorCode::wallet_keypool_ran_out, to_text(owner.error()));
+    (*wallet)->set_label({node::LabelKind::address, owner->bytes}, call.arguments.text(0));
+    co_return json::value(shown_address(call, *owner));
+}
+
+Answer set_label(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto owner = owner_named(call.node, call.arguments.text(0));
+    if (!owner) return unexpected{owner.error()};
+    (*wallet)->set_label({node::LabelKind::address, owner->bytes}, call.arguments.text(1));
+    return json::value(nullptr);
+}
+
+Answer get_addresses_by_label(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const std::string wanted = call.arguments.text(0);
+    json::object addresses;
+    for (const auto& [subject, label] : (*wallet)->live().content().labels) {
+        if (subject.first != node::LabelKind::address || label != wanted) continue;
+        const PublicKeyHash owner{subject.second};
+        addresses[shown_address(call, owner)] =
+            json::object{{"purpose", (*wallet)->keyring().path_of(owner) ? "receive" : "send"}};
+    }
+    if (!addresses.empty()) return addresses;
+    return fail(ErrorCode::wallet_invalid_label_name, "no address has this label");
 }
 
 Answer get_address_info(const Call& call) {
@@ -37,7 +71,7 @@ Answer get_address_info(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto owner = owner_named(call.node, call.arguments.text(0));
     if (!owner) return unexpected{owner.error()};
-    const keys::Keyring& keyring = (*wallet)->live().keyring();
+    const keys::Keyring& keyring = (*wallet)->keyring();
     const auto path = keyring.path_of(*owner);
     json::object object{{"address", shown_address(call, *owner)},
                         {"owner", to_hex(owner->view())},
@@ -51,47 +85,88 @@ Answer get_address_info(const Call& call) {
         object["ischange"] = path->branch == keys::KeyBranch::change;
         object["hdkeypath"] = to_text(keyring.account(), *path);
     }
-    object["labels"] = json::array{};
+    const std::string label = label_of(**wallet, *owner);
+    object["labels"] = label.empty() ? json::array{} : json::array(1, json::value(label));
     return object;
 }
 
-/// The wallet's payments that count for getreceivedbyaddress.
-std::vector<ListedPayment> incoming(const Call& call, std::uint32_t confirmations_min,
-                                    bool include_immature) {
-    const std::uint32_t maturity = call.node.archive().parameters().coinbase_maturity;
-    std::vector<ListedPayment> payments;
-    for (node::HistoryItem& item : call.node.wallet()->live().history(SIZE_MAX)) {
-        const bool is_immature =
-            item.payment.kind == node::PaymentKind::coinbase && item.confirmations < maturity;
-        if (item.payment.received == Amount{} || item.status == node::PaymentStatus::lost ||
-            item.confirmations < confirmations_min || (is_immature && !include_immature))
-            continue;
-        payments.push_back(listed(call, std::move(item)));
-    }
-    return payments;
+Answer get_received_by_address(const Call& call) {
+    const auto wallet = wallet_to_show(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const auto owner = owner_named(call.node, call.arguments.text(0));
+    if (!owner) return unexpected{owner.error()};
+    if (!(*wallet)->keyring().path_of(*owner))
+        return fail(ErrorCode::wallet_error, "this address does not belong to the wallet");
+    return in_json(
+        (*wallet)->books().received_by(*owner, call.arguments.number(1), call.arguments.flag(2)));
 }
 
-/// Other work on the event loop runs between two payments, because each may have to be read from
-/// the disk.
-awaitable<Answer> get_received_by_address(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) co_return unexpected{wallet.error()};
-    const auto owner = owner_named(call.node, call.arguments.text(0));
-    if (!owner) co_return unexpected{owner.error()};
-    if (!(*wallet)->live().keyring().path_of(*owner))
-        co_return fail(ErrorCode::wallet_error, "this address does not belong to the wallet");
-    Amount sum;
-    const auto payments = incoming(call, call.arguments.number(1), call.arguments.flag(2));
-    for (const ListedPayment& payment : payments) {
-        const bool is_open = co_await call.watch.yield();
-        if (!is_open) break;
-        const auto transaction = transaction_of(call, payment);
-        if (!transaction) continue;
-        for (const Output& output : transaction->outputs)
-            if (output.owner == *owner) node::add(sum, output.amount);
-    }
-    co_return in_json(sum);
+/// What an address has received.
+struct Income {
+    Amount amount{};
+    std::uint32_t confirmations = 0;        ///< of the newest payment
+    std::vector<TransactionId> payments{};  ///< newest first
+};
+
+/// Returns the income of each key that has one, by the arguments of listreceivedbyaddress.
+std::map<PublicKeyHash, Income> incomes_of(const Call& call, const node::NodeWallet& wallet) {
+    std::map<PublicKeyHash, Income> incomes;
+    wallet.books().visit_history(nullptr, [&](const node::PaymentFacts* payment) {
+        const node::HistoryItem item = *wallet.books().item_of(payment);
+        if (!wallet.books().counts(payment) || item.confirmations < call.arguments.number(0) ||
+            (is_immature(call, item) && !call.arguments.flag(4)))
+            return true;
+        for (const Output& output : payment->transaction.outputs) {
+            if (!node::is_ours(output, wallet.keyring())) continue;
+            Income& income =
+                incomes.try_emplace(output.owner, Income{.confirmations = item.confirmations})
+                    .first->second;
+            node::add(income.amount, output.amount);
+            if (income.payments.empty() || income.payments.back() != payment->id)
+                income.payments.push_back(payment->id);
+        }
+        return true;
+    });
+    return incomes;
 }
+
+Answer list_received_by_address(const Call& call) {
+    const auto wallet = wallet_to_show(call);
+    if (!wallet) return unexpected{wallet.error()};
+    std::optional<PublicKeyHash> only;
+    if (call.arguments.has(3) && !call.arguments.text(3).empty()) {
+        const auto owner = owner_named(call.node, call.arguments.text(3));
+        if (!owner) return unexpected{owner.error()};
+        only = *owner;
+    }
+    std::map<PublicKeyHash, Income> incomes = incomes_of(call, **wallet);
+    const keys::BranchKeys& receiving = (*wallet)->keyring().keys().front();
+    json::array list;
+    for (std::uint32_t i = 0; i < receiving.keys.size(); ++i) {
+        const PublicKeyHash owner = public_key_hash(receiving.keys[i]);
+        const bool is_listed =
+            incomes.contains(owner) ||
+            (call.arguments.flag(1) && i < std::max(receiving.issued, receiving.used));
+        if (!is_listed || only.value_or(owner) != owner) continue;
+        const Income& income = incomes[owner];
+        json::array ids;
+        for (const TransactionId& id : std::views::reverse(income.payments))
+            ids.emplace_back(shown_hash(id));
+        list.emplace_back(json::object{{"address", shown_address(call, owner)},
+                                       {"amount", in_json(income.amount)},
+                                       {"confirmations", income.confirmations},
+                                       {"label", label_of(**wallet, owner)},
+                                       {"txids", std::move(ids)}});
+    }
+    return list;
+}
+
+constexpr Parameter counted_confirmations{"minconf", ParameterType::number,
+                                          "lowest number of confirmations of the payments that "
+                                          "count; with 0, those in the pool count, too",
+                                          "1"};
+constexpr Parameter counts_immature{"include_immature_coinbase", ParameterType::boolean,
+                                    "whether coinbases count that cannot be spent yet", "false"};
 
 constexpr ErrorCase no_address{ErrorCode::invalid_address_or_key,
                                "`address` is not an address of this network"};
@@ -108,7 +183,8 @@ std::vector<Method> wallet_address_methods() {
          {{"address", text, "the address"}},
          "An object: `address`, `owner` (hash of the public key), `ismine` and `solvable` (whether "
          "it belongs to the wallet), `iswatchonly`, `isscript` and `iswitness` (always false), "
-         "`labels` (always empty), and for an address of the wallet `pubkey`, `ischange` (whether "
+         "`labels` (a list with its label, if it has one), and for an address of the wallet "
+         "`pubkey`, `ischange` (whether "
          "it is for change of own payments) and `hdkeypath` (the path of its key).",
          {no_wallet, no_address},
          "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28",
@@ -116,28 +192,69 @@ std::vector<Method> wallet_address_methods() {
         {"getnewaddress",
          group,
          "Returns a new address of the wallet, to receive a payment",
-         {{"label", text, "ignored; bitcoind has it", "\"\""},
+         {{"label", text, "a text to keep with the address, such as the number of an order",
+           "\"\""},
           {"address_type", text, "only `bech32m`", "null"}},
-         "The address.",
+         "The address. If the wallet is still reading blocks, the call waits for that.",
          {no_wallet,
           {ErrorCode::wallet_keypool_ran_out,
-           "too many addresses in a row were given away and not used"},
+           "the [gap limit](wallet.md#receive) is reached, no key is left, or the wallet's file "
+           "cannot be written"},
           {ErrorCode::invalid_address_or_key, "there are no addresses of this type"}},
          "",
          get_new_address},
         {"getreceivedbyaddress",
          group,
          "Returns how much an address of the wallet received in all, spent or not",
-         {{"address", text, "the address"},
-          {"minconf", number, "lowest number of confirmations of the payments that count", "1"},
-          {"include_immature_coinbase", boolean, "whether coinbases count that cannot be spent yet",
-           "false"}},
+         {{"address", text, "the address"}, counted_confirmations, counts_immature},
          "An amount in BZT.",
          {no_wallet,
           no_address,
           {ErrorCode::wallet_error, "the address does not belong to the wallet"}},
          "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28",
          get_received_by_address},
+    };
+}
+
+std::vector<Method> wallet_label_methods() {
+    using enum ParameterType;
+    constexpr std::string_view group = "Wallet";
+    return {
+        {"getaddressesbylabel",
+         group,
+         "Returns the addresses that have a label",
+         {{"label", text, "the label"}},
+         "An object with a member for each address. Its `purpose` is `receive` for an address of "
+         "the wallet, otherwise `send`.",
+         {no_wallet, {ErrorCode::wallet_invalid_label_name, "no address has this label"}},
+         "'order 17'",
+         get_addresses_by_label},
+        {"listreceivedbyaddress",
+         group,
+         "Lists what the addresses of the wallet received, in the order in which they were handed "
+         "out",
+         {counted_confirmations,
+          {"include_empty", boolean,
+           "whether to list addresses that were handed out and received nothing", "false"},
+          without_effect("include_watchonly", boolean, "false"),
+          {"address_filter", text, "the only address to list", "null"},
+          counts_immature},
+         "A list of objects: `address`, `amount` (BZT), `confirmations` (of the newest payment "
+         "that counts), `label`, `txids`. Keys for change are left out.",
+         {no_wallet,
+          {ErrorCode::invalid_address_or_key,
+           "`address_filter` is not an address of this network"}},
+         "0 true",
+         list_received_by_address},
+        {"setlabel",
+         group,
+         "Keeps a text with an address, of the wallet or of a payee",
+         {{"address", text, "the address"},
+          {"label", text, "the text, which replaces an earlier one"}},
+         "Null.",
+         {no_wallet, no_address},
+         "tbzt1example 'order 17'",
+         set_label},
     };
 }
 

@@ -1,39 +1,35 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <optional>
 #include <vector>
 
 #include "node/rpc/method.hpp"
-#include "node/wallet/live_wallet.hpp"
+#include "node/wallet/node_wallet.hpp"
 
 namespace bezant::rpc {
 
 // The wallet's payments as bitcoind's wallet shows them: an entry for each output that pays
-// somebody. The members have bitcoind's names.
+// somebody. The members have bitcoind's names. Each payment must concern the wallet.
 
-/// A payment of the wallet, and where its transaction is found.
-struct ListedPayment {
-    node::HistoryItem item;
-    std::optional<BlockIndex> block{};         ///< the block that contains it
-    std::optional<Transaction> transaction{};  ///< set if no block contains it
-};
+/// Whether a payment is a reward that the next block cannot spend.
+[[nodiscard]] bool is_immature(const Call& call, const node::HistoryItem& item);
 
-/// Adds to a payment where its transaction is found. The result is valid even after the wallet has
-/// changed.
-[[nodiscard]] ListedPayment listed(const Call& call, node::HistoryItem item);
+/// The ids of a payment's rivals.
+[[nodiscard]] json::array conflicts_of(const node::HistoryItem& item);
 
-/// The transaction. It is read from the disk if it is not in memory. Nothing if its block left the
-/// best chain meanwhile and is forgotten.
-[[nodiscard]] std::optional<Transaction> transaction_of(const Call& call,
-                                                        const ListedPayment& payment);
-
-/// Members that all entries of a payment share: `txid`, `confirmations`, the block, times.
-[[nodiscard]] json::object facts_of(const Call& call, const ListedPayment& payment);
+/// Members that all entries of a payment share: `txid`, `confirmations`, the block, times, labels.
+[[nodiscard]] json::object shared_members(const node::NodeWallet& wallet,
+                                          const node::HistoryItem& item);
 
 /// The entries of a payment, each with `address`, `category`, `amount` and `vout`: one for each
 /// output that the wallet pays to others, and one for each that it receives, without change.
-[[nodiscard]] std::vector<json::object> entries_of(const Call& call, const ListedPayment& payment,
-                                                   const Transaction& transaction);
+[[nodiscard]] std::vector<json::object> details_of(const Call& call, const node::NodeWallet& wallet,
+                                                   const node::HistoryItem& item);
+
+/// Those entries with the shared members, the last one first. With a label other than "" and "*",
+/// only the entries of addresses that have it and receive.
+[[nodiscard]] std::vector<json::object> entries_of(const Call& call, const node::NodeWallet& wallet,
+                                                   const node::PaymentFacts* payment,
+                                                   std::string_view label);
 
 }  // namespace bezant::rpc

@@ -16,17 +16,29 @@ std::string shown_address(const Call& call, const PublicKeyHash& owner) {
     return bezant::address_of(owner, call.node.archive().parameters().address_prefix);
 }
 
-std::optional<RpcError> refuse_label(const Call& call, std::size_t argument) {
-    if (!call.arguments.has(argument)) return std::nullopt;
-    const std::string label = call.arguments.text(argument);
-    if (label.empty() || label == "*") return std::nullopt;
-    return RpcError{ErrorCode::invalid_parameter,
-                    "this wallet has no labels or accounts: write \"*\" for all payments"};
+Result<node::NodeWallet*, RpcError> wallet_to_show(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) return wallet;
+    for (const node::Shortfall shortfall : (*wallet)->shortfalls())
+        call.afterwards.warn(to_text(shortfall));
+    return wallet;
 }
 
-json::array warnings_of(const node::LiveWallet& wallet) {
+std::string label_of(const node::NodeWallet& wallet, const PublicKeyHash& owner) {
+    return wallet.label({node::LabelKind::address, owner.bytes});
+}
+
+std::optional<RpcError> refuse_account(const Call& call) {
+    const std::string account = call.arguments.text(0);
+    if (account.empty() || account == "*") return std::nullopt;
+    return RpcError{ErrorCode::invalid_parameter,
+                    "parameter 'dummy': this wallet has no accounts; write \"*\""};
+}
+
+json::array warnings_of(const node::NodeWallet& wallet) {
     json::array warnings;
-    if (const auto shortfall = wallet.shortfall()) warnings.emplace_back(to_text(*shortfall));
+    for (const node::Shortfall shortfall : wallet.shortfalls())
+        warnings.emplace_back(to_text(shortfall));
     return warnings;
 }
 

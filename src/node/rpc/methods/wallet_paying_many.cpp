@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "node/rpc/index_lookup.hpp"
-#include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -44,57 +43,44 @@ Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::o
 }
 
 Result<node::SendOrder, RpcError> order_for_many(const Call& call) {
-    if (auto refused = refuse_label(call, 0)) return unexpected{*std::move(refused)};
+    if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
     const json::object& amounts = call.arguments.object(1);
     auto outputs = outputs_of(call, amounts);
     if (!outputs) return unexpected{outputs.error()};
     const auto meaning = meaning_of(call, amounts);
     if (!meaning) return unexpected{meaning.error()};
-    node::SendOrder order{.outputs = *std::move(outputs),
-                          .units_per_byte = call.arguments.number(8),
-                          .fee_max = call.arguments.amount(10),
-                          .meaning = *meaning};
-    if (auto refused = apply_wishes(call, 5, order)) return unexpected{*std::move(refused)};
-    return order;
+    return order_of(call, *std::move(outputs), *meaning);
 }
 
-Answer send_many(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
+boost::asio::awaitable<Answer> send_many(const Call& call) {
+    if (const auto wallet = wallet_of(call); !wallet) co_return unexpected{wallet.error()};
     const auto order = order_for_many(call);
-    if (!order) return unexpected{order.error()};
-    const auto paid = pay(call, **wallet, *order);
-    if (!paid) return unexpected{paid.error()};
-    const std::string id = shown_hash(paid->payment);
-    if (!call.arguments.flag(9)) return json::value(id);
-    return json::object{{"txid", id}, {"amount", in_json(paid->paid)}, {"fee", in_json(paid->fee)}};
+    if (!order) co_return unexpected{order.error()};
+    co_return co_await pay(call, *order);
 }
 
 std::vector<Parameter> parameters_for_many() {
     using enum ParameterType;
-    const std::vector<Parameter> one = payment_parameters();
     std::vector<Parameter> parameters{
-        {"dummy", text, "only \"\", as in bitcoind"},
-        {"amounts", object, "an amount in BZT for each address: {\"ADDRESS\": AMOUNT, …}"},
-        {"minconf", number, "ignored; bitcoind has it", "null"},
-        {"comment", text, "ignored; bitcoind has it", "null"},
+        {"dummy", text, "only \"\", as in bitcoind", "\"\""},
+        {"amounts", object,
+         "an amount in BZT for each address: {\"ADDRESS\": AMOUNT, …}; each address once"},
+        without_effect("minconf", number, "1"),
+        comment_parameter,
         {"subtractfeefrom", texts,
          "the address from whose amount the fee is taken; possible only if it is the only one",
          "[]"}};
     for (const Parameter& wish : wish_parameters()) parameters.push_back(wish);
-    parameters.push_back(one.at(2));  // fee_rate
-    parameters.push_back({"verbose", boolean, "whether to return an object", "false"});
-    parameters.push_back(one.at(4));  // max_fee
+    parameters.insert(parameters.end(), {fee_rate_parameter, verbose_parameter, max_fee_parameter,
+                                         idempotency_parameter, passphrase_parameter});
     return parameters;
 }
 
 std::vector<ErrorCase> errors_for_many() {
-    std::vector<ErrorCase> errors = payment_errors();
-    errors.push_back({ErrorCode::wallet_unlock_needed, "the wallet is locked"});
+    std::vector<ErrorCase> errors = sending_errors();
     errors.push_back({ErrorCode::invalid_parameter,
                       "there is no address, or the fee cannot be taken from the amounts"});
-    errors.push_back(no_replacing);
-    errors.push_back(no_labels);
+    errors.push_back(no_accounts);
     return errors;
 }
 

@@ -15,7 +15,7 @@ Answer quote_payment(const Call& call) {
     const auto order = order_of(call);
     if (!order) return unexpected{order.error()};
     const auto choice = (*wallet)->quote(*order);
-    if (!choice) return unexpected{send_error(**wallet, *order, choice.error())};
+    if (!choice) return unexpected{payment_error(call, choice.error(), *order)};
     return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
 }
 
@@ -33,7 +33,7 @@ Answer prepare_payment(const Call& call) {
     const auto order = order_of(call);
     if (!order) return unexpected{order.error()};
     const auto payment = (*wallet)->prepare(*order);
-    if (!payment) return unexpected{send_error(**wallet, *order, payment.error())};
+    if (!payment) return unexpected{payment_error(call, payment.error(), *order)};
     return json::object{{"amount", in_json(paid_to(order->outputs.front().owner, *payment))},
                         {"fee", in_json(keys::fee_of(*payment).value_or(Amount{}))},
                         {"payment", keys::to_hex_text(*payment)}};

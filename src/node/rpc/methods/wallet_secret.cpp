@@ -17,14 +17,16 @@ Answer get_wallet_info(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
     const node::LiveWallet& live = (*wallet)->live();
-    const std::uint32_t end = live.next_height().value;
-    json::object object{{"keypoolsize", live.keyring().key_count()},
-                        {"private_keys_enabled", live.file().secret.has_value()},
-                        {"scanned_height", end == 0 ? 0 : end - 1},
+    const auto locks_at = (*wallet)->locks_at();
+    json::object object{{"keypoolsize", (*wallet)->keyring().key_count()},
+                        {"gap_limit", (*wallet)->keyring().gap_limit()},
+                        {"private_keys_enabled", (*wallet)->has_secret()},
+                        {"scanned_height", live.scanned_height().value},
                         {"scanning", !live.is_complete()},
-                        {"warnings", warnings_of(live)}};
-    object["unlocked_until"] =
-        live.locks_at() ? json::value(unix_seconds(*live.locks_at())) : json::value(0);
+                        {"warnings", warnings_of(**wallet)}};
+    if (const auto warning = (*wallet)->database_warning())
+        object["warnings"].get_array().emplace_back(*warning);
+    object["unlocked_until"] = locks_at ? unix_seconds(*locks_at) : 0;
     return object;
 }
 
@@ -37,13 +39,13 @@ boost::asio::awaitable<Answer> wallet_passphrase(const Call& call) {
                        fmt::format("parameter 'timeout': got {}, expected 1 to {} seconds", length,
                                    unlocked_seconds_max));
     }
-    const keys::WalletFile file = (*wallet)->live().file();
+    const keys::WalletFile file = (*wallet)->file();
     const std::string password = call.arguments.text(0);
     const auto seed =
         co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
     if (!seed) co_return json::value(nullptr);
     if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
-    const auto unlocked = (*wallet)->unlock(**seed, call.node.now(), seconds(length));
+    const auto unlocked = (*wallet)->unlock(**seed, seconds(length));
     if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
     co_return json::value(nullptr);
 }
@@ -65,10 +67,11 @@ std::vector<Method> wallet_secret_methods() {
          group,
          "Returns the state of the wallet",
          {},
-         "An object: `keypoolsize` (number of keys that the wallet watches), "
+         "An object: `keypoolsize` (number of keys that the wallet watches), `gap_limit`, "
          "`private_keys_enabled` (false: a watch-only wallet, which has no secrets), "
          "`scanned_height` (height of the last block that was scanned), `scanning` (whether there "
-         "are blocks left to scan), `warnings` (as in getbalances), `unlocked_until` (seconds "
+         "are blocks left to scan), `warnings` (as in getbalances, and whether the database was "
+         "missing or old at the start), `unlocked_until` (seconds "
          "since 1970; 0: locked).",
          {no_wallet},
          "",

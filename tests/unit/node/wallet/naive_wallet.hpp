@@ -6,13 +6,13 @@
 #include <set>
 #include <vector>
 
-#include "core/base/check.hpp"
-#include "core/rules/coin_view.hpp"
-#include "node/wallet/live_wallet.hpp"
+#include "core/ledger/block.hpp"
+#include "node/wallet/wallet_books.hpp"
 
 namespace bezant::node {
 
 using Owners = std::set<PublicKeyHash>;
+using Ids = std::set<TransactionId>;
 
 inline Owners owners_of(const keys::AccountKeys& keys) {
     Owners owners;
@@ -21,144 +21,158 @@ inline Owners owners_of(const keys::AccountKeys& keys) {
     return owners;
 }
 
-/// What a wallet should know, computed from all blocks: the slow and obvious twin of LiveWallet.
-struct NaiveWallet {
-    Owners owners;
-    std::map<OutPoint, Coin> coins;    ///< unspent coins of the wallet
-    std::vector<HistoryItem> history;  ///< oldest first
-    std::map<OutPoint, TransactionId> spenders;
-    std::set<TransactionId> transactions;
-    std::map<OutPoint, Output> outputs;  ///< all outputs that ever existed, on the chain or not
-    std::uint32_t height = 0;
+/// What a wallet should show, as a plain function of all blocks, the transactions that it knows,
+/// the pool and what was given up: the slow and obvious twin of WalletBooks.
+class NaiveWallet {
+public:
+    struct Inputs {
+        std::vector<const Block*> chain;
+        Owners owners;
+        std::uint32_t maturity = 0;
+        std::map<TransactionId, Transaction> known{};  ///< beside those of the chain
+        Ids pool{};
+        Ids given_up{};
+    };
 
-    NaiveWallet(const std::vector<const Block*>& chain, Owners whose) : owners(std::move(whose)) {
-        height = static_cast<std::uint32_t>(chain.size()) - 1;
-        for (std::uint32_t at = 0; at <= height; ++at) {
-            for (const Transaction& transaction : chain[at]->transactions)
-                take(transaction, Height{at}, chain[at]->header.time);
-        }
-    }
-
-    [[nodiscard]] bool is_ours(const Output& output) const { return owners.contains(output.owner); }
-
-    /// Returns the coins that a transaction spends.
-    [[nodiscard]] std::vector<Output> spent_by(const Transaction& transaction) const {
-        std::vector<Output> spent;
-        if (transaction.is_coinbase()) return spent;
-        for (const Input& input : transaction.inputs) spent.push_back(outputs.at(input.previous));
-        return spent;
-    }
-
-    [[nodiscard]] WalletPayment meaning(const Transaction& transaction, std::uint32_t time) const {
-        const std::vector<Output> spent = spent_by(transaction);
-        WalletPayment payment;
-        payment.id = transaction_id(transaction);
-        payment.time = time;
-        std::uint64_t all_spent = 0;
-        std::uint64_t all_paid = 0;
-        std::size_t our_inputs = 0;
-        for (const Output& output : spent) {
-            all_spent += output.amount.value;
-            if (!is_ours(output)) continue;
-            ++our_inputs;
-            payment.sent.value += output.amount.value;
-        }
-        for (const Output& output : transaction.outputs) {
-            all_paid += output.amount.value;
-            if (is_ours(output)) payment.received.value += output.amount.value;
-        }
-        if (transaction.is_coinbase()) payment.kind = PaymentKind::coinbase;
-        if (our_inputs > 0 && our_inputs == spent.size()) {
-            payment.kind = PaymentKind::ours;
-            payment.fee = Amount{all_spent - all_paid};
-        }
-        for (const Output& other : our_inputs > 0 ? transaction.outputs : spent)
-            if (!is_ours(other)) payment.counterparts.push_back(other);
-        payment.counterpart_count = static_cast<std::uint32_t>(payment.counterparts.size());
-        return payment;
-    }
-
-    [[nodiscard]] bool touches(const Transaction& transaction) const {
-        for (const Output& output : spent_by(transaction))
-            if (is_ours(output)) return true;
-        for (const Output& output : transaction.outputs)
-            if (is_ours(output)) return true;
-        return false;
-    }
-
-    /// Returns the payments that wait: neither confirmed nor impossible. Parents must come first; a
-    /// payment may be listed twice.
-    [[nodiscard]] std::vector<Transaction> waiting_among(
-        const std::vector<Transaction>& payments) const {
-        std::vector<Transaction> waiting;
-        std::set<TransactionId> ids;
-        const auto is_there = [&](const Input& input) {
-            return ids.contains(input.previous.transaction) ||
-                   (outputs.contains(input.previous) && !spenders.contains(input.previous));
-        };
-        for (const Transaction& payment : payments) {
-            const TransactionId id = transaction_id(payment);
-            if (transactions.contains(id) || ids.contains(id)) continue;
-            if (!std::ranges::all_of(payment.inputs, is_there)) continue;
-            ids.insert(id);
-            waiting.push_back(payment);
-        }
-        return waiting;
-    }
-
-    /// Returns the balance while these payments wait.
-    [[nodiscard]] WalletBalance balance(const std::vector<Transaction>& waiting,
-                                        std::uint32_t maturity) const {
-        std::map<OutPoint, Output> all = outputs;
-        std::set<OutPoint> reserved;
-        for (const Transaction& payment : waiting) {
-            for (const Input& input : payment.inputs) reserved.insert(input.previous);
-            for (std::uint32_t i = 0; i < payment.outputs.size(); ++i)
-                all[{transaction_id(payment), i}] = payment.outputs[i];
-        }
-        WalletBalance balance;
-        for (const auto& [outpoint, coin] : coins) {
-            if (reserved.contains(outpoint)) continue;
-            const bool mature = !coin.coinbase || height + 1 >= coin.height.value + maturity;
-            (mature ? balance.spendable : balance.immature).value += coin.output.amount.value;
-        }
-        for (const Transaction& payment : waiting) {
-            const bool made_here = std::ranges::all_of(payment.inputs, [&](const Input& input) {
-                return is_ours(all.at(input.previous));
-            });
-            for (std::uint32_t i = 0; i < payment.outputs.size(); ++i) {
-                const Output& output = payment.outputs[i];
-                if (!is_ours(output) || reserved.contains({transaction_id(payment), i})) continue;
-                (made_here ? balance.waiting_change : balance.waiting_incoming).value +=
-                    output.amount.value;
+    explicit NaiveWallet(Inputs inputs) : in_(std::move(inputs)) {
+        for (std::uint32_t height = 0; height < in_.chain.size(); ++height) {
+            for (const Transaction& transaction : in_.chain[height]->transactions) {
+                const TransactionId id = transaction_id(transaction);
+                in_.known[id] = transaction;
+                heights_[id] = height;
+                order_.push_back(id);
+                for (const Input& input : transaction.inputs) spent_.insert(input.previous);
             }
+        }
+        find_waiting();
+    }
+
+    [[nodiscard]] PaymentStatus status_of(const TransactionId& id) const {
+        if (heights_.contains(id)) return PaymentStatus::confirmed;
+        if (is_abandoned(id)) return PaymentStatus::abandoned;
+        return waiting_.contains(id) ? PaymentStatus::waiting : PaymentStatus::lost;
+    }
+    [[nodiscard]] std::uint32_t confirmations_of(const TransactionId& id) const {
+        return heights_.contains(id)
+                   ? static_cast<std::uint32_t>(in_.chain.size()) - heights_.at(id)
+                   : 0;
+    }
+    [[nodiscard]] bool is_spent(const OutPoint& coin) const { return spent_.contains(coin); }
+
+    [[nodiscard]] bool pays_with_ours(const Transaction& transaction) const {
+        return !transaction.is_coinbase() &&
+               std::ranges::any_of(transaction.inputs,
+                                   [&](const Input& input) { return is_ours(input); });
+    }
+    [[nodiscard]] bool concerns(const Transaction& transaction) const {
+        return pays_with_ours(transaction) ||
+               std::ranges::any_of(transaction.outputs, [&](const Output& output) {
+                   return in_.owners.contains(output.owner);
+               });
+    }
+    /// The confirmed payments of the wallet, newest first.
+    [[nodiscard]] std::vector<TransactionId> confirmed() const {
+        std::vector<TransactionId> ids(order_.rbegin(), order_.rend());
+        std::erase_if(ids, [&](const TransactionId& id) { return !concerns(in_.known.at(id)); });
+        return ids;
+    }
+
+    /// All coins of the wallet that count, spent or not. None is marked as usable.
+    [[nodiscard]] std::vector<UnspentCoin> all_coins() const {
+        std::vector<UnspentCoin> coins;
+        for (const auto& [id, transaction] : in_.known) {
+            if (!counts(id)) continue;
+            const std::uint32_t confirmations = confirmations_of(id);
+            const bool is_reward = transaction.is_coinbase() && heights_.at(id) > 0;
+            for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
+                if (!in_.owners.contains(transaction.outputs[i].owner)) continue;
+                coins.push_back({.outpoint = {id, i},
+                                 .output = transaction.outputs[i],
+                                 .confirmations = confirmations,
+                                 .is_mature = !is_reward || confirmations >= in_.maturity,
+                                 .is_reserved = reserved_.contains({id, i}),
+                                 .is_change = confirmations == 0 && is_trusted(id)});
+            }
+        }
+        return coins;
+    }
+    [[nodiscard]] std::vector<UnspentCoin> unspent() const {
+        std::vector<UnspentCoin> coins = all_coins();
+        std::erase_if(coins, [&](const UnspentCoin& coin) { return is_spent(coin.outpoint); });
+        return coins;
+    }
+    [[nodiscard]] WalletBalance balance() const {
+        WalletBalance balance;
+        for (const UnspentCoin& coin : unspent()) {
+            Amount& waiting = coin.is_change ? balance.waiting_change : balance.waiting_incoming;
+            Amount& confirmed = coin.is_mature ? balance.spendable : balance.immature;
+            if (!coin.is_reserved)
+                (coin.confirmations == 0 ? waiting : confirmed).value += coin.output.amount.value;
         }
         return balance;
     }
 
-    void take(const Transaction& transaction, Height at, std::uint32_t time) {
-        const TransactionId id = transaction_id(transaction);
-        transactions.insert(id);
-        for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i)
-            outputs[{id, i}] = transaction.outputs[i];
-        if (touches(transaction)) {
-            history.push_back({.payment = meaning(transaction, time),
-                               .status = PaymentStatus::confirmed,
-                               .confirmations = height - at.value + 1,
-                               .height = at});
-        }
-        if (!transaction.is_coinbase()) {
-            for (const Input& input : transaction.inputs) {
-                spenders[input.previous] = id;
-                coins.erase(input.previous);
+private:
+    [[nodiscard]] bool is_ours(const Input& input) const {
+        return in_.owners.contains(public_key_hash(input.public_key));
+    }
+    [[nodiscard]] bool is_abandoned(const TransactionId& id) const {
+        return in_.given_up.contains(id) && !in_.pool.contains(id);
+    }
+
+    /// Adds the payments whose coins exist, until there are no more.
+    void find_waiting() {
+        const auto exists = [&](const Input& input) {
+            const TransactionId& parent = input.previous.transaction;
+            return waiting_.contains(parent) ||
+                   (heights_.contains(parent) && !is_spent(input.previous));
+        };
+        for (std::size_t before = SIZE_MAX; before != waiting_.size();) {
+            before = waiting_.size();
+            for (const auto& [id, transaction] : in_.known) {
+                if (status_of(id) != PaymentStatus::lost || transaction.is_coinbase() ||
+                    !std::ranges::all_of(transaction.inputs, exists))
+                    continue;
+                waiting_.insert(id);
+                for (const Input& input : transaction.inputs) reserved_.insert(input.previous);
             }
         }
-        for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
-            if (is_ours(transaction.outputs[i]))
-                coins[{id, i}] = {transaction.outputs[i], at,
-                                  transaction.is_coinbase() && at > Height{}};
-        }
     }
+
+    /// Whether an input of this payment, or of a waiting ancestor, passes a test.
+    template <class Test>
+    [[nodiscard]] bool has_input(const TransactionId& id, const Test& test) const {
+        Ids family{id};
+        for (std::vector<TransactionId> next{id}; !next.empty();) {
+            const Transaction& transaction = in_.known.at(next.back());
+            next.pop_back();
+            for (const Input& input : transaction.inputs) {
+                if (test(input)) return true;
+                const TransactionId& parent = input.previous.transaction;
+                if (waiting_.contains(parent) && family.insert(parent).second)
+                    next.push_back(parent);
+            }
+        }
+        return false;
+    }
+    [[nodiscard]] bool is_trusted(const TransactionId& id) const {
+        return !has_input(id, [&](const Input& input) { return !is_ours(input); });
+    }
+    [[nodiscard]] bool counts(const TransactionId& id) const {
+        if (!waiting_.contains(id)) return heights_.contains(id);
+        const auto is_contested = [&](const Input& input) {
+            return reserved_.count(input.previous) > 1;
+        };
+        return in_.pool.contains(id) ||
+               (pays_with_ours(in_.known.at(id)) && !has_input(id, is_contested));
+    }
+
+    Inputs in_;
+    std::map<TransactionId, std::uint32_t> heights_;
+    std::vector<TransactionId> order_;
+    std::set<OutPoint> spent_;
+    Ids waiting_;
+    std::multiset<OutPoint> reserved_;
 };
 
 }  // namespace bezant::node

@@ -1,141 +1,269 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wallet of a running node: which payments it resubmits, which coins it finds by itself, and
-// what it reports.
+// What a node's wallet shows and reports when the chain changes, and which coins it finds.
 #include "node/wallet/node_wallet.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "core/ledger/address.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
 
 namespace bezant::node {
 namespace {
 
-PublicKeyHash address_at(std::uint32_t index) {
-    return keys::owner_at(WalletHost::all_keys(), keys::receiving(index));
-}
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
 
-std::optional<PaymentStatus> status_of(const WalletHost& host, const TransactionId& payment) {
-    for (const HistoryItem& item : host.live().history(SIZE_MAX))
-        if (item.payment.id == payment) return item.status;
-    return std::nullopt;
-}
-
-/// Returns the number of payments that the wallet has made, in any state.
-std::size_t payments_made(const WalletHost& host) {
-    const std::vector<HistoryItem> all = host.live().history(SIZE_MAX);
-    return static_cast<std::size_t>(std::ranges::count_if(
-        all, [](const HistoryItem& item) { return item.payment.kind == PaymentKind::ours; }));
-}
-
-/// A chain of thirty payments, each of which spends the change of the one before. The node restarts
-/// with a pool that accepts only 25 of them.
-class LongChainOfPayments : public testing::Test {
+class NodeWalletOnAChain : public testing::Test {
 protected:
-    LongChainOfPayments() {
-        for (int i = 0; i < 20; ++i) pay();
-        host.mine();
-        for (int i = 0; i < 10; ++i) pay();
-        host.replace(1);
-        EXPECT_EQ(host.pool().size(), 30U)
-            << "payments of undone blocks return to the pool, however long their chain";
-        host.restart();
-        host.unlock();
-        EXPECT_EQ(host.pool().size(), 25U);
+    void pay_reward_to(std::uint32_t index) {
+        host.grow(host.tip(), {}, WalletHost::address(index));
     }
-    void pay() { EXPECT_TRUE(host.pay(Amount{1'000'000})); }
+    [[nodiscard]] Transaction deposit(std::uint32_t coin) const {
+        return host.strangers_payment(coin, WalletHost::address(1));
+    }
+    [[nodiscard]] Transaction rival(std::uint32_t coin) const {
+        return host.strangers_payment(coin, {});
+    }
 
     WalletHost host{{}};
 };
 
-TEST_F(LongChainOfPayments, IsResubmittedWhenThePoolHasRoom) {
+// After a restart the pool accepts only 25 payments of a chain of thirty.
+TEST_F(NodeWalletOnAChain, SubmitsALongChainOfPaymentsWhenThePoolHasRoom) {
+    for (int i = 0; i < 30; ++i) {
+        if (i == 20) host.mine();
+        ASSERT_TRUE(host.pay(Amount{1'000'000}));
+    }
+    host.replace(1);
+    host.restart();
+    host.unlock();
+    EXPECT_EQ(host.pool().size(), 25U);
+    EXPECT_FALSE(host.pay(Amount{1'000'000}));
     host.mine();
     EXPECT_EQ(host.pool().size(), 5U);
-    pay();
     host.mine();
-    EXPECT_EQ(host.pool().size(), 0U);
-    EXPECT_EQ(host.live().balance(), host.confirmed_balance());
-    EXPECT_EQ(payments_made(host), 31U);
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
+    EXPECT_EQ(host.history().size(), 31U) << "a refused payment does not exist";
 }
 
-TEST_F(LongChainOfPayments, IsNotExtendedOutsideThePool) {
-    for (const UnspentCoin& coin : host.live().unspent()) EXPECT_FALSE(coin.is_usable());
-    EXPECT_FALSE(host.pay(Amount{1'000'000}));
-    for (int i = 0; i < 3; ++i) host.mine();
-    EXPECT_EQ(payments_made(host), 30U) << "a refused payment does not exist";
-    EXPECT_EQ(host.confirmed_balance(), host.live().balance());
+TEST_F(NodeWalletOnAChain, ReportsAnAttemptedDoubleSpend) {
+    host.hand_in(deposit(0));
+    host.hand_in(rival(0));
+    EXPECT_THAT(host.take_warnings(),
+                ElementsAre(testing::AllOf(HasSubstr("ATTEMPTED DOUBLE SPEND: "),
+                                           HasSubstr("which pays you 0.99999 BZT from " +
+                                                     address_of(host.stranger().owner, "tbzt")))));
+    host.hand_in(rival(1));
+    host.hand_in(host.strangers_payment(1, host.stranger().owner));
+    EXPECT_THAT(host.take_warnings(), IsEmpty()) << "this one is between strangers";
 }
 
-TEST(NodeWallet, RescansWhenABlockUsesUnwatchedKeys) {
-    WalletHost host{{}};
-    host.grow(host.tip(), {}, address_at(110));
-    EXPECT_TRUE(host.live().is_complete());
-    host.grow(host.tip(), {}, address_at(220));
-    host.grow(host.tip(), {}, address_at(0));
-    EXPECT_TRUE(host.live().is_complete());
-    EXPECT_EQ(host.live().balance(), host.confirmed_balance());
+TEST_F(NodeWalletOnAChain, ADepositOnAStrangersWaitingPaymentSurvivesARestartAndDiesWithIt) {
+    const Transaction parent = host.strangers_payment(0, host.stranger().owner);
+    host.hand_in(parent);
+    const TransactionId id = host.hand_in(host.passed_on(parent, 0, WalletHost::address(1)));
+    host.restart();
+    EXPECT_EQ(host.status_of(id), PaymentStatus::waiting);
+    EXPECT_EQ(host.pool().size(), 2U);
+    host.restart_without_wallet();
+    host.grow(host.tip(), {rival(0)}, {});
+    host.restart();
+    EXPECT_EQ(host.item_of(id)->rivals, std::vector{transaction_id(rival(0))});
+    EXPECT_THAT(host.take_warnings(), ElementsAre(HasSubstr("PAYMENT LOST: ")));
+    host.restart();
+    EXPECT_THAT(host.take_warnings(), IsEmpty()) << "the owner is told once";
 }
 
-TEST(NodeWallet, ReportsAnIncompleteBalanceWhileKeysAreMissing) {
-    WalletHost host{{}};
+TEST_F(NodeWalletOnAChain, APaymentWaitsAgainWhenItsRivalHasLeftTheChain) {
+    const Transaction elsewhere = host.paid_elsewhere(host.books().unspent().front());
+    const TransactionId id = host.pay(bezants(1)).value();
+    host.grow(host.tip(), {elsewhere}, {});
+    EXPECT_EQ(host.status_of(id), PaymentStatus::lost);
+    host.replace(1);
+    EXPECT_EQ(host.status_of(id), PaymentStatus::waiting);
+    EXPECT_THAT(host.take_warnings(), testing::Contains(HasSubstr("PAYMENT IS BACK: ")));
+    EXPECT_EQ(host.books().balance(), WalletBalance{}) << "the pool has the rival";
+}
+
+TEST_F(NodeWalletOnAChain, IncomeFromAVanishedRewardIsLostAndFreesTheOtherCoins) {
+    const Transaction reward = host.branches().block(host.mine()).transactions.front();
+    host.mine();
+    const Transaction step = host.passed_on(reward, 0, host.stranger().owner);
+    host.hand_in(step);
+    const TransactionId income = host.hand_in(host.passed_on(step, 0, WalletHost::address(1)));
+    host.mine();
+    const TransactionId spending =
+        host.pay(Amount{host.books().spendable(1).value - 10'000}).value();
+    BlockHash tip = host.parameters().genesis_hash;
+    for (int i = 0; i < 4; ++i) tip = host.grow(tip, {}, {});
+    EXPECT_EQ(host.status_of(income), PaymentStatus::lost);
+    EXPECT_EQ(host.item_of(spending)->rivals, std::vector{transaction_id(reward)});
+    EXPECT_THAT(host.take_warnings(),
+                ElementsAre(HasSubstr("PAYMENT LOST"), HasSubstr("PAYMENT LOST")));
+    EXPECT_EQ(host.books().spendable(0), bezants(10));
+}
+
+TEST_F(NodeWalletOnAChain, IncomeIsLostIfItsAncestorHasGoneWithTheStore) {
+    const Transaction parent = host.strangers_payment(0, host.stranger().owner);
+    const Transaction income = host.passed_on(parent, 0, WalletHost::address(1));
+    host.grow(host.tip(), {parent, income}, {});
+    host.lose_store();
+    host.restart();
+    host.grow(host.tip(), {rival(0)}, {});
+    EXPECT_EQ(host.status_of(transaction_id(income)), PaymentStatus::lost);
+}
+
+TEST_F(NodeWalletOnAChain, SeesADepositWhoseBlockWasUndoneBeforeItWasRead) {
+    host.is_lazy = true;
+    host.grow(host.tip(), {deposit(0)}, {});
+    host.replace(1);
+    EXPECT_EQ(host.status_of(transaction_id(deposit(0))), PaymentStatus::waiting);
+}
+
+TEST_F(NodeWalletOnAChain, APaymentThatWasGivenUpWaitsOnlyWhileThePoolHasIt) {
+    const TransactionId id = host.hand_in(deposit(0));
+    host.evict(id);
+    ASSERT_TRUE(host.wallet().give_up(id));
+    host.hand_in(deposit(0));
+    EXPECT_EQ(host.status_of(id), PaymentStatus::waiting);
+    host.evict(id);
+    EXPECT_EQ(host.status_of(id), PaymentStatus::abandoned);
+}
+
+TEST_F(NodeWalletOnAChain, ALostPaymentKeepsItsPlaceAndIsNewsOnlyUntilItsRivalIsKnown) {
+    const TransactionId lost = host.hand_in(deposit(0));
+    host.grow(host.tip(), {rival(0)}, {});
+    const TransactionId later = host.hand_in(deposit(1));
+    host.mine();
+    EXPECT_THAT(host.history(), ElementsAre(later, lost, testing::_));
+    EXPECT_EQ(host.books().since(Height{0}).size(), 2U);
+    EXPECT_EQ(host.books().since(Height{1}).size(), 1U);
+    ASSERT_TRUE(host.wallet().give_up(lost));
+    EXPECT_TRUE(host.item_of(lost)->is_impossible);
+}
+
+TEST_F(NodeWalletOnAChain, NothingIsLostOrSentWhileTheNodeDownloadsALostStore) {
+    host.hand_in(deposit(0));
+    host.mine();
+    pay_reward_to(2);
+    host.mine();
+    ASSERT_TRUE(host.pay(Amount{host.books().spendable(1).value - 10'000}));
+    host.mine();
+    const WalletBalance balance = host.books().balance();
+    const std::vector<const Block*> chain = host.lose_store();
+    host.notices.clear();
+    host.restart();
+    for (const Block* block : chain) {
+        EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::blocks_missing));
+        EXPECT_EQ(host.books().spendable(1), Amount{}) << "later blocks spend these coins";
+        EXPECT_EQ(host.pool().size(), 0U);
+        host.take(*block);
+    }
+    EXPECT_EQ(host.books().balance(), balance);
+    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty());
+    EXPECT_THAT(host.notices, IsEmpty());
+}
+
+TEST_F(NodeWalletOnAChain, ReportsAnIncompleteBalanceWhileKeysAreMissing) {
+    host.lose_database();
     host.restart(host.words());
-    host.grow(host.tip(), {}, address_at(90));
-    EXPECT_FALSE(host.live().shortfall());
-    host.grow(host.tip(), {}, address_at(110));
-    host.grow(host.tip(), {}, address_at(200));
-    EXPECT_EQ(host.live().shortfall(), Shortfall::keys_locked);
-    EXPECT_NE(host.live().balance(), host.confirmed_balance());
+    pay_reward_to(90);
+    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty());
+    pay_reward_to(110);
+    pay_reward_to(200);
+    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::keys_locked));
+    EXPECT_NE(host.books().balance(), host.confirmed_balance());
     host.restart(keys::watch_only(host.words()));
-    EXPECT_EQ(host.live().shortfall(), Shortfall::keys_unknown);
+    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::keys_unknown));
     host.restart(host.words());
     host.unlock();
-    EXPECT_FALSE(host.live().shortfall());
-    host.grow(host.tip(), {}, address_at(220));
-    EXPECT_EQ(host.live().balance(), host.confirmed_balance());
-    host.restart();
-    EXPECT_FALSE(host.live().shortfall()) << "the keys are in the file";
-    EXPECT_EQ(host.live().balance(), host.confirmed_balance());
-    for (const Shortfall each :
-         {Shortfall::blocks_unread, Shortfall::keys_locked, Shortfall::keys_unknown})
-        EXPECT_TRUE(to_text(each).starts_with("there may be more money: "));
-}
-
-/// The wallet pays with a coinbase and its only other coin.
-class PaymentOfACoinbase : public testing::Test {
-protected:
-    PaymentOfACoinbase() {
-        host.grow(host.tip(), {}, address_at(1));
-        host.mine();
-        host.mine();
-        const Amount all = host.live().balance().spendable;
-        payment = host.pay(Amount{all.value - 10'000}).value();
-        EXPECT_EQ(host.live().balance().spendable, Amount{});
-    }
-    void expect_lost() {
-        EXPECT_TRUE(host.live().is_complete());
-        EXPECT_EQ(status_of(host, payment), PaymentStatus::lost);
-        EXPECT_TRUE(host.live().to_submit().empty());
-        EXPECT_EQ(host.live().balance().spendable, bezants(10))
-            << "the other coin is spendable again";
-    }
-
-    WalletHost host{{}};
-    TransactionId payment;
-};
-
-TEST_F(PaymentOfACoinbase, StaysLostAfterARescan) {
-    host.replace(3);
-    expect_lost();
-    host.grow(host.tip(), {}, address_at(110));  // new keys must be derived, and their coins found
-    expect_lost();
+    pay_reward_to(220);
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
     host.restart(host.words());
-    expect_lost();
+    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty()) << "the database has the keys";
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 
-TEST_F(PaymentOfACoinbase, IsLostIfTheCoinbaseWasUndoneWithoutTheWallet) {
+TEST_F(NodeWalletOnAChain, ReadsTheChainAgainWhenTheGapLimitInItsFileIsRaised) {
+    host.wallet().lock();
+    pay_reward_to(90);
+    pay_reward_to(150);
+    host.unlock();
+    host.mine();
+    EXPECT_NE(host.books().balance(), host.confirmed_balance());
+    keys::WalletFile file = host.file();
+    file.gap_limit = 100;
+    ASSERT_TRUE(system::write_private_file(host.path(), encoded(file)));
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
+}
+
+TEST_F(NodeWalletOnAChain, AKnownPaymentCountsForAKeyThatIsDerivedLater) {
+    host.wallet().lock();
+    const test::Spend coin =
+        test::coin_of(host.parameters().genesis.transactions.front(), 1, host.stranger());
+    host.hand_in(test::make_payment(
+        std::span{&coin, 1},
+        {{Amount{7}, WalletHost::address(200)}, {Amount{5}, WalletHost::address(110)}},
+        host.parameters()));
+    host.mine();
+    host.unlock();
+    EXPECT_EQ(host.books().received_by(WalletHost::address(200), 1, false), Amount{7});
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
+}
+
+TEST(NodeWallet, ReadsTheChainInPortionsAndOnlyOnce) {
+    WalletHost host{{.limits = {.portion_blocks = 2}}};
     host.restart_without_wallet();
-    host.replace(3);
+    for (int i = 0; i < 9; ++i) host.mine();
+    host.is_lazy = true;
     host.restart();
-    expect_lost();
+    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::blocks_unread));
+    EXPECT_EQ(host.wallet().quote(host.order_of(bezants(1))).error(), SendError::scanning);
+    while (!host.wallet().live().is_complete()) continue;
+    host.restart();
+    EXPECT_TRUE(host.wallet().live().is_complete());
+}
+
+TEST(NodeWallet, KeepsOnlySoManyWaitingPaymentsOfOthers) {
+    WalletHost host{{.limits = {.waiting_bytes = 3 * encoded_size_of_transaction(1, 1)}}};
+    for (std::uint32_t coin = 0; coin < 5; ++coin)
+        host.hand_in(host.strangers_payment(coin, WalletHost::address(1)));
+    EXPECT_EQ(host.history().size(), 1U + 3);
+    EXPECT_TRUE(host.pay(bezants(1))) << "its own payments need no room";
+    host.mine();
+    EXPECT_EQ(host.history().size(), 1U + 6) << "all confirmed payments are known";
+    EXPECT_EQ(host.status_of(host.hand_in(host.strangers_payment(5, WalletHost::address(1)))),
+              PaymentStatus::waiting);
+}
+
+TEST(PaymentGraph, DoesNotDependOnTheOrderOrRepetitionOfFacts) {
+    Random random{1};
+    std::vector<PaymentFacts> all;
+    for (int i = 0; i < 60; ++i) {
+        Transaction transaction;
+        transaction.inputs.push_back({.previous = {{}, static_cast<std::uint32_t>(random.below(4))},
+                                      .public_key = {},
+                                      .signature = {}});
+        transaction.inputs.front().signature.bytes[0] = static_cast<Byte>(random.below(3));
+        const Height height{static_cast<std::uint32_t>(random.below(5))};
+        all.push_back(facts_of(transaction, {{Amount{random.below(2)}, {}}}, height,
+                               Time{static_cast<std::int64_t>(random.below(99))}));
+        all.back().sightings.insert(
+            {.height = height, .block = {{static_cast<Byte>(height.value)}}});
+        all.back().is_given_up = random.chance(1, 30);
+    }
+    PaymentGraph first;
+    for (const PaymentFacts& facts : all) first.add(facts);
+    for (int round = 0; round < 20; ++round) {
+        for (PaymentFacts& facts : all) std::swap(facts, all[random.below(all.size())]);
+        PaymentGraph other;
+        for (const PaymentFacts& facts : all) other.add(facts);
+        for (const PaymentFacts& facts : all) EXPECT_EQ(other.add(facts), nullptr);
+        EXPECT_TRUE(std::ranges::equal(first.all(), other.all()));
+        EXPECT_EQ(other.seen_in({}).size(), first.seen_in({}).size());
+    }
 }
 
 }  // namespace

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Random payments, reorganisations, restarts, and wallet files that are restored or out of date.
-// The wallet must show what a slow recount of the chain gives, and be able to pay what it shows.
+// Blocks, reorganisations, events of the pool, restarts, lost stores and old files, in random
+// order. After each step the wallet must show what a slow recount gives, and have told its owner of
+// it.
 #include <gtest/gtest.h>
 
-#include "core/keys/signing.hpp"
+#include "node/pool_expiry.hpp"
 #include "tests/seeds.hpp"
-#include "tests/unit/node/wallet/wallet_host.hpp"
+#include "tests/unit/node/wallet/wallet_recount.hpp"
 
 namespace bezant::node {
 namespace {
@@ -13,299 +14,357 @@ namespace {
 /// So that every coin is worth more than its own fee.
 constexpr std::uint64_t least_payment = 20'000;
 
+/// How often rare things have happened.
+using Rarities = std::map<std::string, std::size_t>;
+
 class WalletLife {
 public:
-    WalletLife(std::uint64_t seed, const MempoolLimits& limits)
-        : host_({.seed = seed, .coins = 1 + seed % 3, .participant = {.mempool = limits}}),
+    WalletLife(std::uint64_t seed, const MempoolLimits& limits, Rarities& rarities)
+        : host_({.seed = seed,
+                 .coins = 1 + seed % 3,
+                 .participant = {.mempool = limits},
+                 .limits = {.portion_blocks = 3}}),
           random_(seed),
           is_pool_small_(limits.bytes_max < MempoolLimits{}.bytes_max),
-          old_file_(host_.file()) {}
+          old_file_(host_.file()),
+          rarities_(rarities) {}
 
     void run(int steps) {
         for (int step = 0; step < steps; ++step) {
             SCOPED_TRACE(step);
-            live();
-            let_strangers_hand_in();
+            // Several things may happen before the wallet has its turn.
+            host_.is_lazy = random_.chance(1, 4);
+            for (std::uint64_t left = host_.is_lazy ? 3 : 1; left > 0; --left) live();
+            host_.is_lazy = false;
+            host_.run();
             ASSERT_NO_FATAL_FAILURE(expect_right());
         }
         ASSERT_NO_FATAL_FAILURE(expect_an_end());
     }
 
-    [[nodiscard]] std::size_t made() const { return made_ids_.size(); }
-    [[nodiscard]] std::size_t deepest_return() const { return deepest_return_; }
-    [[nodiscard]] std::size_t shortfalls() const { return shortfalls_; }
-
 private:
     void live() {
-        switch (random_.below(12)) {
-            case 0:
-                return host_.restart();
-            case 1:
-                // After a rescan, a wallet cannot know the payments that the pool evicted.
-                if (is_pool_small_) return host_.restart();
-                return host_.restart(random_.chance(1, 2) ? host_.words() : old_file_);
-            case 2:
-                old_file_ = host_.file();
-                return host_.wallet().lock();
-            case 3:
-                return reorganise();
-            case 4:
-            case 5:
-                return earn();
-            case 6:
-            case 7:
-            case 8:
-                host_.grow(host_.tip(), some_of(host_.waiting()), payee());
-                return;
-            default:
-                return spend();
+        static constexpr std::array actions{&WalletLife::restart,
+                                            &WalletLife::lose_something,
+                                            &WalletLife::reorganise,
+                                            &WalletLife::reorganise,
+                                            &WalletLife::mine,
+                                            &WalletLife::mine,
+                                            &WalletLife::mine,
+                                            &WalletLife::earn,
+                                            &WalletLife::earn,
+                                            &WalletLife::earn,
+                                            &WalletLife::spend,
+                                            &WalletLife::spend,
+                                            &WalletLife::spend_elsewhere,
+                                            &WalletLife::stir_the_pool};
+        (this->*actions.at(random_.below(actions.size())))();
+    }
+
+    // The owner.
+
+    void restart() {
+        const keys::WalletFile file = host_.file();
+        host_.restart(random_.chance(1, 2)   ? file
+                      : random_.chance(1, 2) ? host_.words()
+                                             : old_file_);
+        old_file_ = file;
+    }
+    /// The store, or some time in which the node runs without its wallet.
+    void lose_something() {
+        if (random_.chance(1, 2)) {
+            host_.restart_without_wallet();
+            has_wallet_ = false;
+            reorganise();
+            has_wallet_ = true;
+            return host_.restart();
         }
+        const bool was_lazy = std::exchange(host_.is_lazy, false);
+        host_.run();
+        std::vector<const Block*> chain = host_.lose_store();
+        // The network may have replaced the last blocks meanwhile.
+        const std::size_t replaced = std::min<std::size_t>(chain.size(), random_.below(2) * 4);
+        chain.resize(chain.size() - replaced);
+        host_.restart();
+        ++rarities_["lost store"];
+        for (const Block* block : chain) {
+            if (random_.chance(1, 10)) {
+                EXPECT_EQ(host_.wallet().shortfalls().at(0), Shortfall::blocks_missing);
+                repeat_an_order();
+            }
+            host_.take(*block);
+        }
+        for (std::size_t i = 0; i < replaced; ++i)
+            host_.grow(host_.tip(), some_of(world_, 4), payee());
+        host_.is_lazy = was_lazy;
+        has_lost_stale_blocks_ = true;
     }
 
     void spend() {
-        if (!host_.live().is_unlocked()) host_.unlock();
-        for (std::uint64_t left = 1 + random_.below(12); left > 0; --left) {
-            const std::uint64_t payable = payable_now();
-            if (payable <= least_payment) {
-                try_change();
-                continue;
-            }
-            const std::uint64_t most = random_.chance(1, 4) ? payable : payable / 4 + least_payment;
-            const Amount amount{
-                std::min(payable, least_payment + random_.below(most - least_payment + 1))};
-            const bool paid = pay(amount);
-            ASSERT_TRUE(paid || is_pool_small_)
-                << "the wallet must be able to pay its spendable balance";
+        if (!host_.wallet().keyring().is_unlocked()) host_.unlock();
+        for (std::uint64_t left = 1 + random_.below(8); left > 0; --left) {
+            SendOrder order = host_.order_of({});
+            const std::uint64_t payable = host_.wallet().payable(order).value;
+            if (payable <= 2 * least_payment) break;
+            const std::uint64_t most = random_.chance(1, 4) ? payable - least_payment : payable / 4;
+            order.outputs.front().amount = Amount{least_payment + random_.below(most)};
+            order.idempotency_key = std::to_string(random_.next());
+            const bool can_pay = host_.wallet().live().is_complete() && !is_pool_small_;
+            const auto paid = note_made(host_.wallet().pay(order));
+            EXPECT_TRUE(paid || !can_pay) << "the wallet must be able to pay what it says";
+            if (paid) orders_.emplace_back(order, *paid);
         }
-    }
-    /// Waiting change is not promised: its payments may form too long a chain.
-    void try_change() {
-        const std::uint64_t change = host_.live().balance().waiting_change.value;
-        if (change > least_payment) pay(Amount{least_payment + random_.below(change)});
-    }
-    bool pay(Amount amount) {
-        const auto id = host_.pay(amount);
-        if (!id) return false;
+        repeat_an_order();
         const std::vector<Transaction> waiting = host_.waiting();
-        const auto payment = std::ranges::find(
-            waiting, *id, [](const Transaction& each) { return transaction_id(each); });
-        CHECK(payment != waiting.end(), "the pool has what was paid");
-        known_.push_back(*payment);
-        made_ids_.insert(*id);
-        return true;
+        if (random_.chance(1, 4))
+            note_made(host_.wallet().merge(bezants(5), {.units_per_byte = 1}));
+        if (!waiting.empty() && note_made(host_.wallet().bump(transaction_id(random_.pick(waiting)),
+                                                              {.units_per_byte = 20})))
+            ++rarities_["bump"];
     }
-    /// Returns what a payment of all confirmed coins would pay.
-    [[nodiscard]] std::uint64_t payable_now() const {
-        const std::vector<UnspentCoin> coins = host_.live().unspent();
-        const std::size_t fee = encoded_size_of_transaction(coins.size(), 2);
-        const std::uint64_t spendable = host_.live().balance().spendable.value;
-        return spendable - std::min<std::uint64_t>(spendable, fee);
+    std::optional<TransactionId> note_made(const NodeWallet::Paid& paid) {
+        if (!paid) return std::nullopt;
+        EXPECT_TRUE(host_.pool().find(paid->payment));
+        world_.push_back(host_.wallet().live().graph().find(paid->payment)->transaction);
+        made_.insert(paid->payment);
+        return paid->payment;
     }
+    void repeat_an_order() {
+        if (orders_.empty()) return;
+        const auto& [order, payment] = random_.pick(orders_);
+        if (given_up_.contains(payment)) return;
+        const auto again = host_.wallet().pay(order);
+        EXPECT_TRUE(again && again->payment == payment) << "an idempotency key pays once";
+    }
+    void give_up(const TransactionId& payment) {
+        if (!host_.wallet().give_up(payment)) return;
+        ++rarities_["given up"];
+        const PaymentGraph& graph = host_.wallet().live().graph();
+        Ids gone{payment};
+        for (const Transaction& each : world_) {
+            const auto is_gone = [&](const Input& input) {
+                return gone.contains(input.previous.transaction);
+            };
+            if (graph.find(transaction_id(each)) != nullptr &&
+                std::ranges::any_of(each.inputs, is_gone))
+                gone.insert(transaction_id(each));
+        }
+        given_up_.merge(gone);
+    }
+
+    // The others.
 
     [[nodiscard]] PublicKeyHash payee() {
-        if (random_.chance(2, 3)) return host_.stranger().owner;
+        if (random_.chance(1, 2)) return host_.stranger().owner;
+        if (!has_wallet_ || !host_.wallet().live().is_complete()) return WalletHost::address(0);
         const auto issued = host_.wallet().issue_address();
-        return issued ? *issued : keys::owner_at(host_.all_keys(), keys::receiving(0));
+        if (issued) {
+            EXPECT_TRUE(issued_.insert(*issued).second) << "an address was given out twice";
+        }
+        return issued.value_or(WalletHost::address(0));
     }
-    /// A stranger pays the wallet from mining rewards.
+    /// The stranger passes a recent coin on, often twice: a reward, or one of another payment.
     void earn() {
-        const NaiveWallet naive = host_.naive();
-        for (const auto& [outpoint, output] : naive.outputs) {
-            if (output.owner != host_.stranger().owner || naive.spenders.contains(outpoint))
-                continue;
-            if (output.amount.value < 10 * least_payment || is_promised(outpoint)) continue;
-            const test::Spend coin{outpoint, output, &host_.stranger()};
-            const std::uint64_t part = least_payment + random_.below(output.amount.value / 2);
-            const Transaction payment = test::make_payment(
-                std::span{&coin, 1},
-                {{Amount{part}, payee()},
-                 {Amount{output.amount.value - part - 1'000}, host_.stranger().owner}},
-                host_.parameters());
-            if (host_.refusal_of(payment)) continue;
-            host_.hand_in(payment);
-            known_.push_back(payment);
-            return;
+        std::vector<Transaction> sources = host_.waiting();
+        const std::vector<const Block*> chain = host_.branches().chain(host_.tip());
+        for (std::size_t i = chain.size() - std::min<std::size_t>(chain.size(), 4);
+             i < chain.size(); ++i)
+            sources.insert(sources.end(), chain[i]->transactions.begin(),
+                           chain[i]->transactions.end());
+        Transaction parent = random_.pick(sources);
+        for (std::uint64_t left = 1 + random_.below(3); left > 0; --left) {
+            const auto index = static_cast<std::uint32_t>(random_.below(parent.outputs.size()));
+            const Output& coin = parent.outputs[index];
+            if (coin.owner != host_.stranger().owner || coin.amount.value < 2 * least_payment)
+                return;
+            const PublicKeyHash to = left == 1 ? payee() : host_.stranger().owner;
+            if (random_.chance(1, 2))
+                world_.push_back(host_.passed_on(parent, index, payee(), 2'000));
+            parent = host_.passed_on(parent, index, to);
+            world_.push_back(parent);
+            offer(parent);
         }
     }
+    /// Another machine with the same words spends a coin, even one that this wallet has spent.
+    void spend_elsewhere() {
+        const std::vector<UnspentCoin> coins = host_.books().unspent();
+        if (coins.empty()) return;
+        world_.push_back(host_.paid_elsewhere(random_.pick(coins)));
+        made_.insert(transaction_id(world_.back()));
+        if (random_.chance(1, 2)) offer(world_.back());
+    }
+    void offer(const Transaction& payment) {
+        if (!host_.refusal_of(payment)) host_.hand_in(payment);
+    }
+    void stir_the_pool() {
+        const std::vector<Transaction> waiting = host_.waiting();
+        if (!waiting.empty()) host_.evict(transaction_id(random_.pick(waiting)));
+        if (random_.chance(1, 6)) host_.now = host_.now + pool_time_max;
+        if (const auto history = host_.history(); random_.chance(1, 2))
+            give_up(history.at(random_.below(std::min<std::size_t>(history.size(), 4))));
+        for (const Transaction& payment : some_of(world_, 3)) offer(payment);
+    }
 
-    [[nodiscard]] bool is_promised(const OutPoint& coin) const {
-        return std::ranges::any_of(known_, [&](const Transaction& payment) {
-            return std::ranges::find(payment.inputs, coin, &Input::previous) !=
-                   payment.inputs.end();
-        });
+    /// Returns each of the latest payments with a chance of so many eighths.
+    [[nodiscard]] std::vector<Transaction> some_of(const std::vector<Transaction>& all,
+                                                   std::uint64_t eighths) {
+        std::vector<Transaction> some(all.end() - std::min<std::ptrdiff_t>(std::ssize(all), 60),
+                                      all.end());
+        std::erase_if(some, [&](const Transaction&) { return !random_.chance(eighths, 8); });
+        return some;
     }
-    /// Strangers are honest and resubmit their payments, too.
-    void let_strangers_hand_in() {
-        for (const Transaction& payment : known_)
-            if (!spends_ours(payment) && !host_.refusal_of(payment)) host_.hand_in(payment);
+    void mine() {
+        host_.grow(host_.tip(),
+                   random_.chance(1, 4) ? some_of(world_, 4) : some_of(host_.waiting(), 7),
+                   payee());
     }
-
-    [[nodiscard]] std::vector<Transaction> some_of(std::vector<Transaction> payments) {
-        std::erase_if(payments, [&](const Transaction&) { return random_.chance(1, 8); });
-        return payments;
-    }
+    /// Replaces some blocks, or returns to the branch that was left last.
     void reorganise() {
         BlockHash at = host_.branches().ancestor(host_.tip(), 1 + random_.below(6));
-        const bool is_empty = random_.chance(1, 2);
+        if (left_tip_ && random_.chance(1, 3) &&
+            host_.branches().height(*left_tip_).value + 8 >
+                host_.branches().height(host_.tip()).value) {
+            at = *left_tip_;
+            for (const Block* block : host_.branches().chain(at)) host_.take(*block);
+        }
+        left_tip_ = host_.tip();
+        const std::uint64_t eighths = random_.below(8);
         const Height end = next(host_.branches().height(host_.tip()));
         while (host_.branches().height(at) < end)
-            at = host_.grow(at, is_empty ? std::vector<Transaction>{} : some_of(known_), payee());
-        ASSERT_EQ(host_.tip(), at);
-        for (const TransactionIndex payment : host_.pool().payments())
-            deepest_return_ = std::max(deepest_return_, host_.pool().ancestors(payment).size());
+            at = host_.grow(at, some_of(world_, eighths), payee());
+        EXPECT_EQ(host_.tip(), at);
     }
 
+    // The checks.
+
     void expect_right() {
-        NaiveWallet naive = host_.naive();
-        const std::vector<Transaction> waiting = waiting_for(naive);
-        ASSERT_NO_FATAL_FAILURE(expect_made_only(naive));
-        ASSERT_TRUE(host_.live().is_complete());
-        if (host_.live().shortfall()) {
-            ++shortfalls_;
-            lacked_keys_ = true;
-            return;
+        ASSERT_FALSE(testing::Test::HasFailure());
+        const LiveWallet& live = host_.wallet().live();
+        ASSERT_FALSE(live.is_behind());
+        NaiveWallet::Inputs inputs = host_.chain_alone();
+        inputs.owners = owners_of(host_.wallet().keyring().keys());
+        for (const Transaction& payment : host_.waiting())
+            inputs.pool.insert(transaction_id(payment));
+        for (const PaymentFacts& facts : live.graph().all()) {
+            inputs.known[facts.id] = facts.transaction;
+            // A full pool can evict a payment at once, after the wallet has stored it.
+            if (is_pool_small_ && facts.is_given_up && !is_in_the_world(facts.id))
+                given_up_.insert(facts.id);
         }
-        if (std::exchange(lacked_keys_, false)) {
-            forget_what_was_unknown();
-            return expect_right();
-        }
-        ASSERT_EQ(host_.live().balance(),
-                  naive.balance(waiting, host_.parameters().coinbase_maturity));
-        ASSERT_NO_FATAL_FAILURE(expect_history(naive, waiting));
+        inputs.given_up = given_up_;
+        ASSERT_NO_FATAL_FAILURE(WalletRecount(host_, inputs).expect_equal());
+        ASSERT_NO_FATAL_FAILURE(expect_nothing_forgotten(NaiveWallet{inputs}));
+        ASSERT_NO_FATAL_FAILURE(expect_told());
+        for (const Transaction& payment : world_) inputs.known[transaction_id(payment)] = payment;
+        ASSERT_NO_FATAL_FAILURE(expect_no_false_loss(NaiveWallet{inputs}));
         ASSERT_NO_FATAL_FAILURE(expect_usable());
     }
-    /// The payments that must count: those that the wallet sent, and other people's in the pool.
-    /// Evicted ones may come again, so payments that depend on them wait, too.
-    [[nodiscard]] std::vector<Transaction> waiting_for(NaiveWallet& naive) const {
-        std::vector<Transaction> waiting = naive.waiting_among(known_);
-        for (const Transaction& payment : waiting)
-            for (std::uint32_t i = 0; i < payment.outputs.size(); ++i)
-                naive.outputs[{transaction_id(payment), i}] = payment.outputs[i];
-        std::erase_if(waiting, [&](const Transaction& payment) {
-            return !spends_ours(payment) && !host_.pool().find(transaction_id(payment));
-        });
-        return waiting;
+    [[nodiscard]] bool is_in_the_world(const TransactionId& id) const {
+        return std::ranges::any_of(
+            world_, [&](const Transaction& each) { return transaction_id(each) == id; });
     }
-    /// When a block is undone, a wallet with missing keys does not recognise its own payment in it,
-    /// and forgets it when the pool does.
-    void forget_what_was_unknown() {
-        std::set<TransactionId> known;
-        for (const HistoryItem& item : host_.live().history(SIZE_MAX))
-            known.insert(item.payment.id);
-        std::erase_if(known_, [&](const Transaction& payment) {
-            return spends_ours(payment) && !known.contains(transaction_id(payment));
-        });
-    }
-    /// Only payments that the wallet reported as made spend its coins.
-    void expect_made_only(const NaiveWallet& naive) {
-        for (const HistoryItem& item : naive.history) {
-            if (item.payment.sent == Amount{}) continue;
-            ASSERT_TRUE(made_ids_.contains(item.payment.id)) << "a payment that was refused exists";
-        }
-        for (const Transaction& payment : host_.waiting()) {
-            if (spends_ours(payment)) {
-                ASSERT_TRUE(made_ids_.contains(transaction_id(payment)));
+    /// The history has all that it ever had, and all in the pool. What was refused is not made.
+    void expect_nothing_forgotten(const NaiveWallet& naive) {
+        for (const Transaction& payment : host_.waiting())
+            if (naive.concerns(payment)) listed_.insert(transaction_id(payment));
+        const std::vector<TransactionId> history = host_.history();
+        listed_.insert(history.begin(), history.end());
+        ASSERT_EQ(listed_.size(), history.size());
+        for (const TransactionId& id : history) {
+            const HistoryItem item = host_.item_of(id).value();
+            if (item.payment.sent > Amount{} && !made_.contains(id)) {
+                ASSERT_EQ(item.status, PaymentStatus::abandoned) << "a refused payment exists";
             }
         }
     }
-    [[nodiscard]] bool spends_ours(const Transaction& payment) const {
-        return std::ranges::any_of(payment.inputs, [&](const Input& input) {
-            return host_.all_keys().path_of(public_key_hash(input.public_key)).has_value();
-        });
-    }
-    void expect_history(const NaiveWallet& naive, const std::vector<Transaction>& waiting) {
-        std::vector<HistoryItem> confirmed;
-        std::map<TransactionId, PaymentStatus> sent;
-        for (const HistoryItem& item : host_.live().history(SIZE_MAX)) {
-            if (item.status == PaymentStatus::confirmed) confirmed.push_back(item);
-            if (item.payment.sent > Amount{}) sent.emplace(item.payment.id, item.status);
+    /// The notices add up to the present state.
+    void expect_told() {
+        for (const WalletNotice& notice : std::exchange(host_.notices, {})) {
+            if (notice.kind != WalletNotice::Kind::changed) continue;
+            const TransactionId& id = notice.item.payment.id;
+            ASSERT_EQ(notice.before.has_value(), told_.contains(id));
+            if (notice.before) {
+                ASSERT_EQ(*notice.before, told_.at(id).status);
+                ASSERT_TRUE(notice.before != notice.item.status ||
+                            told_.at(id).block != notice.item.block);
+                ++rarities_[std::string{to_text(*notice.before)} + " to " +
+                            std::string{to_text(notice.item.status)}];
+            }
+            told_[id] = notice.item;
         }
-        ASSERT_EQ(confirmed.size(), naive.history.size());
-        for (std::size_t i = 0; i < confirmed.size(); ++i)
-            ASSERT_EQ(confirmed[confirmed.size() - 1 - i].payment, naive.history[i].payment);
-        std::map<TransactionId, PaymentStatus> expected;
-        for (const Transaction& payment : known_) {
-            if (!spends_ours(payment)) continue;
-            const TransactionId id = transaction_id(payment);
-            expected[id] =
-                naive.transactions.contains(id) ? PaymentStatus::confirmed : PaymentStatus::lost;
+        for (const TransactionId& id : host_.history()) {
+            ASSERT_EQ(told_.at(id).status, host_.item_of(id)->status);
+            ASSERT_EQ(told_.at(id).block, host_.item_of(id)->block);
         }
-        for (const Transaction& payment : waiting)
-            if (spends_ours(payment)) expected[transaction_id(payment)] = PaymentStatus::waiting;
-        ASSERT_EQ(sent, expected);
     }
-    /// The pool accepts a payment of any coin that is shown as spendable.
+    /// The wallet keeps enough of other people's payments: one that knew all would say the same.
+    void expect_no_false_loss(const NaiveWallet& all_knowing) {
+        if (has_lost_stale_blocks_ || is_pool_small_) return;
+        for (const TransactionId& id : host_.history())
+            ASSERT_EQ(host_.status_of(id), all_knowing.status_of(id));
+    }
+    /// The pool accepts a payment of any coin that is shown as usable.
     void expect_usable() {
-        std::vector<UnspentCoin> coins = host_.live().unspent();
-        std::erase_if(coins, [](const UnspentCoin& coin) { return !coin.is_usable(); });
+        std::vector<UnspentCoin> coins = host_.books().unspent();
+        std::erase_if(coins, [](const UnspentCoin& coin) { return !coin.is_usable; });
         if (coins.empty() || is_pool_small_) return;
-        const UnspentCoin& coin = random_.pick(coins);
-        const keys::SpentCoin spent{coin.outpoint, coin.output};
-        const BlockHash& genesis = host_.parameters().genesis_hash;
-        const auto payment = keys::prepare_payment(
-            std::span{&spent, 1}, {{Amount{coin.output.amount.value}, host_.stranger().owner}},
-            host_.all_keys(), genesis);
-        const auto refusal =
-            host_.refusal_of(keys::sign(payment, host_.all_keys(), genesis).value().transaction);
+        const auto refusal = host_.refusal_of(host_.paid_elsewhere(random_.pick(coins)));
         ASSERT_FALSE(refusal) << to_text(*refusal);
     }
 
-    /// In the end, blocks confirm all valid payments, and the words alone restore all money.
+    /// In the end, the words alone restore all money on the chain.
     void expect_an_end() {
-        for (int block = 0; block < 40; ++block) {
-            let_strangers_hand_in();
-            host_.mine();
-        }
-        ASSERT_EQ(host_.pool().size(), 0U);
-        ASSERT_TRUE(host_.live().to_submit().empty());
+        for (int block = 0; block < 10; ++block) host_.mine();
+        ASSERT_NO_FATAL_FAILURE(expect_right());
+        host_.lose_database();
         host_.restart(host_.words());
         host_.unlock();
-        ASSERT_FALSE(host_.live().shortfall());
-        ASSERT_NO_FATAL_FAILURE(expect_right());
-        host_.restart_from_nothing(host_.words());
-        host_.unlock();
-        ASSERT_EQ(host_.live().balance(), host_.confirmed_balance());
+        ASSERT_TRUE(host_.wallet().shortfalls().empty());
+        ASSERT_EQ(host_.books().balance(), host_.confirmed_balance());
     }
 
     WalletHost host_;
     Random random_;
     bool is_pool_small_;
     keys::WalletFile old_file_;
-    std::vector<Transaction> known_;  ///< all payments, in the order in which they were made
-    std::set<TransactionId> made_ids_;
-    bool lacked_keys_ = false;
-    std::size_t deepest_return_ = 0;
-    std::size_t shortfalls_ = 0;
+    Rarities& rarities_;
+    bool has_wallet_ = true;
+    bool has_lost_stale_blocks_ = false;
+    std::optional<BlockHash> left_tip_;
+    std::vector<Transaction> world_;  ///< all payments, in the order in which they were made
+    Ids made_;                        ///< those that spend the wallet's coins
+    Ids given_up_;
+    Ids listed_;
+    Owners issued_;
+    std::vector<std::pair<SendOrder, TransactionId>> orders_;
+    std::map<TransactionId, HistoryItem> told_;
 };
 
-TEST(WalletLife, ShowsTheCorrectBalanceAndCanSpendIt) {
-    const MempoolLimits limits{.ancestors_max = 8, .descendants_max = 8};
-    std::size_t made = 0;
-    std::size_t deepest = 0;
-    std::size_t shortfalls = 0;
+TEST(WalletLife, EqualsASlowRecountAfterEachStep) {
+    Rarities rarities;
+    const auto lacks_a_case = [&] {
+        return !std::ranges::all_of(
+            std::array{"lost store", "bump", "given up", "confirmed to lost",
+                       "confirmed to waiting", "waiting to lost", "lost to waiting",
+                       "lost to confirmed", "abandoned to waiting"},
+            [&](const char* rarity) { return rarities.contains(rarity); });
+    };
     // With few seeds it goes on until the rare cases have happened, too.
-    const auto lacks_a_case = [&] { return deepest <= limits.ancestors_max || shortfalls == 0; };
-    constexpr std::uint64_t seeds_max = 20;
-    for (std::uint64_t seed = 1;
-         seed <= test::seeds_to_try(4) || (lacks_a_case() && seed <= seeds_max); ++seed) {
+    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(8) || (lacks_a_case() && seed <= 20);
+         ++seed) {
         SCOPED_TRACE(seed);
-        WalletLife life{seed, limits};
-        ASSERT_NO_FATAL_FAILURE(life.run(150));
-        made += life.made();
-        deepest = std::max(deepest, life.deepest_return());
-        shortfalls += life.shortfalls();
+        WalletLife life{seed, {.ancestors_max = 8, .descendants_max = 8}, rarities};
+        ASSERT_NO_FATAL_FAILURE(life.run(70));
     }
-    EXPECT_GT(made, 100U);
-    EXPECT_GT(deepest, limits.ancestors_max)
-        << "chains that are too long must return to the pool in this test";
-    EXPECT_GT(shortfalls, 0U) << "keys must be missing at times in this test";
+    EXPECT_FALSE(lacks_a_case()) << testing::PrintToString(rarities);
 }
 
-TEST(WalletLife, ShowsTheCorrectBalanceThoughThePoolEvictsPayments) {
-    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(2); ++seed) {
+TEST(WalletLife, EqualsASlowRecountThoughThePoolEvictsPayments) {
+    Rarities rarities;
+    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(3); ++seed) {
         SCOPED_TRACE(seed);
-        WalletLife life{seed, {.bytes_max = 5'000}};
-        ASSERT_NO_FATAL_FAILURE(life.run(100));
+        WalletLife life{seed, {.bytes_max = 2'000}, rarities};
+        ASSERT_NO_FATAL_FAILURE(life.run(70));
     }
 }
 

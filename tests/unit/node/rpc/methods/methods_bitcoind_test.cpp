@@ -6,7 +6,6 @@
 
 #include "node/rpc/fee_estimate.hpp"
 #include "node/rpc/json/ledger_json.hpp"
-#include "node/rpc/methods/payment_order.hpp"
 #include "tests/unit/node/rpc/caller.hpp"
 
 namespace bezant::test {
@@ -88,10 +87,6 @@ TEST(FeeEstimate, ExceedsWhatPaymentsPayThatMustWait) {
     EXPECT_EQ(rpc::highest_rate_left_out(waiting, 199), 5U);
     EXPECT_EQ(rpc::highest_rate_left_out(waiting, 99), 9U);
     EXPECT_EQ(rpc::highest_rate_left_out({}, 0), 0U);
-}
-
-TEST_F(BitcoindMethods, TheDefaultFeeRateIsThatOfPayments) {
-    EXPECT_EQ(rpc::payment_parameters().at(2).default_value, std::to_string(rpc::fee_rate_default));
 }
 
 TEST_F(BitcoindMethods, NetTotalsIncludeConnectedPeers) {

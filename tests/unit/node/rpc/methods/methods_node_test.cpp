@@ -166,7 +166,7 @@ TEST_F(NodeMethods, DiscoverDescribesEveryMethod) {
 TEST_F(NodeMethods, EveryMethodRefusesInvalidArguments) {
     for (const rpc::Method& method : rpc::methods()) {
         EXPECT_EQ(caller.error(method.name, R"({"no such parameter":1})"), -32602) << method.name;
-        EXPECT_EQ(caller.error(method.name, "[1,2,3,4,5,6,7,8,9,10,11,12,13,14]"), -32602)
+        EXPECT_EQ(caller.error(method.name, "[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15]"), -32602)
             << method.name;
         for (std::size_t i = 0; i < method.parameters.size(); ++i) {
             const std::string name{method.parameters[i].name};
@@ -192,9 +192,10 @@ TEST_F(NodeMethods, TheTableIsSortedAndComplete) {
         EXPECT_EQ(rpc::find_method(method.name), &method);
         EXPECT_FALSE(method.summary.empty() || method.summary.ends_with('.')) << method.name;
         EXPECT_TRUE(method.result.ends_with('.')) << method.name;
-        // Optional parameters come last, because arguments by position cannot be skipped.
+        // Optional parameters come last, because arguments by position cannot be skipped. Only
+        // bitcoind's `dummy` comes first.
         EXPECT_TRUE(std::ranges::is_sorted(method.parameters, {}, [](const rpc::Parameter& each) {
-            return each.default_value.has_value();
+            return each.default_value.has_value() && each.name != "dummy";
         })) << method.name;
     }
     EXPECT_EQ(rpc::find_method("nosuch"), nullptr);

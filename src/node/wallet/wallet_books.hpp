@@ -1,0 +1,176 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "core/keys/coins_by_amount.hpp"
+#include "node/driver/driver.hpp"
+#include "node/wallet/wallet_meaning.hpp"
+
+namespace bezant::node {
+
+/// The wallet's money, by when it can be spent.
+struct WalletBalance {
+    Amount spendable;         ///< confirmed, mature, and not spent by a waiting payment
+    Amount immature;          ///< of coinbases that are not mature yet
+    Amount waiting_change;    ///< of the wallet's own waiting payments
+    Amount waiting_incoming;  ///< of waiting payments that are, or depend on, other people's
+
+    friend bool operator==(const WalletBalance&, const WalletBalance&) = default;
+};
+
+struct UnspentCoin {
+    OutPoint outpoint;
+    Output output;
+    std::uint32_t confirmations = 0;  ///< 0: its transaction is in no block yet
+    bool is_mature = true;
+    bool is_reserved = false;  ///< a waiting payment spends it
+    bool is_change = false;    ///< it counts as WalletBalance::waiting_change
+    /// It can be spent now without relying on other people's waiting payments.
+    bool is_usable = false;
+
+    friend bool operator==(const UnspentCoin&, const UnspentCoin&) = default;
+};
+
+/// What follows from a wallet's facts, its keys, and the node's stored chain and pool: the status
+/// of each payment, the coins, the balance and the history. All members are caches of that
+/// function, so nothing depends on the order in which things happened. The tests have its plain
+/// form (tests/unit/node/wallet/naive_wallet.hpp).
+///
+/// Call `update` after a change and before a question.
+class WalletBooks {
+public:
+    using Payment = const PaymentFacts*;
+
+    /// All three must outlive the books.
+    WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring, Driver& driver);
+
+    /// Notes that the graph has new facts of this payment. O(log n) for each of its coins.
+    void note(Payment payment);
+    /// Follows the chain and the keys. After a new block this also costs a pass over the
+    /// unconfirmed payments. `is_behind` says that the wallet lacks blocks, or knows of later ones
+    /// than the node has. A missing coin then proves nothing, and only rivals make a payment lost.
+    void update(bool is_behind);
+    /// Returns the payments whose state may have changed since the last call.
+    [[nodiscard]] std::set<Payment> take_changed() { return std::exchange(changed_, {}); }
+
+    // The cost of these does not depend on the length of the history.
+
+    [[nodiscard]] WalletBalance balance() const;
+    /// Returns the value of the free, mature coins with at least so many confirmations. With 0,
+    /// waiting change counts, too.
+    [[nodiscard]] Amount spendable(std::uint32_t confirmations) const;
+    /// Returns all that an owner received in payments with at least so many confirmations.
+    [[nodiscard]] Amount received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
+                                     bool with_immature) const;
+    [[nodiscard]] PaymentStatus status_of(Payment payment) const;
+    /// Returns the state of a payment, or nothing if it is null or does not concern the wallet.
+    [[nodiscard]] std::optional<HistoryItem> item_of(Payment payment) const;
+    /// Returns whether the outputs of a payment count as money: it is confirmed, or in the pool, or
+    /// it spends the wallet's coins and waits without a rival.
+    [[nodiscard]] bool counts(Payment payment) const;
+    /// Returns whether a payment waits, counts, and depends on no waiting payment of others.
+    [[nodiscard]] bool is_trusted(Payment payment) const {
+        return is_waiting(payment) && counts(payment) && verdict_of(payment)->is_trusted;
+    }
+    /// Returns whether a waiting payment spends this coin of the wallet.
+    [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
+    /// Returns the payments that are news to a caller who knows the chain up to a height: those
+    /// confirmed above it, and the unconfirmed ones, unless a rival up to it made them lost. The
+    /// newest comes first.
+    [[nodiscard]] std::vector<Payment> since(Height known) const;
+    /// Returns these payments, which wait, and their waiting ancestors, each after its parents.
+    [[nodiscard]] std::vector<Payment> with_ancestors(std::vector<Payment> payments) const;
+    /// Returns the waiting payments that concern the wallet, oldest first.
+    [[nodiscard]] std::vector<Payment> waiting() const;
+
+    /// Returns all unspent coins, ordered by outpoint.
+    [[nodiscard]] std::vector<UnspentCoin> unspent() const;
+    /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
+    /// Waiting ones come first, then the others from new to old. A lost or abandoned payment stands
+    /// at the height at which it was first seen.
+    void visit_history(Payment after, const std::function<bool(Payment)>& visit) const;
+
+    /// The confirmed, mature coins that no waiting payment spends. A caller that adds coins in
+    /// order to choose among them must remove them again.
+    [[nodiscard]] keys::CoinsByAmount& free_coins() { return free_; }
+    /// The coins of the wallet's own waiting payments that no waiting payment spends.
+    [[nodiscard]] const keys::CoinsByAmount& free_change() const { return change_; }
+
+private:
+    /// A payment's place in the history: height, position, time, id. Later ones compare greater.
+    using Place = std::tuple<Height, std::uint32_t, Time, TransactionId>;
+
+    /// The state of a payment that is not on the chain.
+    struct Verdict {
+        PaymentStatus status = PaymentStatus::waiting;
+        std::vector<TransactionId> rivals{};
+        std::optional<Height> lost_at{};  ///< of the first rival on the chain, or of a stale reward
+        bool is_impossible = false;
+        bool is_contested = false;  ///< it or an ancestor has a waiting rival
+        bool is_trusted = true;     ///< it and its waiting ancestors spend our coins only
+    };
+
+    // The chain (wallet_books.cpp).
+    void start_over();
+    void move_to(BlockIndex tip);
+    void file(Payment payment);
+    void count(Payment payment, std::uint64_t sign);
+    void update_coin(const OutPoint& outpoint);
+    [[nodiscard]] const Sighting* on_chain(Payment payment) const;
+    [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
+    [[nodiscard]] bool has_keys_of_known_owners();
+    [[nodiscard]] Height next_height() const;
+    [[nodiscard]] Height first_immature() const;
+
+    // Payments that are not on the chain (wallet_books_unconfirmed.cpp).
+    void judge_all();
+    [[nodiscard]] bool judge_alone(Payment payment);
+    [[nodiscard]] Verdict judge(Payment payment) const;
+    void note_missing_coin(Verdict& verdict, const OutPoint& coin) const;
+    void reserve_coins(Payment payment);
+    [[nodiscard]] const Verdict* verdict_of(Payment payment) const;
+    [[nodiscard]] bool is_waiting(Payment payment) const;
+    [[nodiscard]] bool is_held(Payment payment) const;
+    [[nodiscard]] std::vector<Payment> parents_first(
+        std::vector<Payment> payments, const std::function<bool(Payment)>& is_included) const;
+
+    // Questions (wallet_books_view.cpp).
+    [[nodiscard]] Place place_of(Payment payment) const;
+    [[nodiscard]] std::map<Place, Payment> unconfirmed_history() const;
+    [[nodiscard]] std::vector<UnspentCoin> waiting_coins() const;
+    void visit_recent(std::uint32_t confirmations,
+                      const std::function<void(const OutPoint&, const Output&)>& visit) const;
+
+    const PaymentGraph& graph_;
+    const keys::Keyring& keyring_;
+    Driver& driver_;
+    const BlockTree& blocks_;
+    BlockIndex tip_;
+    bool is_behind_ = true;
+    std::set<Payment> changed_;
+
+    std::array<std::size_t, keys::key_branches.size()> key_counts_{};
+    std::set<std::size_t> other_owners_;  ///< the first bytes of owners that were not ours
+    std::map<Place, Payment> history_;    ///< confirmed payments that concern the wallet
+    std::map<Payment, Place> places_;     ///< the same, by payment
+    std::map<PublicKeyHash, std::uint64_t> received_;  ///< by them; modulo 2^64
+    std::map<OutPoint, Coin> coins_;                   ///< unspent on the chain
+    std::set<std::pair<Height, OutPoint>> rewards_;    ///< those of them that coinbases created
+    keys::CoinsByAmount free_;
+
+    std::set<Payment> unconfirmed_;
+    bool are_verdicts_stale_ = true;
+    std::map<Payment, Verdict> verdicts_;
+    std::vector<Payment> revived_;  ///< given up, but waiting because the pool holds them
+    std::set<OutPoint> reserved_;   ///< spent by waiting payments
+    keys::CoinsByAmount change_;
+};
+
+}  // namespace bezant::node

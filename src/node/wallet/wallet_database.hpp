@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <filesystem>
+#include <map>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "core/keys/keyring.hpp"
+#include "node/wallet/wallet_meaning.hpp"
+#include "system/sqlite/database.hpp"
+
+namespace bezant::node {
+
+inline constexpr std::int64_t wallet_database_version = 1;
+
+/// The result of an order to pay.
+struct Receipt {
+    TransactionId payment;
+    Amount paid;  ///< to the payees
+    Amount fee;
+
+    friend bool operator==(const Receipt&, const Receipt&) = default;
+};
+
+/// A payment that was made with an idempotency key.
+struct Invoice {
+    Hash256 key;    ///< hash of the wallet's first owner and the idempotency key
+    Hash256 order;  ///< hash of the payees and amounts
+    Receipt receipt;
+};
+
+/// What a label describes. The numbers are those of the database.
+enum class LabelKind : std::uint8_t { address, payment, payee };
+using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
+
+/// How far a wallet has read the chain.
+struct WalletProgress {
+    BlockHash tip;  ///< the last block that was read; zero if none was
+    Height reach;   ///< of the highest block that was ever read
+    /// The number of keys of each branch whose coins up to `tip` are all known.
+    std::array<std::size_t, keys::key_branches.size()> watched{};
+    std::uint32_t gap_limit = 0;  ///< with which the blocks were read
+    BlockHash genesis{};          ///< of the network; zero if no block was read
+
+    friend bool operator==(const WalletProgress&, const WalletProgress&) = default;
+};
+
+/// The state of a payment that the owner was last told of: its status, and its block if it has one.
+using Reported = std::pair<PaymentStatus, BlockHash>;
+
+/// All that a wallet's database holds besides the keys.
+struct WalletContent {
+    PaymentGraph graph;
+    std::multimap<Hash256, Invoice> invoices;    ///< by key
+    std::map<LabelSubject, std::string> labels;  ///< the latest of each subject
+    std::set<Hash256> imports;                   ///< hashes of released records that it has
+    std::map<TransactionId, Reported> reported;
+    WalletProgress progress;
+};
+
+/// A wallet's database (docs/formats.md, "Wallet database"). Changes are gathered in a transaction
+/// until `commit`. Other processes may use it at the same time, but only for the keys.
+class WalletDatabase {
+public:
+    /// Opens the database, or creates it for the owner of the wallet's file.
+    [[nodiscard]] static Result<WalletDatabase> open(const std::filesystem::path& path,
+                                                     const std::filesystem::path& wallet_file);
+
+    [[nodiscard]] Result<WalletContent> read();
+    /// Adds the keys, the counts and the gap limit of the database to a keyring. Fails if it is
+    /// another wallet's.
+    [[nodiscard]] Result<void> merge_keys_into(keys::Keyring& keyring);
+
+    /// Begins a transaction. A durable one survives a loss of power; any survives a kill.
+    void begin(bool is_durable);
+    void put(const keys::AccountKeys& keys);
+    void put(const PaymentFacts& payment);
+    void put(const Invoice& invoice);
+    void put(const LabelSubject& subject, std::string_view label);
+    void put(const TransactionId& payment, const Reported& reported);
+    void put(const WalletProgress& progress);
+    void put_import(const Hash256& hash);
+    [[nodiscard]] Result<void> commit();
+
+private:
+    WalletDatabase(sqlite::Database database, std::filesystem::path path)
+        : database_(std::move(database)), path_(std::move(path)) {}
+
+    [[nodiscard]] Result<void> prepare_tables();
+    [[nodiscard]] bool read_payments(PaymentGraph& graph);
+    [[nodiscard]] bool read_remarks(WalletContent& content);
+    [[nodiscard]] bool read_progress(WalletContent& content);
+    [[nodiscard]] sqlite::Statement& statement(const char* text);
+    [[nodiscard]] unexpected<Error> failure() const;
+
+    sqlite::Database database_;
+    std::filesystem::path path_;
+    std::map<const char*, sqlite::Statement> statements_;  ///< by their text, which is a literal
+};
+
+}  // namespace bezant::node

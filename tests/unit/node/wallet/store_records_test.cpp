@@ -1,0 +1,121 @@
+// SPDX-License-Identifier: Apache-2.0
+// The examples of docs/formats.md, "Wallet records", are imported as their tables say.
+#include "node/wallet/store_records.hpp"
+
+#include <gtest/gtest.h>
+
+#include "tests/support/document_examples.hpp"
+#include "tests/support/example_ledger.hpp"
+#include "tests/unit/node/wallet/wallet_host.hpp"
+
+namespace bezant::node {
+namespace {
+
+class ReleasedRecords : public testing::Test {
+protected:
+    ReleasedRecords() {
+        host.lose_store();
+        host.restart_without_wallet();
+    }
+
+    static Bytes key_of(Byte kind, ByteView rest = {},
+                        const PublicKeyHash& wallet = WalletHost::address(0)) {
+        Bytes key;
+        Encoder out{key};
+        out.fields(wallet, kind);
+        out.raw(rest);
+        return key;
+    }
+    static Bytes shown(std::string_view name) {
+        expect_fields_in_tables(example(name));
+        return bytes_of_example(example(name));
+    }
+    void put(ByteView key, ByteView value) {
+        store::Database::Batch batch{host.driver().database()};
+        batch.put(store::Family::wallet, key, value);
+        ASSERT_TRUE(host.driver().database().write(std::move(batch)));
+    }
+
+    WalletHost host{{}};
+    const Transaction payment = example_ledger().payment;
+    const TransactionId id = transaction_id(payment);
+};
+
+TEST_F(ReleasedRecords, AreImportedOnce) {
+    const Hash256 key{{7}};
+    put(key_of(0), shown("wallet_position"));
+    put(key_of(2, Bytes(8)), shown("wallet_payment"));
+    put(key_of(3, id.view()), shown("wallet_pending"));
+    put(key.view(), shown("wallet_keyed"));
+    host.restart();
+    const PaymentFacts facts = *host.wallet().live().graph().find(id);
+    EXPECT_EQ(facts.transaction, payment);
+    EXPECT_EQ(facts.seen_at, from_unix_seconds(example_ledger().block.header.time));
+    EXPECT_EQ(host.wallet().live().content().invoices.find(key)->second.receipt,
+              (Receipt{id, bezants(3), Amount{10'000}}));
+    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(2));
+    host.mine();
+    host.is_lazy = true;
+    host.restart();
+    EXPECT_EQ(*host.wallet().live().graph().find(id), facts);
+    EXPECT_EQ(host.wallet().live().content().imports.size(), 1U);
+}
+
+TEST_F(ReleasedRecords, KeepAnIdempotencyKeyFromPayingAgain) {
+    SendOrder order = host.order_of(bezants(10));
+    order.idempotency_key = "invoice 7";
+    const TransactionId made =
+        host.hand_in(host.paid_elsewhere(NaiveWallet{host.chain_alone()}.unspent().front()));
+    host.mine();
+    Bytes named;
+    Encoder{named}.fields(WalletHost::address(0));
+    Encoder{named}.raw(as_bytes(order.idempotency_key));
+    Bytes ordered;
+    Encoder{ordered}.fields(Byte{0}, bezants(10).value, host.stranger().owner);
+    Bytes record;
+    Encoder{record}.fields(made, bezants(10).value, std::uint64_t{0}, sha256(ordered));
+    put(key_of(0), shown("wallet_position"));
+    put(sha256(named).view(), record);
+    host.restart();
+    EXPECT_EQ(host.wallet().pay(order).value(), (Receipt{made, bezants(10), {}}));
+}
+
+TEST_F(ReleasedRecords, AreNotSentAgainIfTheDatabaseThatHadThemIsLost) {
+    const Transaction own = host.paid_elsewhere(NaiveWallet{host.chain_alone()}.unspent().front());
+    Bytes record = shown("wallet_payment");
+    Encoder out{record};
+    encode(out, own);
+    out.size(0);
+    put(key_of(0), shown("wallet_position"));
+    put(key_of(3, transaction_id(own).view()), record);
+    host.restart();
+    EXPECT_EQ(host.waiting(), std::vector{own});
+    EXPECT_EQ(host.item_of(transaction_id(own))->payment.sent, bezants(10));
+    host.lose_database();
+    host.restart();
+    EXPECT_EQ(host.pool().size(), 0U);
+    EXPECT_EQ(host.status_of(transaction_id(own)), PaymentStatus::waiting);
+}
+
+TEST_F(ReleasedRecords, OfAnotherWalletAreLeftAlone) {
+    put(key_of(0), shown("wallet_position"));
+    put(key_of(3, id.view(), WalletHost::address(1)), shown("wallet_pending"));
+    host.restart();
+    EXPECT_EQ(host.wallet().live().graph().find(id), nullptr);
+}
+
+TEST_F(ReleasedRecords, KeepTheHistoryOfABranchThatLeftWhileTheWalletWasAway) {
+    const TransactionId deposit = host.hand_in(host.strangers_payment(0, WalletHost::address(1)));
+    const BlockHash tip = host.mine();
+    Bytes position = shown("wallet_position");
+    std::ranges::copy(tip.bytes, position.begin());
+    put(key_of(0), position);
+    host.replace(1, {host.strangers_payment(0, {})});
+    host.restart();
+    EXPECT_EQ(host.status_of(deposit), PaymentStatus::lost);
+    EXPECT_EQ(host.wallet().live().graph().seen_in(tip).size(), 1U);
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
+}
+
+}  // namespace
+}  // namespace bezant::node
