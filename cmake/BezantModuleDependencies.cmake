@@ -16,6 +16,8 @@ add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/web/module/librari
 target_include_directories(module_libraries SYSTEM PUBLIC ${libraries}/include)
 target_compile_definitions(module_libraries PUBLIC TOML_HEADER_ONLY=0 BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS
                                                     BOOST_MATH_DISABLE_THREADS)
+# Clang 19 of Debian 13 crashes when it folds a logarithm of WebAssembly's long double.
+target_compile_definitions(module_libraries PUBLIC BOOST_MATH_PROMOTE_DOUBLE_POLICY=false)
 foreach(name Boost::headers Boost::json tomlplusplus::tomlplusplus Iconv::Iconv)
   add_library(${name} ALIAS module_libraries)
 endforeach()
