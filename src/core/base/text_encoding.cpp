@@ -110,6 +110,14 @@ std::size_t utf8_character_size(std::string_view text, std::size_t at) {
     return is_whole && is_second(first, static_cast<unsigned char>(text[at + 1])) ? size : 0;
 }
 
+char32_t utf8_code_point(std::string_view character) {
+    const auto first = static_cast<unsigned char>(character.front());
+    char32_t point = character.size() == 1 ? first : first & (0x7fU >> character.size());
+    for (const char byte : character.substr(1))
+        point = point << 6U | (static_cast<unsigned char>(byte) & 0x3fU);
+    return point;
+}
+
 std::optional<std::size_t> first_line_not_in_utf8(std::string_view text) {
     for (std::size_t at = 0; at < text.size();) {
         const std::size_t size = utf8_character_size(text, at);

@@ -33,6 +33,9 @@ void convert_to_utf8(ByteView text, const std::function<void(ByteView)>& add);
 /// 3629, section 4).
 [[nodiscard]] std::size_t utf8_character_size(std::string_view text, std::size_t at);
 
+/// Returns the code point of one character, which must be well-formed UTF-8.
+[[nodiscard]] char32_t utf8_code_point(std::string_view character);
+
 /// Returns the line, from 1, of the first byte that is not UTF-8; nothing if there is none.
 [[nodiscard]] std::optional<std::size_t> first_line_not_in_utf8(std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/participant/forwarding_effects.hpp"
+#include "sim/attacks/support/branch.hpp"
 
 namespace bezant::sim {
 
@@ -17,17 +18,6 @@ ParticipantOptions without_timers(ParticipantOptions options) {
     options.fee_floor_interval = {};
     options.mines = false;
     return options;
-}
-
-/// Returns the blocks of the branch that ends with `last`, from the fork with `other` on, oldest
-/// first.
-std::vector<BlockIndex> branch_to(BlockIndex last, BlockIndex other, const BlockTree& blocks) {
-    const BlockIndex fork = blocks.fork_point(last, other);
-    std::vector<BlockIndex> branch;
-    for (BlockIndex block = last; block != fork; block = blocks[block].parent)
-        branch.push_back(block);
-    std::ranges::reverse(branch);
-    return branch;
 }
 
 }  // namespace

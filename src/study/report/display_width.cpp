@@ -32,9 +32,7 @@ constexpr auto width_ranges = std::to_array<WidthRange>({
 
 /// The character must be well-formed UTF-8 of two bytes or more.
 std::size_t columns_of_character(std::string_view character) {
-    char32_t point = static_cast<unsigned char>(character.front()) & (0x7fU >> character.size());
-    for (const char byte : character.substr(1))
-        point = (point << 6U) | (static_cast<unsigned char>(byte) & 0x3fU);
+    const char32_t point = utf8_code_point(character);
     for (const WidthRange& range : width_ranges)
         if (point >= range.first && point <= range.last) return range.columns;
     return 1;

@@ -8,6 +8,7 @@
 #include "core/mempool/mempool.hpp"
 #include "core/participant/limits.hpp"
 #include "sim/attacks/support/altered_block.hpp"
+#include "sim/attacks/support/branch.hpp"
 #include "sim/attacks/support/crafted_payment.hpp"
 
 namespace bezant::web {
@@ -30,7 +31,7 @@ TransactionIndex crafted(OwnLedger& ledger, const sim::NamedCoin& coin, const Pu
 std::vector<TransactionIndex> payments_after(BlockIndex base, const OwnLedger& ledger) {
     const Archive& archive = ledger.archive();
     std::vector<TransactionIndex> payments;
-    for (const BlockIndex block : blocks_after(base, ledger.face().tip(), archive.blocks()))
+    for (const BlockIndex block : sim::branch_to(ledger.face().tip(), base, archive.blocks()))
         std::ranges::copy(archive.body(block).subspan(1), std::back_inserter(payments));
     std::ranges::copy(ledger.face().participant().mempool().payments(),
                       std::back_inserter(payments));
@@ -158,7 +159,7 @@ Result<void> Cheats::publish() {
         return unexpected(input_error("Your team's chain is not longer than that of the class",
                                       "Go on mining, or give up"));
     const BlockIndex ours = secret->tip();
-    for (const BlockIndex block : blocks_after(blocks.fork_point(ours, theirs), ours, blocks))
+    for (const BlockIndex block : sim::branch_to(ours, theirs, blocks))
         ledger_.submit(ledger_.archive().assemble(block));
     return {};
 }

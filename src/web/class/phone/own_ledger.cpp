@@ -7,6 +7,7 @@
 #include "core/ledger/codec.hpp"
 #include "core/mempool/mempool.hpp"
 #include "core/participant/payments/payment_blame.hpp"
+#include "sim/attacks/support/branch.hpp"
 
 namespace bezant::web {
 
@@ -149,7 +150,7 @@ Result<void> OwnLedger::pay(const PublicKey& to, Amount amount, Amount fee) {
 
 Face& OwnLedger::begin_secret(BlockIndex base) {
     secret_.emplace(archive_, key_, Random{random_.next()},
-                    blocks_after(genesis_index, base, archive_.blocks()), outbox_,
+                    sim::branch_to(base, genesis_index, archive_.blocks()), outbox_,
                     Face::Listener{});
     secret_->advance(now_);
     return *secret_;
@@ -205,14 +206,6 @@ std::uint32_t OwnLedger::confirmations(TransactionIndex payment) const {
     const CoinLookup found = chain.coin(archive_.transactions()[payment].creates.front());
     if (found.state == CoinState::unknown) return 0;
     return chain.height().value - found.coin.height.value + 1;
-}
-
-std::vector<BlockIndex> blocks_after(BlockIndex base, BlockIndex last, const BlockTree& blocks) {
-    std::vector<BlockIndex> branch;
-    for (BlockIndex block = last; block != base; block = blocks[block].parent)
-        branch.push_back(block);
-    std::ranges::reverse(branch);
-    return branch;
 }
 
 }  // namespace bezant::web

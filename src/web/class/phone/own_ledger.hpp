@@ -91,8 +91,4 @@ private:
     std::optional<Face> secret_;
 };
 
-/// Returns the blocks after `base` up to `last`, oldest first. `base` must be an ancestor.
-[[nodiscard]] std::vector<BlockIndex> blocks_after(BlockIndex base, BlockIndex last,
-                                                   const BlockTree& blocks);
-
 }  // namespace bezant::web

@@ -13,14 +13,6 @@ namespace {
 constexpr std::size_t name_columns_max = 20;
 constexpr std::size_t name_bytes_max = 80;
 
-char32_t code_point_of(std::string_view character) {
-    const auto first = static_cast<unsigned char>(character.front());
-    char32_t point = character.size() == 1 ? first : first & (0x7fU >> character.size());
-    for (const char byte : character.substr(1))
-        point = point << 6U | (static_cast<unsigned char>(byte) & 0x3fU);
-    return point;
-}
-
 bool is_space(char32_t point) {
     return point == ' ' || point == '\t' || point == 0xa0 || point == 0x1680 ||
            (point >= 0x2000 && point <= 0x200a) || point == 0x202f || point == 0x205f ||
@@ -46,7 +38,7 @@ std::u32string outline_of(std::string_view name) {
     std::u32string outline;
     for (std::size_t at = 0, size = 0; at < name.size(); at += size) {
         size = std::max<std::size_t>(1, utf8_character_size(name, at));
-        const char32_t point = code_point_of(name.substr(at, size));
+        const char32_t point = utf8_code_point(name.substr(at, size));
         if (point == ' ' || is_unseen(point)) continue;
         outline += point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point;
     }
@@ -60,7 +52,7 @@ Result<std::string> checked_name(std::string_view typed, const ClassState& state
     std::string name;
     for (std::size_t at = 0, size = 0; at < typed.size(); at += size) {
         size = utf8_character_size(typed, at);
-        const char32_t point = size == 0 ? 0 : code_point_of(typed.substr(at, size));
+        const char32_t point = size == 0 ? 0 : utf8_code_point(typed.substr(at, size));
         if (is_space(point)) {
             if (!name.empty() && !name.ends_with(' ')) name += ' ';
         } else if (is_forbidden(point)) {
