@@ -58,9 +58,12 @@ void Face::plug(CableId cable, Seat other, bool is_outbound) {
     handle(PeerConnected{.peer = peer, .outbound = is_outbound});
 }
 
+std::map<PeerId, Face::Cable>::iterator Face::find_cable(CableId cable) {
+    return std::ranges::find(cables_, cable, [](const auto& each) { return each.second.id; });
+}
+
 void Face::unplug(CableId cable) {
-    const auto found =
-        std::ranges::find(cables_, cable, [](const auto& each) { return each.second.id; });
+    const auto found = find_cable(cable);
     if (found != cables_.end()) handle(PeerDisconnected{.peer = cables_.extract(found).key()});
 }
 
@@ -69,8 +72,7 @@ void Face::unplug_all() {
 }
 
 void Face::receive(CableId cable, ByteView bytes) {
-    const auto found =
-        std::ranges::find(cables_, cable, [](const auto& each) { return each.second.id; });
+    const auto found = find_cable(cable);
     if (found == cables_.end()) return;
     const PeerId peer = found->first;
     const Arrival arrival{.cable = cable, .from = found->second.other, .bytes = bytes};

@@ -60,6 +60,7 @@ private:
         Seat other = 0;
     };
 
+    [[nodiscard]] std::map<PeerId, Cable>::iterator find_cable(CableId cable);
     void send_bytes(CableId cable, ByteView bytes);
 
     void send(PeerId peer, Message message) override;

@@ -138,9 +138,12 @@ void Room::greet(Seat seat) {
     tell(seat, {{"kind", "seat"}, {"seat", seat}});
     for (Seat each = 0; each < state_.students.size(); ++each)
         tell(seat, student_item(state_, each));
-    if (state_.has_started())
-        tell(seat, {{"kind", "ledger"}, {"time", state_.start_time}, {"owners", state_.owners}});
+    if (state_.has_started()) tell_of_start(seat);
     is_status_due_ = true;
+}
+
+void Room::tell_of_start(Seat seat) {
+    tell(seat, {{"kind", "ledger"}, {"time", state_.start_time}, {"owners", state_.owners}});
 }
 
 void Room::announce(Seat seat) {

@@ -96,6 +96,7 @@ private:
     void greet(Seat seat);
     void deny(ConnectionId id, const Error& why);
     void tell(Seat seat, const json::value& item);
+    void tell_of_start(Seat seat);
     void announce(Seat seat);
     void begin_chronicle();
     void rewire();

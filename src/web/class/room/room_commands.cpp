@@ -82,8 +82,7 @@ Result<void> Room::start(Time time_of_day) {
     state_.owners = static_cast<Seat>(state_.students.size());
     state_.start_time = static_cast<std::uint32_t>(unix_seconds(time_of_day));
     begin_chronicle();
-    for (Seat seat = 0; seat < state_.owners; ++seat)
-        tell(seat, {{"kind", "ledger"}, {"time", state_.start_time}, {"owners", state_.owners}});
+    for (Seat seat = 0; seat < state_.owners; ++seat) tell_of_start(seat);
     return {};
 }
 

@@ -79,12 +79,12 @@ void link_side(const sim::Graph& graph, const std::vector<bool>& is_in,
 }  // namespace
 
 sim::Graph class_graph(Seat first, Seat all) {
-    const auto ten =
-        sim::topology_from_edge_list(sim::built_in_file("ten_participants.edges").value_or(""));
-    CHECK(ten, "the network of ./run is built in");
     std::vector<sim::Edge> edges;
     Seat next = 1;
     if (first == seats_of_run) {
+        const auto ten =
+            sim::topology_from_edge_list(sim::built_in_file("ten_participants.edges").value_or(""));
+        CHECK(ten, "the network of ./run is built in");
         edges.assign(ten->graph.edges().begin(), ten->graph.edges().end());
         next = first;
     }
