@@ -18,7 +18,7 @@ interface Visit {
 
 const stepMilliseconds = 100;
 const retryMilliseconds = 1000;
-/** The teacher's program speaks each second. A socket that is silent for so long is dead, whatever the browser thinks. */
+/** The teacher's program speaks each second. A socket that is silent for this long is dead, whatever the browser thinks. */
 const silenceMilliseconds = 6000;
 
 const randomHex = (bytes: number): string =>

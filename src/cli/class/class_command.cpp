@@ -110,7 +110,8 @@ Command add_class(CLI::App& program) {
            "Where the class is kept; a class that is there goes on (default: bezant-class)")
         ->option_text("FOLDER")
         ->check(allow_name_of("folder"));
-    app->add_option("--simulated", options->simulated, "Add so many simulated students, at most 26")
+    app->add_option("--simulated", options->simulated,
+                    "Add simulated students until the class has N of them, at most 26")
         ->option_text("N")
         ->check(allow_whole_number(0, web::simulated_max));
     app->add_option("--listen", options->listen,

@@ -19,7 +19,8 @@ public:
 
     /// Nothing if the folder has no class yet.
     [[nodiscard]] Result<std::optional<web::ClassState>> state() const;
-    /// Repeats all journals. The last line of each may be incomplete: nobody has heard of it.
+    /// Repeats all journals. The last line of each may be incomplete: it is skipped, since nothing
+    /// that followed from it was sent.
     [[nodiscard]] Result<void> replay(web::Room& room);
     [[nodiscard]] Result<void> write(const web::RoomOutput& output);
 

@@ -37,7 +37,7 @@ inline constexpr std::int64_t rate_seconds = 1'000;
 /// Returns what a phone signs to show that it has its key. No payment has such a hash.
 [[nodiscard]] Hash256 joining_message(std::string_view challenge);
 
-/// Limits how often something happens: so often at once, and then once in each interval.
+/// A rate limit: it allows `at_once` events in a burst, and then one in each interval.
 class Budget {
 public:
     Budget(std::int64_t at_once, Duration interval) : at_once_(at_once), interval_(interval) {}

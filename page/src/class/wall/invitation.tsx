@@ -4,9 +4,9 @@ import qrcode from "qrcode-generator";
 import { useEffect, useMemo, useState, type ReactNode } from "react";
 import type { WallProps } from "./fields";
 
-/** ISO/IEC 18004 asks for so many white modules around a code. */
+/** ISO/IEC 18004 asks for this many white modules around a code. */
 const quietZone = 4;
-/** If no phone has called for so long, the advice opens by itself. */
+/** If no phone has connected within this time, the advice opens by itself. */
 const patienceMilliseconds = 45_000;
 
 function QrCode({ text }: { text: string }): ReactNode {

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The teacher's scissors.
+// The buttons that cut and heal links.
 import type { ReactNode } from "react";
 import { linkNamed, type Moment } from "../../moment";
 import type { Seat } from "../protocol";

@@ -14,7 +14,7 @@ export function Lobby(props: WallProps): ReactNode {
         <h1>
           <Logo /> Bezant
         </h1>
-        <p className="soft">The class is the network. Who is in at the start gets 10 BZT.</p>
+        <p className="soft">The class is the network. Each student who joins before the start gets 10 BZT.</p>
         <div className="tools">
           <ThemeSwitch />
         </div>

@@ -6,9 +6,11 @@ import type { BlockNumber, Event, EventOf, PaymentNumber } from "../../protocol"
 import { topicsBefore } from "../../story/topics";
 import { counted } from "../../texts";
 
-/** For so long the wall speaks of a reorganisation, and of so many of the newest it takes the deepest. */
+/** How long the wall reports a reorganisation. */
 const shownSeconds = 60;
+/** The wall compares this many of the newest reorganisations, and reports the one that undid most. */
 const candidatesMax = 40;
+/** The most names or payments that a sentence lists. */
 const namedMax = 4;
 
 interface Loss {

@@ -34,7 +34,7 @@ public:
     [[nodiscard]] Time now() const { return now_; }
 
     void advance(Time now);
-    /// Tries so many nonces, in secret if the phone has a secret face.
+    /// Tries this many nonces, in secret if the phone has a secret face.
     void search(std::int64_t attempts);
     [[nodiscard]] Result<void> pay(const PublicKey& to, Amount amount, Amount fee);
     /// Gives the public face a payment that was made outside the wallet.

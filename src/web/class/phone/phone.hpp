@@ -37,7 +37,7 @@ public:
     void receive(std::string_view frame);
     /// The connection has ended. The owner opens another one, unless the phone was denied.
     void lose_connection();
-    /// So much time has passed by the device's own clock. No more than a second counts.
+    /// Advances the phone by this time on the device's own clock. No more than a second counts.
     void advance(Duration passed);
     /// Carries out an `Action` of page/src/class/protocol.ts.
     [[nodiscard]] Result<void> act(const json::value& action);
@@ -95,7 +95,7 @@ private:
 
     Duration own_clock_;
     Duration class_clock_;  ///< since the start; it stands still in a pause
-    /// What a student can do by hand stays well within what the teacher's program carries.
+    /// Limits a student's payments and cheats, so that the teacher's program can carry them all.
     Budget deeds_{12, seconds(4)};
     std::int64_t earned_ = 0;  ///< rate times microseconds, not yet used for attempts
     std::optional<OwnLedger> ledger_;

@@ -11,7 +11,7 @@ namespace bezant::web {
 
 namespace {
 
-/// So many unknown bytes of a block cost as much as a payment does.
+/// This many new bytes of a block cost as much of a seat's budget as one payment.
 constexpr std::size_t bytes_per_cost = 2'500;
 
 Parameters parameters_of_class(const ClassState& state) {

@@ -12,7 +12,8 @@ namespace bezant::web {
 
 namespace {
 
-/// A phone answers each status. One that is silent for so long has locked its screen, or has gone.
+/// A phone answers each status. One that is silent for this long has locked its screen, or has
+/// gone.
 constexpr Duration phone_silence_max = seconds(8);
 constexpr Duration status_interval = seconds(1);
 /// How long a block or payment takes over one cable. A large class has many more hops.

@@ -41,7 +41,7 @@ public:
     [[nodiscard]] ConnectionId open(bool is_simulated = false);
     void receive(ConnectionId connection, std::string_view frame);
     void close(ConnectionId connection);
-    /// So much time has passed. No more than a second counts.
+    /// Advances the room by this time. No more than a second counts.
     void advance(Duration passed);
     /// Carries out a `Command` of page/src/class/protocol.ts. The start needs the time of day.
     [[nodiscard]] Result<void> command(const json::value& command, Time time_of_day);

@@ -33,7 +33,8 @@ bool is_unseen(char32_t point) {
     return (point >= 0x200c && point <= 0x200f) || (point >= 0xfe00 && point <= 0xfe0f);
 }
 
-/// Names that differ only in spaces, unseen characters and the case of A to Z have the same.
+/// Returns the name for comparisons: without spaces and unseen characters, and A to Z in lower
+/// case.
 std::u32string outline_of(std::string_view name) {
     std::u32string outline;
     for (std::size_t at = 0, size = 0; at < name.size(); at += size) {

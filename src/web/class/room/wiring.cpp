@@ -65,7 +65,7 @@ void link_side(const sim::Graph& graph, const std::vector<bool>& is_in,
         groups.join(edge.low, edge.high);
         if (is_in[edge.low]) links.insert(edge);
     }
-    // Those who border on one gap are linked one to the next.
+    // Links the neighbours of each group of absent students in a row.
     std::vector<std::optional<Seat>> last_at_gap(graph.node_count());
     for (const sim::Edge edge : graph.edges()) {
         if (is_in[edge.low] == is_in[edge.high]) continue;
