@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "core/base/hex.hpp"
+#include "sim/attacks/support/branch.hpp"
 #include "sim/results/wording.hpp"
 #include "study/report/wrapped_text.hpp"
 
@@ -15,14 +16,6 @@ namespace {
 
 using sim::seconds_text;
 using sim::span_text;
-
-std::vector<BlockIndex> blocks_after(const BlockTree& blocks, BlockIndex before, BlockIndex tip) {
-    std::vector<BlockIndex> path;
-    const BlockIndex fork = blocks.fork_point(before, tip);
-    for (BlockIndex block = tip; block != fork; block = blocks[block].parent) path.push_back(block);
-    std::ranges::reverse(path);
-    return path;
-}
 
 PublicKeyHash miner_of(const Archive& archive, BlockIndex block) {
     const TransactionIndex coinbase = archive.body(block).front();
@@ -104,7 +97,7 @@ void RoundReport::fault(const sim::ObservedWorld& world, const std::string& what
 }
 
 void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*round*/) {
-    const auto chain = blocks_after(world.archive().blocks(), tip_before_, world.common_tip());
+    const auto chain = sim::branch_to(world.common_tip(), tip_before_, world.archive().blocks());
     for (const BlockIndex block : chain) {
         print_block(world, block);
         print_rivals(world, block);
