@@ -49,6 +49,9 @@ struct TopologySettings {
     /// called so (LinkAttributes).
     std::string latency_attribute{};
     std::string bandwidth_attribute{};
+    /// The attribute of the file's nodes that has their hash rates, in any one unit.
+    std::string hash_rate_attribute{};
+    bool largest_part = false;  ///< of a file's network that is not connected, keep only that
     std::string regions = "internet_2019.toml";  ///< a RegionModel; its path is like that of `file`
 };
 
@@ -109,6 +112,9 @@ struct MiningSettings {
     std::vector<PartsPerMillion> shares;  ///< of the first participants; empty: as `law` says
     /// Only this many participants mine, those with the lowest numbers.
     std::optional<std::uint32_t> miners;
+    /// The hash rates of all participants in proportion to each other, from the nodes of the
+    /// network's file; not all are 0. It is no key. Empty: as `shares` and `law` say.
+    std::vector<std::uint64_t> weights{};
     HashRateLaw law;  ///< how the hash rate is distributed without `shares`
 };
 

@@ -27,8 +27,10 @@ std::vector<HashRate> hash_rates(const Scenario& scenario) {
     for (std::size_t who = 0; who < std::min<std::size_t>(miners, settings.shares.size()); ++who)
         rates[who] = {settings.hash_rate * settings.shares[who]};
     if (!settings.shares.empty()) return rates;
-    const std::vector<std::uint64_t> parts =
-        miners_parts(settings.law, miners, Random{scenario.seed}.stream("hash rates"));
+    std::vector<std::uint64_t> parts = settings.weights;
+    if (parts.empty())
+        parts = miners_parts(settings.law, miners, Random{scenario.seed}.stream("hash rates"));
+    parts.resize(miners);
     const auto sum = std::accumulate(parts.begin(), parts.end(), Wide{});
     const Wide all = static_cast<Wide>(settings.hash_rate) * one_million;
     for (std::uint32_t who = 0; who < miners; ++who)

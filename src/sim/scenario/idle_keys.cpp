@@ -120,6 +120,8 @@ constexpr std::array rules{
 
     Rule{"topology.latency_attribute", has_no_file, no_file},
     Rule{"topology.bandwidth_attribute", has_no_file, no_file},
+    Rule{"topology.hash_rate_attribute", has_no_file, no_file},
+    Rule{"topology.largest_part", has_no_file, no_file},
     Rule{"topology.regions",
          [](const Situation& at) {
              return is_ledger(at) && at.scenario.topology.generator != "geographic";

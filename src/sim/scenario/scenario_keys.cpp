@@ -146,6 +146,11 @@ std::vector<KeyEntry> link_and_mining_keys() {
         entry("topology.bandwidth_attribute", text(), FIELD(topology.bandwidth_attribute),
               "The same for their bandwidth in bits a second; left out: \"bandwidth_bps\" or "
               "\"bandwidth\"."),
+        entry("topology.hash_rate_attribute", text(), FIELD(topology.hash_rate_attribute),
+              "The attribute of nodes in that file that is their hash rate, in any one unit; it "
+              "divides `mining.hash_rate` among them."),
+        entry("topology.largest_part", yes_or_no(), FIELD(topology.largest_part),
+              "If the file's network is not connected, keep its largest part."),
         entry("topology.regions", text(), FIELD(topology.regions),
               "A file with regions, their latencies and bandwidths, for the generator "
               "\"geographic\" and the model \"relay\"."),
