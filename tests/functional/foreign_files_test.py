@@ -8,6 +8,15 @@ import unittest
 from support.program import INPUT, USAGE, ProgramTest, bezant
 
 RING = 'name = "Ringstraße"\nparticipants = 5\ntopology.generator = "ring"\nworkload.rounds = 1\n'
+OWN_RATES = ("--topology", "m.graphml", "--set", "topology.hash_rate_attribute=TH/s", "--set", "topology.largest_part=true")
+
+
+def miners(rates):
+    """A line of nodes with these hash rates as GraphML, and a last node without links."""
+    nodes = "".join(f'<node id="n{i}"><data key="h">{rate}</data></node>\n' for i, rate in enumerate([*rates, 99]))
+    edges = "".join(f'<edge source="n{i - 1}" target="n{i}"/>\n' for i in range(1, len(rates)))
+    return ('<graphml><key id="h" for="node" attr.name="TH/s" attr.type="double"/><graph edgedefault="undirected">\n'
+            f"{nodes}{edges}</graph></graphml>\n")
 
 
 def encodings(text):
@@ -78,6 +87,41 @@ class ForeignFilesTest(ProgramTest):
         named = self.summary("--topology", "g.graphml", "--set", "topology.latency_attribute=weight")
         self.assertEqual(named["warnings"], [])
         self.assertGreater(named["propagation"]["p50_ms"], 900)
+
+    def test_what_was_merged_and_renumbered_is_among_the_warnings(self):
+        self.write("snap.txt", "# FromNodeId\tToNodeId\n10\t20\n20\t10\n20\t35\n35\t35\n")
+        run = self.summary("--topology", "snap.txt", "--rounds", 1)
+        self.assertEqual(run["participants"], 3)
+        self.assertEqual([" ".join(warning.split()[:3]) for warning in run["warnings"]],
+                         ["snap.txt:3: merged 1", "snap.txt:5: dropped 1", "snap.txt:2: renumbered 3"])
+
+    def test_the_largest_part_is_advised_and_kept(self):
+        self.write("parts.edges", "0 1\n2 3\n3 4\n")
+        self.assert_refused(INPUT, "--set topology.largest_part=true", "simulate", "--topology", "parts.edges")
+        keep = ("--rounds", 1, "--set", "topology.largest_part=true")
+        self.assertEqual(self.summary("--topology", "parts.edges", *keep)["participants"], 3)
+        self.assertEqual(self.summary(*keep)["warnings"],
+                         ["--set topology.largest_part=true changes nothing: the network is connected"])
+
+    def test_hash_rates_of_nodes_give_the_run_of_the_same_shares(self):
+        self.write("line.edges", "0 1\n1 2\n")
+        self.write("m.graphml", miners([1, 0, 3]))
+        own = self.summary(*OWN_RATES, "--out", "whole")
+        shares = self.summary("--topology", "line.edges", "--set", "mining.shares=[0.25, 0, 0.75]")
+        again = self.summary(*OWN_RATES[2:4], "--topology", "whole/network.graphml")
+        self.assertEqual([own["digest"]] * 2, [shares["digest"], again["digest"]])
+
+    def test_other_keys_for_hash_rates_do_not_lose_in_silence(self):
+        self.write("m.graphml", miners([0, 1, 3]))
+        plain = self.summary(*OWN_RATES)
+        for setting in ("mining.shares=[1]", "mining.law=normal:0.25"):
+            run = self.summary(*OWN_RATES, "--set", setting)
+            self.assertEqual(run["digest"], plain["digest"])
+            self.assertIn(f"--set {setting} changes nothing: topology.hash_rate_attribute", run["warnings"][-1])
+        self.assertIn("mining.miners = 2 drops the hash rates",
+                      self.summary(*OWN_RATES, "--set", "mining.miners=2")["warnings"][0])
+        self.assert_refused(USAGE, "gives no hash rate to the first 1 participant", "simulate", *OWN_RATES,
+                            "--set", "mining.miners=1")
 
     def test_names_leave_the_network_of_a_scenario_as_it_is(self):
         self.write("three.edges", "0 1 700\n1 2 700\n")

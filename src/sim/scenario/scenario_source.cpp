@@ -8,24 +8,20 @@
 #include <utility>
 #include <vector>
 
-#include "core/base/random.hpp"
 #include "core/base/suggestion.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
 #include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
-#include "sim/topology/region_model.hpp"
 #include "sim/topology/topology_spec.hpp"
-#include "sim/topology/topology_text.hpp"
 
 namespace bezant::sim {
 
 namespace {
 
 constexpr std::string_view stand_in_topology = "barabasi-albert:2";
-
-std::string bytes_as_text(const Bytes& bytes) { return {bytes.begin(), bytes.end()}; }
 
 bool is_scenario(const BuiltInFile& file) {
     return file.name.ends_with(".toml") && file.text.find("[workload]") != file.text.npos;
@@ -130,8 +126,11 @@ Error located(const Error& error, const Source& source, const Settings& settings
 /// change other keys, so they are left out.
 std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Source& source,
                                        const Settings& settings, Runner runner) {
+    std::vector<IdleKey> keys = idle_keys(loaded.scenario, loaded.topology, runner);
+    for (const IdleKey& key : keys_idle_by_file(loaded))
+        if (std::ranges::find(keys, key.key, &IdleKey::key) == keys.end()) keys.push_back(key);
     std::vector<IdleSetting> idle;
-    for (const IdleKey& key : idle_keys(loaded.scenario, loaded.topology, runner)) {
+    for (const IdleKey& key : keys) {
         const Setting* flag = flag_of(key.key, settings);
         if (flag == nullptr && source.is_built_in) continue;
         const std::string location = location_of_key(key.key, source, settings);
@@ -160,63 +159,6 @@ void choose_topology(Scenario& scenario, const ScenarioChoice& choice, bool chan
     }
 }
 
-/// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
-/// kind of file, for errors.
-Result<std::string> named_text(const FileReader& files, const std::string& name,
-                               const std::string& folder, const std::string& what,
-                               std::size_t bytes_max) {
-    const auto path = path_from(folder, name);
-    const auto bytes = files(path, bytes_max);
-    if (bytes) return bytes_as_text(*bytes);
-    const Error& error = bytes.error();
-    const auto built_in = built_in_file(name);
-    if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden))
-        return std::string{*built_in};
-    if (error.kind != ErrorKind::missing)
-        return unexpected(file_problem(error, fmt::format("name a {} file", what)));
-    std::string advice = "give the name of a file";
-    if (what == "network") {
-        advice = "name a file, or one of these generators:";
-        for (const auto& help : generator_help()) advice += fmt::format(" {}", help.example);
-    }
-    return unexpected(input_error(fmt::format("there is no {} file '{}'", what, path), advice));
-}
-
-bool needs_regions(const Scenario& scenario) {
-    return scenario.model == Model::relay || scenario.topology.generator == "geographic";
-}
-
-Result<RegionModel> read_regions(const Scenario& scenario, const Source& source, Sha256& texts) {
-    const std::string& name = scenario.topology.regions;
-    const auto text = named_text(source.files, name, source.folder, "regions", toml_bytes_max);
-    if (!text) return unexpected(text.error());
-    texts.update(as_bytes(*text));
-    auto read = regions_from_toml(*text);
-    if (!read) return unexpected(input_error(describe(read.error(), name)));
-    return *std::move(read);
-}
-
-Result<Topology> generated(const Scenario& scenario, const std::optional<RegionModel>& regions) {
-    Random random = Random{scenario.seed}.stream("topology");
-    auto made = topology_from_spec(scenario.topology.generator, scenario.participants, random,
-                                   regions ? &*regions : nullptr);
-    if (!made) return unexpected(input_error(describe(made.error(), "topology")));
-    return *std::move(made);
-}
-
-Result<Topology> from_file(const Scenario& scenario, const Source& source, bool named_by_flag,
-                           Sha256& texts) {
-    const std::string& name = scenario.topology.file;
-    const auto text = named_text(source.files, name, named_by_flag ? "" : source.folder, "network",
-                                 edge_list_bytes_max);
-    if (!text) return unexpected(text.error());
-    texts.update(as_bytes(*text));
-    auto read = topology_from_text(*text, {.latency = scenario.topology.latency_attribute,
-                                           .bandwidth = scenario.topology.bandwidth_attribute});
-    if (!read) return unexpected(input_error(describe(read.error(), name)));
-    return *std::move(read);
-}
-
 /// Whether the network says how many participants there are: where a flag or a sweep chooses a
 /// network file, unless one also sets their number; otherwise where nothing sets it.
 bool follows_network(const Scenario& scenario, const ScenarioChoice& choice,
@@ -225,43 +167,6 @@ bool follows_network(const Scenario& scenario, const ScenarioChoice& choice,
     const auto& given = scenario.keys_given;
     return choice.topology || flag_of("topology.file", settings) != nullptr ||
            std::ranges::find(given, "participants") == given.end();
-}
-
-/// Checks that a network's participants are in regions of the model, if they are in regions.
-Result<void> check_regions(const LoadedScenario& loaded) {
-    const auto& regions = loaded.topology.regions;
-    const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
-    const auto beyond =
-        std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
-    if (beyond == regions.end()) return {};
-    return unexpected(
-        input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
-                                loaded.scenario.topology.file, *beyond,
-                                loaded.scenario.topology.regions, count - 1),
-                    "set topology.regions to the file with which the network was made"));
-}
-
-/// Checks that the scenario fits its network.
-Result<void> check_network(const Scenario& scenario, const Topology& topology) {
-    const std::uint32_t nodes = topology.graph.node_count();
-    if (nodes != scenario.participants) {
-        return unexpected(
-            Error{.what = fmt::format("the network has {} participants, the scenario {}", nodes,
-                                      scenario.participants),
-                  .advice = "change --participants or --topology",
-                  .key = "participants"});
-    }
-    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
-        const Fault& fault = scenario.faults[i];
-        if (!fault.neighbour || fault.participants.empty()) continue;
-        const auto [one, other] = std::pair{fault.participants.front(), *fault.neighbour};
-        if (one >= nodes || other >= nodes || topology.graph.has_edge(one, other)) continue;
-        return unexpected(Error{
-            .what = fmt::format("there is no link between participants {} and {}", one, other),
-            .advice = "name two participants that are linked",
-            .key = fmt::format("fault[{}].neighbour", i)});
-    }
-    return {};
 }
 
 /// Doubts about latencies of many seconds that were written without a unit: milliseconds are usual.
@@ -339,17 +244,6 @@ void drop_wrong_description(Scenario& scenario, const ScenarioChoice& choice) {
     if (is_changed) scenario.description.clear();
 }
 
-/// Names the attributes of links in the network file that were not read.
-std::string warning_of_ignored(const LoadedScenario& loaded) {
-    const std::vector<std::string>& ignored = loaded.topology.ignored;
-    std::string names;
-    for (const std::string& name : ignored) names += (names.empty() ? "'" : ", '") + name + "'";
-    return fmt::format(
-        "{}: the links' {} {} not read; if they are latencies, add --set "
-        "topology.latency_attribute={}",
-        loaded.scenario.topology.file, names, ignored.size() == 1 ? "is" : "are", ignored.front());
-}
-
 /// Values that do not fit each other are blamed on the flags, if the scenario loads without them.
 Error failure_of_misfit(const ScenarioChoice& choice, const LoaderAccess& access,
                         const Error& problem) {
@@ -407,17 +301,14 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
                               : failure_of_misfit(choice, access, problem));
     };
     if (auto checked = check_topology_settings(scenario); !checked) return wrong(checked.error());
-    if (needs_regions(scenario)) {
-        auto regions = read_regions(scenario, *source, texts);
-        if (!regions) return unexpected(regions.error());
-        loaded.regions = *std::move(regions);
-    }
+    auto regions = read_regions(scenario, access.files, source->folder, texts);
+    if (!regions) return unexpected(regions.error());
+    loaded.regions = *std::move(regions);
     if (access.admit && !scenario.topology.generator.empty()) {
         if (auto admitted = access.admit(scenario); !admitted) return unexpected(admitted.error());
     }
-    auto topology = scenario.topology.generator.empty()
-                        ? from_file(scenario, *source, choice.topology.has_value(), texts)
-                        : generated(scenario, loaded.regions);
+    auto topology =
+        make_network(loaded, access.files, choice.topology ? "" : source->folder, texts);
     if (!topology) {
         return unexpected(failure_of_network(scenario, choice, access, topology.error()));
     }
@@ -430,6 +321,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     loaded.doubts = doubts_about(scenario, *source, *settings);
     doubt_names(loaded, names.size(), choice);
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
+    if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     loaded.source = texts.finish();
@@ -458,7 +350,9 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
 
 std::vector<std::string> warnings_of(const LoadedScenario& loaded) {
     std::vector<std::string> warnings = loaded.doubts;
-    if (!loaded.topology.ignored.empty()) warnings.push_back(warning_of_ignored(loaded));
+    for (const auto& [line, message] : loaded.topology.notes)
+        warnings.push_back(describe(TopologyError{.line = line, .message = message},
+                                    loaded.scenario.topology.file));
     for (const auto& [setting, what] : loaded.idle)
         warnings.push_back(fmt::format("{} changes nothing: {}", setting, what.reason));
     return warnings;

@@ -37,33 +37,49 @@ std::string_view bare(std::string_view text) {
 
 }  // namespace
 
-bool is_whole_number(std::string_view text) {
-    return !text.empty() &&
-           std::ranges::all_of(text, [](char letter) { return letter >= '0' && letter <= '9'; });
-}
-
 EdgeColumns::EdgeColumns()
-    : meanings_{LinkAttributes::Meaning::nothing, LinkAttributes::Meaning::nothing,
-                LinkAttributes::Meaning::latency, LinkAttributes::Meaning::bandwidth} {}
+    : attributes_{std::nullopt, std::nullopt,
+                  LinkAttributes::Attribute{LinkAttributes::Meaning::latency},
+                  LinkAttributes::Attribute{LinkAttributes::Meaning::bandwidth}} {}
 
-EdgeColumns::EdgeColumns(const TextRow& titles, const TextRow& next, LinkAttributes& attributes)
-    : from_(column_among(titles, first_ends).value_or(0)),
-      to_(column_among(titles, second_ends).value_or(1)),
-      count_max_(SIZE_MAX) {
+EdgeColumns::EdgeColumns(const TextRow& titles, bool has_index, LinkAttributes& attributes)
+    : from_(column_among(titles, first_ends).value_or(has_index ? 1 : 0)),
+      to_(column_among(titles, second_ends).value_or(has_index ? 2 : 1)),
+      count_max_(SIZE_MAX),
+      attributes_(titles.fields.size()) {
     for (std::size_t i = 0; i < titles.fields.size(); ++i) {
-        const bool is_end = i == from_ || i == to_;
-        meanings_.push_back(is_end ? LinkAttributes::Meaning::nothing
-                                   : attributes.meaning_of(titles.fields[i]));
-        if (!is_end && meanings_.back() == LinkAttributes::Meaning::nothing &&
-            is_number(next.field(i)))
-            attributes.ignore(titles.fields[i]);
+        if (i == from_ || i == to_) continue;
+        attributes_[i] = attributes.declare(titles.fields[i]);
+        attributes.expect(attributes_[i]->meaning);
     }
 }
 
-bool EdgeColumns::are_titles(const TextRow& row, const TextRow& next) {
+bool EdgeColumns::are_titles(const TextRow& row, const TextRow& next,
+                             const LinkAttributes& attributes) {
     if (column_among(row, first_ends) && column_among(row, second_ends)) return true;
-    return !is_number(row.field(0)) && !is_number(row.field(1)) && is_whole_number(next.field(0)) &&
-           is_whole_number(next.field(1));
+    if (row.field(0).empty() && suggest_index(row, attributes)) return true;
+    for (std::size_t i = 2; i < row.fields.size(); ++i) {
+        const bool has_meaning =
+            attributes.meaning_of(row.fields[i]) != LinkAttributes::Meaning::nothing;
+        if ((has_meaning || plain_title(row.fields[i]) == "weight") && !is_number(row.fields[i]))
+            return true;
+    }
+    if (is_number(row.field(0)) || is_number(row.field(1))) return false;
+    return is_whole_number(next.field(0)) &&
+           (is_whole_number(next.field(1)) || suggest_index(row, attributes));
+}
+
+bool EdgeColumns::suggest_index(const TextRow& titles, const LinkAttributes& attributes) {
+    const std::string_view first = titles.field(0);
+    if (!first.empty() && first != "Unnamed: 0" && first != "index") return false;
+    if (titles.field(1).empty() || titles.field(2).empty()) return false;
+    // Columns without names have the titles 0, 1 and so on in pandas.
+    const bool are_counted = titles.field(1) == "0" && titles.field(2) == "1";
+    if (!are_counted && (is_number(titles.field(1)) || is_number(titles.field(2)))) return false;
+    const auto second_end = column_among(titles, second_ends);
+    if (second_end && (*second_end == 1 || column_among(titles, first_ends))) return false;
+    return attributes.meaning_of(titles.field(2)) == LinkAttributes::Meaning::nothing &&
+           plain_title(titles.field(2)) != "weight";
 }
 
 LinkTexts texts_in_braces(const TextRow& row, LinkAttributes& attributes) {
@@ -77,22 +93,29 @@ LinkTexts texts_in_braces(const TextRow& row, LinkAttributes& attributes) {
         if (colon == item.npos) continue;
         const std::string_view name = bare(item.substr(0, colon));
         const std::string_view value = bare(item.substr(colon + 1));
-        const LinkAttributes::Meaning meaning = attributes.meaning_of(name);
-        if (meaning != LinkAttributes::Meaning::nothing)
-            texts.set(meaning, std::string{value}, row.line);
-        if (meaning == LinkAttributes::Meaning::nothing && is_number(value))
-            attributes.ignore(name);
+        const LinkAttributes::Attribute attribute = attributes.declare(name);
+        if (attribute.meaning == LinkAttributes::Meaning::nothing)
+            attributes.skip(attribute, value);
+        else
+            texts.set(attribute.meaning, std::string{value}, row.line);
     }
     return texts;
 }
 
-LinkTexts EdgeColumns::texts(const TextRow& row, bool has_decimal_commas) const {
+LinkTexts EdgeColumns::texts(const TextRow& row, bool has_decimal_commas,
+                             LinkAttributes& attributes) const {
     LinkTexts texts;
-    for (std::size_t i = 0; i < std::min(meanings_.size(), row.fields.size()); ++i) {
-        if (meanings_[i] == LinkAttributes::Meaning::nothing || row.fields[i].empty()) continue;
+    for (std::size_t i = 0; i < std::min(attributes_.size(), row.fields.size()); ++i) {
+        const auto& attribute = attributes_[i];
+        if (!attribute) continue;
         std::string text{row.fields[i]};
         if (has_decimal_commas) std::ranges::replace(text, ',', '.');
-        texts.set(meanings_[i], std::move(text), row.line);
+        if (text.empty())
+            attributes.expect(attribute->meaning);
+        else if (attribute->meaning == LinkAttributes::Meaning::nothing)
+            attributes.skip(*attribute, text);
+        else
+            texts.set(attribute->meaning, std::move(text), row.line);
     }
     return texts;
 }

@@ -2,9 +2,11 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string_view>
 #include <vector>
 
+#include "sim/topology/foreign_text.hpp"
 #include "sim/topology/link_attributes.hpp"
 #include "sim/topology/text_rows.hpp"
 
@@ -15,33 +17,38 @@ class EdgeColumns {
 public:
     /// Without titles: FROM TO LATENCY_MS BANDWIDTH_BPS.
     EdgeColumns();
-    /// By the titles in a row. Columns that mean nothing and have numbers in `next`, the row after
-    /// it, are noted in `attributes` as ignored.
-    EdgeColumns(const TextRow& titles, const TextRow& next, LinkAttributes& attributes);
+    /// By the titles in a row. With `has_index`, the first column numbers the rows, and the ends
+    /// are the next two unless titles name them.
+    EdgeColumns(const TextRow& titles, bool has_index, LinkAttributes& attributes);
 
-    /// Whether a row before an edge has titles: either both ends are called so, or they are words
-    /// while the next row has numbers.
-    [[nodiscard]] static bool are_titles(const TextRow& row, const TextRow& next);
+    /// Whether a row before an edge has titles: both ends are called so, or they are words while
+    /// the next row has numbers, or the first is that of an index, or a later one names an
+    /// attribute.
+    [[nodiscard]] static bool are_titles(const TextRow& row, const TextRow& next,
+                                         const LinkAttributes& attributes);
+    /// Whether titles begin with that of an index, as pandas and R write it, and leave it open
+    /// whether the first column is an end.
+    [[nodiscard]] static bool suggest_index(const TextRow& titles,
+                                            const LinkAttributes& attributes);
 
     /// A row may have at most this many fields.
     [[nodiscard]] std::size_t count_max() const { return count_max_; }
     [[nodiscard]] std::string_view from(const TextRow& row) const { return row.field(from_); }
     [[nodiscard]] std::string_view to(const TextRow& row) const { return row.field(to_); }
-    /// The texts of the link's attributes. `has_decimal_commas`: a comma is a decimal point.
-    [[nodiscard]] LinkTexts texts(const TextRow& row, bool has_decimal_commas) const;
+    /// The texts of the link's attributes. `has_decimal_commas`: a comma is a decimal point. Values
+    /// that are not read, and empty cells, are noted in `attributes`.
+    [[nodiscard]] LinkTexts texts(const TextRow& row, bool has_decimal_commas,
+                                  LinkAttributes& attributes) const;
 
 private:
     std::size_t from_ = 0;
     std::size_t to_ = 1;
     std::size_t count_max_ = 4;
-    std::vector<LinkAttributes::Meaning> meanings_;  ///< by column
+    std::vector<std::optional<LinkAttributes::Attribute>> attributes_;  ///< by column; ends: none
 };
 
 /// The texts of the attributes that NetworkX writes in braces: {'latency_ms': 12.5, 'weight': 1}.
-/// Numbers without a meaning are noted as ignored.
+/// Values that are not read are noted in `attributes`.
 [[nodiscard]] LinkTexts texts_in_braces(const TextRow& row, LinkAttributes& attributes);
-
-/// Whether the text consists of digits.
-[[nodiscard]] bool is_whole_number(std::string_view text);
 
 }  // namespace bezant::sim

@@ -5,6 +5,7 @@
 #include <cstddef>
 
 #include "core/base/text_encoding.hpp"
+#include "core/text/number_text.hpp"
 
 namespace bezant::sim {
 
@@ -50,6 +51,16 @@ std::string_view trimmed(std::string_view text) {
     const std::size_t first = text.find_first_not_of(blanks);
     if (first == text.npos) return {};
     return text.substr(first, text.find_last_not_of(blanks) - first + 1);
+}
+
+bool is_whole_number(std::string_view text) {
+    return !text.empty() &&
+           std::ranges::all_of(text, [](char letter) { return letter >= '0' && letter <= '9'; });
+}
+
+bool is_plain_number(std::string_view text) {
+    const auto number = leading_number(text);
+    return number && number->rest.empty();
 }
 
 bool has_control_character(std::string_view text) {

@@ -110,14 +110,14 @@ Parser make_parser(Reading& reading, const char* encoding) {
 }  // namespace
 
 Result<Topology, TopologyError> topology_from_graphml(std::string_view text,
-                                                      const LinkAttributeNames& attribute_names,
+                                                      const ReadingOptions& options,
                                                       const char* encoding) {
     if (text.size() > graphml_bytes_max) {
         return unexpected(TopologyError{
             TopologyErrorKind::too_large, 0,
             fmt::format("more than {} bytes; use a smaller network", graphml_bytes_max)});
     }
-    Reading reading{.reader = GraphmlReader{attribute_names}, .error = {}};
+    Reading reading{.reader = GraphmlReader{options}, .error = {}};
     const Parser parser = make_parser(reading, encoding);
     const auto status =
         XML_Parse(parser.get(), text.data(), static_cast<int>(text.size()), XML_TRUE);

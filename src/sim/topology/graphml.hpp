@@ -18,21 +18,20 @@ constexpr std::size_t graphml_bytes_max = std::size_t{1} << 30U;
 /// others write it, in any encoding that XML can declare and that this system knows.
 ///
 /// - Nodes become participants in order of appearance. Their labels are what `label`, a yEd label
-/// or
-///   `name` says, or else their ids. If the ids are exactly the numbers 0 to n-1, they become the
-///   participants' numbers.
-/// - The attr.name of a key gives its meaning for edges, as LinkAttributes says. A key's default
-///   counts for edges without a value. Other data is skipped.
-/// - A directed edge is a link both ways, and so are two in opposite directions.
-/// - Hyperedges, ports, nested graphs, more than one graph, repeated edges and edges from a node to
-///   itself are refused. So is a document type declaration, and with it every entity except the
-///   five that XML predefines. So no text can expand.
+///   or `name` says, or else their ids. If the ids are exactly the numbers 0 to n-1, they become
+///   the participants' numbers.
+/// - The attr.name of a key gives its meaning for edges, as LinkAttributes says, and for nodes
+///   whether it is the hash rate. A key's default counts where these have no value. Other data is
+///   skipped.
+/// - A directed edge is a link both ways. Edges are merged and dropped as LabelledGraph says.
+/// - Hyperedges, ports, nested graphs and more than one graph are refused. So is a document type
+///   declaration, and with it every entity except the five that XML predefines. So no text can
+///   expand.
 ///
 /// The error names the line. The function does not check whether the network is connected;
 /// check_connected does. Takes time and memory in proportion to the text (time: and the logarithm
 /// of its edges). An `encoding` counts instead of the one that the text declares.
 [[nodiscard]] Result<Topology, TopologyError> topology_from_graphml(
-    std::string_view text, const LinkAttributeNames& attribute_names = {},
-    const char* encoding = nullptr);
+    std::string_view text, const ReadingOptions& options = {}, const char* encoding = nullptr);
 
 }  // namespace bezant::sim

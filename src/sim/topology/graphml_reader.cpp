@@ -2,6 +2,7 @@
 #include "sim/topology/graphml_reader.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
@@ -9,12 +10,14 @@
 
 #include "core/base/check.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "sim/topology/node_hash_rates.hpp"
 
 namespace bezant::sim {
 
 namespace {
 
 constexpr std::uint64_t region_numbers_max = 256;
+constexpr std::size_t node_numbers_named_max = 20;
 
 /// Returns the text without blanks around it, and with one blank for several.
 std::string in_one_line(std::string_view text) {
@@ -102,7 +105,7 @@ GraphmlReader::Entered GraphmlReader::enter_graph(XmlAttributes attributes) {
     }
     has_graph_ = true;
     const auto kind = attributes.find("edgedefault");
-    if (kind == "directed") network_.merge_directions();
+    is_directed_ = kind == "directed";
     if (kind == "undirected" || kind == "directed") return Element::graph;
     return refuse(TopologyErrorKind::malformed,
                   "the graph does not say edgedefault=\"undirected\"; add it");
@@ -116,6 +119,7 @@ GraphmlReader::Entered GraphmlReader::enter_node(XmlAttributes attributes) {
     }
     node_ = *id;
     facts_ = {};
+    hash_rate_ = default_hash_rate_;
     return Element::node;
 }
 
@@ -126,7 +130,7 @@ GraphmlReader::Entered GraphmlReader::enter_edge(XmlAttributes attributes) {
         return refuse(TopologyErrorKind::malformed,
                       "an <edge> needs a source and a target; add them");
     }
-    if (attributes.find("directed").value_or("false") != "false") network_.merge_directions();
+    if (attributes.find("directed").value_or("false") != "false") is_directed_ = true;
     if (attributes.find("sourceport") || attributes.find("targetport")) {
         return refuse(TopologyErrorKind::unsupported, "the edge uses ports; remove them");
     }
@@ -152,7 +156,8 @@ GraphmlReader::Entered GraphmlReader::enter_edge_data(XmlAttributes attributes) 
 
 GraphmlReader::Entered GraphmlReader::enter_node_data(XmlAttributes attributes) {
     const auto key = keys_.find(std::string{attributes.find("key").value_or("")});
-    if (key == keys_.end() || key->second.fact == Fact::nothing) return Element::skipped;
+    if (key == keys_.end()) return Element::skipped;
+    if (key->second.fact == Fact::nothing && !key->second.is_hash_rate) return Element::skipped;
     key_ = key->second;
     return Element::node_data;
 }
@@ -183,7 +188,16 @@ GraphmlReader::Status GraphmlReader::close() {
     elements_.pop_back();
     close_value(element);
     if (element == Element::node) close_node();
-    return element == Element::edge ? close_edge() : Status{};
+    return element == Element::edge ? close_edge() : close_hash_rate(element);
+}
+
+GraphmlReader::Status GraphmlReader::close_hash_rate(Element element) {
+    const bool is_default = element == Element::key_default;
+    if (!key_.is_hash_rate || (!is_default && element != Element::node_data)) return {};
+    const auto rate = node_hash_rate_from_text(trimmed(text_), text_line_);
+    if (!rate) return unexpected(rate.error());
+    (is_default ? default_hash_rate_ : hash_rate_) = *rate;
+    return {};
 }
 
 void GraphmlReader::close_value(Element element) {
@@ -194,12 +208,11 @@ void GraphmlReader::close_value(Element element) {
         return;
     }
     if (element != Element::key_default && element != Element::edge_data) return;
-    if (key_.meaning == LinkAttributes::Meaning::nothing) {
-        if (!key_.ignored.empty()) attributes_.ignore(key_.ignored);
-        return;
-    }
+    if (!key_.attribute) return;
+    if (key_.attribute->meaning == LinkAttributes::Meaning::nothing)
+        return attributes_.skip(*key_.attribute, trimmed(text_));
     LinkTexts& texts = element == Element::key_default ? defaults_ : values_;
-    texts.set(key_.meaning, in_one_line(text_), text_line_);
+    texts.set(key_.attribute->meaning, in_one_line(text_), text_line_);
 }
 
 void GraphmlReader::close_node() {
@@ -213,17 +226,15 @@ void GraphmlReader::close_node() {
         const bool is_whole = error == std::errc{} && end == text.data() + text.size();
         return is_whole ? std::optional{value} : std::nullopt;
     };
-    std::string& name = fact(fact(Fact::label).empty() ? Fact::name : Fact::label);
-    if (!name.empty()) network_.name(node_, std::move(name));
-    const auto region = number(Fact::region);
+    NodeFacts facts;
+    facts.name = std::move(fact(fact(Fact::label).empty() ? Fact::name : Fact::label));
+    if (const auto region = number(Fact::region); region && *region < region_numbers_max)
+        facts.region = static_cast<std::uint32_t>(*region);
     const auto upload = number(Fact::upload);
     const auto download = number(Fact::download);
-    network_.locate(node_,
-                    region && *region < region_numbers_max
-                        ? std::optional{static_cast<std::uint32_t>(*region)}
-                        : std::nullopt,
-                    upload && download ? std::optional{ParticipantBandwidth{*upload, *download}}
-                                       : std::nullopt);
+    if (upload && download) facts.bandwidth = ParticipantBandwidth{*upload, *download};
+    facts.hash_rate = hash_rate_;
+    network_.describe(node_, std::move(facts));
     node_.clear();
 }
 
@@ -231,18 +242,26 @@ GraphmlReader::Status GraphmlReader::close_edge() {
     values_.complete(defaults_);
     const auto traits = values_.traits();
     if (!traits) return unexpected(traits.error());
-    return network_.link(edge_from_, edge_to_, edge_line_, *traits);
+    return network_.link(edge_from_, edge_to_, edge_line_, *traits, is_directed_);
 }
 
-GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) const {
+GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) {
     const std::string_view domain = attributes.find("for").value_or("all");
     const std::string_view name = attributes.find("attr.name").value_or("");
+    const std::string_view type = attributes.find("attr.type").value_or("double");
+    const bool has_numbers = type != "string" && type != "boolean";
     Key key;
     if (domain == "edge" || domain == "all") {
-        key.meaning = attributes_.meaning_of(name);
-        const std::string_view type = attributes.find("attr.type").value_or("double");
-        const bool has_numbers = type != "string" && type != "boolean";
-        if (key.meaning == LinkAttributes::Meaning::nothing && has_numbers) key.ignored = name;
+        if (has_numbers || attributes_.meaning_of(name) != LinkAttributes::Meaning::nothing)
+            key.attribute = attributes_.declare(name);
+    }
+    if ((domain == "node" || domain == "all") && !name.empty()) {
+        const std::string title = plain_title(name);
+        key.is_hash_rate = name == options_.hash_rate ||
+                           (!title.empty() && title == plain_title(options_.hash_rate));
+        has_hash_rate_key_ = has_hash_rate_key_ || key.is_hash_rate;
+        if (has_numbers && node_numbers_.size() < node_numbers_named_max)
+            node_numbers_.push_back(in_quotes(name));
     }
     constexpr std::array<std::pair<std::string_view, Fact>, 5> facts{
         {{"name", Fact::name},
@@ -255,14 +274,25 @@ GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) const {
     return key;
 }
 
+GraphmlReader::Status GraphmlReader::check_hash_rate_key() const {
+    if (options_.hash_rate.empty() || has_hash_rate_key_) return {};
+    const std::string advice =
+        node_numbers_.empty()
+            ? "add it, or remove topology.hash_rate_attribute"
+            : fmt::format("set topology.hash_rate_attribute to one that they have: {}",
+                          fmt::join(node_numbers_, ", "));
+    return unexpected(TopologyError{
+        TopologyErrorKind::unknown_name, 0,
+        fmt::format("the nodes have no attribute {}; {}", in_quotes(options_.hash_rate), advice)});
+}
+
 Result<Topology, TopologyError> GraphmlReader::finish() {
     if (!has_graph_) {
         return unexpected(TopologyError{TopologyErrorKind::no_edges, 0,
                                         "the file has no graph; give a GraphML file with one"});
     }
-    auto topology = network_.finish();
-    if (topology) topology->ignored = attributes_.ignored();
-    return topology;
+    if (auto checked = check_hash_rate_key(); !checked) return unexpected(checked.error());
+    return network_.finish(NodeOrder::by_appearance, attributes_, options_);
 }
 
 }  // namespace bezant::sim

@@ -36,8 +36,8 @@ class GraphmlReader {
 public:
     using Status = Result<void, TopologyError>;
 
-    explicit GraphmlReader(const LinkAttributeNames& attribute_names = {})
-        : attributes_(attribute_names) {}
+    explicit GraphmlReader(const ReadingOptions& options)
+        : options_(options), attributes_(options) {}
 
     /// Begins an element; `name` is without its namespace.
     Status open(std::string_view name, XmlAttributes attributes, std::size_t line);
@@ -74,9 +74,10 @@ private:
 
     /// The meaning of a key's data.
     struct Key {
-        LinkAttributes::Meaning meaning{};  ///< of edges' data
-        Fact fact{};                        ///< of nodes' data
-        std::string ignored;                ///< its name, if it has numbers that are not read
+        /// Of edges' data; nothing if that is neither read nor declared as numbers.
+        std::optional<LinkAttributes::Attribute> attribute;
+        Fact fact{};                ///< of nodes' data
+        bool is_hash_rate = false;  ///< of nodes' data
     };
 
     using Entered = Result<Element, TopologyError>;
@@ -92,16 +93,20 @@ private:
     [[nodiscard]] unexpected<TopologyError> refuse(TopologyErrorKind kind,
                                                    std::string message) const;
 
-    [[nodiscard]] Key key_of(XmlAttributes attributes) const;
+    [[nodiscard]] Key key_of(XmlAttributes attributes);
+    [[nodiscard]] Status check_hash_rate_key() const;
     void close_node();
     Status close_edge();
     void close_value(Element element);
+    Status close_hash_rate(Element element);
 
     std::vector<Element> elements_ = {Element::document};
     std::size_t line_ = 0;  // where the last element began
     bool has_graph_ = false;
+    bool is_directed_ = false;  // whether the graph or any edge so far has a direction
     LabelledGraph network_;
 
+    ReadingOptions options_;
     LinkAttributes attributes_;
     boost::unordered_flat_map<std::string, Key> keys_;
     Key key_;                    // of the open key or data
@@ -109,6 +114,11 @@ private:
     std::size_t text_line_ = 0;  // where it began
     LinkTexts defaults_;         // the keys' defaults, for edges without a value
     LinkTexts values_;           // of the open edge
+
+    bool has_hash_rate_key_ = false;
+    std::vector<std::string> node_numbers_;    // names of the nodes' attributes that have numbers
+    std::optional<double> default_hash_rate_;  // for nodes without a value
+    std::optional<double> hash_rate_;          // of the open node
 
     std::string node_;  // the id of the open node
     Facts facts_;       // of it, so far

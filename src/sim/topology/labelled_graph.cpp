@@ -6,42 +6,49 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <optional>
+#include <limits>
+#include <numeric>
+#include <span>
 #include <utility>
 
 #include "core/base/check.hpp"
-#include "sim/topology/duplicate_edge.hpp"
+#include "sim/results/wording.hpp"
+#include "sim/topology/connectivity.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "sim/topology/node_hash_rates.hpp"
 
 namespace bezant::sim {
 
 namespace {
 
-/// Returns the number that this label spells in the usual way; nothing for "07" or "x".
-std::optional<NodeIndex> canonical_number(std::string_view label) {
+/// The number of a node that does not take part.
+constexpr NodeIndex left_out = std::numeric_limits<NodeIndex>::max();
+
+/// Whether an id spells a number below `count` in the usual way; "07" does not.
+bool is_number_below(std::string_view id, std::size_t count) {
     NodeIndex number = 0;
-    const auto [end, error] = std::from_chars(label.data(), label.data() + label.size(), number);
-    if (error != std::errc{} || end != label.data() + label.size()) return std::nullopt;
-    if (label.size() > 1 && label.front() == '0') return std::nullopt;
-    return number;
+    const auto [end, error] = std::from_chars(id.data(), id.data() + id.size(), number);
+    if (error != std::errc{} || end != id.data() + id.size()) return false;
+    return number < count && (id.size() == 1 || id.front() != '0');
 }
 
-/// Returns the number that each label spells, if they are exactly the numbers from 0 on.
-std::optional<std::vector<NodeIndex>> labels_as_numbers(const std::vector<std::string>& labels) {
-    std::vector<NodeIndex> numbers;
-    numbers.reserve(labels.size());
-    for (const std::string& label : labels) {
-        const auto number = canonical_number(label);
-        if (!number || *number >= labels.size()) return std::nullopt;
-        numbers.push_back(*number);
-    }
-    return numbers;  // labels differ, so their numbers do too
-}
+/// A value that links may lack.
+struct LinkValueKind {
+    LinkAttributes::Meaning meaning;
+    std::string_view name;
+    bool (*is_in)(const LinkTraits&);
+};
+
+constexpr std::array link_value_kinds{
+    LinkValueKind{LinkAttributes::Meaning::latency, "latency",
+                  [](const LinkTraits& traits) { return traits.latency.has_value(); }},
+    LinkValueKind{LinkAttributes::Meaning::bandwidth, "bandwidth",
+                  [](const LinkTraits& traits) { return traits.bandwidth.has_value(); }}};
 
 }  // namespace
 
-bool can_be_label(std::string_view text) {
-    return !text.empty() && text.size() <= label_bytes_max && !has_control_character(text);
+bool can_be_label(std::string_view text, std::size_t bytes_max) {
+    return !text.empty() && text.size() <= bytes_max && !has_control_character(text);
 }
 
 std::vector<std::string> distinct_labels(const std::vector<std::string>& names,
@@ -54,191 +61,273 @@ std::vector<std::string> distinct_labels(const std::vector<std::string>& names,
     return labels;
 }
 
-LabelledGraph::Status LabelledGraph::declare(std::string_view label, std::size_t line) {
-    const auto node = number_of(label, line);
+LabelledGraph::Status LabelledGraph::declare(std::string_view id, std::size_t line) {
+    const auto node = number_of(id, line);
     if (!node) return unexpected(node.error());
-    if (declared_lines_[*node] != 0) {
+    std::size_t& declared_line = nodes_[*node].declared_line;
+    if (declared_line != 0) {
         return refuse(TopologyErrorKind::duplicate_node, line,
                       fmt::format("the node {} was declared on line {}; give each an id of its own",
-                                  in_quotes(label), declared_lines_[*node]));
+                                  in_quotes(id), declared_line));
     }
-    declared_lines_[*node] = line;
+    declared_line = line;
     return {};
 }
 
-void LabelledGraph::name(std::string_view label, std::string name) {
-    const auto node = numbers_.find(std::string{label});
-    CHECK(node != numbers_.end(), "the participant is declared");
-    if (can_be_label(name)) names_[node->second] = std::move(name);
-}
-
-void LabelledGraph::locate(std::string_view label, std::optional<std::uint32_t> region,
-                           std::optional<ParticipantBandwidth> bandwidth) {
-    const auto node = numbers_.find(std::string{label});
-    CHECK(node != numbers_.end(), "the participant is declared");
-    locations_[node->second] = {region, bandwidth};
-}
-
-LabelledGraph::Status LabelledGraph::link_new(std::string_view from, std::string_view to,
-                                              std::size_t line, LinkTraits traits) {
-    for (const std::string_view label : {from, to}) {
-        const auto node = number_of(label, line);
-        if (!node) return unexpected(node.error());
-        if (declared_lines_[*node] == 0) declared_lines_[*node] = line;
-    }
-    return link(from, to, line, traits);
+void LabelledGraph::describe(std::string_view id, NodeFacts facts) {
+    const auto node = numbers_.find(std::string{id});
+    CHECK(node != numbers_.end(), "the node is declared");
+    if (!can_be_label(facts.name, node_id_bytes_max)) facts.name.clear();
+    nodes_[node->second].facts = std::move(facts);
 }
 
 LabelledGraph::Status LabelledGraph::link(std::string_view from, std::string_view to,
-                                          std::size_t line, LinkTraits traits) {
+                                          std::size_t line, LinkTraits traits, bool is_directed) {
     const auto one = number_of(from, line);
     if (!one) return unexpected(one.error());
     const auto other = number_of(to, line);
     if (!other) return unexpected(other.error());
-    if (*one == *other) {
-        return refuse(
-            TopologyErrorKind::self_loop, line,
-            fmt::format("the node {} is linked to itself; remove the edge", in_quotes(from)));
+    if (*one == *other) return drop_loop(from, line);
+    links_.add({*one, *other, line, traits}, is_directed);
+    if (links_.links().size() <= edges_max) return {};
+    return refuse(TopologyErrorKind::too_large, line,
+                  fmt::format("more than {} edges; use a smaller network", edges_max));
+}
+
+LabelledGraph::Status LabelledGraph::link_new(std::string_view from, std::string_view to,
+                                              std::size_t line, LinkTraits traits) {
+    if (from == to) return drop_loop(from, line);
+    const std::size_t known = nodes_.size();
+    const auto linked = link(from, to, line, traits, true);
+    for (Node& node : std::span{nodes_}.subspan(known)) node.declared_line = line;
+    return linked;
+}
+
+LabelledGraph::Status LabelledGraph::drop_loop(std::string_view id, std::size_t line) {
+    if (loop_count_++ == 0) {
+        first_loop_line_ = line;
+        first_loop_id_ = id;
     }
-    if (edges_.size() == edges_max) {
-        return refuse(TopologyErrorKind::too_large, line,
-                      fmt::format("more than {} edges; use a smaller network", edges_max));
-    }
-    edges_.push_back(edge_of(*one, *other));
-    edge_lines_.push_back(line);
-    upward_.push_back(*one < *other);
-    traits_.push_back(*one < *other ? traits : turned(traits));
-    any_traits_ = any_traits_ || traits != LinkTraits{};
+    if (std::string key{id}; !numbers_.contains(key)) loop_ids_.insert(std::move(key));
     return {};
 }
 
-Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view label,
-                                                          std::size_t line) {
-    const auto known = numbers_.find(std::string{label});
+Result<NodeIndex, TopologyError> LabelledGraph::number_of(std::string_view id, std::size_t line) {
+    const auto known = numbers_.find(std::string{id});
     if (known != numbers_.end()) return known->second;
-    if (!can_be_label(label)) {
+    if (!can_be_label(id, node_id_bytes_max)) {
         return refuse(TopologyErrorKind::malformed, line,
                       fmt::format("the id {} cannot be a label; use 1 to {} bytes without control "
                                   "characters",
-                                  in_quotes(label), label_bytes_max));
+                                  in_quotes(id), node_id_bytes_max));
     }
-    if (labels_.size() == participants_max) {
+    if (ids_.size() == participants_max) {
         return refuse(
             TopologyErrorKind::too_large, line,
             fmt::format("more than {} participants; use a smaller network", participants_max));
     }
-    const auto number = static_cast<NodeIndex>(labels_.size());
-    numbers_.emplace(label, number);
-    labels_.emplace_back(label);
-    names_.emplace_back();
-    locations_.emplace_back();
-    first_lines_.push_back(line);
-    declared_lines_.push_back(0);
+    const auto number = static_cast<NodeIndex>(ids_.size());
+    numbers_.emplace(id, number);
+    ids_.emplace_back(id);
+    nodes_.emplace_back().first_line = line;
     return number;
 }
 
-LabelledGraph::Status LabelledGraph::check_declared() const {
-    for (std::size_t node = 0; node < labels_.size(); ++node) {
-        if (declared_lines_[node] != 0) continue;
-        return refuse(TopologyErrorKind::unknown_node, first_lines_[node],
+LabelledGraph::Status LabelledGraph::check_nodes() const {
+    if (nodes_.empty() && loop_count_ > 0) {
+        return refuse(TopologyErrorKind::self_loop, first_loop_line_,
+                      fmt::format("{} is linked to itself, and no line links two participants; add "
+                                  "links between them",
+                                  in_quotes(first_loop_id_)));
+    }
+    for (std::size_t node = 0; node < nodes_.size(); ++node) {
+        if (nodes_[node].declared_line != 0) continue;
+        return refuse(TopologyErrorKind::unknown_node, nodes_[node].first_line,
                       fmt::format("the edge names a node {} that is not declared; declare it or "
                                   "correct the name",
-                                  in_quotes(labels_[node])));
+                                  in_quotes(ids_[node])));
     }
     return {};
 }
 
-LabelledGraph::Status LabelledGraph::check_duplicates() const {
-    const auto found = first_duplicate(edges_);
-    if (!found) return {};
-    const auto [low, high] = edges_[found->repeated];
-    return refuse(TopologyErrorKind::duplicate_edge, edge_lines_[found->repeated],
-                  fmt::format("the edge between {} and {} was given on line {}; links go both "
-                              "ways, so give each once",
-                              in_quotes(labels_[low]), in_quotes(labels_[high]),
-                              edge_lines_[found->original]));
-}
-
-/// Makes one link of two that join the same pair in opposite directions. Links that repeat a
-/// direction stay, to be refused.
-void LabelledGraph::merge_opposite_links() {
-    struct Pair {
-        std::size_t link = 0;            // the first one's index
-        std::array<bool, 2> has_link{};  // by direction
+LabelledGraph::Members LabelledGraph::members_in(NodeOrder order) const {
+    Members members(ids_.size());
+    std::iota(members.begin(), members.end(), NodeIndex{0});
+    const auto is_own_number = [this](const std::string& id) {
+        return is_number_below(id, ids_.size());
     };
-    boost::unordered_flat_map<std::uint64_t, Pair> pairs;
-    std::size_t count = 0;
-    for (std::size_t i = 0; i < edges_.size(); ++i) {
-        const std::size_t direction = upward_[i] ? 1 : 0;
-        Pair& pair = pairs[std::uint64_t{edges_[i].low} << 32U | edges_[i].high];
-        const bool is_new = !pair.has_link[0] && !pair.has_link[1];
-        if (is_new || pair.has_link[direction]) {
-            if (is_new) pair.link = count;
-            edges_[count] = edges_[i];
-            edge_lines_[count] = edge_lines_[i];
-            traits_[count++] = traits_[i];
-        } else if (auto& bandwidth = traits_[pair.link].bandwidth;
-                   bandwidth && traits_[i].bandwidth) {
-            if (upward_[i]) bandwidth->from_low_bps = traits_[i].bandwidth->from_low_bps;
-            if (!upward_[i]) bandwidth->from_high_bps = traits_[i].bandwidth->from_high_bps;
-        }
-        pair.has_link[direction] = true;
+    if (order == NodeOrder::by_number || std::ranges::all_of(ids_, is_own_number)) {
+        std::ranges::sort(members, {}, [this](NodeIndex node) {
+            return std::pair{ids_[node].size(), std::string_view{ids_[node]}};
+        });
     }
-    edges_.resize(count);
-    edge_lines_.resize(count);
-    traits_.resize(count);
+    return members;
 }
 
-void LabelledGraph::keep_numbers() {
-    const auto numbers = labels_as_numbers(labels_);
-    if (!numbers) return;
-    for (std::size_t i = 0; i < edges_.size(); ++i) {
-        const NodeIndex low = (*numbers)[edges_[i].low];
-        const NodeIndex high = (*numbers)[edges_[i].high];
-        edges_[i] = edge_of(low, high);
-        if (low > high) traits_[i] = turned(traits_[i]);
-    }
-    std::vector<std::string> names(names_.size());
-    std::vector<Location> locations(locations_.size());
-    for (std::size_t i = 0; i < names_.size(); ++i) {
-        names[(*numbers)[i]] = std::move(names_[i]);
-        locations[(*numbers)[i]] = locations_[i];
-    }
-    names_ = std::move(names);
-    locations_ = std::move(locations);
-    for (std::size_t i = 0; i < labels_.size(); ++i) labels_[i] = std::to_string(i);
+/// Returns the participant's number of each node, or `left_out`.
+std::vector<NodeIndex> LabelledGraph::numbers_of(const Members& members) const {
+    std::vector<NodeIndex> numbers(ids_.size(), left_out);
+    for (NodeIndex number = 0; number < members.size(); ++number) numbers[members[number]] = number;
+    return numbers;
 }
 
-/// Returns the names, and the labels of those that have none; nothing if these are just the
-/// numbers.
-std::vector<std::string> LabelledGraph::labels_for_people() const {
+/// Returns the graph of the members, which are whole parts of the network.
+Graph LabelledGraph::graph_of(const Members& members) const {
+    const std::vector<NodeIndex> numbers = numbers_of(members);
+    const bool has_traits = std::ranges::any_of(links_.links(), [&](const ListedLink& link) {
+        return numbers[link.from] != left_out && link.traits != LinkTraits{};
+    });
+    std::vector<Edge> edges;
+    std::vector<LinkTraits> traits;
+    for (const ListedLink& link : links_.links()) {
+        const NodeIndex from = numbers[link.from];
+        const NodeIndex to = numbers[link.to];
+        if (from == left_out) continue;
+        edges.push_back(edge_of(from, to));
+        if (has_traits) traits.push_back(from < to ? link.traits : turned(link.traits));
+    }
+    return {static_cast<std::uint32_t>(members.size()), std::move(edges), std::move(traits)};
+}
+
+/// Returns the names, and the ids of those that have none; nothing if these are just the numbers.
+std::vector<std::string> LabelledGraph::labels_of(const Members& members) const {
     std::vector<std::string> names;
+    std::vector<std::string> ids;
     bool are_numbers = true;
-    for (std::size_t i = 0; i < labels_.size(); ++i) {
-        names.push_back(names_[i].empty() ? labels_[i] : names_[i]);
-        are_numbers = are_numbers && names.back() == std::to_string(i);
+    for (const NodeIndex node : members) {
+        const std::string& name = nodes_[node].facts.name;
+        names.push_back(name.empty() ? ids_[node] : name);
+        are_numbers = are_numbers && names.back() == std::to_string(ids.size());
+        ids.push_back(ids_[node]);
     }
-    return are_numbers ? std::vector<std::string>{} : distinct_labels(names, labels_);
+    return are_numbers ? std::vector<std::string>{} : distinct_labels(names, ids);
 }
 
-void LabelledGraph::add_locations(Topology& topology) const {
-    if (locations_.empty()) return;
-    if (std::ranges::all_of(locations_, [](const Location& at) { return at.region.has_value(); }))
-        for (const Location& at : locations_) topology.regions.push_back(*at.region);
-    if (std::ranges::all_of(locations_,
-                            [](const Location& at) { return at.bandwidth.has_value(); }))
-        for (const Location& at : locations_) topology.bandwidths.push_back(*at.bandwidth);
+void LabelledGraph::keep_largest_part(Members& members, Topology& topology) const {
+    const auto parts = components(topology.graph);
+    if (parts.size() < 2) return;
+    const auto largest =
+        std::ranges::max_element(parts, {}, [](const auto& part) { return part.size(); });
+    const NodeIndex example = members[parts[largest == parts.begin() ? 1 : 0].front()];
+    Members kept;
+    for (const NodeIndex number : *largest) kept.push_back(members[number]);
+    Graph graph = graph_of(kept);
+    topology.notes.push_back(
+        {nodes_[example].declared_line,
+         fmt::format("kept the largest of {} parts, with {}, and dropped {} and {}; the first "
+                     "dropped is {}",
+                     parts.size(), counted(kept.size(), "participant"),
+                     counted(members.size() - kept.size(), "participant"),
+                     counted(topology.graph.edges().size() - graph.edges().size(), "link"),
+                     in_quotes(ids_[example]))});
+    members = std::move(kept);
+    topology.graph = std::move(graph);
+    topology.is_part = true;
 }
 
-Result<Topology, TopologyError> LabelledGraph::finish() {
-    if (auto checked = check_declared(); !checked) return unexpected(checked.error());
-    if (merges_directions_) merge_opposite_links();
-    if (auto checked = check_duplicates(); !checked) return unexpected(checked.error());
-    const auto count = static_cast<std::uint32_t>(labels_.size());
-    keep_numbers();
-    if (!any_traits_) traits_.clear();
-    Topology topology{Graph{count, std::move(edges_), std::move(traits_)}, labels_for_people(), {}};
-    add_locations(topology);
+void LabelledGraph::add_locations(const Members& members, Topology& topology) const {
+    for (const NodeIndex node : members) {
+        const NodeFacts& facts = nodes_[node].facts;
+        if (facts.region) topology.regions.push_back(*facts.region);
+        if (facts.bandwidth) topology.bandwidths.push_back(*facts.bandwidth);
+    }
+    if (topology.regions.size() < members.size()) topology.regions.clear();
+    if (topology.bandwidths.size() < members.size()) topology.bandwidths.clear();
+}
+
+LabelledGraph::Status LabelledGraph::add_hash_rates(const Members& members,
+                                                    const std::string& attribute,
+                                                    Topology& topology) const {
+    if (attribute.empty()) return {};
+    std::vector<double> rates;
+    Members without;
+    for (const NodeIndex node : members) {
+        rates.push_back(nodes_[node].facts.hash_rate.value_or(0));
+        if (!nodes_[node].facts.hash_rate) without.push_back(node);
+    }
+    if (std::ranges::none_of(rates, [](double rate) { return rate > 0; })) {
+        return refuse(
+            TopologyErrorKind::out_of_range, 0,
+            fmt::format("no node{} has a {} above 0; set topology.hash_rate_attribute to "
+                        "the attribute that holds the hash rates",
+                        topology.is_part ? " of the largest part" : "", in_quotes(attribute)));
+    }
+    topology.hash_rates = {attribute, hash_weights_of(rates)};
+    if (without.empty()) return {};
+    topology.notes.push_back(
+        {nodes_[without.front()].declared_line,
+         fmt::format("{} is missing for {} of {}, so their hash rate is 0; the first is {}",
+                     in_quotes(attribute), without.size(), counted(members.size(), "node"),
+                     in_quotes(ids_[without.front()]))});
+    return {};
+}
+
+void LabelledGraph::note_loops(Topology& topology) const {
+    if (loop_count_ == 0) return;
+    const auto alone = static_cast<std::uint64_t>(std::ranges::count_if(
+        loop_ids_, [this](const std::string& id) { return !numbers_.contains(id); }));
+    const std::string also =
+        alone == 0 ? "" : fmt::format(", and {} with no other link", counted(alone, "participant"));
+    topology.notes.push_back(
+        {first_loop_line_,
+         fmt::format("dropped {} from a participant to itself{}; the first link is that of {}",
+                     counted(loop_count_, "link"), also, in_quotes(first_loop_id_))});
+}
+
+/// Notes ids that are numbers, but not those by which scenarios and results name the participants.
+void LabelledGraph::note_numbering(const Members& members, Topology& topology) const {
+    std::size_t count = 0;
+    std::size_t first = 0;
+    for (std::size_t number = 0; number < members.size(); ++number) {
+        const std::string& id = ids_[members[number]];
+        if (!is_whole_number(id)) return;
+        if (id != std::to_string(number) && count++ == 0) first = number;
+    }
+    if (count == 0) return;
+    topology.notes.push_back(
+        {nodes_[members[first]].declared_line,
+         fmt::format("renumbered {}, because numbers run from 0 without gaps; the first is {}, "
+                     "which is participant {} in scenarios and results",
+                     counted(count, "participant"), in_quotes(ids_[members[first]]), first)});
+}
+
+/// Notes links that lack a value which other links have, or for which the file has a place.
+void LabelledGraph::note_missing(const Members& members, const LinkAttributes& attributes,
+                                 Topology& topology) const {
+    const std::vector<NodeIndex> numbers = numbers_of(members);
+    const std::size_t all = topology.graph.edges().size();
+    for (const LinkValueKind& kind : link_value_kinds) {
+        const auto lacks = [&](const ListedLink& link) {
+            return numbers[link.from] != left_out && !kind.is_in(link.traits);
+        };
+        const auto count = static_cast<std::size_t>(std::ranges::count_if(links_.links(), lacks));
+        if (count == 0 || (count == all && !attributes.is_expected(kind.meaning))) continue;
+        const ListedLink& first = *std::ranges::find_if(links_.links(), lacks);
+        topology.notes.push_back(
+            {first.line, fmt::format("the {} is missing for {} of {}, so the scenario gives it; "
+                                     "the first is between {} and {}",
+                                     kind.name, count, counted(all, "link"),
+                                     in_quotes(ids_[first.from]), in_quotes(ids_[first.to]))});
+    }
+}
+
+Result<Topology, TopologyError> LabelledGraph::finish(NodeOrder order,
+                                                      const LinkAttributes& attributes,
+                                                      const ReadingOptions& options) const {
+    if (auto checked = check_nodes(); !checked) return unexpected(checked.error());
+    Members members = members_in(order);
+    Topology topology{graph_of(members), {}, {}};
+    topology.notes = links_.notes(ids_);
+    note_loops(topology);
+    if (options.largest_part) keep_largest_part(members, topology);
+    note_numbering(members, topology);
+    note_missing(members, attributes, topology);
+    if (auto added = add_hash_rates(members, options.hash_rate, topology); !added)
+        return unexpected(added.error());
+    topology.labels = labels_of(members);
+    add_locations(members, topology);
+    for (std::string& warning : attributes.warnings())
+        topology.notes.push_back({0, std::move(warning)});
     return topology;
 }
 

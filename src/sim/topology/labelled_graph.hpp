@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/unordered/unordered_flat_map.hpp>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <optional>
@@ -10,84 +11,103 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "sim/topology/link_attributes.hpp"
+#include "sim/topology/link_list.hpp"
 #include "sim/topology/topology.hpp"
 #include "sim/topology/topology_error.hpp"
 
 namespace bezant::sim {
 
-/// Longer labels are refused.
+/// Longer names that a user gives to participants are refused.
 constexpr std::size_t label_bytes_max = 64;
+/// Longer ids in a network's file are refused. A public key with an onion address fits.
+constexpr std::size_t node_id_bytes_max = 256;
 
-/// Whether a text can be the label of a participant: it has 1 to 64 bytes and no control
+/// Whether a text can be the label of a participant: it has 1 to `bytes_max` bytes and no control
 /// characters, which could upset a terminal.
-[[nodiscard]] bool can_be_label(std::string_view text);
+[[nodiscard]] bool can_be_label(std::string_view text, std::size_t bytes_max = label_bytes_max);
 
 /// Returns the names, each followed by its id if several are the same: "Anna (2)".
 [[nodiscard]] std::vector<std::string> distinct_labels(const std::vector<std::string>& names,
                                                        const std::vector<std::string>& ids);
 
-/// Collects a network whose participants have names instead of numbers. A file may mention a
-/// participant before it declares it. Every error names the line that was given with the wrong
+/// What a file says of a node besides its id.
+struct NodeFacts {
+    /// A name for people, which other nodes may have too. It is not used if it cannot be a label.
+    std::string name;
+    std::optional<std::uint32_t> region;            ///< counts only if all nodes have one
+    std::optional<ParticipantBandwidth> bandwidth;  ///< likewise
+    std::optional<double> hash_rate;
+};
+
+/// How the nodes of a file become numbered participants. Ids that are exactly the numbers 0 to n-1
+/// are the participants' numbers in either case.
+enum class NodeOrder : std::uint8_t {
+    by_appearance,
+    by_number,  ///< ascending; all ids are whole numbers without leading zeros
+};
+
+/// Collects the nodes and links of a file by their ids, and makes a network of them. A file may
+/// mention a node before it declares it. Every error names the line that was given with the wrong
 /// call.
 class LabelledGraph {
 public:
     using Status = Result<void, TopologyError>;
 
-    /// Declares a participant. Refuses one that was declared before, and labels that are empty, too
-    /// long, or have control characters, which could upset a terminal.
-    Status declare(std::string_view label, std::size_t line);
+    /// Declares a node. Refuses one that was declared before, and an id that cannot be a label.
+    Status declare(std::string_view id, std::size_t line);
 
-    /// Gives a declared participant a name for people, which need not be its own alone. Names that
-    /// cannot be labels are not used.
-    void name(std::string_view label, std::string name);
+    /// Says what is known of a declared node.
+    void describe(std::string_view id, NodeFacts facts);
 
-    /// Says where a declared participant is, and how fast its connection is. These count only if
-    /// they are known of all.
-    void locate(std::string_view label, std::optional<std::uint32_t> region,
-                std::optional<ParticipantBandwidth> bandwidth);
-
-    /// Links two participants. In `traits` the first one counts as the lower end.
-    Status link(std::string_view from, std::string_view to, std::size_t line, LinkTraits traits);
-    /// The same, and declares participants that are not declared yet.
+    /// Links two nodes, as LinkList does. In `traits` the first one counts as the lower end. A link
+    /// of a node to itself is dropped.
+    Status link(std::string_view from, std::string_view to, std::size_t line, LinkTraits traits,
+                bool is_directed);
+    /// Adds a directed link and declares its ends, unless the link is dropped.
     Status link_new(std::string_view from, std::string_view to, std::size_t line,
                     LinkTraits traits);
 
-    /// Lets a pair have a link in each direction. They become one, with the latency of the first
-    /// and the bandwidth of each in its direction.
-    void merge_directions() { merges_directions_ = true; }
-
-    /// Returns the network. Refuses links to undeclared participants, and links that were given
-    /// twice. Participants are numbered in order of appearance. If the labels are exactly the
-    /// numbers 0 to n-1, each participant gets the number that is its label, and there are no
-    /// labels but the names for people.
-    Result<Topology, TopologyError> finish();
+    /// Returns the network, with notes on all that differs from the file. Refuses links to
+    /// undeclared nodes, and hash rates that are all missing or 0. There are no labels if they
+    /// would just be the participants' numbers.
+    [[nodiscard]] Result<Topology, TopologyError> finish(NodeOrder order,
+                                                         const LinkAttributes& attributes,
+                                                         const ReadingOptions& options) const;
 
 private:
-    Result<NodeIndex, TopologyError> number_of(std::string_view label, std::size_t line);
-    [[nodiscard]] Status check_declared() const;
-    [[nodiscard]] Status check_duplicates() const;
-    struct Location {
-        std::optional<std::uint32_t> region;
-        std::optional<ParticipantBandwidth> bandwidth;
+    struct Node {
+        std::size_t first_line = 0;
+        std::size_t declared_line = 0;  // 0 if not declared
+        NodeFacts facts;
     };
+    /// The nodes that take part, by the participants' numbers.
+    using Members = std::vector<NodeIndex>;
 
-    void merge_opposite_links();
-    void add_locations(Topology& topology) const;
-    void keep_numbers();
-    [[nodiscard]] std::vector<std::string> labels_for_people() const;
+    Result<NodeIndex, TopologyError> number_of(std::string_view id, std::size_t line);
+    Status drop_loop(std::string_view id, std::size_t line);
+    [[nodiscard]] Status check_nodes() const;
+    [[nodiscard]] Members members_in(NodeOrder order) const;
+    [[nodiscard]] std::vector<NodeIndex> numbers_of(const Members& members) const;
+    [[nodiscard]] Graph graph_of(const Members& members) const;
+    [[nodiscard]] std::vector<std::string> labels_of(const Members& members) const;
+    void keep_largest_part(Members& members, Topology& topology) const;
+    void add_locations(const Members& members, Topology& topology) const;
+    Status add_hash_rates(const Members& members, const std::string& attribute,
+                          Topology& topology) const;
+    void note_loops(Topology& topology) const;
+    void note_numbering(const Members& members, Topology& topology) const;
+    void note_missing(const Members& members, const LinkAttributes& attributes,
+                      Topology& topology) const;
 
-    boost::unordered_flat_map<std::string, NodeIndex> numbers_;
-    std::vector<std::string> labels_;
-    std::vector<std::string> names_;  // for people; empty: the label
-    std::vector<Location> locations_;
-    std::vector<std::size_t> first_lines_;     // where each label first occurs
-    std::vector<std::size_t> declared_lines_;  // 0 if not declared
-    std::vector<Edge> edges_;
-    std::vector<std::size_t> edge_lines_;
-    std::vector<LinkTraits> traits_;
-    std::vector<bool> upward_;  // by edge: whether its first end has the lower number
-    bool any_traits_ = false;
-    bool merges_directions_ = false;
+    boost::unordered_flat_map<std::string, NodeIndex> numbers_;  // by id, in order of appearance
+    std::vector<std::string> ids_;
+    std::vector<Node> nodes_;
+    LinkList links_;
+    std::size_t loop_count_ = 0;
+    std::size_t first_loop_line_ = 0;
+    std::string first_loop_id_;
+    boost::unordered_flat_set<std::string> loop_ids_;  // those that were unknown at their loop
 };
 
 }  // namespace bezant::sim

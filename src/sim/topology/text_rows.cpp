@@ -40,11 +40,13 @@ char separator_of(std::string_view line) {
 bool TextRows::next(TextRow& row) {
     while (!rest_.empty()) {
         const std::size_t end = std::min(rest_.find('\n'), rest_.size());
+        const bool begins_with_tab = rest_.starts_with('\t');
         const std::string_view line = without_comment(rest_.substr(0, end));
         rest_.remove_prefix(std::min(end + 1, rest_.size()));
         ++line_;
         if (line.empty()) continue;
         row.line = line_;
+        row.begins_with_tab = begins_with_tab;
         split(line, row);
         if (!row.fields.empty()) return true;
     }

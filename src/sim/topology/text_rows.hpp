@@ -14,7 +14,8 @@ namespace bezant::sim {
 struct TextRow {
     std::size_t line = 0;  ///< from 1
     std::vector<std::string_view> fields;
-    std::string_view braces;  ///< what NetworkX writes at the end: "{'weight': 1.0}"
+    std::string_view braces;       ///< what NetworkX writes at the end: "{'weight': 1.0}"
+    bool begins_with_tab = false;  ///< blanks before the first field make no field
 
     /// The field with this number; empty if the row has fewer.
     [[nodiscard]] std::string_view field(std::size_t number) const {

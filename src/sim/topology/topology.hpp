@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <span>
 #include <string>
@@ -18,6 +19,21 @@ struct ParticipantBandwidth {
     friend bool operator==(const ParticipantBandwidth&, const ParticipantBandwidth&) = default;
 };
 
+/// The hash rates that the nodes of a file have.
+struct NodeHashRates {
+    std::string attribute;  ///< the name under which they were read
+    /// Of each participant, in proportion to each other; not all are 0. Empty if none were read.
+    std::vector<std::uint64_t> weights;
+
+    friend bool operator==(const NodeHashRates&, const NodeHashRates&) = default;
+};
+
+/// A warning about a file: what was merged, dropped, renumbered, missing or not read.
+struct TopologyNote {
+    std::size_t line = 0;  ///< of the first example, from 1; 0 if there is none
+    std::string message;   ///< without a full stop
+};
+
 /// A network from a file or a generator.
 struct Topology {
     Graph graph;
@@ -26,10 +42,16 @@ struct Topology {
     std::vector<std::uint32_t> regions;
     /// Of each participant; empty if it follows from the regions.
     std::vector<ParticipantBandwidth> bandwidths{};
-    /// Attributes of links that the file has and that were not read, such as "weight".
-    std::vector<std::string> ignored{};
+    NodeHashRates hash_rates{};
+    std::vector<TopologyNote> notes{};
+    bool is_part = false;  ///< whether its file has further parts, which were dropped
 
-    friend bool operator==(const Topology&, const Topology&) = default;
+    /// Compares the networks, and not how their files were written.
+    friend bool operator==(const Topology& one, const Topology& other) {
+        return one.graph == other.graph && one.labels == other.labels &&
+               one.regions == other.regions && one.bandwidths == other.bandwidths &&
+               one.hash_rates == other.hash_rates;
+    }
 };
 
 /// Returns the label of a participant, or its number if there are no labels.

@@ -16,11 +16,11 @@ enum class TopologyErrorKind : std::uint8_t {
     malformed,         ///< not the format it should be
     not_a_number,      ///< a number was expected
     out_of_range,      ///< a number that is too small or too large
-    self_loop,         ///< a participant linked to itself
-    duplicate_edge,    ///< the same two participants linked twice
+    self_loop,         ///< only links of participants to themselves
+    duplicate_edge,    ///< a released name that no error has
     duplicate_node,    ///< the same participant named twice
     unknown_node,      ///< a link to a participant that does not exist
-    numbering_gap,     ///< a participant without any link
+    numbering_gap,     ///< a released name that no error has
     no_edges,          ///< an empty network
     too_large,         ///< more participants, links or text than allowed
     unsupported,       ///< directed links, hyperedges and the like

@@ -27,6 +27,13 @@ struct OtherFormat {
     std::string_view reader;
 };
 
+/// Whether a text begins with an IPv6 address in brackets, such as "[2001:db8::1]".
+bool begins_with_ipv6(std::string_view text) {
+    const std::size_t end = text.find_first_not_of("0123456789abcdefABCDEF:.", 1);
+    return text.starts_with('[') && end != text.npos && (text[end] == ']' || text[end] == '%') &&
+           text.substr(0, end).contains(':');
+}
+
 /// Recognises a format of networks that is not read by how its texts begin.
 std::optional<OtherFormat> other_format(std::string_view text) {
     constexpr std::size_t opening_size = 1'000;
@@ -35,11 +42,12 @@ std::optional<OtherFormat> other_format(std::string_view text) {
     if (begins("<") && opening.find("<gexf") != opening.npos)
         return OtherFormat{"GEXF", "read_gexf"};
     if (begins("*")) return OtherFormat{"Pajek", "read_pajek"};
-    if (begins("{") || begins("[")) return OtherFormat{"JSON", "node_link_graph"};
+    if (begins("{") || (begins("[") && !begins_with_ipv6(text)))
+        return OtherFormat{"JSON", "node_link_graph"};
     if (!begins("graph") && !begins("digraph") && !begins("strict") && !begins("Creator"))
         return std::nullopt;
     const std::size_t bracket = opening.find_first_of("[{");
-    if (bracket == opening.npos) return std::nullopt;  // attribute_names of participants
+    if (bracket == opening.npos) return std::nullopt;  // names of participants
     if (opening[bracket] == '[') return OtherFormat{"GML", "read_gml"};
     return OtherFormat{"DOT", "nx_agraph.read_dot"};
 }
@@ -59,7 +67,7 @@ std::optional<TopologyError> refusal_of(std::string_view text) {
 }  // namespace
 
 Result<Topology, TopologyError> topology_from_text(std::string_view text,
-                                                   const LinkAttributeNames& attribute_names) {
+                                                   const ReadingOptions& options) {
     const std::string plain = text_in_utf8(text);
     if (auto error = refusal_of(from_first_character(plain))) return unexpected(*std::move(error));
     // GraphML declares its encoding, so it is read as it came, unless it is in UTF-16.
@@ -69,11 +77,14 @@ Result<Topology, TopologyError> topology_from_text(std::string_view text,
                                         "this text is neither UTF-8 nor UTF-16; save it as UTF-8"});
     }
     const bool is_converted = encoding_of(as_bytes(text)) != Encoding::utf8;
-    auto topology = !is_xml        ? topology_from_edge_list(plain, attribute_names)
-                    : is_converted ? topology_from_graphml(plain, attribute_names, "UTF-8")
-                                   : topology_from_graphml(text, attribute_names);
+    auto topology = !is_xml        ? topology_from_edge_list(plain, options)
+                    : is_converted ? topology_from_graphml(plain, options, "UTF-8")
+                                   : topology_from_graphml(text, options);
     if (!topology) return topology;
     if (auto checked = check_connected(topology->graph, topology->labels); !checked) {
+        if (topology->graph.node_count() > 0)
+            checked.error().message +=
+                ", or keep the largest with --set topology.largest_part=true";
         return unexpected(std::move(checked.error()));
     }
     return topology;

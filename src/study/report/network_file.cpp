@@ -17,7 +17,6 @@ constexpr std::string_view head = R"(<?xml version="1.0" encoding="UTF-8"?>
   <key id="region" for="node" attr.name="region_number" attr.type="int"/>
   <key id="upload" for="node" attr.name="upload_bps" attr.type="long"/>
   <key id="download" for="node" attr.name="download_bps" attr.type="long"/>
-  <graph edgedefault="undirected">
 )";
 constexpr std::string_view tail = "  </graph>\n</graphml>\n";
 
@@ -43,6 +42,8 @@ std::string data_of(const sim::LinkTraits& traits) {
 std::string data_of(const sim::Topology& network, sim::NodeIndex node) {
     std::string text;
     if (!network.regions.empty()) text += data("region", std::to_string(network.regions[node]));
+    if (const auto& weights = network.hash_rates.weights; !weights.empty())
+        text += data("hash", std::to_string(weights[node]));
     if (network.bandwidths.empty()) return text;
     text += data("upload", std::to_string(network.bandwidths[node].upload_bps));
     return text + data("download", std::to_string(network.bandwidths[node].download_bps));
@@ -56,6 +57,12 @@ std::string network_file(const sim::Topology& network) {
         return escaped(sim::label_of(network.labels, node));
     };
     std::string text{head};
+    if (!network.hash_rates.weights.empty()) {
+        text +=
+            fmt::format("  <key id=\"hash\" for=\"node\" attr.name=\"{}\" attr.type=\"long\"/>\n",
+                        escaped(network.hash_rates.attribute));
+    }
+    text += "  <graph edgedefault=\"undirected\">\n";
     for (sim::NodeIndex node = 0; node < graph.node_count(); ++node)
         text += fmt::format("    <node id=\"{}\">{}</node>\n", id(node), data_of(network, node));
     for (std::size_t i = 0; i < graph.edges().size(); ++i) {

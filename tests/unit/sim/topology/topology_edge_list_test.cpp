@@ -99,16 +99,12 @@ TEST(EdgeList, TakesErrorsOfSpreadsheetsForValues) {
                 HasSubstr("the latency '#N/A' is not a number"));
 }
 
-TEST(EdgeList, NamesTheAttributesThatItDoesNotRead) {
+TEST(EdgeList, ReadsWeightOnlyWhereItIsNamed) {
     const std::string_view text = "Source;Target;Id;Weight\n0;1;7;3,5\n";
-    const auto topology = topology_from_edge_list(text);
-    ASSERT_TRUE(topology) << topology.error().message;
-    EXPECT_THAT(topology->ignored, ElementsAre("Id", "Weight"));
-    EXPECT_FALSE(topology->graph.has_traits());
-    const auto weighted = topology_from_edge_list(text, {.latency = "weight", .bandwidth = {}});
+    EXPECT_FALSE(topology_from_edge_list(text).value().graph.has_traits());
+    const auto weighted = topology_from_edge_list(text, {.latency = "weight"});
     ASSERT_TRUE(weighted);
     EXPECT_EQ(weighted->graph.traits(0).latency, microseconds(3'500));
-    EXPECT_THAT(topology_from_edge_list("0 1 {'weight': 2}")->ignored, ElementsAre("weight"));
 }
 
 TEST(EdgeList, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
@@ -126,17 +122,11 @@ TEST(EdgeList, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
         {"0 -\n", TopologyErrorKind::not_a_number, 1, "'-' is not"},
         {"0 1\n-2 1\n", TopologyErrorKind::out_of_range, 2,
          "'-2' is not a participant; number them"},
-        {"0 1000000\n", TopologyErrorKind::too_large, 1, "'1000000' is too large"},
-        {"0 99999999999999999999\n", TopologyErrorKind::too_large, 1, "is too large"},
-        {"0 1\n# x\n1 1\n", TopologyErrorKind::self_loop, 3, "participant 1 is linked to itself"},
-        {"0 1\n1 2\n2 1\n1 0\n", TopologyErrorKind::duplicate_edge, 3,
-         "1 and 2 was given on line 2"},
-        {"1 0\n0 1\n0 1\n", TopologyErrorKind::duplicate_edge, 2, "0 and 1 was given on line 1"},
+        {"# x\n1 1\n", TopologyErrorKind::self_loop, 2, "'1' is linked to itself, and no line"},
+        {"from,to,latency\na,b,1\nb,,2\n", TopologyErrorKind::malformed, 3,
+         "an end of this link is empty"},
+        {",5,10\n0,1,10\n", TopologyErrorKind::malformed, 1, "an end of this link is empty"},
         {"0 1\n3 1\n1 0x\n", TopologyErrorKind::not_a_number, 3, "'0x'"},
-        {"0 1\n1 3\n0 3\n", TopologyErrorKind::numbering_gap, 2,
-         "a participant 3, but participant 2 has no link; give it a link or close"},
-        {"1 2\n2 3\n", TopologyErrorKind::numbering_gap, 2, "number participants from 0"},
-        {"0 999999\n", TopologyErrorKind::numbering_gap, 1, "participant 1 has no link"},
         {"0 1 -1\n", TopologyErrorKind::out_of_range, 1, "the latency '-1' is out of range"},
         {"0 1 nan\n", TopologyErrorKind::out_of_range, 1, "the latency 'nan' is out of range"},
         {"0 1 inf\n", TopologyErrorKind::out_of_range, 1, "the latency 'inf' is out of range"},

@@ -159,7 +159,7 @@ TEST(Graphml, MakesOneLinkOfTwoDirections) {
     EXPECT_THAT(topology->graph.edges(), ElementsAre(Edge{0, 1}, Edge{1, 2}));
     EXPECT_EQ(topology->graph.traits(0).bandwidth, (LinkBandwidth{3'000, 1'000}));
     text.insert(text.find("</graph>"), edge("0", "1"));
-    EXPECT_EQ(topology_from_graphml(text).error().fault, TopologyErrorKind::duplicate_edge);
+    EXPECT_EQ(topology_from_graphml(text).value(), *topology);
 }
 
 TEST(Graphml, ReadsTheEncodingThatItDeclares) {
@@ -184,7 +184,8 @@ TEST(Graphml, NamesTheNumbersThatItDoesNotRead) {
         "<key id='w' for='edge' attr.name='weight' attr.type='double'/>"
         "<key id='i' for='edge' attr.name='Edge Id' attr.type='string'/>"));
     ASSERT_TRUE(topology);
-    EXPECT_THAT(topology->ignored, ElementsAre("weight"));
+    ASSERT_EQ(topology->notes.size(), 1U);
+    EXPECT_THAT(topology->notes[0].message, HasSubstr("the links' 'weight' is not read"));
 }
 
 TEST(Graphml, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
@@ -206,12 +207,10 @@ TEST(Graphml, ErrorsSayWhatIsWrongWhereAndWhatToDo) {
          "'a' was declared on line 5"},
         {graphml("<node/>"), TopologyErrorKind::malformed, 5, "no id"},
         {graphml(node("")), TopologyErrorKind::malformed, 5, "cannot be a label"},
-        {graphml(node(std::string(65, 'x'))), TopologyErrorKind::malformed, 5, "1 to 64 bytes"},
+        {graphml(node(std::string(257, 'x'))), TopologyErrorKind::malformed, 5, "1 to 256 bytes"},
         {graphml(node("&#x9b;31m")), TopologyErrorKind::malformed, 5, "'?31m' cannot be a label"},
         {graphml(two + "\n" + edge("a", "c")), TopologyErrorKind::unknown_node, 6, "'c'"},
-        {graphml(two + "\n" + edge("b", "b")), TopologyErrorKind::self_loop, 6, "'b' is linked to"},
-        {graphml(two + "\n" + edge("a", "b") + "\n" + edge("b", "a")),
-         TopologyErrorKind::duplicate_edge, 7, "'a' and 'b' was given on line 6"},
+        {graphml(two + "\n" + edge("c", "c")), TopologyErrorKind::unknown_node, 6, "'c'"},
         {graphml(two + "<edge source='a'/>"), TopologyErrorKind::malformed, 5,
          "source and a target"},
         {graphml(two + "<edge source='a' target='b' sourceport='p'/>"),

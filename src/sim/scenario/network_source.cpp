@@ -1,0 +1,160 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/scenario/network_source.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+#include <utility>
+
+#include "core/base/random.hpp"
+#include "sim/results/wording.hpp"
+#include "sim/scenario/toml_parser.hpp"
+#include "sim/scenario_file.hpp"
+#include "sim/topology/edge_list.hpp"
+#include "sim/topology/topology_spec.hpp"
+#include "sim/topology/topology_text.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+/// The text of a file that a scenario names, or of the built-in file of that name. `what` is the
+/// kind of file, for errors.
+Result<std::string> named_text(const FileReader& files, const std::string& name,
+                               const std::string& folder, const std::string& what,
+                               std::size_t bytes_max) {
+    const auto path = path_from(folder, name);
+    const auto bytes = files(path, bytes_max);
+    if (bytes) return std::string{bytes->begin(), bytes->end()};
+    const Error& error = bytes.error();
+    const auto built_in = built_in_file(name);
+    if (built_in && (error.kind == ErrorKind::missing || error.kind == ErrorKind::forbidden))
+        return std::string{*built_in};
+    if (error.kind != ErrorKind::missing)
+        return unexpected(file_problem(error, fmt::format("name a {} file", what)));
+    std::string advice = "give the name of a file";
+    if (what == "network") {
+        advice = "name a file, or one of these generators:";
+        for (const auto& help : generator_help()) advice += fmt::format(" {}", help.example);
+    }
+    return unexpected(input_error(fmt::format("there is no {} file '{}'", what, path), advice));
+}
+
+Result<Topology> generated(const Scenario& scenario, const std::optional<RegionModel>& regions) {
+    Random random = Random{scenario.seed}.stream("topology");
+    auto made = topology_from_spec(scenario.topology.generator, scenario.participants, random,
+                                   regions ? &*regions : nullptr);
+    if (!made) return unexpected(input_error(describe(made.error(), "topology")));
+    return *std::move(made);
+}
+
+std::size_t count_with_hash_rate(std::span<const std::uint64_t> weights) {
+    return weights.size() - static_cast<std::size_t>(std::ranges::count(weights, 0U));
+}
+
+}  // namespace
+
+Result<std::optional<RegionModel>> read_regions(const Scenario& scenario, const FileReader& files,
+                                                const std::string& folder, Sha256& texts) {
+    if (scenario.model != Model::relay && scenario.topology.generator != "geographic")
+        return std::optional<RegionModel>{};
+    const std::string& name = scenario.topology.regions;
+    const auto text = named_text(files, name, folder, "regions", toml_bytes_max);
+    if (!text) return unexpected(text.error());
+    texts.update(as_bytes(*text));
+    auto read = regions_from_toml(*text);
+    if (!read) return unexpected(input_error(describe(read.error(), name)));
+    return std::optional{*std::move(read)};
+}
+
+Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
+                              const std::string& folder, Sha256& texts) {
+    const TopologySettings& settings = loaded.scenario.topology;
+    if (!settings.generator.empty()) return generated(loaded.scenario, loaded.regions);
+    const auto text = named_text(files, settings.file, folder, "network", edge_list_bytes_max);
+    if (!text) return unexpected(text.error());
+    texts.update(as_bytes(*text));
+    auto read = topology_from_text(*text, {.latency = settings.latency_attribute,
+                                           .bandwidth = settings.bandwidth_attribute,
+                                           .hash_rate = settings.hash_rate_attribute,
+                                           .largest_part = settings.largest_part});
+    if (!read) return unexpected(input_error(describe(read.error(), settings.file)));
+    return *std::move(read);
+}
+
+Result<void> check_regions(const LoadedScenario& loaded) {
+    const auto& regions = loaded.topology.regions;
+    const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
+    const auto beyond =
+        std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
+    if (beyond == regions.end()) return {};
+    return unexpected(
+        input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
+                                loaded.scenario.topology.file, *beyond,
+                                loaded.scenario.topology.regions, count - 1),
+                    "set topology.regions to the file with which the network was made"));
+}
+
+Result<void> check_network(const Scenario& scenario, const Topology& topology) {
+    const std::uint32_t nodes = topology.graph.node_count();
+    if (nodes != scenario.participants) {
+        return unexpected(
+            Error{.what = fmt::format("the network has {} participants, the scenario {}", nodes,
+                                      scenario.participants),
+                  .advice = "change --participants or --topology",
+                  .key = "participants"});
+    }
+    for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+        const Fault& fault = scenario.faults[i];
+        if (!fault.neighbour || fault.participants.empty()) continue;
+        const auto [one, other] = std::pair{fault.participants.front(), *fault.neighbour};
+        if (one >= nodes || other >= nodes || topology.graph.has_edge(one, other)) continue;
+        return unexpected(Error{
+            .what = fmt::format("there is no link between participants {} and {}", one, other),
+            .advice = "name two participants that are linked",
+            .key = fmt::format("fault[{}].neighbour", i)});
+    }
+    return {};
+}
+
+Result<void> take_hash_rates(LoadedScenario& loaded) {
+    const std::span<const std::uint64_t> weights = loaded.topology.hash_rates.weights;
+    if (weights.empty()) return {};
+    MiningSettings& mining = loaded.scenario.mining;
+    const std::string& file = loaded.scenario.topology.file;
+    const std::size_t miners =
+        std::min<std::size_t>(mining.miners.value_or(participants_max), weights.size());
+    if (count_with_hash_rate(weights.first(miners)) == 0) {
+        return unexpected(
+            Error{.what = fmt::format("{} gives no hash rate to the first {}", file,
+                                      counted(miners, "participant")),
+                  .advice = fmt::format("set it to {}, so that all may mine", weights.size()),
+                  .key = "mining.miners"});
+    }
+    if (const std::size_t others = count_with_hash_rate(weights.subspan(miners)); others > 0) {
+        loaded.doubts.push_back(
+            fmt::format("mining.miners = {} drops the hash rates that {} gives to {}", miners, file,
+                        counted(others, "later participant")));
+    }
+    mining.weights.assign(weights.begin(), weights.end());
+    mining.shares.clear();
+    return {};
+}
+
+std::vector<IdleKey> keys_idle_by_file(const LoadedScenario& loaded) {
+    constexpr std::string_view own_rates =
+        "topology.hash_rate_attribute gives every participant its hash rate";
+    const Scenario& scenario = loaded.scenario;
+    std::vector<IdleKey> idle;
+    if (!scenario.mining.weights.empty())
+        idle = {{"mining.shares", own_rates}, {"mining.law", own_rates}};
+    if (scenario.topology.largest_part && !loaded.topology.is_part)
+        idle.push_back({"topology.largest_part", "the network is connected"});
+    std::erase_if(idle, [&given = scenario.keys_given](const IdleKey& key) {
+        return std::ranges::find(given, key.key) == given.end();
+    });
+    return idle;
+}
+
+}  // namespace bezant::sim

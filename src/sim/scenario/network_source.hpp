@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/base/file_reader.hpp"
+#include "core/base/result.hpp"
+#include "core/crypto/hash.hpp"
+#include "sim/scenario/scenario_source.hpp"
+
+namespace bezant::sim {
+
+// The steps of load_scenario that concern the network. A file's name is relative to `folder`, and
+// its text is added to `texts`.
+
+/// Reads the regions of a scenario; nothing if it needs none.
+[[nodiscard]] Result<std::optional<RegionModel>> read_regions(const Scenario& scenario,
+                                                              const FileReader& files,
+                                                              const std::string& folder,
+                                                              Sha256& texts);
+
+/// Generates the network of a scenario, or reads it from its file.
+[[nodiscard]] Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
+                                            const std::string& folder, Sha256& texts);
+
+/// Checks that a network's participants are in regions of the model, if they are in regions.
+[[nodiscard]] Result<void> check_regions(const LoadedScenario& loaded);
+
+/// Checks that the scenario fits its network. The error names the key.
+[[nodiscard]] Result<void> check_network(const Scenario& scenario, const Topology& topology);
+
+/// Gives the participants the hash rates of the network's nodes, if it has any, in place of
+/// `mining.shares`. Doubts `mining.miners` if it leaves some of them out, and refuses it if it
+/// leaves out all. The error names the key.
+[[nodiscard]] Result<void> take_hash_rates(LoadedScenario& loaded);
+
+/// Returns the keys that were given and change nothing because of what the network's file holds.
+[[nodiscard]] std::vector<IdleKey> keys_idle_by_file(const LoadedScenario& loaded);
+
+}  // namespace bezant::sim
