@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
-#include <cmath>
 
 #include "core/text/csv.hpp"
+#include "study/report/display_width.hpp"
+#include "study/report/document/chart_pen.hpp"
+#include "study/report/document/chart_scale.hpp"
 #include "study/report/document/markup.hpp"
-#include "study/report/text_style.hpp"
 
 namespace bezant::report {
 
@@ -17,203 +17,266 @@ namespace {
 
 // Units of the picture, which is scaled to the width of the page.
 constexpr double picture_width = 640;
-constexpr double picture_height = 352;
-constexpr double plot_left = 58;
-constexpr double plot_right = 622;
-constexpr double plot_top = 84;
-constexpr double plot_bottom = 300;
-constexpr double letter_width = 6.8;  ///< of the legend's text, about
-constexpr double sample_width = 24;   ///< of a line in the legend
+constexpr double plot_right = 612;
+constexpr double plot_height = 250;
+constexpr double plot_inset = 14;     ///< between the y axis and the lowest x
+constexpr double text_height = 17;    ///< from line to line
+constexpr double letter_width = 7.2;  ///< about, in a wide font
+constexpr double title_letter_width = 9.6;
+constexpr double sample_width = 34;  ///< of a line in the legend
+constexpr double series_shift = 5;   ///< between bars of two series at the same x
 
-/// An axis from one round number to another, with round numbers between them.
-struct Ruler {
-    double from = 0;
-    double to = 1;
-    double step = 1;
+using TextLines = std::vector<std::string>;
 
-    [[nodiscard]] int count() const { return static_cast<int>(std::lround((to - from) / step)); }
-    [[nodiscard]] double mark(int number) const { return from + number * step; }
-};
-
-/// A ruler with about so many steps of 1, 2 or 5 times a power of ten.
-Ruler ruler_for(double from, double to, int steps) {
-    if (!(to > from)) to = from + 1;
-    const double least = (to - from) / steps;
-    const double power = std::pow(10.0, std::floor(std::log10(least)));
-    const double factor = least / power;
-    const double step = power * (factor <= 1 ? 1 : factor <= 2 ? 2 : factor <= 5 ? 5 : 10);
-    return {std::floor(from / step) * step, std::ceil(to / step) * step, step};
+double width_of_text(std::string_view text) {
+    return letter_width * static_cast<double>(display_width(text));
 }
 
-std::string number_text(double value, double step, const ChartAxis& axis) {
-    if (axis.is_share) return fmt::format("{:g} %", std::round(value * 1e6) / 1e4);
-    if (step >= 1 && value >= 0) return grouped(static_cast<std::uint64_t>(std::lround(value)));
-    const int decimals = step >= 1 ? 0 : static_cast<int>(std::ceil(-std::log10(step) - 1e-9));
-    return fmt::format("{:.{}f}", value, decimals);
-}
-
-/// Where values are in the picture.
-class Plot {
-public:
-    explicit Plot(const Chart& chart) {
-        double x_low = 0;
-        double x_high = 0;
-        double y_low = 0;
-        double y_high = 0;
-        for (const ChartSeries& series : chart.series) {
-            for (const ChartPoint& point : series.points) {
-                x_low = std::min(x_low, point.x);
-                x_high = std::max(x_high, point.x);
-                y_low = std::min({y_low, point.y, point.interval ? point.interval->low : point.y});
-                y_high =
-                    std::max({y_high, point.y, point.interval ? point.interval->high : point.y});
-            }
+/// Breaks a text at spaces into lines of at most this width, unless a word is wider.
+TextLines lines_within(std::string_view text, double width) {
+    TextLines lines;
+    while (!text.empty()) {
+        const std::string word{text.substr(0, text.find(' '))};
+        text.remove_prefix(std::min(text.size(), word.size() + 1));
+        if (lines.empty() || width_of_text(lines.back() + ' ' + word) > width) {
+            lines.push_back(word);
+        } else {
+            lines.back() += ' ' + word;
         }
-        x_ = ruler_for(x_low, x_high, 6);
-        y_ = ruler_for(y_low, y_high, 5);
+    }
+    return lines;
+}
+
+double height_of_lines(const TextLines& lines) {
+    return text_height * static_cast<double>(lines.size());
+}
+
+/// Writes lines below each other; `y` is the baseline of the first.
+std::string svg_text(const TextLines& lines, std::string_view kind, double x, double y) {
+    std::string svg;
+    for (const std::string& line : lines) {
+        svg += fmt::format(R"(<text class="{}" x="{:.1f}" y="{:.1f}">{}</text>)", kind, x, y,
+                           escaped(line));
+        y += text_height;
+    }
+    return svg;
+}
+
+ChartScale x_scale_of(const Chart& chart) {
+    std::vector<double> values;
+    for (const ChartSeries& series : chart.series) {
+        for (const ChartPoint& point : series.points) values.push_back(point.x);
+    }
+    return scale_for(chart.x, std::move(values));
+}
+
+ChartScale y_scale_of(const Chart& chart) {
+    std::vector<double> values;
+    std::vector<double> ends;
+    for (const ChartSeries& series : chart.series) {
+        for (const auto& [x, y, interval] : series.points) {
+            values.push_back(y);
+            if (interval) ends.insert(ends.end(), {interval->low, interval->high});
+        }
+    }
+    return scale_for(chart.y, std::move(values), ends);
+}
+
+std::string axis_label(const ChartAxis& axis, const ChartScale& scale) {
+    return scale.is_logarithmic ? axis.label + ", log scale" : axis.label;
+}
+
+bool has_line(const ChartSeries& series) { return series.mark != ChartSeries::Mark::points; }
+
+bool has_markers(const ChartSeries& series) {
+    return series.mark == ChartSeries::Mark::points ||
+           series.mark == ChartSeries::Mark::joined_points;
+}
+
+/// Draws a chart from the top down: title, legend, plot, x axis.
+class ChartPicture {
+public:
+    explicit ChartPicture(const Chart& chart)
+        : chart_(chart), x_(x_scale_of(chart)), y_(y_scale_of(chart)) {
+        add_title();
+        add_legend();
+        add_y_axis();
+        add_x_axis();
+        for (const ChartSeries& series : chart.series) add_series(series);
     }
 
-    [[nodiscard]] const Ruler& x_ruler() const { return x_; }
-    [[nodiscard]] const Ruler& y_ruler() const { return y_; }
-    [[nodiscard]] double x(double value) const {
-        return plot_left + (value - x_.from) / (x_.to - x_.from) * (plot_right - plot_left);
-    }
-    [[nodiscard]] double y(double value) const {
-        return plot_bottom - (value - y_.from) / (y_.to - y_.from) * (plot_bottom - plot_top);
-    }
+    [[nodiscard]] const std::string& elements() const { return svg_; }
+    [[nodiscard]] double height() const { return height_; }
 
 private:
-    Ruler x_;
-    Ruler y_;
-};
-
-std::string grid(const Plot& plot, const Chart& chart) {
-    std::string svg;
-    for (int i = 0; i <= plot.y_ruler().count(); ++i) {
-        const double value = plot.y_ruler().mark(i);
-        svg += fmt::format(R"(<path class="grid" d="M{:.1f} {:.1f}H{:.1f}"/>)", plot_left,
-                           plot.y(value), plot_right);
-        svg += fmt::format(R"(<text class="end" x="{:.1f}" y="{:.1f}">{}</text>)", plot_left - 8,
-                           plot.y(value) + 4, number_text(value, plot.y_ruler().step, chart.y));
+    [[nodiscard]] double x(double value) const {
+        const double start = left_ + plot_inset;
+        return start + x_.position(value) * (plot_right - plot_inset - start);
     }
-    for (int i = 0; i <= plot.x_ruler().count(); ++i) {
-        const double value = plot.x_ruler().mark(i);
-        svg += fmt::format(R"(<text class="middle" x="{:.1f}" y="{:.1f}">{}</text>)", plot.x(value),
-                           plot_bottom + 20, number_text(value, plot.x_ruler().step, chart.x));
+    [[nodiscard]] double y(double value) const {
+        return bottom_ - y_.position(value) * plot_height;
     }
-    return svg;
-}
 
-std::string path_of(const Plot& plot, const ChartSeries& series) {
-    std::string path;
-    for (const ChartPoint& point : series.points) {
-        const double x = plot.x(point.x);
-        const double y = plot.y(point.y);
-        if (path.empty()) {
-            path = fmt::format("M{:.1f} {:.1f}", x, y);
-        } else if (series.mark == ChartSeries::Mark::steps) {
-            path += fmt::format("H{:.1f}V{:.1f}", x, y);
-        } else {
-            path += fmt::format("L{:.1f} {:.1f}", x, y);
+    void add_title() {
+        const TextLines lines =
+            lines_within(chart_.title, picture_width * letter_width / title_letter_width);
+        svg_ += svg_text(lines, "title", 4, 20);
+        height_ = 10 + height_of_lines(lines);
+    }
+
+    void add_legend() {
+        double left = picture_width;
+        for (const ChartSeries& series : chart_.series) {
+            const TextLines name = lines_within(series.name, plot_right - sample_width - 10);
+            const double width = sample_width + 6 + width_of_text(series.name);
+            if (left + width > picture_width) {
+                left = 4;
+                height_ += text_height + 2;
+            }
+            const ChartPen pen{series};
+            if (has_line(series))
+                svg_ += pen.line(fmt::format("M{:.1f} {:.1f}h{}", left, height_ - 4, sample_width));
+            if (has_markers(series)) svg_ += pen.marker(left + sample_width / 2, height_ - 4);
+            svg_ += svg_text(name, "name", left + sample_width + 6, height_);
+            if (name.size() > 1) height_ += height_of_lines(name) - text_height;
+            left += width + 16;
         }
     }
-    return path;
-}
 
-std::string drawn(const Plot& plot, const ChartSeries& series, std::string_view colour) {
-    if (series.mark != ChartSeries::Mark::points)
-        return fmt::format(R"(<path class="line {}" d="{}"/>)", colour, path_of(plot, series));
-    std::string svg;
-    for (const ChartPoint& point : series.points) {
-        if (point.interval)
-            svg += fmt::format(R"(<path class="line thin {}" d="M{:.1f} {:.1f}V{:.1f}"/>)", colour,
-                               plot.x(point.x), plot.y(point.interval->low),
-                               plot.y(point.interval->high));
-        svg += fmt::format(R"(<circle class="dot {}" cx="{:.1f}" cy="{:.1f}" r="3.5"/>)", colour,
-                           plot.x(point.x), plot.y(point.y));
+    void add_y_axis() {
+        bottom_ = height_ + 20 + plot_height;
+        const TextLines label = lines_within(axis_label(chart_.y, y_), plot_height + 30);
+        svg_ += fmt::format(R"svg(<g transform="translate(16,{:.1f})rotate(-90)">{}</g>)svg",
+                            bottom_ - plot_height / 2, svg_text(label, "middle", 0, 0));
+        for (const auto& tick : y_.ticks) left_ = std::max(left_, width_of_text(tick.label));
+        left_ += 24 + height_of_lines(label);
+        for (const auto& [value, text] : y_.ticks) {
+            svg_ += fmt::format(R"(<path class="grid" d="M{:.1f} {:.1f}H{:.1f}"/>)", left_,
+                                y(value), plot_right);
+            svg_ +=
+                fmt::format(R"(<path class="axis" d="M{:.1f} {:.1f}h4"/>)", left_ - 4, y(value));
+            svg_ += svg_text({text}, "end", left_ - 8, y(value) + 4);
+        }
     }
-    return svg;
-}
 
-/// The class of a series: measured ones have colours that colour-blind people can tell apart.
-std::string_view colour_of(const ChartSeries& series, std::size_t measured_before) {
-    constexpr std::array<std::string_view, 4> colours{"first", "second", "third", "fourth"};
-    return series.is_theory ? "theory" : colours[measured_before % colours.size()];
-}
-
-std::string legend_entry(const ChartSeries& series, std::string_view colour, double x) {
-    const std::string sample =
-        series.mark == ChartSeries::Mark::points
-            ? fmt::format(R"(<circle class="dot {}" cx="{:.1f}" cy="62" r="3.5"/>)", colour,
-                          x + sample_width / 2)
-            : fmt::format(R"(<path class="line {}" d="M{:.1f} 62h{}"/>)", colour, x, sample_width);
-    return sample + fmt::format(R"(<text x="{:.1f}" y="66">{}</text>)", x + sample_width + 6,
-                                escaped(series.name));
-}
-
-std::string content(const Chart& chart) {
-    const Plot plot{chart};
-    std::string svg =
-        fmt::format(R"(<text class="title" x="{}" y="18">{}</text>)", 0, escaped(chart.title));
-    svg += fmt::format(R"(<text class="soft" x="0" y="42">{}</text>)", escaped(chart.y.label));
-    svg += fmt::format(R"(<text class="soft end" x="{}" y="{}">{}</text>)", plot_right,
-                       plot_bottom + 42, escaped(chart.x.label));
-    svg += grid(plot, chart);
-    std::size_t measured = 0;
-    double legend_x = plot_left;
-    for (const ChartSeries& series : chart.series) {
-        const std::string_view colour = colour_of(series, measured);
-        if (!series.is_theory) ++measured;
-        svg += drawn(plot, series, colour);
-        svg += legend_entry(series, colour, legend_x);
-        legend_x += sample_width + 24 + letter_width * static_cast<double>(series.name.size());
+    void add_x_axis() {
+        svg_ += fmt::format(R"(<path class="axis" d="M{:.1f} {:.1f}V{:.1f}H{:.1f}"/>)", left_,
+                            bottom_ - plot_height, bottom_, plot_right);
+        const double room = (plot_right - left_) / static_cast<double>(x_.ticks.size());
+        const bool is_crowded = std::ranges::any_of(x_.ticks, [&](const ChartScale::Tick& tick) {
+            return std::ranges::any_of(lines_within(tick.label, room), [&](const auto& line) {
+                return width_of_text(line) > room;
+            });
+        });
+        bool is_lowered = false;  // labels that would touch are in two rows
+        for (const auto& [value, text] : x_.ticks) {
+            const TextLines lines = lines_within(text, is_crowded ? picture_width : room);
+            const double top = bottom_ + 19 + (is_lowered ? text_height : 0);
+            svg_ += fmt::format(R"(<path class="axis" d="M{:.1f} {:.1f}v{}"/>)", x(value), bottom_,
+                                is_lowered ? 4 + text_height : 4);
+            svg_ += svg_text(lines, "middle", x(value), top);
+            height_ = std::max(height_, top + height_of_lines(lines));
+            is_lowered = is_crowded && !is_lowered;
+        }
+        const TextLines label = lines_within(axis_label(chart_.x, x_), plot_right - left_);
+        svg_ += svg_text(label, "middle", (left_ + plot_right) / 2, height_ + 5);
+        height_ += height_of_lines(label);
     }
-    return svg;
-}
+
+    /// How far series with markers are drawn beside their x, so that no bar hides another.
+    [[nodiscard]] double shift_of(const ChartSeries& series) const {
+        if (!has_markers(series)) return 0;
+        std::size_t last = 0;
+        for (const ChartSeries& other : chart_.series)
+            last = std::max(last, other.look % chart_looks);
+        const double step = std::min(series_shift, 20 / static_cast<double>(last + 1));
+        return step *
+               (static_cast<double>(series.look % chart_looks) - static_cast<double>(last) / 2);
+    }
+
+    [[nodiscard]] std::string path_of(const ChartSeries& series, double shift) const {
+        std::string path;
+        for (const ChartPoint& point : series.points) {
+            const double across = x(point.x) + shift;
+            if (path.empty()) {
+                path = fmt::format("M{:.1f} {:.1f}", across, y(point.y));
+            } else if (series.mark == ChartSeries::Mark::steps) {
+                path += fmt::format("H{:.1f}V{:.1f}", across, y(point.y));
+            } else {
+                path += fmt::format("L{:.1f} {:.1f}", across, y(point.y));
+            }
+        }
+        return path;
+    }
+
+    void add_series(const ChartSeries& series) {
+        const ChartPen pen{series};
+        const double shift = shift_of(series);
+        if (has_line(series)) svg_ += pen.line(path_of(series, shift));
+        if (!has_markers(series)) return;
+        for (const ChartPoint& point : series.points) {
+            const double across = x(point.x) + shift;
+            if (point.interval)
+                svg_ += pen.bar(across, y(point.interval->low), y(point.interval->high));
+            svg_ += pen.marker(across, y(point.y));
+        }
+    }
+
+    const Chart& chart_;
+    ChartScale x_;
+    ChartScale y_;
+    std::string svg_;
+    double height_ = 0;  ///< of what is drawn so far
+    double left_ = 0;    ///< of the plot
+    double bottom_ = 0;  ///< of the plot
+};
 
 }  // namespace
 
 std::string svg_element(const Chart& chart) {
+    const ChartPicture picture{chart};
     return fmt::format(
         R"(<svg class="chart" viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
-        picture_width, picture_height, escaped(chart.title + ". " + chart.caption), content(chart));
+        picture_width, picture.height(), escaped(chart.title + ". " + chart.caption),
+        picture.elements());
 }
 
 std::string svg_file(const Chart& chart) {
+    const ChartPicture picture{chart};
     return fmt::format(
         R"(<svg xmlns="http://www.w3.org/2000/svg" class="chart" width="{0}" height="{1}" viewBox="0 0 {0} {1}">)"
         "<title>{2}</title><desc>{3}</desc><style>{4}</style>"
         R"(<rect class="paper" width="{0}" height="{1}"/>{5}</svg>)"
         "\n",
-        picture_width, picture_height, escaped(chart.title), escaped(chart.caption), chart_style(),
-        content(chart));
+        picture_width, picture.height(), escaped(chart.title), escaped(chart.caption),
+        chart_style(), picture.elements());
 }
 
 std::string_view chart_style() {
-    return ".chart text{font:13px system-ui,'DejaVu Sans',sans-serif;fill:#1b2733}"
-           ".chart .title{font-size:16px;font-weight:600}"
-           ".chart .soft{fill:#55626f}"
+    // Colour-blind people can tell these colours apart.
+    return ".chart text{font-size:13px;font-family:system-ui,'DejaVu Sans',sans-serif;fill:#1b2733}"
+           ".chart .title{font-size:15px;font-weight:600}"
            ".chart .end{text-anchor:end}"
            ".chart .middle{text-anchor:middle}"
            ".chart .paper{fill:#fff}"
-           ".chart .grid{stroke:#d9dfe5}"
-           ".chart .line{fill:none;stroke-width:2.2;stroke-linejoin:round}"
-           ".chart .thin{stroke-width:1.2}"
-           ".chart .line.first{stroke:#0068a8}.chart .dot.first{fill:#0068a8}"
-           ".chart .line.second{stroke:#b35900}.chart .dot.second{fill:#b35900}"
-           ".chart .line.third{stroke:#00795c}.chart .dot.third{fill:#00795c}"
-           ".chart .line.fourth{stroke:#8f4a8b}.chart .dot.fourth{fill:#8f4a8b}"
-           ".chart .line.theory{stroke:#55626f;stroke-dasharray:7 4}.chart "
-           ".dot.theory{fill:#55626f}";
+           ".chart .grid{stroke:#e3e8ec}"
+           ".chart .axis{fill:none;stroke:#55626f}"
+           ".chart .line{fill:none;stroke:currentColor;stroke-width:1.7;stroke-linejoin:round}"
+           ".chart .thin{stroke-width:1.1}"
+           ".chart .dot{fill:currentColor}"
+           ".chart .first{color:#0068a8}.chart .second{color:#b35900}"
+           ".chart .third{color:#00795c}.chart .fourth{color:#8f4a8b}";
 }
 
 std::string chart_csv(const Chart& chart) {
     std::string csv = csv_line_of("series", "x", "y", "low", "high");
+    const auto& categories = chart.x.categories;
     for (const ChartSeries& series : chart.series) {
-        for (const ChartPoint& point : series.points) {
-            const auto& range = point.interval;
-            csv += range ? csv_line_of(series.name, point.x, point.y, range->low, range->high)
-                         : csv_line_of(series.name, point.x, point.y, "", "");
+        for (const auto& [at, y, range] : series.points) {
+            const std::string x = categories.empty() ? fmt::to_string(at)
+                                                     : categories.at(static_cast<std::size_t>(at));
+            csv += range ? csv_line_of(series.name, x, y, range->low, range->high)
+                         : csv_line_of(series.name, x, y, "", "");
         }
     }
     return csv;

@@ -1,37 +1,44 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "study/statistics/interval.hpp"
+
 namespace bezant::report {
+
+/// How many series of a chart can be told apart.
+inline constexpr std::size_t chart_looks = 8;
 
 /// A point of a chart, with the interval in which its true value is taken to lie, if one is known.
 struct ChartPoint {
     double x = 0;
     double y = 0;
-    struct Interval {
-        double low = 0;
-        double high = 0;
-    };
-    std::optional<Interval> interval{};
+    std::optional<statistics::Interval> interval{};
 };
 
 /// Points that belong together, in order of x.
 struct ChartSeries {
-    enum class Mark : std::uint8_t { line, steps, points };
+    enum class Mark : std::uint8_t { line, steps, points, joined_points };
 
     std::string name;
     Mark mark = Mark::line;
-    bool is_theory = false;  ///< drawn dashed, in grey
+    /// The number of its colour, dashes and marker. Results and their theory have the same.
+    std::size_t look = 0;
+    bool is_theory = false;  ///< drawn with a broken line and hollow markers
     std::vector<ChartPoint> points;
 };
 
 struct ChartAxis {
-    std::string label;
+    std::string label;      ///< in words, with the unit
     bool is_share = false;  ///< values from 0 to 1 are shown as 0 % to 100 %
+    /// Names for the values 0, 1, 2 …, if the x axis has no numbers.
+    std::vector<std::string> categories{};
 };
 
 /// A figure of a report. It names its file, so the name has only letters, digits, dots and dashes.
@@ -53,7 +60,7 @@ struct Chart {
 /// CSS for what `svg_element` draws, for light paper.
 [[nodiscard]] std::string_view chart_style();
 
-/// The points as a table, with the columns series, x, y, low and high.
+/// The points as a table (RFC 4180), with the columns series, x, y, low and high.
 [[nodiscard]] std::string chart_csv(const Chart& chart);
 
 }  // namespace bezant::report

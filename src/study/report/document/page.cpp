@@ -21,6 +21,9 @@ th,td{padding:.35rem .75rem .35rem 0;border-bottom:1px solid var(--rule);text-al
 th:last-child,td:last-child{padding-right:0}
 th:first-child,td:first-child,.steps td{text-align:left}
 .steps td:first-child{white-space:nowrap;color:var(--soft)}
+.numbers{overflow-x:auto;font-size:.875rem}
+.numbers th{overflow-wrap:normal;vertical-align:bottom}
+.numbers td{white-space:nowrap}
 th{font-weight:600;color:var(--soft)}
 pre{margin:.5rem 0;padding:.75rem 1rem;border-radius:.4rem;background:var(--box);font:14px/1.45 ui-monospace,monospace;white-space:pre-wrap;overflow-wrap:anywhere}
 figure{margin:1.75rem 0;break-inside:avoid}
@@ -28,12 +31,9 @@ figcaption,.save{color:var(--soft);font-size:.9rem}
 .chart{display:block;width:100%;height:auto}
 @media screen and (prefers-color-scheme:dark){
 :root{--ink:#e6ebf0;--soft:#a9b5c1;--paper:#141a21;--box:#1e2731;--rule:#36434f;--link:#7cc0f2}
-figure .chart text{fill:#e6ebf0}figure .chart .soft{fill:#a9b5c1}figure .chart .grid{stroke:#36434f}
-figure .chart .line.first{stroke:#7cc0f2}figure .chart .dot.first{fill:#7cc0f2}
-figure .chart .line.second{stroke:#f0a35e}figure .chart .dot.second{fill:#f0a35e}
-figure .chart .line.third{stroke:#5fd0b0}figure .chart .dot.third{fill:#5fd0b0}
-figure .chart .line.fourth{stroke:#d9a0d5}figure .chart .dot.fourth{fill:#d9a0d5}
-figure .chart .line.theory{stroke:#a9b5c1}figure .chart .dot.theory{fill:#a9b5c1}}
+figure .chart text{fill:#e6ebf0}figure .chart .axis{stroke:#a9b5c1}figure .chart .grid{stroke:#36434f}
+figure .chart .first{color:#7cc0f2}figure .chart .second{color:#f0a35e}
+figure .chart .third{color:#5fd0b0}figure .chart .fourth{color:#d9a0d5}}
 @media print{body{max-width:none;padding:0;font-size:11pt}.save{display:none}h2{break-after:avoid}tr{break-inside:avoid}}
 )";
 
@@ -74,6 +74,10 @@ void Page::heading(std::string_view text) { html_ += fmt::format("<h2>{}</h2>\n"
 void Page::paragraph(std::string_view text) { html_ += fmt::format("<p>{}</p>\n", escaped(text)); }
 
 void Page::table(const Table& table) { html_ += table_of(table, ""); }
+
+void Page::numbers(const Table& table) {
+    html_ += fmt::format("<div class=\"numbers\" tabindex=\"0\">{}</div>\n", table_of(table, ""));
+}
 
 void Page::steps(const Table& table) { html_ += table_of(table, R"( class="steps")"); }
 

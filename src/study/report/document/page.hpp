@@ -24,6 +24,8 @@ public:
     };
     /// The first column is aligned to the left, all others to the right.
     void table(const Table& table);
+    /// A table with many columns, in which no number is broken over lines.
+    void numbers(const Table& table);
     /// Steps of a story, each with when it happened.
     void steps(const Table& table);
 

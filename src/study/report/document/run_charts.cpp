@@ -9,7 +9,9 @@
 
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
+#include "study/report/document/rounded.hpp"
 #include "study/report/plain_numbers.hpp"
+#include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
 namespace bezant::report {
@@ -39,7 +41,8 @@ struct FoundBlock {
 std::vector<std::size_t> shown_indices(std::size_t count) {
     const std::size_t shown = std::min(count, points_max);
     std::vector<std::size_t> indices;
-    for (std::size_t i = 1; i <= shown; ++i) indices.push_back(i * count / shown - 1);
+    for (std::size_t i = 1; i <= shown; ++i)
+        indices.push_back(static_cast<std::size_t>(std::uint64_t{i} * count / shown - 1));
     return indices;
 }
 
@@ -59,7 +62,7 @@ TimeUnit unit_for(Duration span) {
 
 Chart propagation_chart(const sim::Summary::Propagation& propagation) {
     const TimeUnit unit = unit_for(propagation.curve.back().within);
-    ChartSeries measured{.name = "measured", .mark = Mark::line, .points = {{.x = 0, .y = 0}}};
+    ChartSeries measured{.name = "measured", .mark = Mark::line, .points = {}};
     for (const auto& [share_ppm, within] : propagation.curve)
         measured.points.push_back({.x = seconds_of(within) / unit.seconds, .y = share_ppm / 1e6});
     return {.name = std::string{propagation_name},
@@ -67,13 +70,14 @@ Chart propagation_chart(const sim::Summary::Propagation& propagation) {
             .caption = fmt::format(
                 "Half of all participants have a new block after {}, nine in ten after {}.",
                 sim::span_text(propagation.p50), sim::span_text(propagation.p90)),
-            .x = {.label = fmt::format("{} since the block was found", unit.name)},
-            .y = {.label = "share of participants", .is_share = true},
+            .x = {.label = fmt::format("Time since the block was found ({})", unit.name)},
+            .y = {.label = "Share of participants", .is_share = true},
             .series = {std::move(measured)}};
 }
 
+/// The first interval begins with the run, so there is one for each block.
 std::vector<double> intervals_between(std::span<const FoundBlock> blocks) {
-    std::vector<double> intervals;
+    std::vector<double> intervals{seconds_of(blocks.front().at)};
     for (std::size_t i = 1; i < blocks.size(); ++i)
         intervals.push_back(seconds_of(blocks[i].at - blocks[i - 1].at));
     std::ranges::sort(intervals);
@@ -102,14 +106,14 @@ Chart interval_chart(std::span<const FoundBlock> blocks) {
              .y = static_cast<double>(index + 1) / static_cast<double>(intervals.size())});
     }
     return {.name = std::string{intervals_name},
-            .title = "Time between two blocks",
+            .title = "Time between two blocks of the main chain",
             .caption = fmt::format(
                 "Share of blocks that came within a time after the one before. Finding a block is "
                 "pure chance, so the times should follow the exponential law; it is drawn with the "
-                "mean of this run, {:.4g} {}.",
-                mean / unit.seconds, unit.name),
-            .x = {.label = std::string{unit.name}},
-            .y = {.label = "share of blocks", .is_share = true},
+                "mean of this run, {} seconds.",
+                rounded_text(mean)),
+            .x = {.label = fmt::format("Time since the block before ({})", unit.name)},
+            .y = {.label = "Share of blocks", .is_share = true},
             .series = {std::move(measured), exponential_law(mean, intervals.back(), unit.seconds)}};
 }
 
@@ -129,7 +133,7 @@ ChartSeries shares_of_miners(std::span<const FoundBlock> blocks,
         measured.points.push_back(
             {.x = static_cast<double>(rates[i].per_million_seconds) / all,
              .y = static_cast<double>(found[i]) / static_cast<double>(blocks.size()),
-             .interval = {{.low = interval.low, .high = interval.high}}});
+             .interval = interval});
     }
     std::ranges::stable_sort(measured.points, {}, &ChartPoint::x);
     return measured;
@@ -140,53 +144,77 @@ std::optional<Chart> revenue_chart(std::span<const FoundBlock> blocks,
                                    const sim::Scenario& scenario) {
     ChartSeries measured = shares_of_miners(blocks, sim::hash_rates(scenario));
     const auto& points = measured.points;
-    if (points.size() > miners_max || points.front().x == points.back().x) return std::nullopt;
-    const double largest = points.back().x;
+    if (points.empty() || points.size() > miners_max || points.front().x == points.back().x)
+        return std::nullopt;
+    ChartSeries fair{.name = "the same share", .mark = Mark::line, .is_theory = true, .points = {}};
+    // On a logarithmic axis the line is bent.
+    constexpr int steps = 40;
+    for (int i = 0; i <= steps; ++i) {
+        const double share =
+            points.front().x * std::pow(points.back().x / points.front().x, 1.0 * i / steps);
+        fair.points.push_back({.x = share, .y = share});
+    }
     return Chart{
         .name = std::string{revenue_name},
         .title = "What miners earn for their hash rate",
         .caption =
             "If everyone follows the rules, a miner finds the same share of the main chain's "
             "blocks as it has of the hash rate. A point above the line earns more than that.",
-        .x = {.label = "share of the hash rate", .is_share = true},
-        .y = {.label = "share of the main chain's blocks", .is_share = true},
-        .series = {std::move(measured),
-                   {.name = "the same share",
-                    .mark = Mark::line,
-                    .is_theory = true,
-                    .points = {{.x = 0, .y = 0}, {.x = largest, .y = largest}}}}};
+        .x = {.label = "Share of the hash rate", .is_share = true},
+        .y = {.label = "Share of the main chain's blocks", .is_share = true},
+        .series = {std::move(measured), std::move(fair)}};
 }
 
-/// A chart with a value for each block of the main chain, at the time when it was found.
-template <class Value>
-Chart over_time(std::span<const FoundBlock> blocks, std::string_view name, std::string_view title,
-                std::string_view caption, std::string_view label, const Value& value) {
-    const TimeUnit unit = unit_for(blocks.back().at);
-    ChartSeries measured{.name = "after each block", .mark = Mark::line, .points = {}};
-    for (const std::size_t index : shown_indices(blocks.size()))
+ChartAxis run_time_axis(const TimeUnit& unit) {
+    return {.label = fmt::format("Time since the start ({})", unit.name)};
+}
+
+/// Goes from the start to the end of the run.
+Chart waiting_chart(std::span<const FoundBlock> blocks, const sim::Summary& summary) {
+    const TimeUnit unit = unit_for(summary.virtual_time);
+    ChartSeries measured{.name = "after each block, and at the end", .points = {{.x = 0, .y = 0}}};
+    const auto add = [&](Duration at, std::uint64_t waiting) {
         measured.points.push_back(
-            {.x = seconds_of(blocks[index].at) / unit.seconds, .y = value(blocks[index])});
-    return {.name = std::string{name},
-            .title = std::string{title},
-            .caption = std::string{caption},
-            .x = {.label = fmt::format("{} since the start", unit.name)},
-            .y = {.label = std::string{label}},
+            {.x = seconds_of(at) / unit.seconds, .y = static_cast<double>(waiting)});
+    };
+    for (const std::size_t index : shown_indices(blocks.size()))
+        add(blocks[index].at, blocks[index].waiting);
+    add(summary.virtual_time, summary.transactions.pending + summary.transactions.rejected);
+    return {.name = std::string{waiting_name},
+            .title = "Payments that are not confirmed",
+            .caption = fmt::format(
+                "Payments that were made and are in no block of the main chain. Of those at the "
+                "end, {} still wait and {} were refused.",
+                grouped(summary.transactions.pending), grouped(summary.transactions.rejected)),
+            .x = run_time_axis(unit),
+            .y = {.label = "Payments"},
             .series = {std::move(measured)}};
 }
 
-Chart waiting_chart(std::span<const FoundBlock> blocks) {
-    return over_time(blocks, waiting_name, "Payments that wait",
-                     "Payments that were made and are in no block of the main chain yet.",
-                     "payments",
-                     [](const FoundBlock& block) { return static_cast<double>(block.waiting); });
-}
-
-Chart fees_chart(std::span<const FoundBlock> blocks) {
-    return over_time(
-        blocks, fees_name, "Fees in each block", "What the payments of a block pay to its miner.",
-        "BZT", [](const FoundBlock& block) {
-            return static_cast<double>(block.fees.value) / static_cast<double>(bezants(1).value);
-        });
+/// If there are too many blocks, a point has the mean of those since the point before.
+Chart fees_chart(std::span<const FoundBlock> blocks, const sim::Summary& summary) {
+    const TimeUnit unit = unit_for(summary.virtual_time);
+    ChartSeries measured{
+        .name = blocks.size() > points_max ? "mean of consecutive blocks" : "each block",
+        .points = {}};
+    std::size_t first = 0;
+    for (const std::size_t last : shown_indices(blocks.size())) {
+        double fees = 0;
+        for (std::size_t i = first; i <= last; ++i)
+            fees += static_cast<double>(blocks[i].fees.value);
+        measured.points.push_back({.x = seconds_of(blocks[last].at) / unit.seconds,
+                                   .y = fees / static_cast<double>(last + 1 - first) /
+                                        static_cast<double>(units_per_bezant)});
+        first = last + 1;
+    }
+    return {.name = std::string{fees_name},
+            .title = "Fees in each block",
+            .caption = fmt::format(
+                "What the payments of a block of the main chain pay to its miner: {} BZT in all.",
+                to_text(summary.ledger.fees)),
+            .x = run_time_axis(unit),
+            .y = {.label = "Fees of a block (BZT)"},
+            .series = {std::move(measured)}};
 }
 
 std::vector<Chart> charts_of_chain(std::span<const FoundBlock> blocks,
@@ -237,11 +265,20 @@ std::vector<FoundBlock> found_blocks(const sim::World& world, const PaymentCount
 void PaymentCount::noticed(const sim::ObservedWorld& world, sim::ParticipantId /*who*/,
                            const Notice& notice) {
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice)) {
-        if (!accepted->from) ++made_;
+        count(accepted->payment);
+    } else if (const auto* refused = std::get_if<PaymentRefused>(&notice)) {
+        count(refused->payment);
     } else if (const auto* mined = std::get_if<BlockMined>(&notice)) {
-        const std::uint64_t payments = world.archive().body(mined->block).size() - 1;
-        blocks_.emplace(mined->block.value, AtBlock{.in_block = payments, .made = made_});
+        const auto& body = world.archive().body(mined->block);
+        for (std::size_t i = 1; i < body.size(); ++i) count(body[i]);
+        blocks_.emplace(mined->block.value, AtBlock{.in_block = body.size() - 1, .made = made_});
     }
+}
+
+void PaymentCount::count(TransactionIndex payment) {
+    if (payment.value >= is_counted_.size()) is_counted_.resize(std::size_t{payment.value} + 1);
+    if (!is_counted_[payment.value]) ++made_;
+    is_counted_[payment.value] = true;
 }
 
 std::optional<PaymentCount::AtBlock> PaymentCount::at(BlockIndex block) const {
@@ -254,9 +291,11 @@ std::vector<Chart> charts_of(const sim::World& world, const sim::Summary& summar
     const std::vector<FoundBlock> blocks = found_blocks(world, payments);
     std::vector<Chart> charts = charts_of_chain(blocks, world.scenario(), summary.propagation);
     if (blocks.size() > 1 && summary.transactions.created > 0) {
-        if (std::ranges::any_of(blocks, [](const FoundBlock& block) { return block.waiting > 0; }))
-            charts.push_back(waiting_chart(blocks));
-        charts.push_back(fees_chart(blocks));
+        Chart waiting = waiting_chart(blocks, summary);
+        if (std::ranges::any_of(waiting.series.front().points,
+                                [](const ChartPoint& point) { return point.y > 0; }))
+            charts.push_back(std::move(waiting));
+        charts.push_back(fees_chart(blocks, summary));
     }
     return charts;
 }

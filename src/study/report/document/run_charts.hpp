@@ -20,7 +20,7 @@ class PaymentCount final : public sim::Observer {
 public:
     struct AtBlock {
         std::uint64_t in_block = 0;
-        std::uint64_t made = 0;  ///< by all participants, since the start
+        std::uint64_t made = 0;  ///< offered to a participant or mined, since the start
     };
 
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
@@ -30,7 +30,10 @@ public:
     [[nodiscard]] std::optional<AtBlock> at(BlockIndex block) const;
 
 private:
+    void count(TransactionIndex payment);
+
     std::uint64_t made_ = 0;
+    std::vector<bool> is_counted_;  ///< by the index of a payment
     boost::unordered_flat_map<std::uint32_t, AtBlock> blocks_;
 };
 

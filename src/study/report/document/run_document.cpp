@@ -5,6 +5,7 @@
 
 #include "sim/results/wording.hpp"
 #include "study/report/document/page.hpp"
+#include "study/report/document/rounded.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
@@ -20,12 +21,14 @@ std::string title_of(const AnySummary& summary) {
                        grouped(summary.participants), summary.seed);
 }
 
-/// "2.10 %, between 1.40 % and 3.10 %": a share with the interval of the chance behind it.
+/// "4.0 %, between 2.0 % and 7.7 %": a share with the interval of the chance behind it.
 std::string share_text(std::uint64_t part, std::uint64_t whole) {
     if (whole == 0) return "none";
     const auto interval = statistics::interval_of_proportion(part, whole);
-    return fmt::format("{:.2f} %, between {:.2f} % and {:.2f} %", 100 * sim::ratio(part, whole),
-                       100 * interval.low, 100 * interval.high);
+    const statistics::Interval percent{100 * interval.low, 100 * interval.high};
+    return fmt::format("{} %, between {} % and {} %",
+                       rounded_text(100 * sim::ratio(part, whole), percent),
+                       rounded_text(percent.low, percent), rounded_text(percent.high, percent));
 }
 
 void add_blocks(Page::Table& table, const sim::Summary::Blocks& blocks) {
@@ -70,8 +73,8 @@ void add_attack(Page& page, const sim::AttackOutcome& attack, const People& peop
     if (!story.rows.empty()) page.steps(story);
     Page::Table figures{.head = {"", "this run", "theory"}, .rows = {}};
     for (const auto& figure : attack.figures)
-        figures.rows.push_back({people.named(figure.meaning), fmt::format("{:.4g}", figure.value),
-                                figure.theory ? fmt::format("{:.4g}", *figure.theory) : ""});
+        figures.rows.push_back({people.named(figure.meaning), rounded_text(figure.value),
+                                figure.theory ? rounded_text(*figure.theory) : ""});
     if (attack.theory_odds)
         figures.rows.push_back({"chance that such an attack succeeds",
                                 attack.succeeded ? "succeeded" : "failed",

@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/report/document/chart_pen.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <cmath>
+#include <numbers>
+
+namespace bezant::report {
+
+namespace {
+
+/// A marker is a regular polygon, or a star if every second corner is nearer to the centre.
+struct MarkerShape {
+    int corners = 0;
+    double turn_degrees = 0;  ///< of the first corner, clockwise from the top
+    double radius = 0;
+    double inner_radius = 0;
+};
+
+struct PenLook {
+    std::string_view colour;  ///< a class of `chart_style`
+    std::string_view dashes;
+    std::string_view theory_dashes;
+    MarkerShape marker;
+};
+
+constexpr std::array<PenLook, chart_looks> pen_looks{{
+    {"first", "none", "7 4", {16, 0, 3.8, 3.8}},
+    {"second", "7 4", "2 3", {4, 45, 4.9, 4.9}},
+    {"third", "2 3", "9 3 2 3", {3, 0, 5.4, 5.4}},
+    {"fourth", "9 3 2 3", "14 5", {4, 0, 5, 5}},
+    {"first", "14 5", "9 3 2 3 2 3", {3, 180, 5.4, 5.4}},
+    {"second", "9 3 2 3 2 3", "2 7", {10, 0, 6, 2.6}},
+    {"third", "2 7", "4 8", {8, 45, 6.2, 2.2}},
+    {"fourth", "4 8", "14 3 5 3", {3, 90, 5.4, 5.4}},
+}};
+
+}  // namespace
+
+std::string ChartPen::line(std::string_view path) const {
+    const PenLook& look = pen_looks[look_];
+    return fmt::format(R"(<path class="line {}" stroke-dasharray="{}" d="{}"/>)", look.colour,
+                       is_theory_ ? look.theory_dashes : look.dashes, path);
+}
+
+std::string ChartPen::marker(double x, double y) const {
+    const MarkerShape& shape = pen_looks[look_].marker;
+    std::string path;
+    for (int i = 0; i < shape.corners; ++i) {
+        const double degrees = shape.turn_degrees + 360.0 * i / shape.corners;
+        const double angle = degrees * std::numbers::pi / 180;
+        const double radius = i % 2 == 0 ? shape.radius : shape.inner_radius;
+        path += fmt::format("{}{:.1f} {:.1f}", i == 0 ? 'M' : 'L', x + radius * std::sin(angle),
+                            y - radius * std::cos(angle));
+    }
+    return fmt::format(R"(<path class="{} {}" d="{}Z"/>)", is_theory_ ? "line thin" : "dot",
+                       pen_looks[look_].colour, path);
+}
+
+std::string ChartPen::bar(double x, double bottom, double top) const {
+    return fmt::format(
+        R"(<path class="line thin {0}" d="M{1:.1f} {2:.1f}V{3:.1f}M{4:.1f} {2:.1f}h6M{4:.1f} {3:.1f}h6"/>)",
+        pen_looks[look_].colour, x, bottom, top, x - 3);
+}
+
+}  // namespace bezant::report
