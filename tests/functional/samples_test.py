@@ -137,10 +137,12 @@ class Samples:
             self.assert_contains(shown, expected, name)
             self.assertEqual(list(shown["cells"][0]["measures"]), list(expected["cells"][0]["measures"]))
             text = self.run_good("sweep", "--show", name, "--report", "report.html", "--plot", "propagation.p50_ms.svg")
-            mean = expected["cells"][0]["measures"]["propagation.p50_ms"]["mean"]
-            self.assertRegex(text, rf"\n  80 ms .* {mean:.5g} ")
+            measure = expected["cells"][0]["measures"]["propagation.p50_ms"]
+            lines = text.partition("propagation.p50_ms\n")[2].splitlines()
+            mean = lines[1][:lines[0].index("mean") + len("mean")].split()[-1]
+            self.assertAlmostEqual(float(mean), measure["mean"], delta=(measure["high"] - measure["low"]) / 40)
             self.assertIn("runs of Bezant 0.1.0\n", text)
-            self.assertIn(f">{mean:.6g}<", (self.folder / "report.html").read_text())
+            self.assertIn(f">{mean}<", (self.folder / "report.html").read_text())
             self.assertIn("link.latency_max", (self.folder / "propagation.p50_ms.svg").read_text())
             self.assertEqual([path.read_bytes() for path in (self.folder / name).iterdir()], [before])
 

@@ -198,6 +198,63 @@ class SweepTest(SweepCase):
         self.assertIn("12 runs failed; the first: cell 0, seed 1: no_convergence", result.stderr)
         self.assertEqual(json.loads(result.stdout)["failures"][1]["seed"], 2)
 
+    def test_listed_cells_run_as_simulate_does_and_are_shown_again(self):
+        self.write_plan('scenario = "small.toml"\nseeds = 1\n[set]\nworkload.rounds = 1\n[[cell]]\n[[cell]]\nparticipants = 4\n'
+                        '[[tied]]\nlink.latency_min = ["1 s", "2 s"]\nlink.latency_max = ["1 s", "2 s"]\n')
+        printed = self.sweep("out", "--json")
+        self.assertEqual([list(cell["keys"].values()) for cell in json.loads(printed)["cells"]],
+                         [[None, 1, 1], [None, 2, 2], [4, 1, 1], [4, 2, 2]])
+        summary = json.loads(self.run_good("simulate", "small.toml", "--json", "--rounds", 1, "--set", "link.latency_min=2 s",
+                                           "--set", "link.latency_max=2 s"))
+        row = self.rows("out/runs.csv")[1]
+        self.assertEqual(row["digest"], summary["digest"])
+        self.assertEqual(self.rows("out/cells.csv")[0]["participants"], "")
+        self.assertEqual(self.sweep("out", "--json"), printed)
+        self.assertEqual(self.run_good("sweep", "--show", "out", "--json"), printed)
+
+    def test_the_folder_does_not_lack_its_plan(self):
+        first = self.run_good("sweep", "latency", "--seeds", 2, "--json")
+        copy = self.folder / "latency.sweep/plan.sweep.toml"
+        self.assertTrue(copy.read_text().endswith(": bezant sweep latency --seeds 2\n"))
+        self.assertEqual(self.run_good("sweep", copy, "--seeds", 2, "--json", "--out", "again"), first)
+        self.assert_refused(INPUT, "another sweep", "sweep", "latency", "--seeds", 3)
+        self.assertTrue(copy.read_text().endswith("--seeds 2\n"))
+
+    def test_the_copy_of_the_plan_replaces_no_file_of_the_user(self):
+        self.write_plan("# mine\n", "plan.sweep.toml")
+        self.sweep(".", "--seeds", 1)
+        self.assertEqual((self.folder / "plan.sweep.toml").read_text(), "# mine\n")
+
+    def test_a_measure_that_no_run_can_have_is_refused_before_the_runs(self):
+        for scenario, measure, need in (("internet", "transactions.confirmed", 'model = "ledger"'),
+                                        ("internet", "messages.block", 'model = "ledger"'),
+                                        ("classroom", "propagation.half_ms", 'model = "relay"'),
+                                        ("classroom", "attack.succeeded", "an attack"),
+                                        ("classroom", "compact_blocks.first", "participant.block_relay")):
+            for lines in (f'measures = ["{measure}"]', f'[stop]\nmeasure = "{measure}"\nhalf_width = 1'):
+                self.write_plan(f'scenario = "{scenario}"\n{lines}\n')
+                self.assert_refused(INPUT, f"no run of this sweep can have the measure '{measure}'", "sweep", "small.sweep.toml")
+                self.assert_refused(INPUT, f"it needs {need}", "sweep", "small.sweep.toml")
+                self.assertFalse((self.folder / "small.sweep").exists())
+
+    def test_a_measure_that_no_run_had_is_no_success(self):
+        self.write_plan('scenario = "selfish"\nseeds = 1\nmeasures = ["attack.figures.spam"]\n[set]\nworkload.blocks = 5\n')
+        message = "no run of this sweep has the measure 'attack.figures.spam'"
+        self.assert_refused(INPUT, message, "sweep", "small.sweep.toml")
+        shown = bezant("sweep", "--show", "small.sweep", folder=self.folder)
+        self.assertEqual(shown.returncode, GOOD)
+        self.assertIn(message, shown.stderr)
+
+    def test_cells_that_lack_a_measure_are_named_and_do_not_count_zero(self):
+        self.write_plan('scenario = "hundred"\nseeds = 2\nmeasures = ["messages.block", "rejections.conflict"]\n'
+                        '[set]\nparticipants = 20\nworkload.blocks = 2\n[grid]\nmodel = ["ledger", "relay"]\n')
+        result = bezant("sweep", "small.sweep.toml", "--json", "--out", "out", folder=self.folder)
+        self.assertEqual(result.returncode, GOOD, result.stderr)
+        self.assertIn("'messages.block' is missing in 1 of 2 cells; the first is cell 1: model = ", result.stderr)
+        ledger, relay = (cell["measures"]["rejections.conflict"] for cell in json.loads(result.stdout)["cells"])
+        self.assertEqual((ledger["n"], ledger["mean"], relay["n"]), (2, 0, 0))
+        self.assertEqual([row["rejections.conflict"] for row in self.rows("out/runs.csv")], ["0", "0", "", ""])
+
     def test_mistakes_are_named(self):
         self.assert_refused(INPUT, "did you mean latency?", "sweep", "latencey")
         self.assert_refused(USAGE, "--set link.los=1: unknown key", "sweep", "latency", "--set", "link.los=1")

@@ -116,8 +116,6 @@ class WrongInputTest(ProgramTest):
             for value in ("nosuch", "-1", "nan", "9" * 30) if is_number else ("nosuch",):
                 with self.subTest(command=command, flag=flag, value=value):
                     words = [*command, *ARGUMENTS.get(" ".join(command), []), f"{flag}={value}"]
-                    if (command, flag) == (("sweep",), "--plot"):  # its charts are known after the runs
-                        words += ["--seeds", 1, "--set", "workload.rounds=1"]
                     result = bezant(*words, folder=self.folder, env={**os.environ, "BEZANT_DATA": "data"})
                     self.assertEqual(result.returncode, USAGE, result.stderr)
                     self.assertIn(f"bezant: error: {flag}", result.stderr)

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cctype>
 #include <filesystem>
 #include <fstream>
 
@@ -26,8 +27,18 @@ Result<void> check_writable(const std::filesystem::path& path) {
     return {};
 }
 
-std::string chart_name(const std::string& plot) {
-    return std::filesystem::path{plot}.stem().string();
+enum class PlotFormat : std::uint8_t { svg, csv };
+
+/// Returns the format that the file's extension says; SVG if it has none.
+Result<PlotFormat> plot_format_of(const std::string& plot) {
+    std::string extension = std::filesystem::path{plot}.extension().string();
+    for (char& letter : extension)
+        letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+    if (extension.empty() || extension == ".svg") return PlotFormat::svg;
+    if (extension == ".csv") return PlotFormat::csv;
+    return unexpected(
+        usage_error(fmt::format("--plot {}: a chart cannot be written as {}", plot, extension),
+                    "write CHART.svg for the picture, or CHART.csv for its numbers"));
 }
 
 Error no_such_chart(const std::string& plot, std::span<const std::string_view> names) {
@@ -38,14 +49,18 @@ Error no_such_chart(const std::string& plot, std::span<const std::string_view> n
 
 }  // namespace
 
+std::string chart_name(const std::string& plot) {
+    return std::filesystem::path{plot}.stem().string();
+}
+
 void add_figure_flags(CLI::App& app, FigureChoice& choice) {
     app.add_option("--report", choice.report,
                    "Write a report for a browser or a printer: one HTML file")
         ->option_text("FILE.html")
         ->check(allow_name_of("file"));
     app.add_option("--plot", choice.plots,
-                   "Write the chart that the file is named after, such as propagation.svg; may be "
-                   "repeated")
+                   "Write the chart that the file is named after: propagation.svg as a picture, "
+                   "propagation.csv as numbers; may be repeated")
         ->option_text("CHART.svg")
         ->allow_extra_args(false)
         ->check(allow_name_of("file"));
@@ -53,9 +68,9 @@ void add_figure_flags(CLI::App& app, FigureChoice& choice) {
 
 Result<void> check_figures(const FigureChoice& choice, std::span<const std::string_view> names) {
     for (const std::string& plot : choice.plots) {
-        const bool is_known =
-            names.empty() || std::ranges::find(names, chart_name(plot)) != names.end();
-        if (!is_known) return unexpected(no_such_chart(plot, names));
+        if (const auto format = plot_format_of(plot); !format) return unexpected(format.error());
+        if (std::ranges::find(names, chart_name(plot)) == names.end())
+            return unexpected(no_such_chart(plot, names));
         if (auto good = check_writable(plot); !good) return good;
     }
     return choice.report.empty() ? Result<void>{} : check_writable(choice.report);
@@ -69,7 +84,11 @@ Result<void> write_plots(const FigureChoice& choice, std::span<const report::Cha
             for (const report::Chart& known : charts) names.emplace_back(known.name);
             return unexpected(no_such_chart(plot, names));
         }
-        if (auto done = system::write_file(plot, as_bytes(report::svg_file(*chart))); !done)
+        const auto format = plot_format_of(plot);
+        if (!format) return unexpected(format.error());
+        const std::string text =
+            *format == PlotFormat::csv ? report::chart_csv(*chart) : report::svg_file(*chart);
+        if (auto done = system::write_file(plot, as_bytes(text)); !done)
             return unexpected(unwritable(done.error().what));
     }
     return {};

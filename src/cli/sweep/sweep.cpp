@@ -15,7 +15,9 @@
 #include "cli/sweep/sweep_source.hpp"
 #include "core/version/version.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
+#include "study/sweep/results/result_charts.hpp"
 #include "study/sweep/results/result_document.hpp"
 #include "study/sweep/results/result_text.hpp"
 #include "study/sweep/results/stored_results.hpp"
@@ -83,6 +85,26 @@ std::string folder_of(const SweepOptions& options) {
     return plan_name(options.choice.file) + ".sweep";
 }
 
+/// Checks that the sweep can have the charts that are asked for. Without `measures`, any measure
+/// may have one.
+Result<void> check_sweep_figures(const FigureChoice& figures, const sweep::Plan& plan,
+                                 std::vector<std::string> measures) {
+    const auto drawable = figures.plots.empty() ? Result<void>{} : sweep::check_drawable(plan);
+    if (!drawable) {
+        return unexpected(
+            usage_error(fmt::format("--plot {}: {}", figures.plots.front(), drawable.error().what),
+                        drawable.error().advice));
+    }
+    if (measures.empty()) {
+        for (const std::string& plot : figures.plots) {
+            const report::MeasureName known = report::look_up_measure(chart_name(plot));
+            const std::string name = known.can_be ? chart_name(plot) : known.suggestion;
+            measures.push_back(name.empty() ? "blocks.stale" : name);
+        }
+    }
+    return check_figures(figures, std::vector<std::string_view>{measures.begin(), measures.end()});
+}
+
 Result<void> write_figures(const SweepOptions& options, const sweep::Plan& plan,
                            const sweep::SweepResult& result, const sweep::SweepSource& source) {
     if (options.figures.is_empty()) return {};
@@ -99,11 +121,17 @@ std::string closing_line(const SweepOptions& options, const sweep::SweepResult& 
                        folder_of(options));
 }
 
-/// Writes the figures and prints the results.
+/// Writes the figures and prints the results. A measure that no run has is an error only of a
+/// sweep that was run.
 ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
                  const sweep::SweepResult& result, const sweep::SweepSource& source) {
+    const auto measured = sweep::check_measures(result.results);
+    if (!measured && !options.show.empty()) print_warning(measured.error().what);
+    for (const std::string& warning : sweep::measure_warnings(plan, result.results))
+        print_warning(warning);
+    const auto outcome = options.show.empty() ? measured : Result<void>{};
     if (auto done = write_figures(options, plan, result, source); !done)
-        return print_failure(done.error());
+        return print_failure(outcome ? done.error() : outcome.error());
     if (options.json) {
         fmt::print("{}\n", sweep::result_json(plan, result));
     } else {
@@ -112,7 +140,8 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
         if (!options.figures.report.empty())
             fmt::print("report written to {}\n", options.figures.report);
     }
-    if (result.results.failed.empty()) return ExitCode::good;
+    const ExitCode code = exit_code_of(outcome);
+    if (result.results.failed.empty()) return code;
     const auto& first = result.results.failed.front();
     print_error(fmt::format("{} failed; the first: cell {}, seed {}: {}",
                             report::counted(result.results.failed.size(), "run", "runs"),
@@ -134,6 +163,10 @@ ExitCode assist_first(sweep::MessagePort& port, const Result<sweep::Task>& task)
 ExitCode show_sweep(const SweepOptions& options) {
     const auto stored = sweep::read_results(options.show);
     if (!stored) return print_failure(stored.error());
+    std::vector<std::string> measures;
+    for (const auto& measure : stored->result.results.measures) measures.push_back(measure.name);
+    if (auto good = check_sweep_figures(options.figures, stored->plan, measures); !good)
+        return print_failure(good.error());
     return present(options, stored->plan, stored->result, stored->source);
 }
 
@@ -163,7 +196,7 @@ ExitCode run_sweep(const SweepOptions& options) {
         if (*port) sweep::dismiss_helpers(**port);
         return print_failure(task.error());
     }
-    if (auto good = check_figures(options.figures); !good) {
+    if (auto good = check_sweep_figures(options.figures, task->plan, task->plan.measures); !good) {
         if (*port) sweep::dismiss_helpers(**port);
         return print_failure(good.error());
     }

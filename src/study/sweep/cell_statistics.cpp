@@ -32,6 +32,8 @@ std::vector<JudgedMeasure> judged(const std::vector<KnownMeasure>& measures) {
 /// The stored runs of one cell.
 class StoredCell {
 public:
+    explicit StoredCell(bool has_counts) : has_counts_(has_counts) {}
+
     void add_run(std::int64_t run) { good_runs_.push_back(run); }
     void add_value(const std::string& measure, std::int64_t run, double value) {
         values_[measure][run] = value;
@@ -44,7 +46,7 @@ public:
     [[nodiscard]] std::optional<MeasuredValue> value(const JudgedMeasure& measure,
                                                      std::int64_t run) const {
         const auto found = stored(measure.name, run);
-        if (!found && !measure.is_count) return std::nullopt;
+        if (!found && !(measure.is_count && has_counts_)) return std::nullopt;
         return MeasuredValue{found.value_or(0), stored(measure.whole, run)};
     }
 
@@ -56,6 +58,7 @@ private:
         return found == by_run->second.end() ? std::nullopt : std::optional{found->second};
     }
 
+    bool has_counts_;
     std::vector<std::int64_t> good_runs_;
     std::map<std::string, std::map<std::int64_t, double>> values_;
 };
@@ -83,6 +86,14 @@ Estimate difference_of(const StoredCell& cell, const StoredCell& baseline,
         pairs.baseline.push_back(*other);
     }
     return difference_of(measure.law, pairs);
+}
+
+/// Whether the cell sets the model "relay", whose runs have no lists of counts.
+bool only_relays(const Plan& plan, std::uint32_t cell) {
+    for (std::size_t key = 0; key < plan.keys.size(); ++key) {
+        if (plan.keys[key] == "model") return value_text(plan.cells[cell][key]) == "relay";
+    }
+    return false;
 }
 
 void bind_or_null(sqlite::Statement& statement, const std::optional<double>& value) {
@@ -128,7 +139,7 @@ public:
 
 private:
     StoredCell load(std::uint32_t cell) {
-        StoredCell stored;
+        StoredCell stored{!only_relays(plan_, cell)};
         runs_.bind(std::int64_t{cell});
         while (runs_.step()) stored.add_run(runs_.integer(0));
         runs_.run();

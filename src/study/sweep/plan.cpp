@@ -38,7 +38,9 @@ void add_stop(Writer& writer, const std::optional<StopRule>& stop) {
 
 std::vector<Setting> Plan::settings_of(std::uint32_t cell) const {
     std::vector<Setting> all = settings;
-    for (std::size_t i = 0; i < keys.size(); ++i) all.push_back({keys[i], cells[cell][i].written});
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        if (cells[cell][i].is_set) all.push_back({keys[i], cells[cell][i].written});
+    }
     return all;
 }
 
@@ -60,6 +62,17 @@ Hash256 hash_of(const Plan& plan, const std::vector<Hash256>& sources) {
     }
     for (const Hash256& source : sources) writer.add(source);
     return writer.finish();
+}
+
+std::string cell_text(const Plan& plan, std::uint32_t cell) {
+    std::string values;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const KeyValue& value = plan.cells[cell][i];
+        if (value.is_set)
+            values +=
+                fmt::format("{} {} = {}", values.empty() ? ":" : ",", plan.keys[i], value.written);
+    }
+    return fmt::format("cell {}{}", cell, values);
 }
 
 bool has_differences(const Plan& plan) {
@@ -87,6 +100,7 @@ std::string baseline_text(const Plan& plan) {
 }
 
 std::string value_text(const KeyValue& value) {
+    if (!value.is_set) return "not set";
     std::string text = value.written;
     std::erase_if(text, [](char letter) { return letter == '"' || letter == '\''; });
     return text;

@@ -28,11 +28,14 @@ struct Setting {
 struct KeyValue {
     std::string written;
     std::variant<std::int64_t, double, std::string> stored;
+    bool is_set = true;  ///< false if a listed cell leaves the key as the scenario has it
+
+    [[nodiscard]] static KeyValue not_set() { return {{}, std::string{}, false}; }
 
     friend bool operator==(const KeyValue&, const KeyValue&) = default;
 };
 
-/// Returns the value as people read it: without quotes.
+/// Returns the value as people read it: without quotes, or "not set".
 [[nodiscard]] std::string value_text(const KeyValue& value);
 
 /// The rule that ends a cell early: the interval of a measure must be narrow enough by one of the
@@ -69,6 +72,9 @@ struct Plan {
     /// All settings of a cell's runs except the seed.
     [[nodiscard]] std::vector<Setting> settings_of(std::uint32_t cell) const;
 };
+
+/// Names a cell in a message: "cell 2: link.loss = 0.1, participants = 4".
+[[nodiscard]] std::string cell_text(const Plan& plan, std::uint32_t cell);
 
 /// Whether any cell is compared with another one.
 [[nodiscard]] bool has_differences(const Plan& plan);

@@ -99,9 +99,6 @@ Result<std::vector<KeyValue>> values_of_list(const Item& item, const toml::array
     for (const toml::node& node : list) {
         auto value = value_of(item, node);
         if (!value) return unexpected(value.error());
-        if (std::ranges::find(values, *value) != values.end())
-            return item.error(fmt::format("the value {} is listed twice", value->written),
-                              "list each value once; for more runs of a cell use 'seeds'");
         values.push_back(*std::move(value));
     }
     if (values.empty()) return item.error("the list is empty", "give at least one value");
@@ -172,7 +169,7 @@ std::vector<KeyNode> keys_below(const toml::table& table) {
     return keys;
 }
 
-Result<Axis> axis_of(const KeyNode& node, std::string_view source) {
+Result<std::vector<KeyValue>> values_of(const KeyNode& node, std::string_view source) {
     const Item item{node, source};
     const toml::array* list = item.node().as_array();
     const toml::table* range = item.node().as_table();
@@ -181,9 +178,7 @@ Result<Axis> axis_of(const KeyNode& node, std::string_view source) {
             fmt::format("'{}' is neither a list nor a range", node.key),
             "write [VALUE, VALUE, …] or { from = LOWEST, to = HIGHEST, step = STEP }");
     }
-    auto values = list != nullptr ? values_of_list(item, *list) : values_of_range(item, *range);
-    if (!values) return unexpected(values.error());
-    return Axis{node.key, *std::move(values)};
+    return list != nullptr ? values_of_list(item, *list) : values_of_range(item, *range);
 }
 
 Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source) {
@@ -191,8 +186,8 @@ Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source) {
     return value_of(item, item.node());
 }
 
-Result<Axis> stratified_axis_of(const KeyNode& node, std::uint32_t samples, std::uint64_t seed,
-                                std::string_view source) {
+Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node, std::uint32_t samples,
+                                                   std::uint64_t seed, std::string_view source) {
     const Item item{node, source};
     const auto quantity = item.quantity();
     if (!quantity) return unexpected(quantity.error());
@@ -204,14 +199,14 @@ Result<Axis> stratified_axis_of(const KeyNode& node, std::uint32_t samples, std:
     if (!low || !high) return item.bad_value(low ? high.error().advice : low.error().advice);
     if (*low > *high)
         return item.error("the range is not ascending", "write the lower value first");
-    Axis axis{node.key, {}};
+    std::vector<KeyValue> values;
     for (const std::int64_t units :
          stratified_values(*low, *high, samples, Random{seed}.stream(node.key))) {
         auto value = value_of(item, *quantity, units);
         if (!value) return unexpected(value.error());
-        axis.values.push_back(*std::move(value));
+        values.push_back(*std::move(value));
     }
-    return axis;
+    return values;
 }
 
 Result<Setting> setting_of(const KeyNode& node, std::string_view source) {

@@ -23,22 +23,18 @@ struct KeyNode {
 /// tables. A table with the key "from" is not nested: it is a range.
 [[nodiscard]] std::vector<KeyNode> keys_below(const toml::table& table);
 
-/// A key and its values in the cells.
-struct Axis {
-    std::string key;
-    std::vector<KeyValue> values;
-};
-
 /// Reads the values of a key from a list or a range.
-[[nodiscard]] Result<Axis> axis_of(const KeyNode& node, std::string_view source);
+[[nodiscard]] Result<std::vector<KeyValue>> values_of(const KeyNode& node, std::string_view source);
 
 /// Reads a single value of a key, as it is written in a cell.
 [[nodiscard]] Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source);
 
 /// Draws the values of a key in the points of a Latin hypercube. The node gives the lowest and the
 /// highest value.
-[[nodiscard]] Result<Axis> stratified_axis_of(const KeyNode& node, std::uint32_t samples,
-                                              std::uint64_t seed, std::string_view source);
+[[nodiscard]] Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node,
+                                                                 std::uint32_t samples,
+                                                                 std::uint64_t seed,
+                                                                 std::string_view source);
 
 /// Reads a single value of a key, for all runs.
 [[nodiscard]] Result<Setting> setting_of(const KeyNode& node, std::string_view source);

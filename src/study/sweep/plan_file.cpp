@@ -7,6 +7,7 @@
 #include <array>
 #include <charconv>
 #include <cmath>
+#include <map>
 #include <numeric>
 #include <set>
 
@@ -14,7 +15,7 @@
 #include "sim/scenario/scenario_values.hpp"
 #include "sim/scenario/toml_text.hpp"
 #include "study/report/measures.hpp"
-#include "study/sweep/plan_axes.hpp"
+#include "study/sweep/plan_dimension.hpp"
 
 namespace bezant::sweep {
 
@@ -67,6 +68,8 @@ private:
                                             Entry{"measures", &Reader::measures},
                                             Entry{"set", &Reader::settings},
                                             Entry{"grid", &Reader::grid},
+                                            Entry{"tied", &Reader::tied},
+                                            Entry{"cell", &Reader::listed},
                                             Entry{"latin_hypercube", &Reader::hypercube},
                                             Entry{"stop", &Reader::stop},
                                             Entry{"baseline", &Reader::baseline}};
@@ -139,11 +142,38 @@ private:
     Outcome grid(std::string_view key, const toml::node& node) {
         if (!node.is_table()) return bad_value(key, node, "write [grid] above the keys");
         for (const KeyNode& item : keys_below(*node.as_table())) {
-            auto axis = axis_of(item, source_);
-            if (!axis) return unexpected(axis.error());
-            if (auto good = claim(item); !good) return good;
-            grid_.push_back(*std::move(axis));
+            if (auto done = add(tied_dimension({&item, 1}, source_), *item.node); !done)
+                return done;
         }
+        return {};
+    }
+
+    Outcome tied(std::string_view key, const toml::node& node) {
+        if (!node.is_array_of_tables())
+            return bad_value(key, node, "write [[tied]] above each group of keys");
+        for (const toml::node& table : *node.as_array()) {
+            const auto keys = keys_below(*table.as_table());
+            if (keys.empty())
+                return error(table, "[[tied]] has no keys",
+                             "write KEY = [VALUE, VALUE, …] below it");
+            if (auto done = add(tied_dimension(keys, source_), table); !done) return done;
+        }
+        return {};
+    }
+
+    Outcome listed(std::string_view key, const toml::node& node) {
+        if (!node.is_array_of_tables())
+            return bad_value(key, node, "write [[cell]] above the keys of each cell");
+        return add(listed_dimension(*node.as_array(), source_), *node.as_array()->get(0));
+    }
+
+    /// Adds a dimension that begins at this node, and keeps all in the order of the text.
+    Outcome add(Result<Dimension> dimension, const toml::node& node) {
+        if (!dimension) return unexpected(dimension.error());
+        for (const KeyNode& item : dimension->keys) {
+            if (auto good = claim(item); !good) return good;
+        }
+        dimensions_.emplace(node.source().begin, *std::move(dimension));
         return {};
     }
 
@@ -156,6 +186,7 @@ private:
                          "KEY = [LOWEST, HIGHEST]");
         }
         std::uint64_t seed = 1;
+        std::uint64_t samples = 1;
         for (const auto& [name, inner] : *table) {
             if (name == "ranges") continue;
             const bool is_seed = name == "seed";
@@ -165,14 +196,14 @@ private:
             const auto value = whole(fmt::format("latin_hypercube.{}", name.str()), inner,
                                      is_seed ? 0 : 1, is_seed ? first_seed_max : cells_max);
             if (!value) return unexpected(value.error());
-            (is_seed ? seed : samples_) = *value;
+            (is_seed ? seed : samples) = *value;
         }
         for (const KeyNode& item : keys_below(*ranges->as_table())) {
-            auto axis =
-                stratified_axis_of(item, static_cast<std::uint32_t>(samples_), seed, source_);
-            if (!axis) return unexpected(axis.error());
+            auto values =
+                stratified_values_of(item, static_cast<std::uint32_t>(samples), seed, source_);
+            if (!values) return unexpected(values.error());
             if (auto good = claim(item); !good) return good;
-            hypercube_.push_back(*std::move(axis));
+            hypercube_.add(item, *std::move(values));
         }
         return {};
     }
@@ -231,36 +262,37 @@ private:
         if (baseline_.empty()) return {};
         plan_.baselines.resize(plan_.cells.size());
         std::iota(plan_.baselines.begin(), plan_.baselines.end(), 0U);
-        for (const KeyNode& item : baseline_) {
-            const auto axis = std::ranges::find(grid_, item.key, &Axis::key);
-            if (axis == grid_.end()) {
-                return error(*item.node, fmt::format("'{}' is no key of [grid]", item.key),
-                             "a baseline names values of keys of [grid]");
+        std::size_t stride = plan_.cells.size();
+        for (const auto& [place, dimension] : dimensions_) {
+            const std::size_t steps = dimension.steps.size();
+            stride /= steps;
+            const std::vector<KeyNode> named = take_baseline_of(dimension);
+            if (named.empty()) continue;
+            const auto step = step_with(dimension, named, source_);
+            if (!step) return unexpected(step.error());
+            for (std::uint32_t& cell : plan_.baselines) {
+                const std::size_t own = cell / stride % steps;
+                cell = static_cast<std::uint32_t>(cell - own * stride + *step * stride);
             }
-            const auto value = cell_value_of(item, source_);
-            if (!value) return unexpected(value.error());
-            const auto found = std::ranges::find(axis->values, *value);
-            if (found == axis->values.end()) {
-                return error(*item.node,
-                             fmt::format("no cell has {} = {}", item.key, value->written),
-                             "name one of its values in [grid]");
-            }
-            set_baseline(axis - grid_.begin(), found - axis->values.begin());
         }
-        return {};
+        if (baseline_.empty()) return {};
+        return error(
+            *baseline_.front().node,
+            fmt::format("'{}' is no key of [grid], [[tied]] or [[cell]]", baseline_.front().key),
+            "a baseline names values of their keys");
     }
 
-    /// Moves each baseline to this value of a key of the grid; see `cell_at` for the numbers.
-    void set_baseline(std::ptrdiff_t key, std::ptrdiff_t value) {
-        std::uint64_t stride = hypercube_.empty() ? 1 : samples_;
-        for (const Axis& later : std::span{grid_}.subspan(static_cast<std::size_t>(key) + 1))
-            stride *= later.values.size();
-        const std::uint64_t values = grid_[static_cast<std::size_t>(key)].values.size();
-        for (std::uint32_t& cell : plan_.baselines) {
-            const std::uint64_t own = cell / stride % values;
-            cell = static_cast<std::uint32_t>(cell - own * stride +
-                                              static_cast<std::uint64_t>(value) * stride);
+    /// Removes the keys of this dimension from the baseline, and returns them.
+    std::vector<KeyNode> take_baseline_of(const Dimension& dimension) {
+        std::vector<KeyNode> taken;
+        std::vector<KeyNode> others;
+        for (const KeyNode& item : baseline_) {
+            const bool is_own =
+                std::ranges::find(dimension.keys, item.key, &KeyNode::key) != dimension.keys.end();
+            (is_own ? taken : others).push_back(item);
         }
+        baseline_ = std::move(others);
+        return taken;
     }
 
     Result<std::uint64_t> whole(std::string_view key, const toml::node& node, std::uint64_t low,
@@ -284,8 +316,9 @@ private:
     /// Checks that no key is set in two places.
     Outcome claim(const KeyNode& item) {
         if (claimed_.insert(item.key).second) return {};
-        return error(*item.node, fmt::format("'{}' is set in two places", item.key),
-                     "set it only once, in [set], [grid] or [latin_hypercube.ranges]");
+        return error(
+            *item.node, fmt::format("'{}' is set in two places", item.key),
+            "set it only once, in [set], [grid], [[tied]], [[cell]] or [latin_hypercube.ranges]");
     }
 
     Outcome change(const PlanChanges& changes) {
@@ -316,8 +349,10 @@ private:
         sim::Scenario scratch;
         if (auto good = sim::set_scenario_key(scratch, key, value, where); !good) return good;
         const auto is_it = [&](const auto& item) { return item.key == key; };
-        if (key == "seed" || std::ranges::any_of(grid_, is_it) ||
-            std::ranges::any_of(hypercube_, is_it)) {
+        const auto has_it = [&](const Dimension* dimension) {
+            return std::ranges::any_of(dimension->keys, is_it);
+        };
+        if (key == "seed" || std::ranges::any_of(all_dimensions(), has_it)) {
             return change_error(where, fmt::format("'{}' differs between runs", key),
                                 "change the plan");
         }
@@ -326,38 +361,34 @@ private:
         return {};
     }
 
+    /// From one cell to the next, the last of these changes first.
+    [[nodiscard]] std::vector<const Dimension*> all_dimensions() const {
+        std::vector<const Dimension*> all;
+        for (const auto& [place, dimension] : dimensions_) all.push_back(&dimension);
+        all.push_back(&hypercube_);
+        return all;
+    }
+
     Outcome make_cells(const toml::table& table) {
-        std::uint64_t count = hypercube_.empty() ? 1 : samples_;
-        for (const Axis& axis : grid_) {
-            count *= axis.values.size();
-            if (count > cells_max) break;
-        }
+        std::uint64_t count = 1;
+        for (const Dimension* dimension : all_dimensions())
+            count = std::min(count * dimension->steps.size(), cells_max + 1);
         if (count > cells_max || count * plan_.seeds > runs_max) {
             return error(
                 table, "the plan has too many cells or runs",
                 fmt::format("a sweep can have at most {} cells and {} runs", cells_max, runs_max));
         }
-        for (const auto* axes : {&grid_, &hypercube_}) {
-            for (const Axis& axis : *axes) plan_.keys.push_back(axis.key);
+        plan_.cells.resize(static_cast<std::size_t>(count));
+        std::size_t stride = plan_.cells.size();
+        for (const Dimension* dimension : all_dimensions()) {
+            for (const KeyNode& item : dimension->keys) plan_.keys.push_back(item.key);
+            stride /= dimension->steps.size();
+            for (std::size_t cell = 0; cell < plan_.cells.size(); ++cell) {
+                const auto& step = dimension->steps[cell / stride % dimension->steps.size()];
+                plan_.cells[cell].insert(plan_.cells[cell].end(), step.begin(), step.end());
+            }
         }
-        for (std::uint64_t cell = 0; cell < count; ++cell) plan_.cells.push_back(cell_at(cell));
         return {};
-    }
-
-    /// The values of a cell. From one cell to the next, the point of the hypercube changes first,
-    /// and then the last key of the grid.
-    [[nodiscard]] std::vector<KeyValue> cell_at(std::uint64_t rest) const {
-        std::vector<KeyValue> values(plan_.keys.size());
-        if (!hypercube_.empty()) {
-            for (std::size_t i = 0; i < hypercube_.size(); ++i)
-                values[grid_.size() + i] = hypercube_[i].values[rest % samples_];
-            rest /= samples_;
-        }
-        for (std::size_t i = grid_.size(); i-- > 0;) {
-            values[i] = grid_[i].values[rest % grid_[i].values.size()];
-            rest /= grid_[i].values.size();
-        }
-        return values;
     }
 
     [[nodiscard]] std::unexpected<Error> bad_value(std::string_view key, const toml::node& node,
@@ -379,9 +410,8 @@ private:
 
     Plan& plan_;
     std::string_view source_;
-    std::vector<Axis> grid_;
-    std::vector<Axis> hypercube_;
-    std::uint64_t samples_ = 1;
+    std::multimap<toml::source_position, Dimension> dimensions_;  ///< all but the hypercube
+    Dimension hypercube_{.keys = {}, .steps = {std::vector<KeyValue>{}}};
     std::set<std::string> claimed_;
     std::vector<KeyNode> baseline_;
 };

@@ -6,7 +6,9 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
+#include "study/sweep/results/plan_copy.hpp"
 #include "study/sweep/several_processes.hpp"
 
 namespace bezant::sweep {
@@ -14,14 +16,6 @@ namespace bezant::sweep {
 namespace {
 
 using SweepOutcome = Result<SweepResult>;
-
-std::string text_of(const Plan& plan, std::uint32_t cell) {
-    std::string text = fmt::format("cell {}", cell);
-    for (std::size_t i = 0; i < plan.keys.size(); ++i)
-        text += fmt::format("{} {} = {}", i == 0 ? ":" : ",", plan.keys[i],
-                            plan.cells[cell][i].written);
-    return text;
-}
 
 using IdleKeys = std::vector<sim::IdleKey>;
 
@@ -36,16 +30,18 @@ void warn_of_idle_keys(const Task& task, const std::vector<IdleKeys>& idle) {
     }
 }
 
-/// Checks that the first run of each cell can be prepared. Returns for each cell a hash of the
-/// texts that it is read from.
+/// Checks that the first run of each cell can be prepared, and that runs can have the measures.
+/// Returns for each cell a hash of the texts that it is read from.
 Result<std::vector<Hash256>> check_cells(const Task& task) {
     const Plan& plan = task.plan;
     std::vector<IdleKeys> idle(plan.cells.size());
+    std::vector<RunKind> kinds(plan.cells.size());
     const auto prepared =
         parallel_map(plan.cells.size(), task.threads, [&](std::size_t i) -> Result<Hash256> {
             const auto run = task.prepare(plan, static_cast<std::uint32_t>(i), plan.first_seed);
             if (!run) return unexpected(run.error());
             idle[i] = run->idle;
+            kinds[i] = run_kind_of(run->scenario);
             return run->source;
         });
     std::vector<Hash256> sources;
@@ -53,10 +49,11 @@ Result<std::vector<Hash256>> check_cells(const Task& task) {
         if (!prepared[cell]) {
             const Error& error = prepared[cell].error();
             return unexpected(input_error(
-                fmt::format("{}: {}", text_of(plan, cell), error.message()), error.advice));
+                fmt::format("{}: {}", cell_text(plan, cell), error.message()), error.advice));
         }
         sources.push_back(*prepared[cell]);
     }
+    if (const auto good = check_measures(plan, kinds); !good) return unexpected(good.error());
     warn_of_idle_keys(task, idle);
     return sources;
 }
@@ -120,6 +117,8 @@ SweepOutcome carry_out(const Task& task, MessagePort* port) {
     const SweepIdentity identity = identity_of(task.plan, *sources, task.version, task.source);
     auto file = open_file(task, identity);
     if (!file) return give_up(file.error());
+    if (const auto done = write_plan_copy(task.source, task.folder); !done)
+        return give_up(done.error());
     if (file->version() != task.version) {
         if (port != nullptr) dismiss_helpers(*port);
         return finish(task, identity.plan_hash, *file);

@@ -65,7 +65,7 @@ void compare_cells(Mismatches& found, const Plan& stored, const Plan& now) {
         for (std::size_t key = 0; key < now.keys.size(); ++key) {
             const KeyValue& before = stored.cells[cell][key];
             const KeyValue& after = now.cells[cell][key];
-            if (before.stored == after.stored) continue;
+            if (before.stored == after.stored && before.is_set == after.is_set) continue;
             return compare_values(found,
                                   fmt::format("{} in the plan's cell {}", now.keys[key], cell),
                                   value_text(before), value_text(after));

@@ -11,10 +11,6 @@
 
 namespace bezant::sweep {
 
-/// A chart for each measure that differs between cells, over the first key with numbers as values.
-/// Other keys make a line each. A measure is drawn beside its theory where the sweep has both.
-[[nodiscard]] std::vector<report::Chart> charts_of(const Plan& plan, const Results& results);
-
 /// The sweep on one HTML page: charts, a table for each measure, and how to repeat it.
 [[nodiscard]] std::string sweep_document(const Plan& plan, const SweepResult& result,
                                          std::span<const report::Chart> charts,

@@ -10,6 +10,7 @@
 
 #include "core/base/hex.hpp"
 #include "study/report/measure_law.hpp"
+#include "study/sweep/results/measure_words.hpp"
 
 namespace bezant::sweep {
 
@@ -48,8 +49,8 @@ constexpr const char* later_tables =
     "CREATE TABLE IF NOT EXISTS plan (name TEXT PRIMARY KEY NOT NULL, value TEXT NOT NULL)"
     " WITHOUT ROWID;";
 
-/// The measures of a plan that are stored: those that it names, and those that count the cases of
-/// which they are shares. Empty if it keeps all.
+/// The measures of a plan that are stored: those that it names, their theory, and those that count
+/// the cases of which they are shares. Empty if it keeps all.
 std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
     std::set<std::string, std::less<>> stored;
     if (plan.measures.empty()) return stored;
@@ -57,6 +58,7 @@ std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
         stored.insert(measure);
         const auto whole = report::law_of(measure, {}).whole;
         if (!whole.empty()) stored.emplace(whole);
+        if (auto theory = theory_of(measure); !theory.empty()) stored.insert(std::move(theory));
     };
     for (const std::string& measure : plan.measures) add(measure);
     if (plan.stop) add(plan.stop->measure);
@@ -147,8 +149,13 @@ void ResultFile::create(const SweepIdentity& identity) {
     auto add_cell = database_.prepare(fmt::format("INSERT INTO cells VALUES ({})", placeholders));
     for (std::size_t cell = 0; cell < plan_->cells.size(); ++cell) {
         add_cell.bind(static_cast<std::int64_t>(cell));
-        for (const KeyValue& value : plan_->cells[cell])
-            std::visit([&](const auto& stored) { add_cell.bind(stored); }, value.stored);
+        for (const KeyValue& value : plan_->cells[cell]) {
+            if (value.is_set) {
+                std::visit([&](const auto& stored) { add_cell.bind(stored); }, value.stored);
+            } else {
+                add_cell.bind_null();
+            }
+        }
         add_cell.run();
     }
     database_.prepare("INSERT INTO sweep VALUES (?, ?, ?, ?, ?, 0)")
@@ -212,7 +219,9 @@ std::vector<KnownMeasure> ResultFile::measures() {
     std::vector<KnownMeasure> chosen;
     for (const std::string& name : plan_->measures) {
         const auto found = std::ranges::find(known, name, &KnownMeasure::name);
-        chosen.push_back(found == known.end() ? KnownMeasure{name, {}} : *found);
+        const auto kind = report::look_up_measure(name).is_count ? report::MeasureKind::count
+                                                                 : report::MeasureKind::number;
+        chosen.push_back(found == known.end() ? KnownMeasure{name, kind} : *found);
     }
     return chosen;
 }
@@ -234,13 +243,16 @@ void ResultFile::make_view() {
     std::string columns = "runs.cell, runs.number, runs.seed";
     for (const std::string& key : plan_->keys) columns += ", cells." + sqlite::quoted_name(key);
     columns += ", runs.error, runs.digest";
+    const bool has_models = std::ranges::find(plan_->keys, "model") != plan_->keys.end();
+    const std::string or_zero = fmt::format(" WHEN runs.error IS NULL{} THEN 0",
+                                            has_models ? " AND cells.model IS NOT 'relay'" : "");
     for (const auto& [name, kind] : measures()) {
         std::string literal;
         for (const char letter : name) literal += letter == '\'' ? "''" : std::string{letter};
         const bool is_count = kind == report::MeasureKind::count;
-        columns += fmt::format(
-            ", max(CASE WHEN measures.measure = '{}' THEN measures.value{} END) AS {}", literal,
-            is_count ? " WHEN runs.error IS NULL THEN 0" : "", sqlite::quoted_name(name));
+        columns +=
+            fmt::format(", max(CASE WHEN measures.measure = '{}' THEN measures.value{} END) AS {}",
+                        literal, is_count ? or_zero : "", sqlite::quoted_name(name));
     }
     database_.run("DROP VIEW IF EXISTS results");
     database_.run(

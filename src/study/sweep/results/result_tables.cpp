@@ -4,9 +4,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <fstream>
 
 #include "core/text/csv.hpp"
+#include "study/statistics/sample_mean.hpp"
+#include "study/sweep/results/measure_words.hpp"
 
 namespace bezant::sweep {
 
@@ -81,6 +84,25 @@ std::vector<std::vector<Estimate>> estimates_in(sqlite::Database& database, cons
     return estimates;
 }
 
+/// Returns for each cell the mean of the theory of a measure, if its runs have one.
+std::vector<std::optional<double>> theory_in(sqlite::Database& database, const Plan& plan,
+                                             const std::string& measure) {
+    std::vector<std::optional<double>> means(plan.cells.size());
+    const std::string theory = theory_of(measure);
+    if (theory.empty()) return means;
+    std::vector<statistics::SampleMean> values(plan.cells.size());
+    auto rows = database.prepare(
+        "SELECT cell, value FROM measures WHERE measure = ? ORDER BY cell, number");
+    rows.bind(std::string_view{theory});
+    while (rows.step()) {
+        if (rows.integer(0) < 0 || rows.integer(0) >= std::ssize(values)) continue;
+        const auto cell = static_cast<std::size_t>(rows.integer(0));
+        values[cell].add(rows.number(1));
+        means[cell] = values[cell].mean();
+    }
+    return means;
+}
+
 /// Writes a table of estimates with the keys of their cells. `columns` come after the keys.
 Result<void> write_estimates(ResultFile& file, const Plan& plan, const std::string& path,
                              std::string_view table, const std::vector<std::string>& columns) {
@@ -96,13 +118,20 @@ Result<void> write_estimates(ResultFile& file, const Plan& plan, const std::stri
 
 }  // namespace
 
+bool Results::has_theory(std::size_t measure) const {
+    return std::ranges::any_of(theory[measure], [](const auto& mean) { return mean.has_value(); });
+}
+
 Results results_of(sqlite::Database& database, const Plan& plan,
                    const std::vector<KnownMeasure>& measures) {
     Results results{.measures = measures,
                     .estimates = estimates_in(database, plan, measures, "statistics"),
                     .differences = estimates_in(database, plan, measures, "differences"),
+                    .theory = {},
                     .runs = std::vector<std::uint32_t>(plan.cells.size()),
                     .failed = {}};
+    for (const KnownMeasure& measure : measures)
+        results.theory.push_back(theory_in(database, plan, measure.name));
     auto runs =
         database.prepare("SELECT cell, number, seed, error FROM runs ORDER BY cell, number");
     while (runs.step()) {

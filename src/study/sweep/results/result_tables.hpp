@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -24,8 +25,13 @@ struct Results {
     /// How much each cell differs from its baseline, by measure, then by cell. Empty estimates for
     /// cells that are their own baseline.
     std::vector<std::vector<Estimate>> differences;
+    /// The mean of what theory expects in the runs, by measure, then by cell.
+    std::vector<std::vector<std::optional<double>>> theory;
     std::vector<std::uint32_t> runs;  ///< number of runs, by cell
     std::vector<FailedRun> failed;
+
+    /// Whether any cell has a theory of the measure with this number.
+    [[nodiscard]] bool has_theory(std::size_t measure) const;
 };
 
 /// Reads the results of these measures from a result file whose statistics are made.

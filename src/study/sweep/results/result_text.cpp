@@ -8,6 +8,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
+#include "study/report/document/rounded.hpp"
 
 namespace bezant::sweep {
 
@@ -48,30 +49,31 @@ private:
     std::vector<std::vector<std::string>> rows_;
 };
 
-std::string number_text(const std::optional<double>& number) {
-    return number ? fmt::format("{:.5g}", *number) : "-";
-}
-
 void add_numbers(std::vector<std::string>& row, const Estimate& estimate) {
     const auto& interval = estimate.interval;
-    row.push_back(number_text(estimate.mean));
-    row.push_back(number_text(interval ? std::optional{interval->low} : std::nullopt));
-    row.push_back(number_text(interval ? std::optional{interval->high} : std::nullopt));
+    row.push_back(estimate.mean ? report::rounded_text(*estimate.mean, interval) : "-");
+    row.push_back(interval ? report::rounded_text(interval->low, interval) : "-");
+    row.push_back(interval ? report::rounded_text(interval->high, interval) : "-");
 }
 
-std::string table_of(const Plan& plan, const std::vector<Estimate>& estimates,
-                     const std::vector<Estimate>& differences) {
+std::string table_of(const Plan& plan, const Results& results, std::size_t measure) {
     const bool compares = has_differences(plan);
+    const bool has_theory = results.has_theory(measure);
     std::vector<std::string> head = plan.keys;
     head.insert(head.end(), {"runs", "mean", "low", "high"});
+    if (has_theory) head.emplace_back("theory");
     if (compares) head.insert(head.end(), {"change", "low", "high"});
     Table table{std::move(head)};
     for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
+        const Estimate& estimate = results.estimates[measure][cell];
+        const auto& theory = results.theory[measure][cell];
         std::vector<std::string> row;
         for (const KeyValue& value : plan.cells[cell]) row.push_back(value_text(value));
-        row.push_back(fmt::format("{}", estimates[cell].runs));
-        add_numbers(row, estimates[cell]);
-        if (compares) add_numbers(row, differences[cell]);
+        row.push_back(fmt::format("{}", estimate.runs));
+        add_numbers(row, estimate);
+        if (has_theory)
+            row.push_back(theory ? report::rounded_text(*theory, estimate.interval) : "-");
+        if (compares) add_numbers(row, results.differences[measure][cell]);
         table.add(std::move(row));
     }
     return table.text(plan.keys.size());
@@ -112,11 +114,13 @@ json::object json_of(const Plan& plan, const Results& results, std::size_t cell)
     for (std::size_t i = 0; i < plan.keys.size(); ++i) {
         std::visit([&](const auto& stored) { keys[plan.keys[i]] = stored; },
                    plan.cells[cell][i].stored);
+        if (!plan.cells[cell][i].is_set) keys[plan.keys[i]] = nullptr;
     }
     const std::uint32_t baseline = plan.baseline_of(static_cast<std::uint32_t>(cell));
     json::object measures;
     for (std::size_t i = 0; i < results.measures.size(); ++i) {
         json::object measure = json_of(results.estimates[i][cell]);
+        measure["theory"] = value_or_null(results.theory[i][cell]);
         measure["difference"] = nullptr;
         if (baseline != cell) {
             json::object difference = json_of(results.differences[i][cell]);
@@ -141,7 +145,7 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
         text += fmt::format("change: from {}, in runs with the same seeds\n", baseline_text(plan));
     for (std::size_t i = 0; i < result.results.measures.size(); ++i) {
         text += '\n' + report::toned(style, report::Tone::strong, result.results.measures[i].name);
-        text += '\n' + table_of(plan, result.results.estimates[i], result.results.differences[i]);
+        text += '\n' + table_of(plan, result.results, i);
     }
     return text + failed_text(style, result.results.failed);
 }

@@ -39,6 +39,7 @@ std::string written_number(double number, const std::optional<Quantity>& quantit
 
 KeyValue key_value_in(const sqlite::Statement& row, int column,
                       const std::optional<Quantity>& quantity) {
+    if (row.is_null(column)) return KeyValue::not_set();
     if (row.is_text(column)) return {row.text(column), row.text(column)};
     if (row.is_integer(column)) return {row.text(column), row.integer(column)};
     return {written_number(row.number(column), quantity), row.number(column)};

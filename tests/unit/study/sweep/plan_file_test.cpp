@@ -122,6 +122,43 @@ TEST(PlanFile, AHypercubeIsCombinedWithTheGrid) {
     }
 }
 
+constexpr std::string_view tied_latencies =
+    "[[tied]]\nlink.latency_min = [\"1 s\", \"1 s\", \"2 s\"]\n"
+    "link.latency_max = { from = \"1 s\", to = \"3 s\", step = \"1 s\" }\n";
+
+TEST(PlanFile, TiedKeysAreNotCombinedWithEachOther) {
+    const Plan plan = plan_of(std::string{tied_latencies} + "[grid]\nparticipants = [3, 4]\n");
+    EXPECT_THAT(plan.keys, ElementsAre("link.latency_min", "link.latency_max", "participants"));
+    EXPECT_THAT(written(plan, 2), ElementsAre("3", "4", "3", "4", "3", "4"));
+    EXPECT_EQ(cell_text(plan, 3),
+              "cell 3: link.latency_min = \"1 s\", link.latency_max = \"2 s\", participants = 4");
+}
+
+TEST(PlanFile, AListedCellSetsOnlyItsOwnKeys) {
+    const Plan plan = plan_of(
+        "[grid]\nparticipants = [3, 4]\n"
+        "[[cell]]\n[[cell]]\nattack.kind = \"selfish\"\nattack.hash_share = 0.3\n");
+    ASSERT_EQ(plan.cells.size(), 4U);
+    EXPECT_THAT(plan.settings_of(2), ElementsAre(Setting{"participants", "4"}));
+    EXPECT_EQ(plan.settings_of(3).size(), 3U);
+    EXPECT_EQ(plan.cells[3][2].written, "0.3");
+    EXPECT_EQ(value_text(plan.cells[2][2]), "not set");
+}
+
+TEST(PlanFile, ListedCellsAndTiedKeysHaveTheRunsOfTheSameGrid) {
+    const Hash256 grid = hash_of(plan_of("[grid]\nparticipants = [3, 4]\n"), {});
+    EXPECT_EQ(hash_of(plan_of("[[tied]]\nparticipants = [3, 4]\n"), {}), grid);
+    EXPECT_EQ(hash_of(plan_of("cell = [{ participants = 3 }, { participants = 4 }]\n"), {}), grid);
+}
+
+TEST(PlanFile, ABaselineOfOneTiedKeyMovesTheOthersWithIt) {
+    const Plan plan = plan_of(std::string{tied_latencies} +
+                              "[grid]\nparticipants = [3, 4]\n[baseline]\nlink.latency_min = 2\n");
+    EXPECT_THAT(plan.baselines, ElementsAre(4, 5, 4, 5, 4, 5));
+    EXPECT_THAT(error_of(std::string{tied_latencies} + "[baseline]\nlink.latency_min = 1\n"),
+                HasSubstr("x.toml:5: 2 listed cells or tied values have link.latency_min"));
+}
+
 // The stratum of a value, computed as it is defined.
 std::int64_t stratum_of(std::int64_t value, std::int64_t low, std::int64_t high, std::int64_t n) {
     return (value - low) * n / (high - low + 1);
@@ -199,6 +236,21 @@ TEST(PlanFile, ErrorsNameTheMistake) {
         {"[grid]\nnetwork.hashes_per_block = { from = 1, to = 1_000_000, step = 1 }\n",
          "more than 100000 values"},
         {"[set]\nlink.loss = 0.1\n[grid]\nlink.loss = [0.2]\n", "'link.loss' is set in two places"},
+        {"[[tied]]\nlink.loss = [0.1, 0.2]\nparticipants = [3]\n",
+         "x.toml:3: 'participants' has 1 value, but 'link.loss' has 2"},
+        {"[[tied]]\nlink.loss = [0.1, 0.1]\nparticipants = [3, 3]\n",
+         "x.toml:2: the combination 0.1, 3 is listed twice"},
+        {"[tied]\nlink.loss = [0.1]\n", "x.toml:1: wrong value for 'tied'; write [[tied]]"},
+        {"[[tied]]\n", "x.toml:1: [[tied]] has no keys"},
+        {"cell = []\n", "x.toml:1: wrong value for 'cell'; write [[cell]]"},
+        {"[[cell]]\n[[cell]]\nlink.los = 0.1\n", "x.toml:3: unknown key 'link.los'"},
+        {"[[cell]]\nlink.loss = [0.1]\n", "x.toml:2: wrong value for 'link.loss'"},
+        {"[[cell]]\nseed = 1\n", "x.toml:2: 'seed' cannot be set in a plan"},
+        {"[[cell]]\nlink.loss = 0.1\n\"link.loss\" = 0.2\n", "x.toml:3: 'link.loss' is set twice"},
+        {"[[cell]]\nlink.loss = 0.1\n[[cell]]\nlink.loss = 0.10\n",
+         "x.toml:3: this cell is listed twice"},
+        {"[[cell]]\nlink.loss = 0.1\n[grid]\nlink.loss = [0.2]\n",
+         "x.toml:4: 'link.loss' is set in two places"},
         {"measures = []\n", "x.toml:1: wrong value for 'measures'"},
         {"measures = [\"blocks.stal\"]\n",
          "x.toml:1: there is no measure 'blocks.stal'; did you mean 'blocks.stale'?"},

@@ -12,7 +12,9 @@
 #include "core/base/hex.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
+#include "study/report/document/rounded.hpp"
 #include "study/sweep/plan_file.hpp"
+#include "study/sweep/results/result_charts.hpp"
 #include "study/sweep/results/result_text.hpp"
 #include "study/sweep/sweep.hpp"
 #include "tests/support/temporary_folder.hpp"
@@ -137,10 +139,42 @@ TEST_F(SweepResults, AreTheSameInEveryFormat) {
                 EXPECT_EQ(difference.at("baseline"), 0);
                 EXPECT_EQ(numbers_of(difference), differences.at(key)) << key.second;
             }
-            for (const double value : means.at(key))
-                EXPECT_THAT(text, HasSubstr(fmt::format(" {:.5g}", value)));
+            const std::vector<double>& numbers = means.at(key);
+            for (const double value : std::span{numbers}.subspan(1))
+                EXPECT_THAT(
+                    text, HasSubstr(" " + report::rounded_text(value, {{numbers[2], numbers[3]}})));
         }
     }
+}
+
+TEST_F(SweepResults, HaveTheirTheoryThoughThePlanDoesNotNameIt) {
+    const Task done = task(relay_plan);
+    const Results results = good(done).results;
+    const report::Chart chart = charts_of(done.plan, results).at(0);
+    ASSERT_EQ(chart.series.size(), 2U);
+    EXPECT_TRUE(chart.series[1].is_theory);
+    for (std::size_t cell = 0; cell < 2; ++cell) {
+        EXPECT_EQ(chart.series[0].points[cell].y, results.estimates[0][cell].mean);
+        EXPECT_EQ(chart.series[0].points[cell].interval, results.estimates[0][cell].interval);
+        EXPECT_EQ(chart.series[1].points[cell].y, results.theory[0][cell]);
+    }
+    EXPECT_FALSE(results.has_theory(1));
+}
+
+TEST(MeasureWords, NoFigureShowsTheNameOfAMeasureOrKey) {
+    std::vector<Words> all;
+    for (const auto& measure : report::measures_of(sim::Summary{}))
+        all.push_back(words_of_measure(measure.name));
+    for (const auto& measure : report::measures_of(sim::RelaySummary{}))
+        all.push_back(words_of_measure(measure.name));
+    for (const sim::ScenarioKey& key : sim::scenario_keys()) all.push_back(words_of_key(key.path));
+    for (const Words& words : all)
+        EXPECT_EQ(words.text.find_first_of("._{"), std::string::npos) << words.text;
+    EXPECT_EQ(words_of_measure("revenue.12.per_hour").with_unit(),
+              "Miner 12's revenue (BZT an hour)");
+    EXPECT_EQ(words_of_measure("queue.wait_ms").with_unit(), "Queue wait (ms)");
+    EXPECT_TRUE(words_of_measure("attack.theory.revenue_share").is_share());
+    EXPECT_EQ(words_of_key("link.jitter").with_unit(), "Link jitter (s)");
 }
 
 TEST_F(SweepResults, HaveAnIntervalForBlocksThatNeverWereStale) {

@@ -1,0 +1,205 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/sweep/results/result_charts.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <map>
+#include <optional>
+
+namespace bezant::sweep {
+
+namespace {
+
+using report::ChartSeries;
+
+constexpr std::size_t categories_max = 12;  ///< more labels do not fit below a chart
+
+std::optional<double> number_of(const KeyValue& value) {
+    if (const auto* whole = std::get_if<std::int64_t>(&value.stored))
+        return static_cast<double>(*whole);
+    if (const auto* number = std::get_if<double>(&value.stored)) return *number;
+    return std::nullopt;
+}
+
+bool has_numbers(const Plan& plan, std::size_t key) {
+    return std::ranges::all_of(plan.cells,
+                               [&](const auto& cell) { return number_of(cell[key]).has_value(); });
+}
+
+bool varies(const Plan& plan, std::size_t key) {
+    return std::ranges::any_of(plan.cells,
+                               [&](const auto& cell) { return cell[key] != plan.cells[0][key]; });
+}
+
+/// Whether all cells that have the same value of `leader` have the same value of `key`.
+bool follows(const Plan& plan, std::size_t key, std::size_t leader) {
+    std::map<std::string_view, std::string_view> values;
+    return std::ranges::all_of(plan.cells, [&](const auto& cell) {
+        return values.emplace(cell[leader].written, cell[key].written).first->second ==
+               cell[key].written;
+    });
+}
+
+/// Returns the first key whose values are numbers and differ; else the first whose values differ.
+std::optional<std::size_t> x_key_of(const Plan& plan) {
+    std::optional<std::size_t> first;
+    for (std::size_t key = 0; key < plan.keys.size(); ++key) {
+        if (!varies(plan, key)) continue;
+        if (has_numbers(plan, key)) return key;
+        if (!first) first = key;
+    }
+    return first;
+}
+
+/// Returns the index of a name, which is added if it is new.
+std::size_t index_in(std::vector<std::string>& names, const std::string& name) {
+    const auto index = static_cast<std::size_t>(std::ranges::find(names, name) - names.begin());
+    if (index == names.size()) names.push_back(name);
+    return index;
+}
+
+/// Where the cells are in each chart of a sweep.
+struct CellLayout {
+    report::ChartAxis axis;
+    std::string keys;      ///< the key of the axis, and those that change with it
+    bool is_curve = true;  ///< whether a line between neighbouring points has a meaning
+    std::vector<std::string> series{};  ///< names; one empty name if no key makes series
+    struct Place {
+        std::size_t series = 0;
+        double x = 0;
+    };
+    std::vector<Place> places{};  ///< by cell
+};
+
+/// Names the values that a cell has for these keys; `words` has those of all keys.
+std::string series_name(const std::vector<KeyValue>& cell, const std::vector<std::size_t>& keys,
+                        const std::vector<Words>& words) {
+    std::string name;
+    for (const std::size_t key : keys) {
+        if (!cell[key].is_set) continue;
+        const Words& named = words[key];
+        const bool is_whole = std::holds_alternative<std::int64_t>(cell[key].stored);
+        name +=
+            fmt::format("{}{}: {}", name.empty() ? "" : "; ",
+                        is_whole ? named.with_unit() : named.text, shown_value(cell[key], named));
+    }
+    return name.empty() && !keys.empty() ? "As in the scenario" : name;
+}
+
+Result<CellLayout> layout_of(const Plan& plan) {
+    const auto x = x_key_of(plan);
+    if (!x)
+        return unexpected(input_error("the sweep has only one cell", "give a key several values"));
+    std::vector<Words> words;
+    for (const std::string& key : plan.keys) words.push_back(words_of_key(key));
+    const bool is_number = has_numbers(plan, *x);
+    const bool is_share = is_number && words[*x].is_share();
+    CellLayout layout{
+        .axis = {.label = is_number && !is_share ? words[*x].with_unit() : words[*x].text,
+                 .is_share = is_share},
+        .keys = plan.keys[*x],
+        .is_curve = is_number};
+    std::vector<std::size_t> series_keys;
+    for (std::size_t key = 0; key < plan.keys.size(); ++key) {
+        if (key == *x || !varies(plan, key)) continue;
+        if (follows(plan, key, *x) && (has_numbers(plan, key) || !is_number)) {
+            layout.keys += " with " + plan.keys[key];
+            layout.is_curve = false;
+        } else {
+            series_keys.push_back(key);
+        }
+    }
+    for (const auto& cell : plan.cells) {
+        auto& categories = layout.axis.categories;
+        layout.places.push_back({index_in(layout.series, series_name(cell, series_keys, words)),
+                                 is_number ? *number_of(cell[*x])
+                                           : static_cast<double>(index_in(
+                                                 categories, shown_value(cell[*x], words[*x])))});
+        if (layout.series.size() > report::chart_looks || categories.size() > categories_max) {
+            return unexpected(input_error(
+                fmt::format("a chart over {} would have more than {} series, or more than {} names "
+                            "on its axis",
+                            plan.keys[*x], report::chart_looks, categories_max),
+                "vary fewer keys, or draw cells.csv with another program"));
+        }
+    }
+    return layout;
+}
+
+/// Returns the results and the theory of one series, either of which may have no points.
+std::array<ChartSeries, 2> series_of(const CellLayout& layout, std::size_t series,
+                                     const Results& results, std::size_t measure) {
+    using Mark = ChartSeries::Mark;
+    const std::string& name = layout.series[series];
+    const bool is_joined = layout.is_curve && !results.has_theory(measure);
+    ChartSeries measured{.name = name.empty() ? "Simulated" : name,
+                         .mark = is_joined ? Mark::joined_points : Mark::points,
+                         .look = series,
+                         .points = {}};
+    ChartSeries theory{.name = name.empty() ? "Theory" : name + " (theory)",
+                       .mark = layout.axis.categories.empty() ? Mark::joined_points : Mark::points,
+                       .look = series,
+                       .is_theory = true,
+                       .points = {}};
+    for (std::size_t cell = 0; cell < layout.places.size(); ++cell) {
+        if (layout.places[cell].series != series) continue;
+        const double x = layout.places[cell].x;
+        const Estimate& estimate = results.estimates[measure][cell];
+        if (estimate.mean) measured.points.push_back({x, *estimate.mean, estimate.interval});
+        if (const auto& expected = results.theory[measure][cell])
+            theory.points.push_back({x, *expected});
+    }
+    std::ranges::stable_sort(measured.points, {}, &report::ChartPoint::x);
+    std::ranges::stable_sort(theory.points, {}, &report::ChartPoint::x);
+    return {std::move(measured), std::move(theory)};
+}
+
+report::Chart chart_of(const CellLayout& layout, const Results& results, std::size_t measure) {
+    const std::string& name = results.measures[measure].name;
+    const Words words = words_of_measure(name);
+    report::Chart chart{
+        .name = name,
+        .title = words.text,
+        .caption = fmt::format(
+            "Means of {} over the runs of each cell, with 95 % intervals, by {}.{}", name,
+            layout.keys, layout.series.size() > 1 ? " Series are drawn slightly apart." : ""),
+        .x = layout.axis,
+        .y = {.label = words.is_share() ? words.text : words.with_unit(),
+              .is_share = words.is_share()},
+        .series = {}};
+    for (std::size_t series = 0; series < layout.series.size(); ++series) {
+        for (ChartSeries& drawn : series_of(layout, series, results, measure)) {
+            if (!drawn.points.empty()) chart.series.push_back(std::move(drawn));
+        }
+    }
+    return chart;
+}
+
+}  // namespace
+
+Result<void> check_drawable(const Plan& plan) {
+    const auto layout = layout_of(plan);
+    if (!layout) return unexpected(layout.error());
+    return {};
+}
+
+std::vector<report::Chart> charts_of(const Plan& plan, const Results& results) {
+    const auto layout = layout_of(plan);
+    if (!layout) return {};
+    std::vector<report::Chart> charts;
+    for (std::size_t measure = 0; measure < results.measures.size(); ++measure) {
+        report::Chart chart = chart_of(*layout, results, measure);
+        if (!chart.series.empty()) charts.push_back(std::move(chart));
+    }
+    return charts;
+}
+
+std::string shown_value(const KeyValue& value, const Words& key) {
+    const auto number = number_of(value);
+    if (number && key.is_share()) return fmt::format("{:g} %", 100 * *number);
+    return number && key.unit == "BZT" ? value_text(value) + " BZT" : value_text(value);
+}
+
+}  // namespace bezant::sweep
