@@ -23,7 +23,7 @@ double records_of(const sim::Scenario& scenario) {
     double blocks = workload.rounds;
     double payments = blocks * workload.payments_per_round;
     if (workload.kind == sim::WorkloadKind::stream) {
-        const double interval = hashes_per_block(sim::parameters_of(scenario, {}).target_limit) /
+        const double interval = hashes_per_block(sim::parameters_of(scenario, {}).first_target()) /
                                 static_cast<double>(scenario.mining.hash_rate);
         blocks = workload.blocks > 0 ? workload.blocks
                                      : report::seconds_of(workload.duration) / interval;

@@ -77,7 +77,7 @@ std::vector<NetworkAddress> default_listening(const Parameters& parameters) {
 std::optional<double> hash_rate(const NodeFlags& flags, const Parameters& parameters) {
     if (flags.hash_rate > 0) return flags.hash_rate;
     if (parameters.schedule != TargetSchedule::fixed) return std::nullopt;
-    const auto target = target_from_compact(parameters.target_limit);
+    const auto target = target_from_compact(parameters.first_target());
     return work_of_target(*target).to_double() / parameters.block_interval_seconds;
 }
 

@@ -9,12 +9,11 @@
 namespace bezant {
 
 ChainVerification::ChainVerification(const Parameters& parameters, SignatureVerifier& signatures)
-    : signatures_(signatures) {
+    : signatures_(signatures), recent_(parameters) {
     coins_.connect(genesis_effect(parameters.genesis));
     account_.parameters = parameters;
     account_.tip = parameters.genesis_hash;
     account_.transactions = parameters.genesis.transactions.size();
-    times_.push_back(parameters.genesis.header.time);
     add_work(parameters.genesis.header);
 }
 
@@ -28,14 +27,14 @@ Result<BlockEffect, LedgerViolation> ChainVerification::add(const Block& block) 
                                      {},
                                      {}}));
     }
-    auto effect = check_block(block, parent_context(), coins_, account_.parameters, signatures_);
+    auto effect = check_block(block, recent_.context(), coins_, account_.parameters, signatures_);
     if (!effect) return unexpected(violation(block, height, effect.error()));
     coins_.connect_for_good(*effect);
     account_.height = height;
     account_.tip = block_hash(block.header);
     account_.transactions += block.transactions.size();
     account_.fees.value += effect->fees.value;
-    remember_time(block.header.time);
+    recent_.add(block.header, account_.parameters);
     add_work(block.header);
     return *std::move(effect);
 }
@@ -59,16 +58,6 @@ LedgerViolation ChainVerification::violation(const Block& block, Height height,
                                              const Rejection& rejection) {
     return {height, block_hash(block.header), rejection.transaction,
             std::string{to_text(rejection.reason)}, to_text(rejection)};
-}
-
-ParentContext ChainVerification::parent_context() const {
-    const std::vector<std::uint32_t> times{times_.begin(), times_.end()};
-    return {account_.height, times_.back(), median_time(times)};
-}
-
-void ChainVerification::remember_time(std::uint32_t time) {
-    times_.push_back(time);
-    if (times_.size() > median_time_blocks) times_.pop_front();
 }
 
 void ChainVerification::add_work(const BlockHeader& header) {

@@ -2,12 +2,12 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <optional>
 #include <string>
 
 #include "core/base/result.hpp"
 #include "core/base/uint256.hpp"
+#include "core/chain/recent_headers.hpp"
 #include "core/chain/tip_coins.hpp"
 #include "core/ledger/parameters.hpp"
 #include "core/rules/header_rules.hpp"
@@ -57,13 +57,11 @@ public:
 private:
     [[nodiscard]] static LedgerViolation violation(const Block& block, Height height,
                                                    const Rejection& rejection);
-    [[nodiscard]] ParentContext parent_context() const;
-    void remember_time(std::uint32_t time);
     void add_work(const BlockHeader& header);
 
     SignatureVerifier& signatures_;
     TipCoins coins_;
-    std::deque<std::uint32_t> times_;
+    RecentHeaders recent_;
     LedgerAccount account_;
 };
 

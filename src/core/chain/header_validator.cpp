@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/chain/header_validator.hpp"
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
+#include "core/chain/recent_headers.hpp"
 
 namespace bezant {
 
@@ -18,14 +18,7 @@ Result<void, Rejection> HeaderValidator::check(const BlockHeader& header, BlockI
 }
 
 ParentContext HeaderValidator::context_of(BlockIndex parent) const {
-    std::array<std::uint32_t, median_time_blocks> times{};
-    std::size_t count = 0;
-    for (BlockIndex block = parent; block != no_block && count < times.size();
-         block = blocks_[block].parent)
-        times[count++] = blocks_[block].header.time;
-    return {.height = blocks_[parent].height,
-            .time = blocks_[parent].header.time,
-            .median_time_past = median_time({times.data(), count})};
+    return RecentHeaders{parent, blocks_, parameters_}.context();
 }
 
 }  // namespace bezant

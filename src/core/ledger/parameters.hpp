@@ -16,8 +16,9 @@ namespace bezant {
 
 /// How the target of the next block follows from the chain.
 enum class TargetSchedule : std::uint8_t {
-    fixed,  ///< always target_limit
-    asert,  ///< aserti3-2d, anchored at the genesis block
+    fixed,     ///< always that of the genesis block
+    asert,     ///< aserti3-2d, anchored at the genesis block
+    retarget,  ///< Bitcoin's: it changes after each period of blocks, by the time that they took
 };
 
 /// Whether the hash of a block must prove its work.
@@ -36,9 +37,10 @@ struct Parameters {
 
     ProofOfWork proof_of_work = ProofOfWork::searched;
     TargetSchedule schedule = TargetSchedule::fixed;
-    CompactTarget target_limit;                ///< the easiest target, and the first
-    std::uint32_t block_interval_seconds = 0;  ///< the interval that ASERT aims for
-    /// ASERT doubles or halves the target when blocks are this far off schedule.
+    CompactTarget target_limit;                ///< the easiest target
+    std::uint32_t block_interval_seconds = 0;  ///< the interval that the schedule aims for
+    /// ASERT doubles or halves the target when blocks are this far off schedule. With the
+    /// schedule `retarget` it is the planned length of a period.
     std::uint32_t half_life_seconds = 0;
     Amount initial_subsidy;
     std::uint32_t halving_interval = 0;   ///< blocks between halvings of the subsidy
@@ -47,6 +49,9 @@ struct Parameters {
     std::uint32_t transaction_bytes_max = 0;
     /// A block's time may be this far ahead of a participant's clock.
     std::uint32_t future_seconds_max = 0;
+
+    /// The target of the genesis block, from which every schedule starts.
+    [[nodiscard]] CompactTarget first_target() const { return genesis.header.target; }
 
     friend bool operator==(const Parameters&, const Parameters&) = default;
 };

@@ -18,10 +18,11 @@ bool is_word(std::string_view text, std::size_t bytes_max, std::string_view also
 
 bool is_genesis(const Parameters& parameters) {
     const Block& block = parameters.genesis;
+    const auto first = target_from_compact(parameters.first_target());
     return block.transactions.size() == 1 && block.transactions.front().is_coinbase() &&
            block.transactions.front().lock_height == Height{0} && block.header.previous.is_zero() &&
-           block.header.merkle_root == merkle_root(block) &&
-           block.header.target == parameters.target_limit &&
+           block.header.merkle_root == merkle_root(block) && first &&
+           first <= target_from_compact(parameters.target_limit) &&
            parameters.genesis_hash == block_hash(block.header) &&
            checked_maximum_supply(parameters).has_value();
 }
@@ -36,7 +37,7 @@ constexpr std::array<FieldCheck, 10> field_checks{{
     {"name", [](const Parameters& p) { return is_word(p.name, network_name_bytes_max, "-_"); }},
     {"address prefix",
      [](const Parameters& p) { return is_word(p.address_prefix, address_prefix_bytes_max); }},
-    {"schedule", [](const Parameters& p) { return p.schedule <= TargetSchedule::asert; }},
+    {"schedule", [](const Parameters& p) { return p.schedule <= TargetSchedule::retarget; }},
     {"target limit",
      [](const Parameters& p) { return target_from_compact(p.target_limit).has_value(); }},
     {"block interval", [](const Parameters& p) { return p.block_interval_seconds > 0; }},

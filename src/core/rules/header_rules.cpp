@@ -15,11 +15,41 @@ namespace {
 
 constexpr std::uint32_t block_version = 1;
 
+std::uint32_t period_blocks(const Parameters& parameters) {
+    return std::max(2U, parameters.half_life_seconds / parameters.block_interval_seconds);
+}
+
+/// Bitcoin's rule, with its flaw: the time between two periods counts for neither.
+CompactTarget retargeted(const ParentContext& parent, const Parameters& parameters) {
+    if (next(parent.height).value % period_blocks(parameters) != 0) return parent.target;
+    constexpr std::int64_t step_max = 4;
+    const std::int64_t planned = parameters.half_life_seconds;
+    const auto took = static_cast<std::uint64_t>(
+        std::clamp(std::int64_t{parent.time} - std::int64_t{parent.period_time}, planned / step_max,
+                   planned * step_max));
+    const auto before = target_from_compact(parent.target);
+    const auto limit = target_from_compact(parameters.target_limit);
+    CHECK(before && limit, "the targets of a valid block and of a network are well formed");
+    // The product of target and time may need more than 256 bits, so the remainder goes apart.
+    const Uint256 whole = *before / Uint256{parameters.half_life_seconds};
+    const Uint256 rest = *before - checked_multiply(whole, parameters.half_life_seconds).value();
+    const Uint256 of_rest =
+        checked_multiply(rest, took).value() / Uint256{parameters.half_life_seconds};
+    const Uint256 of_whole = checked_multiply(whole, took).value_or(Uint256::max());
+    return compact_from_target(
+        std::clamp(checked_add(of_whole, of_rest).value_or(*limit), Uint256{1}, *limit));
+}
+
 }  // namespace
 
+Height period_start(Height height, const Parameters& parameters) {
+    return Height{height.value - height.value % period_blocks(parameters)};
+}
+
 CompactTarget next_target(const ParentContext& parent, const Parameters& parameters) {
-    if (parameters.schedule == TargetSchedule::fixed) return parameters.target_limit;
-    const AsertRule rule{.anchor = parameters.target_limit,
+    if (parameters.schedule == TargetSchedule::fixed) return parameters.first_target();
+    if (parameters.schedule == TargetSchedule::retarget) return retargeted(parent, parameters);
+    const AsertRule rule{.anchor = parameters.first_target(),
                          .limit = parameters.target_limit,
                          .ideal_seconds = parameters.block_interval_seconds,
                          .half_life_seconds = parameters.half_life_seconds};

@@ -17,14 +17,20 @@ struct ParentContext {
     std::uint32_t time = 0;  ///< of the parent
     /// The median of the times of the parent and of up to ten blocks before it.
     std::uint32_t median_time_past = 0;
+    CompactTarget target{};  ///< of the parent
+    /// The time of the ancestor at the height `period_start`; only the schedule `retarget` has it.
+    std::uint32_t period_time = 0;
 };
+
+/// The height of the first block of the period in which a block of this height lies, with the
+/// schedule `retarget`. A period has half life / block interval blocks, and at least two.
+[[nodiscard]] Height period_start(Height height, const Parameters& parameters);
 
 /// A block's time must be above the median of this many blocks before it, so that no single miner
 /// can set the clock back. The rule is Bitcoin's.
 inline constexpr std::size_t median_time_blocks = 11;
 
-/// The target that a child of this parent must have: a fixed one, or that of asert_target with the
-/// genesis block as anchor.
+/// The target that a child of this parent must have, by the network's schedule (docs/rules.md).
 [[nodiscard]] CompactTarget next_target(const ParentContext& parent, const Parameters& parameters);
 
 /// The median of the times of a block and of up to ten ancestors, which may be in any order. There

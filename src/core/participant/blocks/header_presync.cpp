@@ -10,14 +10,9 @@ namespace bezant {
 HeaderPresync::HeaderPresync(BlockIndex start, const Archive& archive)
     : start_(start),
       end_(archive.blocks()[start].hash),
-      height_(archive.blocks()[start].height),
+      recent_(start, archive.blocks(), archive.parameters()),
       work_(archive.blocks()[start].work),
-      confirmed_end_(end_) {
-    for (BlockIndex block = start; block != no_block && times_.size() < times_.capacity();
-         block = archive.blocks()[block].parent)
-        times_.push_back(archive.blocks()[block].header.time);
-    std::ranges::reverse(times_);
-}
+      confirmed_end_(end_) {}
 
 Result<void, Rejection> HeaderPresync::check(std::span<const BlockHeader> headers,
                                              const Parameters& parameters) {
@@ -28,19 +23,11 @@ Result<void, Rejection> HeaderPresync::check(std::span<const BlockHeader> header
     return {};
 }
 
-ParentContext HeaderPresync::context() const {
-    return {.height = height_,
-            .time = times_.back(),
-            .median_time_past = median_time({times_.data(), times_.size()})};
-}
-
 Result<void, Rejection> HeaderPresync::append(const BlockHeader& header,
                                               const Parameters& parameters) {
-    if (auto valid = check_header(header, context(), parameters); !valid) return valid;
+    if (auto valid = check_header(header, recent_.context(), parameters); !valid) return valid;
     end_ = block_hash(header);
-    height_ = next(height_);
-    if (times_.size() == times_.capacity()) times_.erase(times_.begin());
-    times_.push_back(header.time);
+    recent_.add(header, parameters);
     work_ = checked_add(work_, claimed_work(header)).value_or(Uint256::max());
     ++seen_;
     return {};

@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <boost/container/static_vector.hpp>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -10,6 +9,7 @@
 #include "core/base/result.hpp"
 #include "core/base/uint256.hpp"
 #include "core/chain/archive.hpp"
+#include "core/chain/recent_headers.hpp"
 #include "core/ledger/block.hpp"
 #include "core/rules/header_rules.hpp"
 
@@ -60,14 +60,12 @@ public:
     static constexpr std::size_t marks_max = 16'384;
 
 private:
-    [[nodiscard]] ParentContext context() const;
     [[nodiscard]] Result<void, Rejection> append(const BlockHeader& header,
                                                  const Parameters& parameters);
 
     BlockIndex start_;
     BlockHash end_;
-    Height height_;
-    boost::container::static_vector<std::uint32_t, median_time_blocks> times_;  ///< newest last
+    RecentHeaders recent_;
     Uint256 work_;
     std::uint64_t seen_ = 0;
     std::vector<BlockHash> marks_;  ///< hashes of the last headers of full messages
