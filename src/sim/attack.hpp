@@ -29,6 +29,8 @@ public:
     [[nodiscard]] virtual Archive& archive() = 0;
     /// The attack's own random stream. Draws from it influence no other stream.
     [[nodiscard]] virtual Random& random() = 0;
+    /// Whether a fault, a repair or a user's action is still to come.
+    [[nodiscard]] virtual bool faults_to_come() const = 0;
     /// Returns the key of a participant. An attack may use only the keys of its own participants.
     [[nodiscard]] virtual SigningKey key_of(ParticipantId who) const = 0;
     /// Returns a key that belongs to no participant, for a second identity.

@@ -26,6 +26,13 @@ struct BlockHistory {
     std::vector<std::uint32_t> hops;  ///< by participant, links that it crossed to get there
     /// The rule that the block breaks, if a participant refused it.
     std::optional<Reason> violation{};
+    std::uint32_t holders = 0;  ///< participants that have accepted it
+    /// From its publication until half of the participants had it, and nine in ten; 0: not yet.
+    Duration half{};
+    Duration nine_tenths{};
+
+    /// When its miner published it, or found it if it is still secret.
+    [[nodiscard]] Time published_at() const { return mined + published.value_or(Duration{}); }
 };
 
 /// What observers and reports see of a scenario's participants, whether their world is simulated or

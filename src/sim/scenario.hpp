@@ -39,6 +39,10 @@ struct NetworkSettings {
     std::optional<TargetSchedule> schedule;
     Amount allocation = bezants(10);     ///< to each participant, in the genesis block
     std::uint32_t allocation_coins = 1;  ///< number of equal coins of which that consists
+    std::optional<std::uint32_t> half_life_seconds{};  ///< of the schedule `asert`
+    std::uint32_t retarget_blocks = 2'016;             ///< in a period of the schedule `retarget`
+    std::optional<Amount> subsidy{};                   ///< of the first block
+    std::optional<std::uint32_t> halving_blocks{};
 };
 
 /// Who is connected to whom. Key prefix: topology.
@@ -116,6 +120,18 @@ struct MiningSettings {
     /// network's file; not all are 0. It is no key. Empty: as `shares` and `law` say.
     std::vector<std::uint64_t> weights{};
     HashRateLaw law;  ///< how the hash rate is distributed without `shares`
+    /// Miners that mine only while it pays: they stop when the difficulty is above the first limit,
+    /// and start again when it is below the second. Both are multiples of the first difficulty.
+    std::vector<std::uint32_t> switchers{};
+    PartsPerMillion switch_off_above = 1'200'000;
+    PartsPerMillion switch_on_below = one_million;
+};
+
+/// A change of hash rates at a given moment. One [[hash_rate]] table each.
+struct HashRateChange {
+    Duration at{};                              ///< since the start
+    std::vector<std::uint32_t> participants{};  ///< empty: all
+    PartsPerMillion factor = one_million;       ///< of the rate that each had at the start
 };
 
 enum class WorkloadKind : std::uint8_t {
@@ -230,6 +246,19 @@ enum class AttackKind : std::uint8_t {
     eclipse,
 };
 
+/// Whether an attack is a strategy for publishing blocks: selfish mining or one of its variants.
+[[nodiscard]] constexpr bool is_mining_strategy(AttackKind kind) {
+    return kind >= AttackKind::selfish && kind <= AttackKind::optimal_selfish;
+}
+
+/// A further miner with a strategy. One [[attacker]] table each. What is empty is as for the first.
+struct FurtherAttacker {
+    std::uint32_t participant = 0;
+    std::optional<AttackKind> kind{};
+    std::optional<PartsPerMillion> hash_share{};
+    std::optional<std::uint32_t> trail{};
+};
+
 /// The attack. Key prefix: attack.
 struct AttackSettings {
     AttackKind kind = AttackKind::none;
@@ -248,7 +277,18 @@ struct AttackSettings {
     std::optional<PartsPerMillion> connections;
     std::uint32_t confirmations = 3;  ///< how many the victim waits for
     std::uint32_t groups = 16;        ///< network groups of the attacker's addresses
+    /// A miner with a strategy publishes its whole branch when that leads and is this long.
+    std::optional<std::uint32_t> branch_max{};
+    std::vector<FurtherAttacker> further{};
 };
+
+/// Returns the numbers of all attackers, the first one first; none without an attack.
+[[nodiscard]] inline std::vector<std::uint32_t> attackers_of(const AttackSettings& attack) {
+    if (attack.kind == AttackKind::none) return {};
+    std::vector<std::uint32_t> all{attack.attacker};
+    for (const FurtherAttacker& further : attack.further) all.push_back(further.participant);
+    return all;
+}
 
 /// The participants' names for people: a list, or a file with one name a line, relative to the
 /// scenario's folder.
@@ -275,6 +315,7 @@ struct Scenario {
     CostSettings cost;
     std::vector<Fault> faults;
     std::vector<Action> actions;
+    std::vector<HashRateChange> hash_rate_changes{};
     ChaosSettings chaos;
     ChurnSettings churn;
     AttackSettings attack;

@@ -36,9 +36,13 @@ public:
 
 private:
     Result<void> read_one(const std::string& path, const toml::node& node) {
-        if (path == "fault") return read_tables(node, path, fault_key_entries(), scenario_.faults);
-        if (path == "action")
-            return read_tables(node, path, action_key_entries(), scenario_.actions);
+        std::optional<Result<void>> tables;
+        for_each_table(scenario_, [&](std::string_view name, const auto& entries, auto& items) {
+            if (path != name) return;
+            scenario_.keys_given.push_back(name);
+            tables = read_tables(node, path, entries, items);
+        });
+        if (tables) return *tables;
         for (const KeyEntry& entry : key_entries()) {
             if (entry.path == path) {
                 scenario_.keys_given.push_back(entry.path);
@@ -61,6 +65,7 @@ private:
         };
         const toml::array* tables = node.as_array();
         if (tables == nullptr) return wrong(node);
+        list.clear();  // a setting replaces the tables of the file
         for (const toml::node& item : *tables) {
             const toml::table* table = item.as_table();
             if (table == nullptr) return wrong(item);
@@ -73,10 +78,10 @@ private:
     template <class Item>
     Result<void> read_table(const toml::table& table, const std::string& name,
                             const std::vector<TableKeyEntry<Item>>& entries, Item& item) {
-        for (const std::string_view needed : {"kind", "at"}) {
-            if (table.contains(needed)) continue;
-            return error(table, fmt::format("this {} has no '{}'", name, needed),
-                         "write what happens (kind) and when (at)");
+        for (const TableKeyEntry<Item>& entry : entries) {
+            if (!entry.is_needed || table.contains(entry.path)) continue;
+            return error(table, fmt::format("this {} has no '{}'", name, entry.path),
+                         fmt::format("add {} = …: {}", entry.path, entry.type));
         }
         for (const auto& [key, node] : table) {
             const std::string path = join(name, key.str());
@@ -96,8 +101,9 @@ private:
     Result<void> unknown(std::string_view path, const toml::node& node) const {
         std::vector<std::string> names;
         for (const KeyEntry& entry : key_entries()) names.emplace_back(entry.path);
-        for (const auto& entry : fault_key_entries()) names.push_back(join("fault", entry.path));
-        for (const auto& entry : action_key_entries()) names.push_back(join("action", entry.path));
+        for_each_table(scenario_, [&](std::string_view name, const auto& entries, auto& /*items*/) {
+            for (const auto& entry : entries) names.push_back(join(name, entry.path));
+        });
         const std::vector<std::string_view> candidates{names.begin(), names.end()};
         const auto near = nearest(path, candidates);
         return error(node, fmt::format("unknown key '{}'", path),
@@ -125,8 +131,7 @@ std::string tables_to_toml(std::string_view name, const std::vector<TableKeyEntr
         text += fmt::format("\n[[{}]]\n", name);
         for (const TableKeyEntry<Item>& entry : entries) {
             const std::string value = entry.write(item);
-            const bool is_needed = entry.path == "kind" || entry.path == "at";
-            if (is_needed || (!value.empty() && value != entry.write(defaults)))
+            if (entry.is_needed || (!value.empty() && value != entry.write(defaults)))
                 text += fmt::format("{} = {}\n", entry.path, value);
         }
     }
@@ -171,8 +176,10 @@ std::string scenario_to_toml(Scenario scenario) {
         if (!value.empty() && is_key_set(scenario, entry.path))
             text += fmt::format("{} = {}\n", entry.path, value);
     }
-    text += tables_to_toml("fault", fault_key_entries(), scenario.faults);
-    return text + tables_to_toml("action", action_key_entries(), scenario.actions);
+    for_each_table(scenario, [&](std::string_view name, const auto& entries, auto& items) {
+        text += tables_to_toml(name, entries, items);
+    });
+    return text;
 }
 
 Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::string_view value,

@@ -10,6 +10,7 @@
 #include "core/base/strong_integer.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/identifiers.hpp"
+#include "sim/results/chain_figures.hpp"
 
 namespace bezant::sim {
 
@@ -46,11 +47,6 @@ struct AttackOutcome {
     };
     std::optional<Loss> loss{};
 };
-
-/// Returns part / whole, or 0 if `whole` is 0.
-[[nodiscard]] inline double ratio(std::uint64_t part, std::uint64_t whole) {
-    return whole == 0 ? 0 : static_cast<double>(part) / static_cast<double>(whole);
-}
 
 /// How compact blocks were received, between participants with a pool of payments. Bytes are those
 /// of messages.
@@ -97,6 +93,8 @@ struct Summary {
         std::uint64_t main_chain = 0;  ///< without genesis
         std::uint64_t stale = 0;       ///< valid, but not on the main chain
         std::uint64_t invalid = 0;     ///< refused, or built on a refused block
+
+        [[nodiscard]] double stale_share() const { return ratio(stale, mined); }
     } blocks;
 
     struct Transactions {  ///< payments; coinbases are not counted
@@ -136,10 +134,22 @@ struct Summary {
         std::vector<Point> curve;  ///< rising, for drawing; not in the JSON
     } propagation;
 
+    /// From the making of each confirmed payment to the publication of its block.
+    struct Confirmation {
+        std::uint64_t samples = 0;
+        Duration mean;
+        Duration p50;
+        Duration p90;
+        Duration p99;
+    } confirmation;
+
+    ChainFigures chain;
+
     std::vector<Count> rejections;     ///< by reason
     std::vector<Count> dropped_peers;  ///< by misconduct
     std::vector<Count> messages;       ///< delivered, by kind
     std::uint64_t message_bytes = 0;
+    std::vector<Count> bytes_by_kind;             ///< of the same messages
     std::optional<CompactBlocks> compact_blocks;  ///< if they are in use
     std::uint64_t checker_steps = 0;              ///< checks made; a check that fails ends the run
     std::optional<AttackOutcome> attack;

@@ -46,10 +46,11 @@ bool World::step() {
     Parts& parts = *parts_;
     if (!std::exchange(parts.has_begun, true)) parts.begin();
     if (parts.failure || parts.workload->is_over()) return false;
-    if (parts.engine.timeline().empty() || elapsed() > parts.scenario.virtual_time_max) {
+    if (const std::string_view why = parts.reason_for_stall(); !why.empty()) {
         const auto& agreement = parts.engine.agreement();
-        parts.fail("no_convergence", fmt::format("{} different tips, the best at height {}",
-                                                 agreement.tips(), agreement.best_height().value));
+        parts.fail("no_convergence",
+                   fmt::format("{} different tips, the best at height {}: {}", agreement.tips(),
+                               agreement.best_height().value, why));
         return false;
     }
     parts.step();
@@ -122,6 +123,17 @@ BlockIndex World::common_tip() const { return parts_->engine.agreement().common_
 
 const BlockHistory* World::history(BlockIndex block) const {
     return parts_->measurement.history(block);
+}
+
+std::optional<Duration> World::made_at(TransactionIndex payment) const {
+    const auto at = parts_->measurement.made_at(payment);
+    if (!at) return std::nullopt;
+    return *at - parts_->engine.timeline().start();
+}
+
+ChainFigures World::chain_figures() const {
+    return parts_->measurement.chain_figures(common_tip(), scenario(),
+                                             parts_->engine.timeline().start());
 }
 
 std::uint64_t World::events() const { return parts_->engine.events(); }

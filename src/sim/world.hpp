@@ -77,6 +77,10 @@ public:
     [[nodiscard]] std::optional<ParticipantId> owner_of(const PublicKeyHash& owner) const override;
     [[nodiscard]] BlockIndex common_tip() const override;
     [[nodiscard]] const BlockHistory* history(BlockIndex block) const override;
+    /// When the first participant accepted a payment, since the start; nothing if none has.
+    [[nodiscard]] std::optional<Duration> made_at(TransactionIndex payment) const;
+    /// The figures of the chain that most participants have now. Linear in blocks and participants.
+    [[nodiscard]] ChainFigures chain_figures() const;
     /// The number of events that participants have handled so far.
     [[nodiscard]] std::uint64_t events() const;
     /// The share of the scenario's rounds, blocks or time that is done, from 0 to 1.

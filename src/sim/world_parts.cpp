@@ -43,6 +43,7 @@ struct World::Parts::Reaction {
     void operator()(const AttackDue& due) const { parts.attack->woken(parts, due.tag); }
     void operator()(const WorkloadDue& due) const { parts.workload->step(due.step); }
     void operator()(const ActionDue& due) const { parts.actions.perform(due.action); }
+    void operator()(const HashRateDue& due) const { parts.rates.change(due.change); }
 };
 
 World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
@@ -58,6 +59,8 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       attack_random(Random{scenario.seed}.stream("attack")),
       measurement(facts, scenario.participants),
       engine(scenario, graph, facts, keys, *this),
+      rates(scenario, facts.parameters().first_target(),
+            [this](ParticipantId who, HashRate rate) { engine.set_hash_rate(who, rate); }),
       pruning(scenario, attack != nullptr, engine),
       faults(engine, graph, [this](const std::string& what) { report_fault(what); }),
       chaos(scenario.chaos, engine, graph, faults, Random{scenario.seed}.stream("chaos")),
@@ -72,6 +75,8 @@ void World::Parts::begin() {
     for (const Fault& fault : scenario.faults) faults.schedule(fault, start);
     for (const Fault& fault : churn_faults(scenario, Random{scenario.seed}))
         faults.schedule(fault, start);
+    for (std::size_t i = 0; i < scenario.hash_rate_changes.size(); ++i)
+        engine.schedule_for_world(start + scenario.hash_rate_changes[i].at, HashRateDue{i});
     for (ParticipantId who = 0; who < engine.size(); ++who) engine.start(who);
     chaos.begin();
     workload->begin();
@@ -90,6 +95,20 @@ void World::Parts::step() {
 bool World::Parts::is_given_up() const {
     constexpr std::uint64_t events_between = 1'024;
     return gives_up && engine.events() % events_between == 0 && gives_up();
+}
+
+std::string_view World::Parts::reason_for_stall() const {
+    // An attacker with 99 % of the hash rate finds so many in a row once in 10^21 tries.
+    constexpr std::uint64_t unseen_blocks_max = 5'000;
+    if (workload->has_failed()) return "the participants do not come to agree";
+    if (self.elapsed() > scenario.virtual_time_max) return "virtual_time_max is over";
+    if (unseen_blocks > unseen_blocks_max) return "no honest participant gets a block";
+    const bool needs_block = rates.have_all_stopped() && engine.is_mining() &&
+                             (scenario.workload.kind == WorkloadKind::rounds ||
+                              self.elapsed() >= scenario.workload.duration);
+    if (engine.timeline().empty() || (needs_block && !faults_to_come() && engine.is_quiet()))
+        return "nobody is left to mine";
+    return {};
 }
 
 void World::Parts::fail(const std::string& check, const std::string& detail,
@@ -132,11 +151,20 @@ std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
 
 void World::Parts::started(ParticipantId who, std::span<const BlockIndex> stored) {
     if (!engine.is_honest(who)) measurement.distrust(who);
+    rates.set_running(who, true);
+    if (const Participant* participant = engine.participant(who))
+        show_target(who, participant->chain().tip());
     if (checkers) checkers->started(who, stored);
     for (Observer* observer : observers) observer->started(self, who);
 }
 
+void World::Parts::show_target(ParticipantId who, BlockIndex tip) {
+    if (rates.is_switcher(who) && facts.parameters().schedule != TargetSchedule::fixed)
+        rates.see_target(who, next_target(facts.context_of(tip), facts.parameters()));
+}
+
 void World::Parts::stopped(ParticipantId who) {
+    rates.set_running(who, false);
     for (Observer* observer : observers) observer->stopped(self, who);
 }
 
@@ -179,7 +207,13 @@ void World::Parts::mining_stopped(ParticipantId who) {
 void World::Parts::noticed(ParticipantId who, const Notice& notice, Time at) {
     measurement.noticed(who, notice, at);
     if (checkers && engine.is_honest(who)) checkers->noticed(who, notice);
-    if (std::holds_alternative<BlockMined>(notice)) actions.mined(who);
+    if (const auto* moved = std::get_if<TipMoved>(&notice)) {
+        if (engine.is_honest(who)) unseen_blocks = 0;
+        show_target(who, moved->change.to);
+    } else if (std::holds_alternative<BlockMined>(notice)) {
+        unseen_blocks = faults_to_come() ? 0 : unseen_blocks + 1;
+        actions.mined(who);
+    }
     if (attack) attack->noticed(*this, who, notice);
     for (Observer* observer : observers) observer->noticed(self, who, notice);
 }
@@ -238,7 +272,7 @@ void World::Parts::introduce(ParticipantId who, std::vector<NetworkAddress> addr
 }
 
 void World::Parts::set_hash_share(ParticipantId who, PartsPerMillion share) {
-    engine.set_hash_rate(who, {scenario.mining.hash_rate * share});
+    rates.set_start_rate(who, {scenario.mining.hash_rate * share});
 }
 
 void World::Parts::inflict(const Fault& fault) { faults.schedule(fault, engine.timeline().now()); }

@@ -16,6 +16,7 @@
 #include "sim/faults/chaos.hpp"
 #include "sim/faults/faults.hpp"
 #include "sim/faults/separation.hpp"
+#include "sim/mining/miner_rates.hpp"
 #include "sim/results/measurement.hpp"
 #include "sim/workload/keys.hpp"
 #include "sim/workload/user_actions.hpp"
@@ -35,6 +36,8 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void step();
     /// Whether the run shall end early.
     [[nodiscard]] bool is_given_up() const;
+    /// Says why the run will not reach its end; empty as long as it may.
+    [[nodiscard]] std::string_view reason_for_stall() const;
     /// Ends the run as a failure of this check. `groups` are participants that were cut apart.
     void fail(const std::string& check, const std::string& detail,
               const std::vector<std::vector<ParticipantId>>& groups = {});
@@ -50,6 +53,8 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     [[nodiscard]] CheckResult last_checks(BlockIndex tip);
     /// Lets archive and checkers forget old blocks.
     void prune();
+    /// Lets a participant with this tip switch its miner by the difficulty, if it is a switcher.
+    void show_target(ParticipantId who, BlockIndex tip);
 
     // EngineListener
     [[nodiscard]] std::unique_ptr<Actor> make_actor(Seat seat) override;
@@ -105,6 +110,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     Measurement measurement;
     std::optional<Checkers> checkers;
     Engine engine;
+    MinerRates rates;
     EventPrefetch prefetch{engine, checkers};
     Pruning pruning;
     Faults faults;
@@ -115,6 +121,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     std::vector<Observer*> message_observers;  ///< those that want messages
     std::function<bool()> gives_up;            ///< may be empty
     std::uint64_t orders = 0;
+    std::uint64_t unseen_blocks = 0;  ///< found since the tip of an honest participant last moved
     std::uint64_t links_lost_seen = 0;
     std::optional<RunFailure> failure;
     bool has_begun = false;

@@ -25,6 +25,9 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *ledger;
     summary.propagation = propagation_of(measurement.propagation(tip));
+    summary.confirmation = measurement.confirmation(tip);
+    summary.chain = self.chain_figures();
+    summary.bytes_by_kind = measurement.bytes_by_kind();
     summary.rejections = measurement.rejections();
     summary.dropped_peers = measurement.dropped_peers();
     summary.messages = measurement.messages();

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include "sim/attacks/make_attack.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "study/report/drawing/network_shape.hpp"
@@ -37,8 +38,7 @@ json::array participants_of(const sim::ObservedWorld& world, const sim::Graph& g
             {"x", positions[who].x},
             {"y", positions[who].y},
             {"hashShare", all > 0 ? rate / all : 0},
-            {"isAttacker",
-             scenario.attack.kind != sim::AttackKind::none && scenario.attack.attacker == who}});
+            {"isAttacker", std::ranges::count(sim::attackers_of(scenario.attack), who) > 0}});
     }
     return participants;
 }
@@ -85,7 +85,7 @@ json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& gr
             {"participants", participants_of(world, graph, people)},
             {"links", links_of(scenario, graph)},
             {"hashRate", hash_rate_of(scenario)},
-            {"hashesPerBlock", hashes_per_block(parameters.target_limit)},
+            {"hashesPerBlock", hashes_per_block(parameters.first_target())},
             {"isSearched", parameters.proof_of_work == ProofOfWork::searched},
             {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
 }

@@ -4,21 +4,21 @@
 #include <fmt/format.h>
 
 #include <chrono>
-#include <filesystem>
 #include <iostream>
 
 #include "cli/common/command.hpp"
 #include "cli/common/run_opening.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/simulate/progress_line.hpp"
-#include "core/text/csv.hpp"
+#include "cli/simulate/run_output.hpp"
 #include "core/version/version.hpp"
 #include "sim/relay/relay_world.hpp"
 #include "study/report/document/run_charts.hpp"
+#include "study/report/final_report.hpp"
 #include "study/report/network_file.hpp"
 #include "study/report/people.hpp"
 #include "study/report/relay_report.hpp"
-#include "system/files.hpp"
+#include "study/report/tables/relay_tables.hpp"
 
 namespace bezant::cli {
 
@@ -46,42 +46,44 @@ Result<sim::RelaySummary, sim::RunFailure> run(sim::RelayWorld& world) {
     return summary;
 }
 
-/// The blocks of the run as CSV, one line each, in the order in which they were found.
-std::string blocks_csv(const sim::RelayWorld& world) {
-    const auto blocks = world.engine().blocks();
-    std::vector<bool> on_main_chain(blocks.size());
-    for (const sim::RelayBlockIndex block : world.main_chain()) on_main_chain[block] = true;
-    std::string text = csv_line_of("block", "parent", "height", "miner", "found_us", "half_us",
-                                   "nine_tenths_us", "main_chain");
-    for (std::size_t i = 1; i < blocks.size(); ++i) {
-        const sim::RelayBlock& block = blocks[i];
-        text += csv_line_of(i, block.parent, block.height, block.miner, block.found_us,
-                            block.half_us, block.nine_tenths_us, on_main_chain[i] ? 1 : 0);
-    }
-    return text;
+std::vector<report::Table> files_of(const sim::RelayWorld& world, const sim::Topology& topology,
+                                    const report::Roster& names, const std::string& summary) {
+    const sim::Topology network = world.measured(topology);
+    std::vector<report::Table> all = report::tables_of(world, network.graph, names);
+    all.push_back({"network.graphml", report::network_file(network)});
+    all.push_back({"summary.json", summary + "\n"});
+    return all;
 }
 
-Result<void> write_output(const std::filesystem::path& folder, const sim::RelayWorld& world,
-                          const sim::Topology& topology, const std::string& json) {
-    std::error_code error;
-    std::filesystem::create_directories(folder, error);
-    if (error) {
-        return unexpected(environment_error(
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
+/// The folder of a run, and what writes to it while the run goes on.
+struct RelayOutput {
+    std::optional<RunOutput> folder;
+    std::optional<report::RelayArrivals> arrivals;
+
+    Result<void> open(const RelayOptions& options, sim::RelayWorld& world) {
+        if (options.out.empty()) return {};
+        auto opened = RunOutput::open(options.out);
+        if (!opened) return unexpected(opened.error());
+        folder.emplace(*std::move(opened));
+        if (!options.arrivals) return {};
+        const auto sink = folder->open_file("arrivals.csv");
+        if (!sink) return unexpected(sink.error());
+        world.watch(arrivals.emplace(*sink));
+        return {};
     }
-    if (auto done = system::write_file(folder / "blocks.csv", as_bytes(blocks_csv(world))); !done)
-        return done;
-    const std::string network =
-        report::network_file(world.network().measured(topology, world.scenario()));
-    if (auto done = system::write_file(folder / "network.graphml", as_bytes(network)); !done)
-        return done;
-    return system::write_file(folder / "summary.json", as_bytes(json + "\n"));
+};
+
+ExitCode cannot_write(const Error& error) {
+    print_error(error.what, "choose another folder with --out");
+    return ExitCode::environment;
 }
 
 ExitCode failed(const sim::RunFailure& failure) {
     std::cout.flush();
     print_error(fmt::format("the run failed its check '{}' {}", failure.check, failure.detail),
-                "raise network.hashes_per_block to slow down mining, or virtual_time_max");
+                failure.detail.contains("virtual_time_max")
+                    ? "raise virtual_time_max"
+                    : "raise network.hashes_per_block to slow down mining");
     return ExitCode::check_failed;
 }
 
@@ -106,17 +108,18 @@ ExitCode simulate_relay(const sim::LoadedScenario& loaded, const RelayOptions& o
         return print_failure(good.error());
     const auto started = Clock::now();
     sim::RelayWorld world{loaded.scenario, loaded.topology, loaded.regions.value()};
+    RelayOutput output;
+    if (auto opened = output.open(options, world); !opened) return cannot_write(opened.error());
     const auto summary = run(world);
     const double wall = std::chrono::duration<double>(Clock::now() - started).count();
     const std::string json =
         summary ? report::relay_summary_json(*summary, program_version(), wall,
                                              sim::warnings_of(loaded))
                 : report::relay_failure_json(summary.error(), world, program_version(), wall);
-    if (!options.out.empty()) {
-        if (const auto done = write_output(options.out, world, loaded.topology, json); !done) {
-            print_error(done.error().what, "choose another folder with --out");
-            return ExitCode::environment;
-        }
+    const report::Roster names{loaded.scenario.participants, loaded.topology.labels};
+    if (output.folder) {
+        if (auto done = output.folder->finish(files_of(world, loaded.topology, names, json)); !done)
+            return cannot_write(done.error());
     }
     if (summary) {
         if (auto done = write_figures(options, world, *summary); !done)
@@ -127,11 +130,12 @@ ExitCode simulate_relay(const sim::LoadedScenario& loaded, const RelayOptions& o
     if (options.json) return ExitCode::good;
     report::print_relay_report(std::cout, options.style, *summary);
     std::cout << fmt::format("  took {:.2f} s\n", wall);
-    if (!options.out.empty())
-        std::cout << fmt::format("  written to {}: blocks.csv, network.graphml, summary.json\n",
-                                 options.out);
+    if (output.folder) std::cout << output.folder->listing(options.style);
     if (!options.figures.report.empty())
         std::cout << fmt::format("  report written to {}\n", options.figures.report);
+    if (summary->attack)
+        report::print_attack(std::cout, options.style, names, loaded.scenario.attack.attacker,
+                             *summary->attack);
     std::cout.flush();
     return ExitCode::good;
 }

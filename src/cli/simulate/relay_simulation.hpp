@@ -11,7 +11,8 @@
 namespace bezant::cli {
 
 struct RelayOptions {
-    std::string out;  ///< folder for summary.json and blocks.csv; empty: write no files
+    std::string out;  ///< folder for the summary and the tables; empty: write no files
+    bool arrivals = false;
     FigureChoice figures;
     report::RunSource source;
     bool json = false;

@@ -2,21 +2,13 @@
 #include "cli/simulate/run_output.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
-#include "sim/links/measured_graph.hpp"
-#include "study/report/network_file.hpp"
-#include "study/report/run_ledger.hpp"
+#include <algorithm>
+#include "study/report/wrapped_text.hpp"
+#include "system/files.hpp"
 
 namespace bezant::cli {
-
-namespace {
-
-constexpr std::string_view events_name = "events.jsonl";
-
-}  // namespace
-
-RunOutput::RunOutput(std::filesystem::path folder, std::ofstream events)
-    : folder_(std::move(folder)), events_(std::move(events)) {}
 
 Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
     std::error_code error;
@@ -25,35 +17,40 @@ Result<RunOutput> RunOutput::open(const std::filesystem::path& folder) {
         return unexpected(environment_error(
             fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
     }
-    std::ofstream events{folder / events_name, std::ios::trunc};
-    if (!events) {
-        return unexpected(
-            environment_error(fmt::format("cannot write to the folder {}", folder.string())));
-    }
-    return RunOutput{folder, std::move(events)};
+    return RunOutput{folder};
 }
 
-void RunOutput::add_event(std::string_view line) { events_ << line; }
-
-Result<void> RunOutput::finish(const sim::World& world, sim::Topology network,
-                               const std::string& summary) {
-    events_.close();
-    if (!events_) {
+Result<report::LineSink> RunOutput::open_file(const std::string& name) {
+    std::ofstream& file = growing_[name];
+    file.open(folder_ / name, std::ios::trunc);
+    if (!file) {
         return unexpected(
-            environment_error(fmt::format("cannot write {}", (folder_ / events_name).string())));
+            environment_error(fmt::format("cannot write to the folder {}", folder_.string())));
     }
-    if (auto done = system::write_file(folder_ / "ledger.bzt", report::ledger_file_of(world));
-        !done)
-        return done;
-    network.graph = world.graph();
-    const sim::Scenario& scenario = world.scenario();
-    // Where participants find each other, links come and go.
-    if (!scenario.discovery.on)
-        network.graph = sim::measured_graph(world.graph(), scenario.link, scenario.seed);
-    const std::string drawn = report::network_file(network);
-    if (auto done = system::write_file(folder_ / "network.graphml", as_bytes(drawn)); !done)
-        return done;
-    return system::write_file(folder_ / "summary.json", as_bytes(summary + "\n"));
+    return report::LineSink{[&file](std::string_view line) { file << line; }};
+}
+
+Result<void> RunOutput::finish(const std::vector<report::Table>& files) {
+    for (auto& [name, file] : growing_) {
+        file.close();
+        if (!file)
+            return unexpected(
+                environment_error(fmt::format("cannot write {}", (folder_ / name).string())));
+        names_.push_back(name);
+    }
+    for (const auto& [name, text] : files) {
+        if (auto done = system::write_file(folder_ / name, as_bytes(text)); !done) return done;
+        names_.push_back(name);
+    }
+    return {};
+}
+
+std::string RunOutput::listing(const report::TextStyle& style, std::string_view also) const {
+    std::vector<std::string> names = names_;
+    if (!also.empty()) names.emplace_back(also);
+    std::ranges::sort(names);
+    return fmt::format("  written to {}:\n", folder_.string()) +
+           report::wrapped(style, "    ", fmt::format("{}", fmt::join(names, ", ")));
 }
 
 }  // namespace bezant::cli

@@ -3,36 +3,38 @@
 
 #include <filesystem>
 #include <fstream>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "core/base/error.hpp"
 #include "core/base/result.hpp"
-#include "sim/topology/topology.hpp"
-#include "sim/world.hpp"
-#include "system/files.hpp"
+#include "study/report/tables/table_rows.hpp"
+#include "study/report/text_style.hpp"
 
 namespace bezant::cli {
 
-/// Writes the results of a run to a folder: ledger.bzt, events.jsonl, network.graphml and
-/// summary.json.
+/// The folder into which a run writes its results.
 class RunOutput {
 public:
-    /// Creates the folder if it does not exist, and opens events.jsonl.
+    /// Creates the folder if it does not exist.
     [[nodiscard]] static Result<RunOutput> open(const std::filesystem::path& folder);
 
-    /// Appends a line to events.jsonl. Errors are reported by `finish`.
-    void add_event(std::string_view line);
-    /// Closes events.jsonl, and writes the best chain as a ledger file, the summary, and the
-    /// network that the run was given, with the latencies and bandwidths that it drew.
-    [[nodiscard]] Result<void> finish(const sim::World& world, sim::Topology network,
-                                      const std::string& summary);
+    /// Opens a file that grows while the run goes on. `finish` reports later errors.
+    [[nodiscard]] Result<report::LineSink> open_file(const std::string& name);
+    /// Closes these files, and writes the others.
+    [[nodiscard]] Result<void> finish(const std::vector<report::Table>& files);
+    /// Says which files were written, and besides them this one, unless it is empty.
+    [[nodiscard]] std::string listing(const report::TextStyle& style,
+                                      std::string_view also = {}) const;
 
 private:
-    RunOutput(std::filesystem::path folder, std::ofstream events);
+    explicit RunOutput(std::filesystem::path folder) : folder_(std::move(folder)) {}
 
     std::filesystem::path folder_;
-    std::ofstream events_;
+    std::map<std::string, std::ofstream> growing_;
+    std::vector<std::string> names_;
 };
 
 }  // namespace bezant::cli

@@ -21,6 +21,7 @@
 #include "cli/simulate/simulation_view.hpp"
 #include "core/version/version.hpp"
 #include "sim/attacks/make_attack.hpp"
+#include "sim/links/measured_graph.hpp"
 #include "sim/scenario/scenario_source.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -30,10 +31,13 @@
 #include "study/report/document/run_document.hpp"
 #include "study/report/event_log.hpp"
 #include "study/report/final_report.hpp"
+#include "study/report/network_file.hpp"
 #include "study/report/people.hpp"
 #include "study/report/round_report.hpp"
+#include "study/report/run_ledger.hpp"
 #include "study/report/run_source.hpp"
 #include "study/report/summary_json.hpp"
+#include "study/report/tables/run_tables.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 
@@ -48,6 +52,7 @@ struct Options {
     ViewOptions view;
     report::ReportChoice report;
     bool json = false;
+    bool arrivals = false;
     bool list = false;
     bool keys = false;
     Colour colour = Colour::automatic;
@@ -112,8 +117,7 @@ public:
                                        sim::warnings_of(loaded_))
                 : report::failure_json(summary.error(), world_, program_version(), wall.count());
         if (output_) {
-            if (auto done = output_->finish(world_, loaded_.topology, json); !done)
-                return failed(done.error());
+            if (auto done = output_->finish(files(json)); !done) return failed(done.error());
             if (auto done = write_participants(options_.out, people_, identities()); !done)
                 return failed(done.error());
         }
@@ -133,8 +137,30 @@ private:
         auto opened = RunOutput::open(options_.out);
         if (!opened) return unexpected(opened.error());
         output_.emplace(*std::move(opened));
-        event_log_.emplace([this](std::string_view line) { output_->add_event(line); });
+        const auto events = output_->open_file("events.jsonl");
+        if (!events) return unexpected(events.error());
+        event_log_.emplace(*events);
+        const auto arrivals =
+            options_.arrivals ? output_->open_file("arrivals.csv") : report::LineSink{};
+        if (!arrivals) return unexpected(arrivals.error());
+        world_.add_observer(tables_.emplace(*arrivals));
         return {};
+    }
+
+    /// The tables, the best chain, the network with the latencies that it drew, and the summary.
+    [[nodiscard]] std::vector<report::Table> files(const std::string& summary) const {
+        std::vector<report::Table> all = tables_->tables(world_, people_);
+        const Bytes ledger = report::ledger_file_of(world_);
+        all.push_back({"ledger.bzt", {ledger.begin(), ledger.end()}});
+        const sim::Scenario& scenario = world_.scenario();
+        sim::Topology network = loaded_.topology;
+        // Where participants find each other, links come and go.
+        network.graph = scenario.discovery.on
+                            ? world_.graph()
+                            : sim::measured_graph(world_.graph(), scenario.link, scenario.seed);
+        all.push_back({"network.graphml", report::network_file(network)});
+        all.push_back({"summary.json", summary + "\n"});
+        return all;
     }
 
     [[nodiscard]] report::IdentityOf identities() const {
@@ -163,15 +189,15 @@ private:
     void print(const sim::Summary& summary, double wall_seconds) {
         report::print_final_report(std::cout, style_, people_, world_, summary);
         std::cout << fmt::format("  took {:.2f} s\n", wall_seconds);
-        if (output_) {
-            std::cout << fmt::format("  written to {}:\n", options_.out)
-                      << "    ledger.bzt, participants.json, events.jsonl, network.graphml, "
-                         "summary.json\n";
-        }
+        if (output_) std::cout << output_->listing(style_, "participants.json");
         if (!options_.figures.report.empty())
             std::cout << fmt::format("  report written to {}\n", options_.figures.report);
-        if (summary.attack) report::print_attack(std::cout, style_, people_, *summary.attack);
+        if (summary.attack) print(*summary.attack);
         std::cout.flush();
+    }
+
+    void print(const sim::AttackOutcome& attack) const {
+        report::print_attack(std::cout, style_, people_, loaded_.scenario.attack.attacker, attack);
     }
 
     Result<void> write_figures(const sim::Summary& summary) {
@@ -190,8 +216,7 @@ private:
 
     /// Prints the report of the attack too, because it may explain the failure.
     ExitCode failed(const sim::RunFailure& failure) {
-        if (failure.attack && !options_.json)
-            report::print_attack(std::cout, style_, people_, *failure.attack);
+        if (failure.attack && !options_.json) print(*failure.attack);
         std::cout.flush();
         print_error(fmt::format("the run failed its check '{}' {}", failure.check,
                                 people_.named(failure.detail)),
@@ -209,6 +234,7 @@ private:
     std::optional<report::RoundReport> rounds_;
     std::optional<RunOutput> output_;
     std::optional<report::EventLog> event_log_;
+    std::optional<report::RunTables> tables_;
     std::optional<report::PaymentCount> payments_;  ///< where charts are wanted
 };
 
@@ -242,6 +268,7 @@ ExitCode simulate(const Options& options) {
     if (loaded->scenario.model == sim::Model::relay) {
         return simulate_relay(
             *loaded, {.out = options.out,
+                      .arrivals = options.arrivals,
                       .figures = options.figures,
                       .source = report::source_of(options.choice, *loaded, program_version()),
                       .json = options.json,
@@ -261,9 +288,14 @@ void add_flags(CLI::App& app, Options& options) {
         "drawn at random)");
     add_text_flag(app, "--attack", options.choice.attack, "NAME",
                   "Let one participant attack the others, for example by double-spend or forge");
-    option("--out", options.out, "FOLDER",
-           "Write the ledger, the participants, the events and the summary to this folder")
-        ->check(allow_name_of("folder"));
+    CLI::Option* const out = option("--out", options.out, "FOLDER",
+                                    "Write the ledger, the events, the summary and tables of "
+                                    "blocks, payments and participants to this folder")
+                                 ->check(allow_name_of("folder"));
+    app.add_flag(
+           "--arrivals", options.arrivals,
+           "Also write when and from which peer each participant first got each block and payment")
+        ->needs(out);
     add_figure_flags(app, options.figures);
     add_view_flags(app, options.view);
     app.add_flag("--json", options.json, "Print only the summary, as JSON");

@@ -186,10 +186,7 @@ ExitCode run_sweep(const SweepOptions& options) {
         task->version = program_version();
         task->threads = options.threads == 0 ? sweep::default_threads() : options.threads;
         task->report = [&](const sweep::Progress& state) { progress.show(state); };
-        task->warn = [](const sim::IdleKey& idle) {
-            print_warning(
-                fmt::format("{} changes nothing in this sweep: {}", idle.key, idle.reason));
-        };
+        task->warn = [](const std::string& warning) { print_warning(warning); };
     }
     if (*port && (*port)->rank() > 0) return assist_first(**port, task);
     if (!task) {

@@ -101,9 +101,15 @@ sweep::Preparation preparation(const std::filesystem::path& folder) {
         // The settings of a cell stand in the plan, not on the command line.
         if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
         std::vector<sim::IdleKey> idle;
-        for (const sim::IdleSetting& setting : loaded->idle) idle.push_back(setting.what);
-        return sweep::PreparedRun{std::move(loaded->scenario), std::move(loaded->topology),
-                                  std::move(loaded->regions), loaded->source, std::move(idle)};
+        for (const sim::IdleSetting& setting : std::exchange(loaded->idle, {}))
+            idle.push_back(setting.what);
+        std::vector<std::string> doubts = sim::warnings_of(*loaded);
+        return sweep::PreparedRun{std::move(loaded->scenario),
+                                  std::move(loaded->topology),
+                                  std::move(loaded->regions),
+                                  loaded->source,
+                                  std::move(idle),
+                                  std::move(doubts)};
     };
 }
 

@@ -26,6 +26,8 @@ void BranchAttack::prepare(Scenario& scenario, Graph& graph) {
     hash_share_ = std::clamp(settings_.hash_share.value_or(opening_.share_default),
                              branch_share_min, branch_share_max);
     give_share(scenario, settings_.attacker, hash_share_);
+    patience_ = Patience::for_blocks(settings_.confirmations,
+                                     std::min(hash_share_, one_million - hash_share_));
     make_stream(scenario.workload, std::max(1U, scenario.workload.rounds));
 }
 
@@ -42,6 +44,10 @@ const TransactionIndex& BranchAttack::payment() const {
 }
 
 void BranchAttack::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
+    if (phase_ != Phase::over && patience_.is_over(control, notice)) {
+        failure_ = "waited in vain for the next step of the attack, and gave up";
+        end(control, named(settings_.attacker) + " " + failure_);
+    }
     if (who == trade_.victim()) trade_.on_victim_notice(control.world().archive(), notice);
     if (who != settings_.attacker) return;
     const auto* moved = std::get_if<TipMoved>(&notice);
@@ -75,6 +81,7 @@ void BranchAttack::end(AttackControl& control, const std::string& sentence) {
 }
 
 void BranchAttack::tell(const AttackControl& control, const std::string& sentence) {
+    patience_.renew();
     story_.tell(control.world().elapsed(), sentence);
 }
 

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "sim/attacks/support/patience.hpp"
 #include "sim/attacks/support/story.hpp"
 #include "sim/attacks/support/trade.hpp"
 
@@ -55,7 +56,8 @@ protected:
     Phase phase_ = Phase::waiting;
     BlockIndex block_ = no_block;  ///< the first of the secret branch
     bool is_delivered_ = false;    ///< the victim has handed over the goods
-    std::string failure_;          ///< why the attack failed, if that is known
+    Patience patience_;
+    std::string failure_;  ///< why the attack failed, if that is known
 
 private:
     void begin(AttackControl& control, BlockIndex tip);

@@ -44,6 +44,7 @@ void DoubleSpend::payments_spread(const World& world, const std::vector<Holder>&
 }
 
 void DoubleSpend::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
+    watch_progress(control, notice);
     if (!trade_.is_signed()) return;
     const World& world = control.world();
     if (const auto* attempt = std::get_if<DoubleSpendAttempted>(&notice))

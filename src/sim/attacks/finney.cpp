@@ -67,7 +67,7 @@ void Finney::noticed(AttackControl& control, ParticipantId who, const Notice& no
 }
 
 double Finney::theory_odds(const World& world) const {
-    const CompactTarget target = world.archive().parameters().target_limit;
+    const CompactTarget target = world.archive().parameters().first_target();
     const Duration block = mean_time_of_block(target, {hash_rate_ * one_million});
     return chance_of_none(static_cast<double>(one_million - hash_share_) / one_million *
                           static_cast<double>(patience.microseconds) /

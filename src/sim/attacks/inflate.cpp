@@ -29,6 +29,7 @@ std::unique_ptr<Actor> Inflate::take(Seat& seat, AttackControl& /*control*/) {
 }
 
 void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
+    if (patience_.is_over(control, notice)) plan_.is_greedy = false;
     const Duration at = control.world().elapsed();
     const Archive& archive = control.world().archive();
     if (const auto* mined = std::get_if<BlockMined>(&notice);
@@ -76,6 +77,8 @@ AttackOutcome Inflate::outcome(const World& world) const {
     });
     if (plan_.blocks.empty()) {
         outcome.detail = attacker + " never found a block.";
+    } else if (refused_by_.empty() && !outcome.succeeded) {
+        outcome.detail = "The blocks of " + attacker + " reached nobody.";
     } else if (outcome.succeeded) {
         outcome.detail =
             "A block that creates too much money is in the chain, which must never happen.";

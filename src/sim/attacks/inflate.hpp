@@ -7,6 +7,7 @@
 
 #include "sim/attack.hpp"
 #include "sim/attacks/deceiver.hpp"
+#include "sim/attacks/support/patience.hpp"
 #include "sim/attacks/support/story.hpp"
 
 namespace bezant::sim {
@@ -39,6 +40,7 @@ private:
     std::vector<ParticipantId> refused_by_;
     std::vector<ParticipantId> dropped_by_;
     std::string rejection_;
+    Patience patience_{200};
     Story story_;
 };
 

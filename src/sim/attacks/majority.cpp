@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/attacks/support/branch_miner.hpp"
+#include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/theory/delayed_race.hpp"
 #include "sim/attacks/theory/odds.hpp"
@@ -22,6 +23,8 @@ void Majority::prepare(Scenario& scenario, Graph& graph) {
 
 void Majority::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
     if (phase_ == Phase::over) return;
+    // The race itself may take long, but one side wins it.
+    if (phase_ == Phase::hiding && is_delivered_) patience_.renew();
     BranchAttack::noticed(control, who, notice);
     const BlockTree& blocks = control.world().archive().blocks();
     const bool is_attacker = who == settings_.attacker;
@@ -126,6 +129,9 @@ AttackOutcome Majority::outcome(const World& world) const {
             "did "
             "most of it. Payments are safe only as long as most of the hash rate is honest.",
             attacker, victim, counted(trade_.confirmations_seen(), "confirmation"));
+    } else if (!is_confirmed(world.archive(), trade_.to_victim(), world.common_tip())) {
+        outcome.detail = fmt::format("{} {}. The payment to {} is not confirmed.", attacker,
+                                     failure_.empty() ? "did not get the goods" : failure_, victim);
     } else {
         outcome.detail = fmt::format(
             "{} {}. Everyone follows the chain with most work, so the payment to {} stands. The "

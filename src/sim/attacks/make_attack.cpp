@@ -15,7 +15,7 @@
 #include "sim/attacks/majority.hpp"
 #include "sim/attacks/partition_attack.hpp"
 #include "sim/attacks/race.hpp"
-#include "sim/attacks/strategic_mining.hpp"
+#include "sim/attacks/strategies/strategic_mining.hpp"
 #include "sim/attacks/tamper.hpp"
 #include "sim/attacks/time_warp.hpp"
 #include "sim/attacks/vector76.hpp"

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include <utility>
+#include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/theory/odds.hpp"
 #include "sim/topology/graph_distance.hpp"
@@ -38,6 +40,7 @@ void PartitionAttack::prepare(Scenario& scenario, Graph& graph) {
     side_ = side_of(graph, trade_.victim(), settings_.attacker);
     others_share_ = one_million;
     for (const ParticipantId who : side_) others_share_ -= share_of(scenario, who);
+    patience_ = Patience::for_blocks(settings_.confirmations, one_million - others_share_);
     make_stream(scenario.workload, std::max(1U, scenario.workload.rounds));
 }
 
@@ -67,8 +70,19 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
             percent(one_million - others_share_), named(trade_.victim())));
 }
 
+void PartitionAttack::mend(AttackControl& control) {
+    if (std::exchange(is_mended_, true)) return;
+    control.inflict(
+        {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
+}
+
 void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
-    if (who != trade_.victim() || !trade_.is_signed() || is_over_) return;
+    if (!trade_.is_signed() || is_over_) return;
+    if (patience_.is_over(control, notice)) {
+        is_over_ = true;
+        return mend(control);
+    }
+    if (who != trade_.victim()) return;
     const Archive& archive = control.world().archive();
     const Duration at = control.world().elapsed();
     const bool was_undone = trade_.undone() > 0;
@@ -77,10 +91,9 @@ void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const N
     if (moved == nullptr) return;
     const Height height = archive.blocks()[moved->change.to].height;
     if (!is_mended_ && trade_.confirmations() >= settings_.confirmations) {
-        is_mended_ = true;
+        is_delivered_ = true;
         mended_at_ = height;
-        control.inflict(
-            {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
+        mend(control);
         story_.tell(at, fmt::format("{} sees the payment with {}, and hands over the goods. Now "
                                     "the two sides are connected again",
                                     named(who), counted(trade_.confirmations(), "confirmation")));
@@ -89,12 +102,14 @@ void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const N
         story_.tell(at, fmt::format("{} receives the other side's chain, which has more work. That "
                                     "undoes {}, and the payment with them",
                                     named(who), counted(trade_.undone(), "block")));
+    // Another fault may have let the payment back through to the victim's side.
+    if (is_confirmed(archive, trade_.to_self(), moved->change.to)) mend(control);
     is_over_ = is_mended_ && height.value > mended_at_.value + 1;
 }
 
 AttackOutcome PartitionAttack::outcome(const World& world) const {
     AttackOutcome outcome{.name = "partition",
-                          .succeeded = is_mended_ && trade_.is_reversed(world),
+                          .succeeded = is_delivered_ && trade_.is_reversed(world),
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = partition_odds(others_share_, settings_.confirmations)};
@@ -104,7 +119,10 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
         outcome.detail = attacker + " never had a coin to pay with.";
         return outcome;
     }
-    if (outcome.succeeded) {
+    if (!is_delivered_) {
+        outcome.detail = fmt::format("{} never saw the payment with {}, and handed over nothing.",
+                                     victim, counted(settings_.confirmations, "confirmation"));
+    } else if (outcome.succeeded) {
         outcome.detail = fmt::format(
             "The side of {0} had done less work, so its blocks were undone. {1} has the goods and "
             "the coin, {0} has neither, and the miners on its side lost their rewards. No rule was "

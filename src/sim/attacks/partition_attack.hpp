@@ -3,6 +3,7 @@
 
 #include "sim/attack.hpp"
 #include "sim/attacks/deceiver.hpp"
+#include "sim/attacks/support/patience.hpp"
 #include "sim/attacks/support/story.hpp"
 #include "sim/attacks/support/trade.hpp"
 
@@ -28,6 +29,8 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
+    void mend(AttackControl& control);
+
     AttackSettings settings_;
     Trade trade_;
     std::vector<ParticipantId> side_;  ///< the victim's
@@ -35,8 +38,10 @@ private:
     Amount fee_;
     Height mended_at_;  ///< the victim's height when the links were restored
     bool is_mended_ = false;
+    bool is_delivered_ = false;  ///< the victim has handed over the goods
     bool is_over_ = false;
     std::optional<Lie> no_lie_;
+    Patience patience_;
     Story story_;
 };
 

@@ -41,6 +41,7 @@ void Race::payments_spread(const World& world, const std::vector<Holder>& holder
 }
 
 void Race::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
+    watch_progress(control, notice);
     if (is_over_ || !trade_.is_signed()) return;
     const World& world = control.world();
     const bool was_accepted = trade_.is_accepted();
@@ -82,6 +83,9 @@ AttackOutcome Race::outcome(const World& world) const {
             "{2} has the goods and the coin. No rule was broken: a payment in no block can still "
             "be replaced. {0} would have lost nothing if it had waited for a confirmation.",
             victim, to_text(trade_.amount()), attacker);
+    } else if (!is_confirmed(world.archive(), trade_.to_victim(), world.common_tip()) &&
+               !trade_.is_reversed(world)) {
+        outcome.detail = "The run ended before a block confirmed one of the two payments.";
     } else if (!trade_.is_accepted()) {
         outcome.detail = fmt::format(
             "{} saw the other payment in time, and handed over nothing. {} gained nothing.", victim,

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/attacks/deceiver.hpp"
+#include "sim/attacks/support/patience.hpp"
 #include "sim/attacks/support/story.hpp"
 #include "sim/attacks/support/trade.hpp"
 
@@ -38,6 +39,11 @@ protected:
     /// Called after that time, with all participants that hold a payment.
     virtual void payments_spread(const World& world, const std::vector<Holder>& holders) = 0;
 
+    /// Ends the attack if no block confirms one of the payments. To be called with each notice.
+    void watch_progress(const AttackControl& control, const Notice& notice) {
+        if (trade_.is_signed() && patience_.is_over(control, notice)) is_over_ = true;
+    }
+
     AttackSettings settings_;
     Trade trade_;
     Story story_;
@@ -47,6 +53,7 @@ private:
     void pay_twice(AttackControl& control);
 
     Amount fee_;
+    Patience patience_;
     std::uint32_t tries_ = 0;
     std::optional<Lie> no_lie_;
 };

@@ -25,20 +25,6 @@ constexpr double deviations_by_luck = 4;
 /// Keeps the block's time below the limit for participants that receive it early.
 constexpr Duration margin = seconds(1);
 
-double kept(std::uint64_t in_chain, std::uint64_t stale) {
-    const std::uint64_t found = in_chain + stale;
-    return found == 0 ? 1 : static_cast<double>(in_chain) / static_cast<double>(found);
-}
-
-/// Returns the share of the main chain's blocks that a miner earns with honest clocks, if both
-/// sides lose as large a part of their blocks as they did. Where messages take long compared with a
-/// block, a large miner loses fewer than others.
-double honest_revenue(double hash_share, const MinerShare& found) {
-    const double own = hash_share * kept(found.own, found.own_stale);
-    const double others = (1 - hash_share) * kept(found.others, found.others_stale);
-    return own + others == 0 ? 0 : own / (own + others);
-}
-
 /// Tells whether the miner has earned more than honest clocks and luck explain.
 bool has_gained(double expected, const MinerShare& found) {
     const double variance = expected * (1 - expected) /
@@ -55,8 +41,10 @@ void TimeWarp::prepare(Scenario& scenario, Graph& /*graph*/) {
     give_share(scenario, settings_.attacker, hash_share_);
     NetworkSettings& network = scenario.network;
     network.schedule = TargetSchedule::asert;
+    // Unless the scenario gives a first target, blocks come twice as fast at first.
     const std::uint64_t interval = network_parameters(network, {}).block_interval_seconds;
-    network.hashes_per_block = std::max<std::uint64_t>(1, hash_rate_ * interval / 2);
+    network.hashes_per_block =
+        network.hashes_per_block.value_or(std::max<std::uint64_t>(1, hash_rate_ * interval / 2));
     make_stream(scenario.workload, time_warp_blocks_default);
 }
 
@@ -81,7 +69,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
     const auto height = static_cast<double>(found.main_chain());
     const double ahead = blocks_ahead_of_honest_clocks(world, hash_rate_);
     const double share = percent(hash_share_) / 100;
-    const double expected = honest_revenue(share, found);
+    const double expected = found.revenue_without_luck(share);
     AttackOutcome outcome{.name = "time-warp",
                           .succeeded = ahead > lie + rounding,
                           .detail = {},

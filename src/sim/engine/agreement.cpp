@@ -8,6 +8,7 @@ namespace bezant::sim {
 void Agreement::set(ParticipantId who, std::optional<BlockIndex> tip) {
     std::optional<BlockIndex>& present = tips_[who];
     if (present == tip) return;
+    ++changes_;
     if (present && --counts_[present->value] == 0) --different_;
     if (tip) {
         if (tip->value >= counts_.size()) counts_.resize(tip->value + 1);

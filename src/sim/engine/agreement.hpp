@@ -29,6 +29,8 @@ public:
     [[nodiscard]] std::optional<BlockIndex> common_ancestor() const;
     /// The greatest height that any tip has had.
     [[nodiscard]] Height best_height() const { return best_height_; }
+    /// Grows whenever a tip changes.
+    [[nodiscard]] std::uint64_t changes() const { return changes_; }
 
 private:
     const BlockTree& blocks_;
@@ -36,6 +38,7 @@ private:
     std::vector<std::uint32_t> counts_;            ///< participants on it, by block
     std::uint32_t different_ = 0;
     Height best_height_;
+    std::uint64_t changes_ = 0;
 };
 
 }  // namespace bezant::sim

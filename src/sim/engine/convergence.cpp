@@ -1,38 +1,59 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/engine/convergence.hpp"
 
+#include <utility>
+
 namespace bezant::sim {
+
+namespace {
+
+/// After so many blocks without agreement, a round mines one block at a time.
+constexpr std::uint32_t round_blocks_max = 30;
+/// A few times the longest latency that a link may have.
+constexpr Duration unrest_max = seconds(std::int64_t{6} * 3'600);
+
+}  // namespace
 
 void Convergence::mine_above(Height height) {
     above_ = height;
-    phase_ = Phase::mining;
-    engine_.switch_mining(true);
+    tie_breaks_ = 0;
+    enter(Phase::mining);
 }
 
 void Convergence::begin() {
     above_.reset();
-    phase_ = Phase::waiting;
-    engine_.switch_mining(false);
+    tie_breaks_ = 0;
+    enter(Phase::waiting);
 }
 
-bool Convergence::is_reached() {
-    const std::uint32_t tips = engine_.agreement().tips();
+void Convergence::enter(Phase phase) {
+    phase_ = phase;
+    changed_at_ = engine_.timeline().now();
+    engine_.switch_mining(phase != Phase::waiting);
+}
+
+bool Convergence::is_reached(bool is_fault_to_come) {
+    const Agreement& agreement = engine_.agreement();
+    const bool has_changed = std::exchange(changes_, agreement.changes()) != agreement.changes();
+    if (has_changed || is_fault_to_come) changed_at_ = engine_.timeline().now();
     if (phase_ == Phase::mining) {
-        if (tips != 1 || (above_ && !is_common_tip_above(*above_))) return false;
-        phase_ = Phase::waiting;
-        engine_.switch_mining(false);
-        return false;
+        if (do_all_agree() || agreement.best_height().value > above_->value + round_blocks_max)
+            enter(Phase::waiting);
+    } else if (phase_ == Phase::breaking_tie) {
+        if (has_changed) enter(Phase::waiting);
+    } else if (!engine_.is_quiet()) {
+        has_failed_ = engine_.timeline().now() - changed_at_ > unrest_max;
+    } else {
+        if (agreement.tips() == 0 || do_all_agree()) return true;
+        has_failed_ = !is_fault_to_come && ++tie_breaks_ > tie_breaks_max;
+        enter(Phase::breaking_tie);
     }
-    if (!engine_.is_quiet()) return false;
-    if (tips <= 1) return true;
-    phase_ = Phase::mining;
-    engine_.switch_mining(true);
     return false;
 }
 
-bool Convergence::is_common_tip_above(Height height) const {
-    const BlockIndex tip = engine_.agreement().common_tip();
-    return engine_.archive().blocks()[tip].height > height;
+bool Convergence::do_all_agree() const {
+    if (engine_.agreement().tips() != 1) return false;
+    return !above_ || engine_.archive().blocks()[engine_.agreement().common_tip()].height > *above_;
 }
 
 }  // namespace bezant::sim

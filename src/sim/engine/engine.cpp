@@ -21,7 +21,7 @@ std::unique_ptr<Mining> make_mining(const Scenario& scenario, const Parameters& 
     if (parameters.proof_of_work == ProofOfWork::searched) {
         return std::make_unique<SearchedMining>(timeline, std::move(rates));
     }
-    return std::make_unique<SampledMining>(timeline, std::move(rates), parameters.target_limit,
+    return std::make_unique<SampledMining>(timeline, std::move(rates), parameters.first_target(),
                                            random);
 }
 

@@ -98,6 +98,12 @@ struct ActionDue {
     std::size_t action = 0;  ///< its index in the scenario
 };
 
+/// Hash rates change as the scenario says.
+struct HashRateDue {
+    static constexpr EventKind kind = EventKind::workload;
+    std::size_t change = 0;  ///< its index in the scenario
+};
+
 /// The next random fault strikes.
 struct ChaosDue {
     static constexpr EventKind kind = EventKind::chaos;
@@ -116,7 +122,7 @@ struct WorkloadDue {
 };
 
 /// An event that no participant is given, and that the engine does not handle itself.
-using WorldEvent = std::variant<FaultDue, ChaosDue, AttackDue, WorkloadDue, ActionDue>;
+using WorldEvent = std::variant<FaultDue, ChaosDue, AttackDue, WorkloadDue, ActionDue, HashRateDue>;
 
 using EventContent =
     std::variant<UserRequest, LocalEvent, ConnectionChange, Delivery, MiningSuccess, Poke,

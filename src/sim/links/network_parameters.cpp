@@ -34,9 +34,8 @@ void apply(const NetworkSettings& settings, Parameters& parameters) {
     parameters.block_bytes_max = settings.block_bytes_max.value_or(parameters.block_bytes_max);
     parameters.transaction_bytes_max =
         std::min(parameters.transaction_bytes_max, parameters.block_bytes_max);
-    if (settings.hashes_per_block) {
-        parameters.target_limit = target_of_hashes(*settings.hashes_per_block);
-    }
+    parameters.initial_subsidy = settings.subsidy.value_or(parameters.initial_subsidy);
+    parameters.halving_interval = settings.halving_blocks.value_or(parameters.halving_interval);
     if (settings.block_interval_seconds) {
         // The half-life of ASERT stays the same number of blocks.
         const std::uint32_t half_life_blocks =
@@ -44,6 +43,10 @@ void apply(const NetworkSettings& settings, Parameters& parameters) {
         parameters.block_interval_seconds = *settings.block_interval_seconds;
         parameters.half_life_seconds = half_life_blocks * *settings.block_interval_seconds;
     }
+    parameters.half_life_seconds =
+        parameters.schedule == TargetSchedule::retarget
+            ? settings.retarget_blocks * parameters.block_interval_seconds
+            : settings.half_life_seconds.value_or(parameters.half_life_seconds);
 }
 
 }  // namespace
@@ -64,17 +67,27 @@ Parameters network_parameters(const NetworkSettings& settings,
     auto parameters = built_in_parameters(settings.rules, allocation);
     CHECK(parameters, "the scenario names a built-in network");
     apply(settings, *parameters);
-    parameters->genesis =
-        make_genesis(parameters->name, parameters->genesis.header.time, parameters->target_limit,
-                     parameters->genesis.transactions.front().outputs);
+    const CompactTarget first = settings.hashes_per_block
+                                    ? target_of_hashes(*settings.hashes_per_block)
+                                    : parameters->first_target();
+    // A schedule must be able to follow a hash rate that falls, however far.
+    parameters->target_limit =
+        parameters->schedule == TargetSchedule::fixed ? first : target_of_hashes(1);
+    parameters->genesis = make_genesis(parameters->name, parameters->genesis.header.time, first,
+                                       parameters->genesis.transactions.front().outputs);
     parameters->genesis_hash = block_hash(parameters->genesis.header);
     return *parameters;
 }
 
 bool interval_sets_target(const Scenario& scenario) {
     if (!scenario.network.block_interval_seconds) return false;
-    return scenario.model == Model::relay ||
-           network_parameters(scenario.network, {}).schedule == TargetSchedule::fixed;
+    return !scenario.network.hashes_per_block || schedule_of(scenario) == TargetSchedule::fixed;
+}
+
+TargetSchedule schedule_of(const Scenario& scenario) {
+    if (scenario.model == Model::relay) return TargetSchedule::fixed;
+    if (scenario.attack.kind == AttackKind::time_warp) return TargetSchedule::asert;
+    return network_parameters(scenario.network, {}).schedule;
 }
 
 Parameters parameters_of(const Scenario& scenario, std::span<const PublicKeyHash> owners,

@@ -20,8 +20,12 @@ namespace bezant::sim {
                                             std::span<const PublicKeyHash> owners,
                                             std::span<const Output> others = {});
 
-/// Whether `network.block_interval_seconds` is given and sets the difficulty: where the target
-/// stays the same, it is such that all participants together find a block in this time.
+/// The schedule that a scenario's run follows. In the model `relay` the target is always fixed.
+[[nodiscard]] TargetSchedule schedule_of(const Scenario& scenario);
+
+/// Whether `network.block_interval_seconds` is given and sets the first target, so that all
+/// participants together find a block in this time. With a schedule, `hashes_per_block` comes
+/// first.
 [[nodiscard]] bool interval_sets_target(const Scenario& scenario);
 
 /// Returns the parameters of a scenario's network. They differ from those of its settings alone

@@ -19,6 +19,12 @@ Duration time_of_hashes(std::uint64_t hashes, HashRate rate) {
     return {time > Wide{never} ? never : static_cast<std::int64_t>(time)};
 }
 
+HashRate sum_of(std::span<const HashRate> rates) {
+    HashRate sum;
+    for (const HashRate rate : rates) sum.per_million_seconds += rate.per_million_seconds;
+    return sum;
+}
+
 std::vector<HashRate> hash_rates(const Scenario& scenario) {
     const MiningSettings& settings = scenario.mining;
     const std::uint32_t miners =
@@ -32,6 +38,7 @@ std::vector<HashRate> hash_rates(const Scenario& scenario) {
         parts = miners_parts(settings.law, miners, Random{scenario.seed}.stream("hash rates"));
     parts.resize(miners);
     const auto sum = std::accumulate(parts.begin(), parts.end(), Wide{});
+    if (sum == 0) return rates;
     const Wide all = static_cast<Wide>(settings.hash_rate) * one_million;
     for (std::uint32_t who = 0; who < miners; ++who)
         rates[who] = {static_cast<std::uint64_t>(all * parts[who] / sum)};

@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
 #include "core/base/check.hpp"
 #include "sim/mining/mining.hpp"
 
@@ -61,7 +62,9 @@ void SampledMining::draw(ParticipantId who) {
     Miner& miner = miners_[who];
     ++miner.draw_number;
     if (!miner.on || miner.rate.per_million_seconds == 0) return;
-    const Duration wait = miner.random.exponential(mean_time_of_block(miner.target, miner.rate));
+    constexpr Duration never{INT64_MAX / 2};  // can still be added to a time
+    const Duration wait =
+        std::min(miner.random.exponential(mean_time_of_block(miner.target, miner.rate)), never);
     timeline_.schedule(timeline_.now() + wait, EventKind::block_granted, who, who) =
         MiningSuccess{.event = BlockGranted{}, .search = miner.draw_number};
 }

@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "sim/links/link.hpp"
+#include "sim/results/measurement.hpp"
 
 namespace bezant::sim {
 
@@ -17,6 +18,7 @@ RelayEngine::RelayEngine(const RelayNetwork& network, const RelaySettings& setti
       locals_(network.size()),
       tip_blocks_{0} {
     blocks_.front().tips = network.size();
+    blocks_.front().is_secret = false;
 }
 
 void RelayEngine::advance_to(std::uint64_t at_us) {
@@ -30,27 +32,6 @@ void RelayEngine::advance_to(std::uint64_t at_us) {
 void RelayEngine::finish() {
     while (!queue_.empty()) handle(queue_.pop());
     retire_blocks();
-}
-
-RelayBlockIndex RelayEngine::find_block(ParticipantId miner, std::uint32_t bytes) {
-    retire_blocks();
-    const auto block = static_cast<RelayBlockIndex>(blocks_.size());
-    const std::uint32_t slot = make_slot();
-    blocks_.push_back({.parent = locals_[miner].tip,
-                       .height = locals_[miner].height + 1,
-                       .miner = miner,
-                       .found_us = now_us_,
-                       .slot = slot});
-    relayed_[slot].block = block;
-    relayed_[slot].bytes = bytes;
-    if (blocks_[block].height > blocks_[best_].height) {
-        best_ = block;
-        first_found_us_.push_back(now_us_);
-    }
-    digest_.word(now_us_);
-    digest_.word(miner);
-    accept(miner, slot);
-    return block;
 }
 
 BlockKnowledge RelayEngine::knowledge(RelayBlockIndex block, ParticipantId who) const {
@@ -69,8 +50,20 @@ void RelayEngine::handle(const RelayEvent& event) {
     ++events_;
     digest_.word(event.microseconds());
     digest_.word(event.what());
+    --relayed_[event.block_slot()].pending;
+    react(event);
+    const bool is_news =
+        event.kind() != RelayEventKind::asked && event.kind() != RelayEventKind::asked_again;
+    if (!is_honest(event.to()) && is_news)
+        secret_miners_->heard(event.to(), relayed_[event.block_slot()].block);
+}
+
+inline void RelayEngine::react(const RelayEvent& event) {
     const std::uint32_t slot = event.block_slot();
-    --relayed_[slot].pending;
+    if (observer_ != nullptr &&
+        event.kind() == (are_compact(event.to(), event.from()) ? RelayEventKind::compact
+                                                               : RelayEventKind::whole))
+        observer_->arrived(relayed_[slot].block, event.to(), event.from(), now_us_);
     switch (event.kind()) {
         case RelayEventKind::moment:
             return;
@@ -135,14 +128,15 @@ std::uint64_t RelayEngine::upload(ParticipantId from, ParticipantId to, std::uin
 }
 
 void RelayEngine::send_block(ParticipantId from, ParticipantId to, std::uint32_t slot) {
-    const bool compact = network_.profile(from).compact && network_.profile(to).compact;
-    const std::uint64_t bytes = compact ? settings_.compact_bytes : relayed_[slot].bytes;
+    const bool compact = are_compact(from, to);
+    const std::uint64_t bytes =
+        compact ? settings_.compact_bytes : blocks_[relayed_[slot].block].bytes;
     schedule(upload(from, to, bytes), compact ? RelayEventKind::compact : RelayEventKind::whole,
              slot, to, from);
 }
 
 void RelayEngine::send_missing(ParticipantId from, ParticipantId to, std::uint32_t slot) {
-    const std::uint64_t bytes = missing_bytes(to, relayed_[slot].bytes);
+    const std::uint64_t bytes = missing_bytes(to, blocks_[relayed_[slot].block].bytes);
     schedule(upload(from, to, bytes), RelayEventKind::whole, slot, to, from);
 }
 
@@ -177,9 +171,11 @@ void RelayEngine::receive(ParticipantId who, std::uint32_t slot) {
 
 void RelayEngine::accept(ParticipantId who, std::uint32_t slot) {
     const RelayBlockIndex block = relayed_[slot].block;
+    if (relayed_[slot].knowledge[who].is_received()) return;  // it was handed over meanwhile
     note_reached(who, relayed_[slot]);
     if (blocks_[block].height > locals_[who].height) {
         move_tip(who, block);
+        note_height(who);
         announce(who, slot);
     }
     if (!relayed_[slot].waiting.empty()) accept_waiting(who, slot);
@@ -187,23 +183,28 @@ void RelayEngine::accept(ParticipantId who, std::uint32_t slot) {
 
 void RelayEngine::note_reached(ParticipantId who, RelayedBlock& relayed) {
     RelayBlock& block = blocks_[relayed.block];
-    relayed.knowledge[who] = BlockKnowledge::received_at(now_us_ - block.found_us);
+    const std::uint64_t after = now_us_ - block.published_us;
+    relayed.knowledge[who] = BlockKnowledge::received_at(after);
+    if (after >= BlockKnowledge::time_us_max) relayed.late_us.push_back(after);
     if (observer_ != nullptr) observer_->reached(relayed.block, who, now_us_);
-    const std::uint32_t after = relayed.knowledge[who].time_us();
     ++relayed.reached;
-    const std::uint64_t size = network_.size();
-    if (relayed.reached == (size + 1) / 2) block.half_us = after;
-    if (relayed.reached == (size * 9 + 9) / 10) block.nine_tenths_us = after;
+    if (relayed.reached == half_of(network_.size())) block.half_us = after;
+    if (relayed.reached == nine_tenths_of(network_.size())) block.nine_tenths_us = after;
 }
 
 void RelayEngine::move_tip(ParticipantId who, RelayBlockIndex block) {
     Local& local = locals_[who];
+    if (blocks_[block].parent != local.tip && is_honest(who))
+        reorganisations_.add(local.height - blocks_[fork_point(local.tip, block)].height);
     --blocks_[local.tip].tips;
     if (blocks_[block].tips++ == 0) tip_blocks_.push_back(block);
     local.tip = block;
     local.height = blocks_[block].height;
+}
+
+void RelayEngine::note_height(ParticipantId who) {
     if (hash_rates_.empty() || hash_rates_[who] == 0) return;
-    const std::uint64_t after_us = now_us_ - first_found_us_[local.height];
+    const std::uint64_t after_us = now_us_ - first_found_us_[locals_[who].height];
     hash_rate_times_.add(Duration{static_cast<std::int64_t>(after_us)}, hash_rates_[who]);
 }
 
@@ -223,7 +224,7 @@ void RelayEngine::announce(ParticipantId who, std::uint32_t slot) {
 template <class LatencyOf>
 void RelayEngine::announce_by(ParticipantId who, std::uint32_t slot, const LatencyOf& latency_of) {
     RelayedBlock& relayed = relayed_[slot];
-    const std::uint64_t found = blocks_[relayed.block].found_us;
+    const std::uint64_t found = blocks_[relayed.block].published_us;
     const std::uint64_t leaves =
         now_us_ + static_cast<std::uint64_t>(settings_.message_time.microseconds) - found;
     const std::span<const RelayLink> links = network_.links_of(who);

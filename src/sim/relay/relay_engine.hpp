@@ -13,6 +13,7 @@
 #include "sim/relay/relay_block.hpp"
 #include "sim/relay/relay_event.hpp"
 #include "sim/relay/relay_network.hpp"
+#include "sim/results/chain_figures.hpp"
 #include "sim/results/quantiles.hpp"
 
 namespace bezant::sim {
@@ -26,7 +27,25 @@ public:
     virtual ~RelayObserver() = default;
 
     /// A participant has received a block, and all before it.
-    virtual void reached(RelayBlockIndex block, ParticipantId who, std::uint64_t at_us) = 0;
+    virtual void reached(RelayBlockIndex /*block*/, ParticipantId /*who*/,
+                         std::uint64_t /*at_us*/) {}
+    /// The first copy of a block, whole or compact, comes to a participant from this peer.
+    virtual void arrived(RelayBlockIndex /*block*/, ParticipantId /*who*/, ParticipantId /*from*/,
+                         std::uint64_t /*at_us*/) {}
+};
+
+/// Miners that decide themselves when they publish their blocks.
+class SecretMiners {
+public:
+    SecretMiners() = default;
+    SecretMiners(const SecretMiners&) = delete;
+    SecretMiners& operator=(const SecretMiners&) = delete;
+    virtual ~SecretMiners() = default;
+
+    /// One of them has been told of a block, or has received it. It may publish blocks now.
+    virtual void heard(ParticipantId who, RelayBlockIndex block) = 0;
+    /// The blocks on which they mine. Nothing is forgotten that their branches may still replace.
+    [[nodiscard]] virtual std::vector<RelayBlockIndex> secret_tips() const = 0;
 };
 
 /// Simulates participants that only relay blocks, as Participant does where there are no payments:
@@ -49,6 +68,8 @@ public:
     /// Sets the observer, which must outlive the engine.
     void watch(RelayObserver& observer) { observer_ = &observer; }
 
+    /// Sets the miners that are not honest, which must outlive the engine.
+    void distrust(SecretMiners& miners, std::span<const ParticipantId> them);
     /// Sets each participant's part of the hash rate, for `hash_rate_times`. The parts add up to
     /// less than 2^32.
     void set_hash_rates(std::vector<std::uint32_t> parts) { hash_rates_ = std::move(parts); }
@@ -57,24 +78,39 @@ public:
     void advance_to(std::uint64_t at_us);
     /// Handles all events that are left.
     void finish();
-    /// Whether another block can be found. The number of blocks under way is limited.
-    [[nodiscard]] bool has_room() const {
-        return !free_slots_.empty() || relayed_.size() < RelayEvent::slots_max;
-    }
-    /// Lets a participant find a block of this size on its tip now; there must be room.
+    /// Counts the times of all blocks that are still under way, with this tip as the last one.
+    void close(RelayBlockIndex tip);
+    /// Whether a block stayed secret because too many were under way. Then the run is useless.
+    [[nodiscard]] bool has_overflowed() const { return has_overflowed_; }
+    /// Lets a participant find a block of this size on its tip now, and publish it.
     RelayBlockIndex find_block(ParticipantId miner, std::uint32_t bytes);
+    /// Lets a participant find a block on this parent now, and keep it secret.
+    RelayBlockIndex find_secret_block(ParticipantId miner, RelayBlockIndex parent,
+                                      std::uint32_t bytes);
+    /// Lets the miner of a block publish it, with the secret ones before it. Its peers are told
+    /// even if its own tip is as high.
+    void publish(RelayBlockIndex last);
+    /// Gives a participant a published block at once, with all before it, and makes it its tip. The
+    /// block must be at least as high as the tip.
+    void hand_over(RelayBlockIndex block, ParticipantId who);
 
     [[nodiscard]] std::uint64_t now_us() const { return now_us_; }
     [[nodiscard]] std::uint64_t events() const { return events_; }
     [[nodiscard]] std::span<const RelayBlock> blocks() const { return blocks_; }
     [[nodiscard]] RelayBlockIndex tip_of(ParticipantId who) const { return locals_[who].tip; }
-    /// The highest block that any participant has; of equal heights, the one found first.
+    [[nodiscard]] bool is_honest(ParticipantId who) const {
+        return secret_miners_ == nullptr || !is_distrusted_[who];
+    }
+    /// The last block that both are built on, which may be one of them.
+    [[nodiscard]] RelayBlockIndex fork_point(RelayBlockIndex one, RelayBlockIndex other) const;
+    [[nodiscard]] const Reorganisations& reorganisations() const { return reorganisations_; }
+    /// The highest block that any participant has; of equal heights, the one published first.
     [[nodiscard]] RelayBlockIndex best() const { return best_; }
     /// What a participant knows of a block that is under way.
     [[nodiscard]] BlockKnowledge knowledge(RelayBlockIndex block, ParticipantId who) const;
 
-    /// The times from finding a block until each other participant had it. Only blocks that are on
-    /// the chains of all participants, and no longer under way, are counted.
+    /// The times from publishing a block until each other participant had it. Only blocks that are
+    /// on the chains of all participants, and no longer under way, are counted.
     [[nodiscard]] const Quantiles& times() const { return times_; }
     /// The sum of these times.
     [[nodiscard]] std::uint64_t times_sum_us() const { return times_sum_us_; }
@@ -94,6 +130,11 @@ private:
     };
 
     void handle(const RelayEvent& event);
+    void react(const RelayEvent& event);
+    void begin_relaying(RelayBlockIndex block);
+    [[nodiscard]] bool are_compact(ParticipantId one, ParticipantId other) const {
+        return network_.profile(one).compact && network_.profile(other).compact;
+    }
     void schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32_t slot, ParticipantId to,
                   ParticipantId from);
     [[nodiscard]] std::uint64_t sending_small_message_us(ParticipantId from,
@@ -110,6 +151,7 @@ private:
     void accept(ParticipantId who, std::uint32_t slot);
     void note_reached(ParticipantId who, RelayedBlock& relayed);
     void move_tip(ParticipantId who, RelayBlockIndex block);
+    void note_height(ParticipantId who);
     void announce(ParticipantId who, std::uint32_t slot);
     /// Announces a block over all links of a participant. `latency_of` returns a link's latency
     /// law, given its index among these links.
@@ -125,6 +167,8 @@ private:
 
     const RelayNetwork& network_;
     RelayObserver* observer_ = nullptr;
+    SecretMiners* secret_miners_ = nullptr;
+    std::vector<bool> is_distrusted_;  ///< by participant, if there are secret miners
     const RelaySettings& settings_;
     Random random_;
     RadixHeap<RelayEvent> queue_;
@@ -139,6 +183,8 @@ private:
     std::vector<RelayBlockIndex> tip_blocks_;  ///< all present tips, and some earlier ones
     RelayBlockIndex best_ = 0;
 
+    bool has_overflowed_ = false;
+    Reorganisations reorganisations_;
     Quantiles times_;
     std::uint64_t times_sum_us_ = 0;
     std::vector<std::uint64_t> first_found_us_{0};  ///< by height, when its first block was found

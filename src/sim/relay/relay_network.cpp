@@ -15,7 +15,8 @@ namespace {
 
 /// Whether the scenario gives links a latency or a bandwidth.
 bool sets_links(const Scenario& scenario) {
-    constexpr std::array keys{"link.latency_min", "link.latency_max", "link.bandwidth_bps"};
+    constexpr std::array keys{"link.latency", "link.latency_min", "link.latency_max",
+                              "link.bandwidth_bps"};
     return std::ranges::any_of(keys, [&](const char* key) { return is_key_set(scenario, key); });
 }
 

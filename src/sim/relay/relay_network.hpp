@@ -95,9 +95,9 @@ public:
         return laws_from(profiles_[from].region)[profiles_[to].region].draw_us(random);
     }
     /// Draws how much longer a message takes because of jitter and losses, in microseconds.
-    [[nodiscard]] std::uint32_t draw_disturbance_us(Random& random) const {
+    [[nodiscard]] std::uint64_t draw_disturbance_us(Random& random) const {
         if (!disturbed_) return 0;
-        return static_cast<std::uint32_t>(draw_disturbance(disturbance_, random).microseconds);
+        return static_cast<std::uint64_t>(draw_disturbance(disturbance_, random).microseconds);
     }
     /// How fast a block goes between two neighbours: as fast as the link, or as the sender uploads
     /// and the receiver downloads.

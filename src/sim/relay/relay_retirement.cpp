@@ -2,13 +2,13 @@
 // When a block is no longer under way.
 #include <algorithm>
 
+#include <utility>
 #include "core/base/check.hpp"
 #include "sim/relay/relay_engine.hpp"
 
 namespace bezant::sim {
 
 std::uint32_t RelayEngine::make_slot() {
-    CHECK(has_room(), "a block can be found only while there is room");
     if (free_slots_.empty()) {
         free_slots_.push_back(static_cast<std::uint32_t>(relayed_.size()));
         relayed_.emplace_back();
@@ -29,14 +29,20 @@ RelayBlockIndex RelayEngine::common_ancestor() {
     std::ranges::sort(tip_blocks_);
     tip_blocks_.erase(std::ranges::unique(tip_blocks_).begin(), tip_blocks_.end());
     RelayBlockIndex common = tip_blocks_.front();
-    for (RelayBlockIndex other : tip_blocks_) {
-        // A parent is found before its child.
-        while (common != other) {
-            RelayBlockIndex& later = common > other ? common : other;
-            later = blocks_[later].parent;
-        }
-    }
+    for (const RelayBlockIndex other : tip_blocks_) common = fork_point(common, other);
+    if (secret_miners_ == nullptr) return common;
+    for (const RelayBlockIndex other : secret_miners_->secret_tips())
+        common = fork_point(common, other);
     return common;
+}
+
+RelayBlockIndex RelayEngine::fork_point(RelayBlockIndex one, RelayBlockIndex other) const {
+    // A parent is found before its child.
+    while (one != other) {
+        RelayBlockIndex& later = one > other ? one : other;
+        later = blocks_[later].parent;
+    }
+    return one;
 }
 
 bool RelayEngine::is_ancestor(RelayBlockIndex ancestor, RelayBlockIndex block) const {
@@ -63,13 +69,25 @@ void RelayEngine::retire(std::uint32_t slot, bool on_main_chain) {
     RelayBlock& block = blocks_[relayed.block];
     block.slot.reset();
     relayed.waiting.clear();
+    const std::vector<std::uint64_t> late_us = std::exchange(relayed.late_us, {});
     free_slots_.push_back(slot);
     if (!on_main_chain) return;
+    const auto count = [this](std::uint64_t us) {
+        times_.add(Duration{static_cast<std::int64_t>(us)});
+        times_sum_us_ += us;
+    };
     for (ParticipantId who = 0; who < network_.size(); ++who) {
-        if (who == block.miner) continue;
-        times_.add(Duration{relayed.knowledge[who].time_us()});
-        times_sum_us_ += relayed.knowledge[who].time_us();
+        const BlockKnowledge known = relayed.knowledge[who];
+        if (who != block.miner && known.is_received() &&
+            known.time_us() < BlockKnowledge::time_us_max)
+            count(known.time_us());
     }
+    for (const std::uint64_t us : late_us) count(us);
+}
+
+void RelayEngine::close(RelayBlockIndex tip) {
+    for (const std::uint32_t slot : std::exchange(used_slots_, {}))
+        retire(slot, is_ancestor(relayed_[slot].block, tip));
 }
 
 }  // namespace bezant::sim

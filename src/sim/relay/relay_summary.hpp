@@ -36,6 +36,9 @@ struct RelaySummary {
     /// The share of stale blocks that theory expects for blocks that spread in this way and are
     /// found at this rate (chain_growth.hpp).
     double stale_share_expected = 0;
+
+    ChainFigures chain{};
+    std::optional<AttackOutcome> attack{};
 };
 
 }  // namespace bezant::sim

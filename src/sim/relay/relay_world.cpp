@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "core/base/wide.hpp"
+#include "sim/attacks/support/attacker_links.hpp"
+#include "sim/engine/convergence.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/mining/mining.hpp"
@@ -36,11 +38,11 @@ std::vector<std::uint32_t> parts_of(const std::vector<std::uint64_t>& rates_so_f
     return parts;
 }
 
-Duration median(std::vector<std::uint32_t> values) {
+Duration median(std::vector<std::uint64_t> values) {
     if (values.empty()) return {};
     const auto middle = values.begin() + static_cast<std::ptrdiff_t>(values.size() / 2);
     std::ranges::nth_element(values, middle);
-    return Duration{*middle};
+    return Duration{static_cast<std::int64_t>(*middle)};
 }
 
 std::vector<RelaySummary::SpreadPoint> spread_of(const Quantiles& times) {
@@ -52,18 +54,43 @@ std::vector<RelaySummary::SpreadPoint> spread_of(const Quantiles& times) {
     return spread;
 }
 
+RelayNetwork attacked_network(const Topology& topology, const RegionModel& regions,
+                              const Scenario& scenario) {
+    if (!scenario.attack.connections || !is_mining_strategy(scenario.attack.kind))
+        return RelayNetwork{topology, regions, scenario};
+    Topology changed = topology;
+    link_attacker(scenario, changed.graph);
+    return RelayNetwork{changed, regions, scenario};
+}
+
+Scenario with_attackers_shares(Scenario scenario) {
+    if (is_mining_strategy(scenario.attack.kind))
+        give_shares(scenario, strategists_shares(scenario.attack));
+    return scenario;
+}
+
 }  // namespace
 
-RelayWorld::RelayWorld(Scenario scenario, const Topology& topology, const RegionModel& regions)
+RelayWorld::RelayWorld(const Scenario& scenario, const Topology& topology,
+                       const RegionModel& regions)
+    : RelayWorld(with_attackers_shares(scenario), attacked_network(topology, regions, scenario)) {}
+
+RelayWorld::RelayWorld(Scenario scenario, RelayNetwork network)
     : scenario_(std::move(scenario)),
-      network_(topology, regions, scenario_),
+      network_(std::move(network)),
       engine_(network_, scenario_.relay, Random{scenario_.seed}),
       time_random_(Random{scenario_.seed}.stream("mining")),
       miner_random_(Random{scenario_.seed}.stream("miner")),
       rates_so_far_(sums_of(hash_rates(scenario_))) {
-    const CompactTarget target = parameters_of(scenario_, {}).target_limit;
+    const CompactTarget target = parameters_of(scenario_, {}).first_target();
     first_interval_ = mean_time_of_block(target, {rates_so_far_.back()});
     engine_.set_hash_rates(parts_of(rates_so_far_));
+    if (is_mining_strategy(scenario_.attack.kind)) strategists_.emplace(scenario_, engine_);
+}
+
+Topology RelayWorld::measured(Topology network) const {
+    if (strategists_) link_attacker(scenario_, network.graph);
+    return network_.measured(std::move(network), scenario_);
 }
 
 Result<RelaySummary, RunFailure> RelayWorld::run() {
@@ -72,21 +99,54 @@ Result<RelaySummary, RunFailure> RelayWorld::run() {
 }
 
 Result<RelaySummary, RunFailure> RelayWorld::finish() {
+    for (std::uint32_t tie_breaks = 0; !failure_; ++tie_breaks) {
+        if (strategists_) strategists_->end_races();
+        engine_.finish();
+        if (common_tip() && !engine_.has_overflowed()) break;
+        if (tie_breaks == tie_breaks_max) fail("the participants do not come to agree");
+        find_before(UINT64_MAX);
+    }
     if (failure_) return unexpected{*failure_};
-    engine_.finish();
-    return summarise();
+    engine_.close(main_tip());
+    RelaySummary summary = summarise();
+    if (strategists_) summary.attack = attack_outcome(summary);
+    return summary;
+}
+
+std::optional<RelayBlockIndex> RelayWorld::common_tip() const {
+    std::optional<RelayBlockIndex> common;
+    for (ParticipantId who = 0; who < network_.size(); ++who) {
+        if (!engine_.is_honest(who)) continue;
+        if (common && *common != engine_.tip_of(who)) return std::nullopt;
+        common = engine_.tip_of(who);
+    }
+    return common;
 }
 
 void RelayWorld::find_next() {
-    next_us_ += static_cast<std::uint64_t>(time_random_.exponential(mean_interval()).microseconds);
-    if (next_us_ > static_cast<std::uint64_t>(scenario_.virtual_time_max.microseconds))
+    const Duration duration = scenario_.workload.duration;
+    find_before(duration > Duration{} ? static_cast<std::uint64_t>(duration.microseconds)
+                                      : UINT64_MAX);
+}
+
+void RelayWorld::find_before(std::uint64_t end_us) {
+    const auto wait_us =
+        static_cast<std::uint64_t>(time_random_.exponential(mean_interval()).microseconds);
+    const std::uint64_t next_us = std::min(engine_.now_us() + wait_us, end_us);
+    if (next_us > static_cast<std::uint64_t>(scenario_.virtual_time_max.microseconds))
         return fail("the next block is not found within virtual_time_max");
-    engine_.advance_to(next_us_);
-    if (!engine_.has_room())
-        return fail(fmt::format("{} blocks are under way: they are found faster than they spread",
-                                RelayEvent::slots_max));
+    engine_.advance_to(next_us);
+    if (next_us == end_us) return;
     const ParticipantId miner = draw_miner();
-    engine_.find_block(miner, block_bytes());
+    if (strategists_) {
+        strategists_->find_block(miner, block_bytes());
+    } else {
+        engine_.find_block(miner, block_bytes());
+    }
+    if (engine_.has_overflowed()) {
+        fail(fmt::format("{} blocks are under way: they are found faster than they spread",
+                         RelayEvent::slots_max));
+    }
 }
 
 void RelayWorld::fail(const std::string& why) {
@@ -147,8 +207,7 @@ ParticipantId RelayWorld::draw_miner() {
 
 std::vector<RelayBlockIndex> RelayWorld::main_chain() const {
     std::vector<RelayBlockIndex> chain;
-    for (RelayBlockIndex block = engine_.best(); block != 0;
-         block = engine_.blocks()[block].parent) {
+    for (RelayBlockIndex block = main_tip(); block != 0; block = engine_.blocks()[block].parent) {
         chain.push_back(block);
     }
     std::ranges::reverse(chain);
@@ -165,8 +224,8 @@ double RelayWorld::interval_s() const {
 RelaySummary RelayWorld::summarise() const {
     const std::span<const RelayBlock> blocks = engine_.blocks();
     const std::vector<RelayBlockIndex> chain = main_chain();
-    std::vector<std::uint32_t> halves;
-    std::vector<std::uint32_t> nine_tenths;
+    std::vector<std::uint64_t> halves;
+    std::vector<std::uint64_t> nine_tenths;
     for (const RelayBlockIndex block : chain) {
         if (blocks[block].nine_tenths_us == 0) continue;
         halves.push_back(blocks[block].half_us);
@@ -189,7 +248,35 @@ RelaySummary RelayWorld::summarise() const {
         .spread = spread_of(engine_.times()),
         .half = median(std::move(halves)),
         .nine_tenths = median(std::move(nine_tenths)),
-        .stale_share_expected = expected_stale_share(engine_.hash_rate_times(), interval_s())};
+        .stale_share_expected = expected_stale_share(engine_.hash_rate_times(), interval_s()),
+        .chain = chain_figures()};
+}
+
+ChainFigures RelayWorld::chain_figures() const {
+    const Parameters parameters = parameters_of(scenario_, {});
+    ChainFigures figures{scenario_, engine_.reorganisations()};
+    for (const RelayBlockIndex index : main_chain()) {
+        const RelayBlock& block = engine_.blocks()[index];
+        figures.add(block.miner, Duration{static_cast<std::int64_t>(block.published_us)},
+                    subsidy_at(Height{block.height}, parameters));
+    }
+    return figures;
+}
+
+AttackOutcome RelayWorld::attack_outcome(const RelaySummary& summary) const {
+    const ParticipantId first = scenario_.attack.attacker;
+    RaceResults results = strategists_->results(main_tip());
+    results.connections = ratio(network_.links_of(first).size(), network_.size() - 1);
+    const double delay_s = std::max(static_cast<double>(summary.nine_tenths.microseconds) / 1e6,
+                                    strategists_->seconds_to_hear());
+    results.do_delays_matter = do_delays_matter(delay_s, summary.chain.block_interval_seconds());
+    if (results.do_delays_matter) {
+        RelayWorld control{honest_control(scenario_, summary.blocks.main_chain), network_};
+        if (control.run())
+            results.found_honestly =
+                share_of_miner(control.engine().blocks(), control.main_tip(), first);
+    }
+    return strategists_->strategists().outcome(results);
 }
 
 }  // namespace bezant::sim

@@ -11,6 +11,7 @@
 #include "sim/faults/run_failure.hpp"
 #include "sim/relay/relay_engine.hpp"
 #include "sim/relay/relay_network.hpp"
+#include "sim/relay/relay_strategists.hpp"
 #include "sim/relay/relay_summary.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/region_model.hpp"
@@ -27,15 +28,15 @@ class RelayWorld {
 public:
     /// The graph must be connected and have as many nodes as the scenario has participants. The
     /// same scenario and network give the same run.
-    RelayWorld(Scenario scenario, const Topology& topology, const RegionModel& regions);
+    RelayWorld(const Scenario& scenario, const Topology& topology, const RegionModel& regions);
 
     /// Sets the observer, which must outlive the run.
     void watch(RelayObserver& observer) { engine_.watch(observer); }
 
     /// Runs until the scenario's number of blocks is on the best chain, or its duration is over,
-    /// and then until all participants have all blocks. Fails ("no_convergence") if that takes
-    /// longer than the scenario's virtual_time_max, or if blocks are found much faster than they
-    /// spread.
+    /// and then until all honest participants have the same tip. Fails ("no_convergence") if that
+    /// takes longer than the scenario's virtual_time_max, or if blocks are found much faster than
+    /// they spread.
     [[nodiscard]] Result<RelaySummary, RunFailure> run();
 
     // `run` in single steps
@@ -44,7 +45,8 @@ public:
     [[nodiscard]] bool is_over() const;
     /// Goes on until the next block is found. May fail, and then the run is over.
     void find_next();
-    /// Lets all participants receive all blocks, and returns the results.
+    /// Lets all participants receive all blocks, breaks a tie by further ones, and returns the
+    /// results.
     [[nodiscard]] Result<RelaySummary, RunFailure> finish();
 
     [[nodiscard]] const Scenario& scenario() const { return scenario_; }
@@ -55,7 +57,20 @@ public:
     /// The best chain without the genesis block, the first block first.
     [[nodiscard]] std::vector<RelayBlockIndex> main_chain() const;
 
+    /// The figures of that chain.
+    [[nodiscard]] ChainFigures chain_figures() const;
+    /// The network that this world was made of, with the attackers' links and all that was drawn.
+    [[nodiscard]] Topology measured(Topology network) const;
+
 private:
+    RelayWorld(Scenario scenario, RelayNetwork network);
+
+    /// Finds the next block, unless it would come after this moment.
+    void find_before(std::uint64_t end_us);
+    /// The tip of all honest participants; nothing if they have different ones.
+    [[nodiscard]] std::optional<RelayBlockIndex> common_tip() const;
+    [[nodiscard]] RelayBlockIndex main_tip() const { return common_tip().value_or(engine_.best()); }
+    [[nodiscard]] AttackOutcome attack_outcome(const RelaySummary& summary) const;
     void fail(const std::string& why);
     [[nodiscard]] Duration mean_interval() const;
     [[nodiscard]] std::uint32_t block_bytes() const;
@@ -73,7 +88,7 @@ private:
     Random miner_random_;
     Duration first_interval_;
     std::vector<std::uint64_t> rates_so_far_;  ///< sums of hash rates up to each participant's
-    std::uint64_t next_us_ = 0;
+    std::optional<RelayStrategists> strategists_;
     std::optional<RunFailure> failure_;
 };
 

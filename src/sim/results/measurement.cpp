@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <tuple>
+#include "core/base/wide.hpp"
 
 namespace bezant::sim {
 
@@ -32,7 +33,7 @@ void Measurement::arriving(ParticipantId from, ParticipantId to, const Message& 
                            std::size_t bytes) {
     MessageCount& kind = messages_[message.index()];
     if (kind.count++ == 0) kind.name = name_of(message);
-    message_bytes_ += bytes;
+    kind.bytes += bytes;
     if (const auto* whole = std::get_if<BlockMessage>(&message)) {
         compact_.whole_arriving(note_copy(from, to, whole->block));
     } else if (const auto* compact = std::get_if<CompactBlock>(&message)) {
@@ -49,8 +50,11 @@ void Measurement::noticed(ParticipantId who, const Notice& notice, Time at) {
         for (const BlockIndex block : moved->change.connected) accepted(who, block, at);
         for (const auto& dropped : moved->pool.dropped) turned_down_.insert(dropped.payment.value);
         retire_histories(moved->change.to);
-    } else if (const auto* made = std::get_if<BlockMined>(&notice)) {
-        mined(who, made->block, at);
+        if (!adversaries_.contains(who)) reorganisations_.add(moved->change.disconnected.size());
+    } else if (const auto* pooled = std::get_if<PaymentAccepted>(&notice)) {
+        if (!pooled->from) made(pooled->payment, at);
+    } else if (const auto* found = std::get_if<BlockMined>(&notice)) {
+        mined(who, found->block, at);
     } else if (const auto* stale = std::get_if<BlockLeftStale>(&notice)) {
         accepted(who, stale->block, at);
     } else if (const auto* block = std::get_if<BlockRefused>(&notice)) {
@@ -75,6 +79,13 @@ void Measurement::mined(ParticipantId who, BlockIndex block, Time at) {
     history.reached.resize(participants_);
     history.hops.resize(participants_);
     fresh_.push_back(index);
+    const std::span<const TransactionIndex> payments = archive_.body(block).subspan(1);
+    bodies_.emplace_back(payments.begin(), payments.end());
+}
+
+void Measurement::made(TransactionIndex payment, Time at) {
+    if (payment.value >= made_.size()) made_.resize(payment.value + 1);
+    if (!made_at(payment)) made_[payment.value] = at;
 }
 
 BlockCopy Measurement::note_copy(ParticipantId from, ParticipantId to, BlockIndex block) {
@@ -96,6 +107,10 @@ void Measurement::accepted(ParticipantId who, BlockIndex block, Time at) {
     history.reached[who] = at - history.mined;
     if (who == history.miner && adversaries_.contains(who))
         history.published = history.reached[who];
+    const Duration after = at - history.published_at();
+    ++history.holders;
+    if (history.holders == half_of(participants_)) history.half = after;
+    if (history.holders == nine_tenths_of(participants_)) history.nine_tenths = after;
 }
 
 void Measurement::refused(BlockIndex block, Reason reason) {
@@ -144,6 +159,37 @@ Quantiles Measurement::propagation(BlockIndex tip) const {
     return all;
 }
 
+Summary::Confirmation Measurement::confirmation(BlockIndex tip) const {
+    Quantiles times;
+    Wide sum = 0;
+    for (std::size_t i = 0; i < histories_.size(); ++i) {
+        if (!archive_.blocks().is_ancestor(histories_[i].block, tip)) continue;
+        for (const TransactionIndex payment : bodies_[i]) {
+            const auto since = made_at(payment);
+            if (!since) continue;
+            const Duration took = std::max(Duration{}, histories_[i].published_at() - *since);
+            times.add(took);
+            sum += static_cast<std::uint64_t>(took.microseconds);
+        }
+    }
+    return {.samples = times.count(),
+            .mean = {static_cast<std::int64_t>(sum / std::max<std::uint64_t>(1, times.count()))},
+            .p50 = times.at(half),
+            .p90 = times.at(nine_in_ten),
+            .p99 = times.at(all_but_one_in_a_hundred)};
+}
+
+ChainFigures Measurement::chain_figures(BlockIndex tip, const Scenario& scenario,
+                                        Time start) const {
+    ChainFigures figures{scenario, reorganisations_};
+    for (const BlockHistory& history : histories_) {
+        if (archive_.blocks().is_ancestor(history.block, tip))
+            figures.add(history.miner.value(), history.published_at() - start,
+                        reward_of(archive_.sums(history.block)));
+    }
+    return figures;
+}
+
 void Measurement::add_times(const BlockHistory& history, Quantiles& quantiles) {
     const Duration secret = history.published.value_or(Duration{});
     for (ParticipantId who = 0; who < history.reached.size(); ++who) {
@@ -171,12 +217,19 @@ std::vector<Count> Measurement::counts_of(const Counts& counts) {
     return result;
 }
 
-std::vector<Count> Measurement::messages() const {
+std::vector<Count> Measurement::by_kind(std::uint64_t MessageCount::* member) const {
     std::vector<Count> result;
     for (const MessageCount& kind : messages_) {
-        if (kind.count > 0) result.push_back({.name = std::string{kind.name}, .count = kind.count});
+        if (kind.count > 0)
+            result.push_back({.name = std::string{kind.name}, .count = kind.*member});
     }
     return result;
+}
+
+std::uint64_t Measurement::message_bytes() const {
+    std::uint64_t bytes = 0;
+    for (const MessageCount& kind : messages_) bytes += kind.bytes;
+    return bytes;
 }
 
 }  // namespace bezant::sim

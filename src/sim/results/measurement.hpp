@@ -44,10 +44,22 @@ public:
     /// Returns the times from the publication of a block to its acceptance by each other
     /// participant, for all blocks on the chain of this tip. Honest miners publish at once.
     [[nodiscard]] Quantiles propagation(BlockIndex tip) const;
+    /// Returns the times to confirmation of the payments on the chain of this tip.
+    [[nodiscard]] Summary::Confirmation confirmation(BlockIndex tip) const;
+    /// Returns the figures of the chain of this tip, in a run that began at `start`.
+    [[nodiscard]] ChainFigures chain_figures(BlockIndex tip, const Scenario& scenario,
+                                             Time start) const;
+    /// When the first participant accepted this payment; nothing if none has.
+    [[nodiscard]] std::optional<Time> made_at(TransactionIndex payment) const {
+        return payment.value < made_.size() && made_[payment.value] != Time{}
+                   ? std::optional{made_[payment.value]}
+                   : std::nullopt;
+    }
     [[nodiscard]] std::vector<Count> rejections() const { return counts_of(rejections_); }
     [[nodiscard]] std::vector<Count> dropped_peers() const { return counts_of(dropped_peers_); }
-    [[nodiscard]] std::vector<Count> messages() const;
-    [[nodiscard]] std::uint64_t message_bytes() const { return message_bytes_; }
+    [[nodiscard]] std::vector<Count> messages() const { return by_kind(&MessageCount::count); }
+    [[nodiscard]] std::vector<Count> bytes_by_kind() const { return by_kind(&MessageCount::bytes); }
+    [[nodiscard]] std::uint64_t message_bytes() const;
     [[nodiscard]] const CompactBlocks& compact_blocks() const { return compact_.so_far(); }
     /// Whether a participant has refused this payment, or dropped it for another one.
     [[nodiscard]] bool was_turned_down(TransactionIndex payment) const {
@@ -60,8 +72,11 @@ private:
     struct MessageCount {
         std::string_view name;
         std::uint64_t count = 0;
+        std::uint64_t bytes = 0;
     };
 
+    [[nodiscard]] std::vector<Count> by_kind(std::uint64_t MessageCount::* member) const;
+    void made(TransactionIndex payment, Time at);
     void mined(ParticipantId who, BlockIndex block, Time at);
     /// Notes that a copy of a block arrives, and returns what it means to the receiver.
     BlockCopy note_copy(ParticipantId from, ParticipantId to, BlockIndex block);
@@ -83,12 +98,25 @@ private:
     Quantiles buried_;
     std::uint64_t mined_ = 0;
     std::array<MessageCount, std::variant_size_v<Message>> messages_{};
-    std::uint64_t message_bytes_ = 0;
+    std::vector<Time> made_;  ///< by payment; Time{}: no participant has accepted it
+    std::deque<std::vector<TransactionIndex>> bodies_;  ///< the payments of each of `histories_`
+    Reorganisations reorganisations_;
     CompactCounts compact_;
     Counts rejections_;
     Counts dropped_peers_;
     IndexSet turned_down_;
 };
+
+/// How many participants are half of them, and nine in ten, rounded up.
+[[nodiscard]] constexpr std::uint32_t half_of(std::uint32_t all) { return (all + 1) / 2; }
+[[nodiscard]] constexpr std::uint32_t nine_tenths_of(std::uint32_t all) {
+    return (all * 9 + 9) / 10;
+}
+
+/// Returns what the miner of a block with these sums got: subsidy and fees.
+[[nodiscard]] inline Amount reward_of(const Archive::Sums& sums) {
+    return Amount{sums.issued.value + sums.fees.value - sums.destroyed.value};
+}
 
 /// Returns the quantiles that a summary shows.
 [[nodiscard]] Summary::Propagation propagation_of(const Quantiles& times);

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/attacks/support/tie_network.hpp"
 #include "sim/links/network_parameters.hpp"
 
 namespace bezant::sim {
@@ -19,7 +20,10 @@ struct Situation {
 bool is_relay(const Situation& at) { return at.scenario.model == Model::relay; }
 bool has_real_nodes(const Situation& at) { return at.runner == Runner::real_nodes; }
 bool is_ledger(const Situation& at) { return !is_relay(at); }
-bool is_stream(const Situation& at) { return at.scenario.workload.kind == WorkloadKind::stream; }
+bool is_stream(const Situation& at) {
+    return at.scenario.workload.kind == WorkloadKind::stream &&
+           at.scenario.attack.kind != AttackKind::tamper;
+}
 
 template <class Wanted>
 bool all_links(const Situation& at, Wanted wanted) {
@@ -33,14 +37,53 @@ bool has_own_latencies(const Situation& at) {
     return all_links(at, [](const LinkTraits& link) { return link.latency.has_value(); });
 }
 
+template <auto trait>
+bool has_no_link_with(const Situation& at) {
+    const Graph& graph = at.topology.graph;
+    for (std::size_t i = 0; i < graph.edges().size(); ++i)
+        if (graph.traits(i).*trait) return false;
+    return true;
+}
+
+bool has_no_restart(const Situation& at) {
+    const Scenario& scenario = at.scenario;
+    return scenario.chaos.until == Duration{} && scenario.churn.until == Duration{} &&
+           scenario.attack.kind == AttackKind::none &&
+           std::ranges::count(scenario.faults, FaultKind::restart, &Fault::kind) == 0;
+}
+
 bool is_attack_among(const Situation& at, std::initializer_list<AttackKind> kinds) {
     return std::ranges::find(kinds, at.scenario.attack.kind) != kinds.end();
 }
 
-bool is_strategy(const Situation& at) {
-    const AttackKind kind = at.scenario.attack.kind;
-    return kind >= AttackKind::selfish && kind <= AttackKind::optimal_selfish;
+bool is_strategy(const Situation& at) { return is_mining_strategy(at.scenario.attack.kind); }
+
+/// Whether the attack turns rounds into a stream with as many payments.
+bool are_rounds_replaced(const Situation& at) {
+    return !is_stream(at) &&
+           !is_attack_among(at, {AttackKind::none, AttackKind::double_spend, AttackKind::race,
+                                 AttackKind::forge, AttackKind::tamper, AttackKind::inflate});
 }
+
+bool has_tie_network(const Situation& at) {
+    return is_strategy(at) && does_attack_replace_network(at.scenario);
+}
+
+bool do_rates_change_too_late(const Situation& at) {
+    const auto& changes = at.scenario.hash_rate_changes;
+    const Duration end = at.scenario.workload.duration;
+    return is_stream(at) && end > Duration{} && !changes.empty() &&
+           std::ranges::min(changes, {}, &HashRateChange::at).at > end;
+}
+
+bool is_vector76(const Situation& at) { return is_attack_among(at, {AttackKind::vector76}); }
+
+template <TargetSchedule schedule>
+bool lacks_schedule(const Situation& at) {
+    return schedule_of(at.scenario) != schedule;
+}
+
+bool has_fixed_target(const Situation& at) { return !lacks_schedule<TargetSchedule::fixed>(at); }
 
 bool makes_payments(const Situation& at) {
     const WorkloadSettings& workload = at.scenario.workload;
@@ -50,8 +93,10 @@ bool makes_payments(const Situation& at) {
 
 /// Whether nobody pays, not even an attacker or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
-    return !makes_payments(at) && at.scenario.attack.kind == AttackKind::none &&
-           at.scenario.actions.empty();
+    return !makes_payments(at) && at.scenario.actions.empty() &&
+           !is_attack_among(at, {AttackKind::double_spend, AttackKind::race, AttackKind::finney,
+                                 AttackKind::vector76, AttackKind::majority, AttackKind::partition,
+                                 AttackKind::forge, AttackKind::flood});
 }
 
 bool has_no_compact_blocks(const Situation& at) { return at.scenario.relay.compact_share == 0; }
@@ -69,6 +114,7 @@ constexpr std::string_view only_relay = "it counts only with model = \"relay\"";
 constexpr std::string_view only_stream = "it counts only with workload.kind = \"stream\"";
 constexpr std::string_view only_rounds = "it counts only with workload.kind = \"rounds\"";
 constexpr std::string_view no_file = "it counts only with topology.file";
+constexpr std::string_view no_such_attribute = "no link of the file has this attribute";
 constexpr std::string_view only_discovery = "it counts only with discovery.on = true";
 constexpr std::string_view only_simulated = "it counts only in a simulation";
 constexpr std::string_view own_latencies = "every link of this network has its own latency";
@@ -76,6 +122,12 @@ constexpr std::string_view no_payments = "no payments are made";
 constexpr std::string_view no_compact_blocks =
     "no compact blocks are sent without relay.compact_share";
 constexpr std::string_view not_this_attack = "the attack does not use it";
+
+constexpr std::string_view tie_network =
+    "attack.gamma replaces the network and the others' hash rates; --set attack.gamma=none keeps "
+    "them";
+constexpr std::string_view own_network = "this attack makes its own network";
+constexpr std::string_view fixed_target = "the difficulty never changes without network.schedule";
 
 bool has_no_file(const Situation& at) { return at.scenario.topology.file.empty(); }
 bool has_no_discovery(const Situation& at) { return !at.scenario.discovery.on; }
@@ -90,6 +142,20 @@ constexpr std::array rules{
     Rule{"workload.spread_time", has_real_nodes, only_simulated},
     Rule{"encode_messages", has_real_nodes, only_simulated},
     Rule{"checkers", has_real_nodes, only_simulated},
+    Rule{"link.", has_tie_network, tie_network},
+    Rule{"topology.generator",  // a scenario needs some network, and the attack's is a star
+         [](const Situation& at) {
+             return has_tie_network(at) && at.scenario.topology.generator != "star";
+         },
+         tie_network},
+    Rule{"topology.file", has_tie_network, tie_network},
+    Rule{"topology.regions", has_tie_network, tie_network},
+    Rule{"participant.block_relay", has_tie_network, tie_network},
+    Rule{"mining.shares", has_tie_network, tie_network},
+    Rule{"mining.law", has_tie_network, tie_network},
+    Rule{"mining.miners", has_tie_network, tie_network},
+    Rule{"link.", is_vector76, own_network},
+    Rule{"participant.block_relay", is_vector76, own_network},
     Rule{"relay.", is_ledger, only_relay},
     Rule{"relay.compact_bytes", has_no_compact_blocks, no_compact_blocks},
     Rule{"relay.churning_share", has_no_compact_blocks, no_compact_blocks},
@@ -104,9 +170,29 @@ constexpr std::array rules{
     Rule{"encode_messages", is_relay, only_ledger},
     Rule{"checkers", is_relay, only_ledger},
     Rule{"network.schedule", is_relay, only_ledger},
+    Rule{"network.schedule",
+         [](const Situation& at) {
+             return at.scenario.network.schedule != schedule_of(at.scenario);
+         },
+         "this attack always has the schedule \"asert\""},
+    Rule{"network.half_life_seconds", lacks_schedule<TargetSchedule::asert>,
+         "it counts only with network.schedule = \"asert\" and model = \"ledger\""},
+    Rule{"network.retarget_blocks", lacks_schedule<TargetSchedule::retarget>,
+         "it counts only with network.schedule = \"retarget\" and model = \"ledger\""},
+    Rule{"hash_rate", do_rates_change_too_late, "each change comes after workload.duration"},
+    Rule{"mining.switchers", has_fixed_target, fixed_target},
+    Rule{"mining.switch_", has_fixed_target, fixed_target},
+    Rule{"mining.switch_", [](const Situation& at) { return at.scenario.mining.switchers.empty(); },
+         "no miner switches without mining.switchers"},
     Rule{"network.coinbase_maturity", is_relay, only_ledger},
     Rule{"network.block_bytes_max", is_relay,
          "it counts only with model = \"ledger\"; relay.block_bytes sets the size of blocks"},
+    Rule{"network.rules",
+         [](const Situation& at) {
+             const NetworkSettings& network = at.scenario.network;
+             return is_relay(at) && (network.hashes_per_block || network.block_interval_seconds);
+         },
+         "with model = \"relay\" it sets only the difficulty, which another key gives"},
     Rule{"network.allocation", is_relay, only_ledger},
     Rule{"network.allocation_coins", is_relay, only_ledger},
     Rule{"network.proof_of_work",
@@ -120,6 +206,9 @@ constexpr std::array rules{
 
     Rule{"topology.latency_attribute", has_no_file, no_file},
     Rule{"topology.bandwidth_attribute", has_no_file, no_file},
+    Rule{"topology.latency_attribute", has_no_link_with<&LinkTraits::latency>, no_such_attribute},
+    Rule{"topology.bandwidth_attribute", has_no_link_with<&LinkTraits::bandwidth>,
+         no_such_attribute},
     Rule{"topology.hash_rate_attribute", has_no_file, no_file},
     Rule{"topology.largest_part", has_no_file, no_file},
     Rule{"topology.regions",
@@ -128,7 +217,9 @@ constexpr std::array rules{
          },
          "it counts only with topology.generator = \"geographic\" or model = \"relay\""},
     Rule{"discovery.anchors", has_no_discovery, only_discovery},
+    Rule{"discovery.anchors", has_no_restart, "no participant restarts"},
 
+    Rule{"link.latency", has_own_latencies, own_latencies},
     Rule{"link.latency_min", has_own_latencies, own_latencies},
     Rule{"link.latency_max", has_own_latencies, own_latencies},
     Rule{"link.bandwidth_bps",
@@ -144,7 +235,7 @@ constexpr std::array rules{
     Rule{"link.shared_upload",
          [](const Situation& at) {
              return at.scenario.link.bandwidth_bps == 0 &&
-                    all_links(at, [](const LinkTraits& link) { return !link.bandwidth; });
+                    has_no_link_with<&LinkTraits::bandwidth>(at);
          },
          "no link has a limited bandwidth"},
 
@@ -154,6 +245,12 @@ constexpr std::array rules{
     Rule{"workload.rounds", is_stream, only_rounds},
     Rule{"workload.payments_per_round", is_stream, only_rounds},
     Rule{"workload.spread_time", is_stream, only_rounds},
+    Rule{"workload.spread_time", are_rounds_replaced, "this attack turns the rounds into a stream"},
+    Rule{"workload.kind",
+         [](const Situation& at) {
+             return at.scenario.workload.kind == WorkloadKind::stream && !is_stream(at);
+         },
+         "this attack always runs in rounds"},
     Rule{"workload.payments_per_1000_seconds", has_rounds, only_stream},
     Rule{"workload.payments_max", has_rounds, only_stream},
     Rule{"workload.blocks", has_rounds, only_stream},
@@ -163,11 +260,18 @@ constexpr std::array rules{
     Rule{"workload.hops_max", has_no_payments, no_payments},
     Rule{"workload.amount_min", has_no_payments, no_payments},
     Rule{"workload.amount_max", has_no_payments, no_payments},
-    Rule{"workload.fee_min", has_no_payment_at_all, no_payments},
+    Rule{"workload.fee_min", has_no_payments, no_payments},
     Rule{"workload.fee_max", has_no_payment_at_all, no_payments},
 
     Rule{"participant.", is_relay, only_ledger},
+    Rule{"network.coinbase_maturity", has_no_payment_at_all, no_payments},
+    Rule{"participant.mempool_bytes_max", has_no_payment_at_all, no_payments},
     Rule{"participant.announce_interval", has_no_payment_at_all, no_payments},
+    Rule{"participant.template_interval",
+         [](const Situation& at) {
+             return at.scenario.network.proof_of_work == ProofOfWork::sampled;
+         },
+         "with sampled proof of work a block has all payments that its miner has when it is found"},
     Rule{"participant.feeler_interval", has_no_discovery, only_discovery},
     Rule{"participant.new_buckets", has_no_discovery, only_discovery},
     Rule{"participant.tried_buckets", has_no_discovery, only_discovery},
@@ -182,6 +286,12 @@ constexpr std::array rules{
          "nobody leaves without churn.until"},
 
     Rule{"attack.", [](const Situation& at) { return at.scenario.attack.kind == AttackKind::none; },
+         "there is no attack without attack.kind"},
+    Rule{"attacker",
+         [](const Situation& at) {
+             return at.scenario.attack.kind == AttackKind::none &&
+                    !at.scenario.attack.further.empty();
+         },
          "there is no attack without attack.kind"},
     Rule{"attack.victim",
          [](const Situation& at) {
@@ -200,6 +310,8 @@ constexpr std::array rules{
          },
          not_this_attack},
     Rule{"attack.gamma", [](const Situation& at) { return !is_strategy(at); }, not_this_attack},
+    Rule{"attack.branch_max", [](const Situation& at) { return !is_strategy(at); },
+         not_this_attack},
     Rule{"attack.trail",
          [](const Situation& at) {
              return !is_strategy(at) || is_attack_among(at, {AttackKind::optimal_selfish});

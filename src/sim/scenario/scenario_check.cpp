@@ -3,8 +3,15 @@
 
 #include <numeric>
 
+#include <array>
+#include <set>
+#include "core/base/wide.hpp"
+#include "sim/attacks/strategies/strategists.hpp"
 #include "sim/attacks/support/tie_network.hpp"
 #include "sim/faults/churn.hpp"
+#include "sim/links/latency_law.hpp"
+#include "sim/links/network_parameters.hpp"
+#include "sim/mining/mining.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario_file.hpp"
 
@@ -44,6 +51,20 @@ std::string participants_advice(const Scenario& scenario) {
     return fmt::format("participants are numbered from 0 to {}", scenario.participants - 1);
 }
 
+void need_participants(Checks& checks, const Scenario& scenario,
+                       std::span<const std::uint32_t> them, std::string_view key) {
+    for (const std::uint32_t number : them) {
+        checks.need(is_participant(scenario, number), key,
+                    fmt::format("there is no participant {}", number),
+                    participants_advice(scenario));
+    }
+}
+
+bool searches_nonces(const Scenario& scenario) {
+    return scenario.model == Model::ledger &&
+           scenario.network.proof_of_work == ProofOfWork::searched;
+}
+
 void check_mining(Checks& checks, const Scenario& scenario) {
     const auto& shares = scenario.mining.shares;
     const auto sum = std::accumulate(shares.begin(), shares.end(), std::uint64_t{0});
@@ -67,8 +88,16 @@ void check_relay(Checks& checks, const Scenario& scenario) {
     const auto& relay = scenario.relay;
     checks.need(scenario.workload.kind == WorkloadKind::stream, "workload.kind",
                 "the relay model has no rounds", "write kind = \"stream\"");
-    checks.need(scenario.attack.kind == AttackKind::none, "attack.kind",
-                "the relay model has no attacks", "write model = \"ledger\"");
+    checks.need(
+        scenario.attack.kind == AttackKind::none || is_mining_strategy(scenario.attack.kind),
+        "attack.kind", "the relay model has no attacks but selfish mining and its variants",
+        "write model = \"ledger\"");
+    checks.need(scenario.hash_rate_changes.empty(), "model",
+                "in the relay model no hash rate changes", "write model = \"ledger\"");
+    checks.need(
+        static_cast<std::uint64_t>(scenario.link.latency_max.microseconds) <= latency_us_max,
+        "link.latency_max", "in the relay model a latency is at most 30 min",
+        "reduce it, or write model = \"ledger\"");
     checks.need(scenario.faults.empty() && scenario.chaos.until == Duration{}, "model",
                 "the relay model has no faults", "write model = \"ledger\"");
     checks.need(scenario.actions.empty(), "model", "the relay model has no actions",
@@ -116,11 +145,7 @@ void check_fault(Checks& checks, const Scenario& scenario, const Fault& fault,
                  const std::string& name) {
     const std::string participants = name + ".participants";
     const std::string neighbour = name + ".neighbour";
-    for (const std::uint32_t number : fault.participants) {
-        checks.need(is_participant(scenario, number), participants,
-                    fmt::format("there is no participant {}", number),
-                    participants_advice(scenario));
-    }
+    need_participants(checks, scenario, fault.participants, participants);
     const bool affects_someone = fault.kind == FaultKind::heal || !fault.participants.empty();
     checks.need(affects_someone, participants, "the fault affects no participant",
                 "write participants = [NUMBER, …]");
@@ -172,22 +197,117 @@ void check_attack(Checks& checks, const Scenario& scenario) {
                 "there is no such participant", participants_advice(scenario));
     checks.need(attack.victim != attack.attacker, "attack.victim", "the attacker is its own victim",
                 "choose two participants");
-    const bool is_strategy =
-        attack.kind >= AttackKind::selfish && attack.kind <= AttackKind::optimal_selfish;
+    const bool is_strategy = is_mining_strategy(attack.kind);
     checks.need(!is_strategy || attack.hash_share.value_or(0) < one_million / 2,
                 "attack.hash_share", "an attacker with half of the hash rate needs no strategy",
                 "make it less than 0.5");
     checks.need(attack.kind != AttackKind::eclipse || scenario.discovery.on, "discovery.on",
                 "this attack works only with discovery",
                 "run 'bezant simulate eclipse', or begin with a copy of scenarios/eclipse.toml");
-    const bool changes_network =
-        (is_strategy && attack.gamma) || attack.kind == AttackKind::vector76;
+    const bool changes_network = does_attack_replace_network(scenario);
     checks.need(!changes_network || scenario.participants >= tie_network_min, "participants",
                 "too few for this attack", fmt::format("use at least {}", tie_network_min));
     const bool has_links = !changes_network && !scenario.discovery.on;
     checks.need(!attack.connections || has_links, "attack.connections",
                 "here the attacker's links follow from something else",
                 "remove this key, or attack.gamma, or discovery.on");
+}
+
+void check_further_attackers(Checks& checks, const Scenario& scenario) {
+    const AttackSettings& attack = scenario.attack;
+    if (attack.further.empty() || attack.kind == AttackKind::none) return;
+    checks.need(is_mining_strategy(attack.kind), "attack.kind",
+                "only mining strategies can have several attackers",
+                "choose one, such as \"selfish\", or remove the [[attacker]] tables");
+    checks.need(!does_attack_replace_network(scenario), "attack.gamma",
+                "with whole participants it is for one attacker only",
+                "write gamma = \"none\", or model = \"relay\"");
+    const std::vector<GivenShare> shares = strategists_shares(attack);
+    std::set<std::uint32_t> seen{attack.attacker};
+    std::uint64_t sum = shares.front().share;
+    for (std::size_t i = 0; i < attack.further.size(); ++i) {
+        const auto [who, share] = shares[i + 1];
+        const std::string name = fmt::format("attacker[{}]", i);
+        need_participants(checks, scenario, std::array{who}, name + ".participant");
+        checks.need(seen.insert(who).second, name + ".participant",
+                    fmt::format("participant {} is an attacker already", who),
+                    "choose another one");
+        checks.need(is_mining_strategy(attack.further[i].kind.value_or(attack.kind)),
+                    name + ".kind", "it is no mining strategy", "choose one, such as \"selfish\"");
+        checks.need(share < one_million / 2, name + ".hash_share",
+                    "an attacker with half of the hash rate needs no strategy",
+                    "make it less than 0.5");
+        sum += share;
+    }
+    checks.need(sum < one_million && seen.size() < scenario.participants, "attack.hash_share",
+                "the attackers leave no hash rate to honest miners",
+                "give them less, or have fewer of them");
+    const PartsPerMillion largest = std::ranges::max(shares, {}, &GivenShare::share).share;
+    checks.need(attack.branch_max || sum + largest < one_million, "attack.hash_share",
+                "an attacker has as much hash rate as all honest miners, so its branch may stay "
+                "secret for ever",
+                "give the attackers less, or set attack.branch_max");
+}
+
+void check_changing_rates(Checks& checks, const Scenario& scenario) {
+    const MiningSettings& mining = scenario.mining;
+    for (std::size_t i = 0; i < scenario.hash_rate_changes.size(); ++i) {
+        const HashRateChange& change = scenario.hash_rate_changes[i];
+        need_participants(checks, scenario, change.participants,
+                          fmt::format("hash_rate[{}].participants", i));
+        checks.need(Wide{mining.hash_rate} * change.factor <= Wide{hash_rate_max} * one_million,
+                    fmt::format("hash_rate[{}].factor", i),
+                    fmt::format("it gives more than {} hashes a second", hash_rate_max),
+                    "reduce mining.hash_rate");
+    }
+    need_participants(checks, scenario, mining.switchers, "mining.switchers");
+    checks.need(mining.switch_on_below <= mining.switch_off_above, "mining.switch_on_below",
+                "it is above switch_off_above", "make it at most switch_off_above");
+    const bool do_rates_change = !scenario.hash_rate_changes.empty() || !mining.switchers.empty();
+    checks.need(!do_rates_change || !searches_nonces(scenario), "network.proof_of_work",
+                "hash rates can change only with sampled proof of work",
+                "write proof_of_work = \"sampled\"");
+}
+
+void check_money(Checks& checks, const Scenario& scenario) {
+    const auto mined = checked_maximum_supply(parameters_of(scenario, {}));
+    const std::string too_much = "the network would have more than 184 billion BZT";
+    checks.need(mined.has_value(),
+                scenario.network.subsidy ? "network.subsidy" : "network.halving_blocks", too_much,
+                "reduce network.subsidy or network.halving_blocks");
+    const Wide allocated = Wide{scenario.network.allocation.value} * scenario.participants;
+    checks.need(
+        scenario.model == Model::relay || allocated + mined.value_or(Amount{}).value <= UINT64_MAX,
+        "network.allocation", too_much, "reduce it");
+}
+
+void check_pace(Checks& checks, const Scenario& scenario) {
+    std::vector<HashRate> rates = hash_rates(scenario);
+    const HashRate all = sum_of(rates);
+    for (const std::uint32_t who : attackers_of(scenario.attack)) rates[who] = {};
+    checks.need(sum_of(rates).per_million_seconds > 0 ||
+                    !is_mining_strategy(scenario.attack.kind) ||
+                    does_attack_replace_network(scenario),
+                "attack.attacker", "no honest participant has a hash rate",
+                "choose another attacker, or more miners");
+    checks.need(all.per_million_seconds > 0, "mining.miners", "none of the miners has a hash rate",
+                "raise it, or give the first participants a share");
+    if (all.per_million_seconds == 0) return;
+    const CompactTarget target = parameters_of(scenario, {}).first_target();
+    const std::string_view key = interval_sets_target(scenario) ? "network.block_interval_seconds"
+                                                                : "network.hashes_per_block";
+    // With 10^8 hashes a second, that is three hours for a block.
+    constexpr unsigned searched_bits_max = 40;
+    checks.need(!searches_nonces(scenario) ||
+                    work_of_target(*target_from_compact(target)).bit_length() <= searched_bits_max,
+                key, "a real search for one block would take hours",
+                "write network.proof_of_work = \"sampled\"");
+    // Times are rounded to microseconds, which changes this one by less than 1 %.
+    constexpr Duration interval_min = microseconds(100);
+    const Duration interval = mean_time_of_block(target, all);
+    checks.need(interval >= interval_min, "mining.hash_rate",
+                "blocks would come faster than one in 100 us",
+                "reduce it, or set network.block_interval_seconds");
 }
 
 }  // namespace
@@ -219,6 +339,11 @@ Result<void> check_scenario(const Scenario& scenario) {
     check_actions(checks, scenario);
     check_churn(checks, scenario);
     check_attack(checks, scenario);
+    check_further_attackers(checks, scenario);
+    check_changing_rates(checks, scenario);
+    // These compute with the values that the others have checked.
+    if (checks.outcome()) check_money(checks, scenario);
+    if (checks.outcome()) check_pace(checks, scenario);
     return checks.outcome();
 }
 

@@ -2,10 +2,9 @@
 #include "sim/scenario/scenario_keys.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
-#include <type_traits>
-
+#include "sim/mining/hash_rate.hpp"
+#include "sim/scenario/key_fields.hpp"
 #include "sim/scenario/scenario_values.hpp"
 #include "sim/scenario/scenario_words.hpp"
 
@@ -13,44 +12,13 @@ namespace bezant::sim {
 
 namespace {
 
-constexpr std::uint64_t participant_count_max = 1'000'000;
 constexpr std::uint64_t hashes_max = std::uint64_t{1} << 62U;
 constexpr std::uint64_t payments_max = 100'000'000;
 constexpr std::size_t quantiles_max = 1'000;
 constexpr std::uint64_t slots_max = peers_max;
 constexpr std::uint64_t buckets_max = 65'536;
-constexpr Duration no_time{};
 constexpr Duration instant = microseconds(1);
 constexpr Duration an_hour = seconds(3'600);
-constexpr Duration ten_years = seconds(std::int64_t{86'400} * 3'650);
-
-/// Stores a value in a field, which may have another integer type. The bounds of the key ensure
-/// that the value fits.
-template <class Field, class T>
-void store(Field& field, T value) {
-    if constexpr (std::is_integral_v<Field> && std::is_integral_v<T>)
-        CHECK(static_cast<T>(static_cast<Field>(value)) == value,
-              "a field holds all values of its key");
-    field = static_cast<Field>(std::move(value));
-}
-template <class Field, class T>
-void store(std::optional<Field>& field, T value) {
-    store(field.emplace(), std::move(value));
-}
-
-/// Returns a function that writes the value of a key as TOML, or an empty text if it is not set.
-/// `field_of` returns a reference to the key's field in a scenario or fault.
-template <class Whole, class T, class FieldOf>
-std::function<std::string(Whole&)> writer(const ValueKind<T>& kind, FieldOf field_of) {
-    return [kind, field_of](Whole& whole) -> std::string {
-        using Field = std::remove_reference_t<std::invoke_result_t<FieldOf, Whole&>>;
-        if constexpr (std::is_constructible_v<Field, std::nullopt_t>) {
-            return field_of(whole) ? kind.write(T{*field_of(whole)}) : std::string{};
-        } else {
-            return kind.write(static_cast<T>(field_of(whole)));
-        }
-    };
-}
 
 /// Makes the entry of a key. `field_of` returns a reference to the key's field in a scenario. The
 /// field may have another integer type than the key's kind of value, or be optional.
@@ -61,17 +29,7 @@ KeyEntry entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of
     Scenario defaults;
     std::string default_text = write(defaults);
     if (default_text.empty()) default_text = "not set";
-    return {path,
-            kind.type,
-            meaning,
-            default_text,
-            [kind, field_of](Scenario& scenario, const toml::node& node) -> Result<void> {
-                auto value = kind.read(node);
-                if (!value) return unexpected(value.error());
-                store(field_of(scenario), *std::move(value));
-                return {};
-            },
-            write};
+    return {path, kind.type, meaning, default_text, reader<Scenario>(kind, field_of), write};
 }
 
 // This is a macro because a lambda cannot take the name of a field.
@@ -115,12 +73,21 @@ std::vector<KeyEntry> network_keys() {
               "Expected number of hashes to find a block; sets the first target."),
         entry("network.schedule", schedules(), FIELD(network.schedule),
               "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
-              "take."),
+              "take; \"retarget\": it changes after each period, as Bitcoin's does."),
         entry("network.block_interval_seconds", whole_number(1, 86'400),
               FIELD(network.block_interval_seconds),
-              "The mean time between blocks: the schedule \"asert\" aims at it; otherwise it sets "
-              "the "
-              "target, instead of `network.hashes_per_block`."),
+              "The mean time between blocks. It sets the first target, and a schedule aims at it; "
+              "only with a schedule does `network.hashes_per_block` count beside it."),
+        entry("network.half_life_seconds", whole_number(1, UINT32_MAX),
+              FIELD(network.half_life_seconds),
+              "ASERT doubles the target when blocks are this far behind their plan; left out: the "
+              "time of 288 blocks."),
+        entry("network.retarget_blocks", whole_number(2, 40'000), FIELD(network.retarget_blocks),
+              "The number of blocks in a period of the schedule \"retarget\"."),
+        entry("network.subsidy", amount(), FIELD(network.subsidy),
+              "The new money in the first block."),
+        entry("network.halving_blocks", whole_number(1, UINT32_MAX), FIELD(network.halving_blocks),
+              "The number of blocks after which the subsidy is halved, again and again."),
         entry("network.coinbase_maturity", whole_number(0, 1'000'000),
               FIELD(network.coinbase_maturity),
               "How many blocks must pass before a miner can spend its reward."),
@@ -133,7 +100,23 @@ std::vector<KeyEntry> network_keys() {
     };
 }
 
-std::vector<KeyEntry> link_and_mining_keys() {
+/// A key without a field of its own: it sets both ends of the range of latencies.
+KeyEntry constant_latency_entry() {
+    const ValueKind<Duration> kind = duration(no_time, an_hour);
+    return {"link.latency",
+            kind.type,
+            "The latency of every link; it sets the next two keys.",
+            "not set",
+            [kind](Scenario& scenario, const toml::node& node) -> Result<void> {
+                const auto value = kind.read(node);
+                if (!value) return unexpected(value.error());
+                scenario.link.latency_min = scenario.link.latency_max = *value;
+                return {};
+            },
+            [](Scenario&) { return std::string{}; }};
+}
+
+std::vector<KeyEntry> link_keys() {
     return {
         entry("topology.generator", text(), FIELD(topology.generator),
               "A rule that makes the network: \"ring\", \"regular:8\", \"barabasi-albert:3\" …"),
@@ -159,6 +142,7 @@ std::vector<KeyEntry> link_and_mining_keys() {
               "addresses each knows at first."),
         entry("discovery.anchors", whole_number(0, anchors_max), FIELD(discovery.anchors),
               "How many of its oldest peers a participant dials first after a restart."),
+        constant_latency_entry(),
         entry("link.latency_min", duration(no_time, an_hour), FIELD(link.latency_min),
               "The latency of each link is drawn once, uniformly, from this …"),
         entry("link.latency_max", duration(no_time, an_hour), FIELD(link.latency_max),
@@ -177,7 +161,12 @@ std::vector<KeyEntry> link_and_mining_keys() {
         entry("link.shared_upload", yes_or_no(), FIELD(link.shared_upload),
               "All messages of a participant queue for one upload, which is as fast as the link in "
               "use; otherwise each link has its own queue."),
-        entry("mining.hash_rate", whole_number(1, hashes_max), FIELD(mining.hash_rate),
+    };
+}
+
+std::vector<KeyEntry> mining_keys() {
+    return {
+        entry("mining.hash_rate", whole_number(1, hash_rate_max), FIELD(mining.hash_rate),
               "Hashes a second of all participants together."),
         entry("mining.shares", share_list(participant_count_max), FIELD(mining.shares),
               "Each participant's share of the hash rate; those without one do not mine; left out: "
@@ -189,6 +178,12 @@ std::vector<KeyEntry> link_and_mining_keys() {
             "(standard deviation as a share of the mean), \"zipf:1\" (exponent)."),
         entry("mining.miners", whole_number(1, participant_count_max), FIELD(mining.miners),
               "Only this many participants mine, those with the lowest numbers; left out: all."),
+        entry("mining.switchers", participant_list(), FIELD(mining.switchers),
+              "Miners that stop while the difficulty is high."),
+        entry("mining.switch_off_above", factor(), FIELD(mining.switch_off_above),
+              "They stop when it is above this multiple of the first difficulty …"),
+        entry("mining.switch_on_below", factor(), FIELD(mining.switch_on_below),
+              "… and start again when it is below this one."),
     };
 }
 
@@ -374,6 +369,9 @@ std::vector<KeyEntry> fault_and_attack_keys() {
             "attack.trail", whole_number(0, 100), FIELD(attack.trail),
             "How many blocks the attacker may be behind before it gives up its branch (selfish "
             "mining and its stubborn variants); left out: 1 for \"trail-stubborn\", otherwise 0."),
+        entry("attack.branch_max", whole_number(1, 1'000'000), FIELD(attack.branch_max),
+              "A selfish miner of any variant publishes its whole branch when that leads and has "
+              "this many blocks; left out: no limit."),
         entry("attack.connections", share(), FIELD(attack.connections),
               "To which share of the other participants the attacker is linked; left out: as the "
               "network has it."),
@@ -385,105 +383,17 @@ std::vector<KeyEntry> fault_and_attack_keys() {
     };
 }
 
-/// Makes the entry of a key in a table that describes an `Item`.
-template <class Item, class T, class FieldOf>
-TableKeyEntry<Item> table_entry(std::string_view path, const ValueKind<T>& kind, FieldOf field_of,
-                                std::string_view meaning) {
-    return {path, kind.type, meaning,
-            [kind, field_of](Item& item, const toml::node& node) -> Result<void> {
-                auto value = kind.read(node);
-                if (!value) return unexpected(value.error());
-                store(field_of(item), *std::move(value));
-                return {};
-            },
-            writer<Item>(kind, field_of)};
-}
-
-ValueKind<std::vector<std::uint32_t>> participant_list() {
-    using List = std::vector<std::uint32_t>;
-    return {"list of participants",
-            [](const toml::node& node) -> Result<List> {
-                const std::string advice = "write a list of participants' numbers, such as [3, 4]";
-                const toml::array* array = node.as_array();
-                if (array == nullptr || array->size() > participant_count_max)
-                    return wrong_value(advice);
-                List list;
-                for (const toml::node& item : *array) {
-                    const auto number = whole_number(0, participant_count_max).read(item);
-                    if (!number) return wrong_value(advice);
-                    list.push_back(static_cast<std::uint32_t>(*number));
-                }
-                return list;
-            },
-            [](const List& list) {
-                return list.empty() ? std::string{} : fmt::format("[{}]", fmt::join(list, ", "));
-            }};
-}
-
 }  // namespace
 
 const std::vector<KeyEntry>& key_entries() {
     static const std::vector<KeyEntry> entries = [] {
         std::vector<KeyEntry> all;
-        for (auto* part : {run_keys, network_keys, link_and_mining_keys, relay_keys, workload_keys,
-                           participant_keys, cost_keys, fault_and_attack_keys}) {
+        for (auto* part : {run_keys, network_keys, link_keys, mining_keys, relay_keys,
+                           workload_keys, participant_keys, cost_keys, fault_and_attack_keys}) {
             for (KeyEntry& key : part()) all.push_back(std::move(key));
         }
         return all;
     }();
-    return entries;
-}
-
-const std::vector<TableKeyEntry<Fault>>& fault_key_entries() {
-    static const std::vector<TableKeyEntry<Fault>> entries = {
-        table_entry<Fault>(
-            "kind",
-            one_of<FaultKind>({{"partition", FaultKind::partition},
-                               {"heal", FaultKind::heal},
-                               {"crash", FaultKind::crash},
-                               {"restart", FaultKind::restart},
-                               {"disconnect", FaultKind::disconnect},
-                               {"reconnect", FaultKind::reconnect},
-                               {"clock_skew", FaultKind::clock_skew},
-                               {"leave", FaultKind::leave}}),
-            [](Fault& fault) -> auto& { return fault.kind; }, "What happens."),
-        table_entry<Fault>(
-            "at", duration(no_time, ten_years), [](Fault& fault) -> auto& { return fault.at; },
-            "When, since the start of the run."),
-        table_entry<Fault>(
-            "participants", participant_list(),
-            [](Fault& fault) -> auto& { return fault.participants; }, "Who is affected."),
-        table_entry<Fault>(
-            "neighbour", whole_number(0, participant_count_max),
-            [](Fault& fault) -> auto& { return fault.neighbour; }, "The other end of a link."),
-        table_entry<Fault>(
-            "skew", duration(no_time, seconds(86'400)),
-            [](Fault& fault) -> auto& { return fault.skew; },
-            "How far the clock is ahead from then on."),
-    };
-    return entries;
-}
-
-const std::vector<TableKeyEntry<Action>>& action_key_entries() {
-    static const std::vector<TableKeyEntry<Action>> entries = {
-        table_entry<Action>(
-            "kind", one_of<ActionKind>({{"pay", ActionKind::pay}, {"mine", ActionKind::mine}}),
-            [](Action& action) -> auto& { return action.kind; }, "What the user does."),
-        table_entry<Action>(
-            "at", duration(no_time, ten_years), [](Action& action) -> auto& { return action.at; },
-            "When, since the start of the run."),
-        table_entry<Action>(
-            "participant", whole_number(0, participant_count_max),
-            [](Action& action) -> auto& { return action.participant; }, "Whose user does it."),
-        table_entry<Action>(
-            "payee", whole_number(0, participant_count_max),
-            [](Action& action) -> auto& { return action.payee; }, "Who gets the money."),
-        table_entry<Action>(
-            "amount", amount(), [](Action& action) -> auto& { return action.amount; }, "How much."),
-        table_entry<Action>(
-            "fee", amount(), [](Action& action) -> auto& { return action.fee; },
-            "The fee for the miner."),
-    };
     return entries;
 }
 

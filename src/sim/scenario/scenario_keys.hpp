@@ -24,7 +24,7 @@ struct KeyEntry {
     std::function<std::string(Scenario&)> write;
 };
 
-/// Returns all keys except those of faults, in the order of the documentation.
+/// Returns all keys except those of tables, in the order of the documentation.
 [[nodiscard]] const std::vector<KeyEntry>& key_entries();
 
 /// A key of a table that a scenario may have many of. `T` is what one table describes.
@@ -35,10 +35,23 @@ struct TableKeyEntry {
     std::string_view meaning;
     std::function<Result<void>(T&, const toml::node&)> read;
     std::function<std::string(T&)> write;
+    bool is_needed = false;  ///< every table must have it
 };
 /// Returns all keys of a [[fault]] table.
 [[nodiscard]] const std::vector<TableKeyEntry<Fault>>& fault_key_entries();
 /// Returns all keys of an [[action]] table.
 [[nodiscard]] const std::vector<TableKeyEntry<Action>>& action_key_entries();
+/// Returns all keys of a [[hash_rate]] table.
+[[nodiscard]] const std::vector<TableKeyEntry<HashRateChange>>& hash_rate_key_entries();
+/// Returns all keys of an [[attacker]] table.
+[[nodiscard]] const std::vector<TableKeyEntry<FurtherAttacker>>& attacker_key_entries();
+
+/// Calls visit(name, entries, items) for each kind of table.
+void for_each_table(Scenario& scenario, const auto& visit) {
+    visit("fault", fault_key_entries(), scenario.faults);
+    visit("action", action_key_entries(), scenario.actions);
+    visit("hash_rate", hash_rate_key_entries(), scenario.hash_rate_changes);
+    visit("attacker", attacker_key_entries(), scenario.attack.further);
+}
 
 }  // namespace bezant::sim

@@ -140,6 +140,14 @@ std::vector<IdleSetting> idle_settings(const LoadedScenario& loaded, const Sourc
     return idle;
 }
 
+/// Notes if the flag --topology changes nothing. It sets no key.
+void note_idle_topology(LoadedScenario& loaded, const std::string& value) {
+    const std::string_view key =
+        loaded.scenario.topology.file.empty() ? "topology.generator" : "topology.file";
+    const std::string_view reason = reason_for_idleness(key, loaded.scenario, loaded.topology);
+    if (!reason.empty()) loaded.idle.push_back({"--topology " + value, {key, reason}});
+}
+
 /// Takes the network of the flag --topology, if there is one. If only the number of participants
 /// was changed and the scenario's network is a file, a generated network replaces it, with a
 /// remark.
@@ -324,6 +332,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
+    if (choice.topology) note_idle_topology(loaded, *choice.topology);
     loaded.source = texts.finish();
     return loaded;
 }

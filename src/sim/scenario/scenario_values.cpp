@@ -7,6 +7,7 @@
 #include <array>
 #include <ranges>
 
+#include <fmt/ranges.h>
 #include "core/base/suggestion.hpp"
 #include "core/base/wide.hpp"
 #include "sim/topology/probability.hpp"
@@ -214,6 +215,37 @@ ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max) {
                 }
                 return written + "]";
             }};
+}
+
+ValueKind<PartsPerMillion> factor() {
+    return {"factor",
+            [](const toml::node& node) -> Result<PartsPerMillion> {
+                constexpr double factor_max = 1'000;
+                const auto number = node.value<double>();
+                if (number && *number >= 0.0 && *number <= factor_max)
+                    return static_cast<PartsPerMillion>(*number * one_million + 0.5);
+                return wrong_value("write a number from 0 to 1000, such as 0.5");
+            },
+            text_of_share};
+}
+
+ValueKind<std::vector<std::uint32_t>> participant_list() {
+    using List = std::vector<std::uint32_t>;
+    return {"list of participants",
+            [](const toml::node& node) -> Result<List> {
+                const std::string advice = "write a list of participants' numbers, such as [3, 4]";
+                const toml::array* array = node.as_array();
+                if (array == nullptr || array->size() > participant_count_max)
+                    return wrong_value(advice);
+                List list;
+                for (const toml::node& item : *array) {
+                    const auto number = whole_number(0, participant_count_max).read(item);
+                    if (!number) return wrong_value(advice);
+                    list.push_back(static_cast<std::uint32_t>(*number));
+                }
+                return list;
+            },
+            [](const List& list) { return fmt::format("[{}]", fmt::join(list, ", ")); }};
 }
 
 ValueKind<HashRateLaw> hash_rate_law() {

@@ -17,6 +17,8 @@
 
 namespace bezant::sim {
 
+inline constexpr std::uint64_t participant_count_max = 1'000'000;
+
 /// The error of a value that a key cannot have. The advice says what is allowed.
 [[nodiscard]] inline unexpected<Error> wrong_value(std::string advice) {
     return unexpected(input_error("this value is not allowed", std::move(advice)));
@@ -47,6 +49,10 @@ struct ValueKind {
 /// Lists of at most `count_max` shares.
 [[nodiscard]] ValueKind<std::vector<PartsPerMillion>> share_list(std::size_t count_max);
 
+/// Numbers from 0 to 1,000, kept in millionths.
+[[nodiscard]] ValueKind<PartsPerMillion> factor();
+/// Lists of participants' numbers.
+[[nodiscard]] ValueKind<std::vector<std::uint32_t>> participant_list();
 /// Distributions of the hash rate: "equal", "normal:DEVIATION", "zipf:EXPONENT".
 [[nodiscard]] ValueKind<HashRateLaw> hash_rate_law();
 

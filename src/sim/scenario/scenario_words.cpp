@@ -10,8 +10,9 @@
 namespace bezant::sim {
 
 ValueKind<TargetSchedule> schedules() {
-    return one_of<TargetSchedule>(
-        {{"fixed", TargetSchedule::fixed}, {"asert", TargetSchedule::asert}});
+    return one_of<TargetSchedule>({{"fixed", TargetSchedule::fixed},
+                                   {"asert", TargetSchedule::asert},
+                                   {"retarget", TargetSchedule::retarget}});
 }
 
 ValueKind<ProofOfWork> proofs() {

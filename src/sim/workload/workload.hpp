@@ -44,6 +44,8 @@ public:
     /// Looks whether a phase has ended. To be called after each event; cheap.
     virtual void update() = 0;
     [[nodiscard]] virtual bool is_over() const = 0;
+    /// Whether participants should agree by now, and never will (Convergence::has_failed).
+    [[nodiscard]] virtual bool has_failed() const = 0;
     /// The share of the workload that is done, from 0 to 1.
     [[nodiscard]] virtual double progress() const = 0;
 };

@@ -55,8 +55,9 @@ void RoundsWorkload::plan_payments() {
 
 void RoundsWorkload::update() {
     if (phase_ != Phase::mining && phase_ != Phase::converging) return;
-    if (phase_ == Phase::converging && host_.faults_to_come()) return;
-    if (!convergence_.is_reached()) return;
+    const bool is_fault_to_come = host_.faults_to_come();
+    if (phase_ == Phase::converging && is_fault_to_come) return convergence_.begin();
+    if (!convergence_.is_reached(is_fault_to_come)) return;
     if (phase_ == Phase::mining) {
         end_round();
     } else {

@@ -91,8 +91,9 @@ void StreamWorkload::update() {
         phase_ = Phase::converging;
         convergence_.begin();
     }
-    if (phase_ != Phase::converging || host_.faults_to_come()) return;
-    if (convergence_.is_reached()) phase_ = Phase::over;
+    if (phase_ != Phase::converging) return;
+    if (host_.faults_to_come()) return convergence_.begin();
+    if (convergence_.is_reached(false)) phase_ = Phase::over;
 }
 
 double StreamWorkload::progress() const {

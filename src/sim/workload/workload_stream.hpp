@@ -21,6 +21,7 @@ public:
     void step(std::uint64_t number) override;
     void update() override;
     [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
+    [[nodiscard]] bool has_failed() const override { return convergence_.has_failed(); }
     [[nodiscard]] double progress() const override;
 
 private:

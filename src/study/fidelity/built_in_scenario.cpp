@@ -45,9 +45,10 @@ sim::RelayWorld relay_world_of(sim::Scenario scenario, const Plan& plan) {
     const auto regions = sim::regions_from_toml(*sim::built_in_file(scenario.topology.regions));
     CHECK(regions, "the built-in region model is valid");
     Random random = Random{scenario.seed}.stream("topology");
-    const auto topology = sim::geographic(scenario.participants, *regions, random);
-    CHECK(topology, "networks of the region model are connected");
-    return sim::RelayWorld{std::move(scenario), *topology, *regions};
+    const auto topology = sim::topology_from_spec(scenario.topology.generator,
+                                                  scenario.participants, random, &*regions);
+    CHECK(topology, "the generator makes a network");
+    return sim::RelayWorld{scenario, *topology, *regions};
 }
 
 double figure_of(const sim::AttackOutcome& outcome, std::string_view name) {

@@ -22,8 +22,8 @@ namespace bezant::fidelity {
 /// Returns a figure that an attack has measured. The attack must have it.
 [[nodiscard]] double figure_of(const sim::AttackOutcome& outcome, std::string_view name);
 
-/// Makes the world of a scenario that only relays blocks, on a network that is drawn from its
-/// regions, after Plan::modify.
+/// Makes the world of a scenario that only relays blocks, on the network of its generator, after
+/// Plan::modify.
 [[nodiscard]] sim::RelayWorld relay_world_of(sim::Scenario scenario, const Plan& plan);
 
 }  // namespace bezant::fidelity

@@ -22,8 +22,29 @@ statistics::Interval interval_of_shares(const statistics::SampleMean& shares) {
     return {std::max(low, 0.0), std::min(high, percent)};
 }
 
+Finding zero_of_line(std::string what, double expected, std::array<double, 2> places,
+                     std::span<const std::array<double, 2>> runs) {
+    std::array<statistics::SampleMean, 2> means;
+    for (const auto& run : runs) {
+        means[0].add(run[0]);
+        means[1].add(run[1]);
+    }
+    const double rise = means[1].mean() - means[0].mean();
+    const double part = -means[0].mean() / rise;  // of the way from the first place to the second
+    statistics::SampleMean zeros;
+    for (const auto& run : runs) {
+        const double at_zero = run[0] + part * (run[1] - run[0]);
+        zeros.add(places[0] + (part - at_zero / rise) * (places[1] - places[0]));
+    }
+    return {.what = std::move(what),
+            .expected = expected,
+            .simulated = zeros.mean(),
+            .interval = zeros.interval(confidence).value(),
+            .samples = runs.size()};
+}
+
 std::span<const Check> checks() {
-    static constexpr std::array<Check, 9> all{{
+    static constexpr std::array<Check, 12> all{{
         {"intervals", "Time between blocks",
          "the exponential distribution, by a Kolmogorov-Smirnov test", "s", check_block_intervals},
         {"revenue", "Blocks won by hash rate",
@@ -32,6 +53,8 @@ std::span<const Check> checks() {
          "ASERT in closed form, r - (r - 1) 2^(-blocks / half-life), as a share of the first "
          "target",
          "", check_difficulty},
+        {"recovery", "Time between blocks after half of the hash rate has left",
+         "ASERT and Bitcoin's retarget in closed form", "s", check_recovery},
         {"forks", "Stale blocks",
          "growth of the chain with the simulated propagation times; where they are short, Decker & "
          "Wattenhofer 2013, equation 4",
@@ -46,6 +69,10 @@ std::span<const Check> checks() {
         {"strategies", "Revenue of stubborn and optimal mining",
          "Nayak et al. 2016; Sapirshtein et al. 2016, by the Markov chains of the races", "%",
          check_strategies},
+        {"profit-lag", "Time until selfish mining pays under Bitcoin's retarget",
+         "the model of Grunspan & Pérez-Marco 2018 in closed form", "d", check_profit_lag},
+        {"two-attackers", "Hash rate from which two selfish miners gain", "Bai et al. 2019", "%",
+         check_two_attackers},
         {"eclipse", "Buckets of an address book that an attacker reaches",
          "Heilman et al. 2015, section 4", "", check_eclipse},
     }};

@@ -10,13 +10,14 @@
 #include <string_view>
 #include <vector>
 
+#include <array>
 #include "sim/scenario.hpp"
 #include "study/statistics/interval.hpp"
 #include "study/statistics/sample_mean.hpp"
 
 namespace bezant::fidelity {
 
-/// The confidence of each finding. There are about seventy, so fourteen of fifteen runs of the
+/// The confidence of each finding. There are about eighty, so twelve of thirteen runs of the
 /// suite have no finding that disagrees by chance. The default seed of the suite gives such a run.
 inline constexpr double confidence = 0.999;
 
@@ -55,6 +56,11 @@ struct Finding {
 /// Returns the interval of a mean of shares in percent, which stays from 0 to 100. There must be at
 /// least two.
 [[nodiscard]] statistics::Interval interval_of_shares(const statistics::SampleMean& shares);
+
+/// Compares with `expected` the place at which a mean is zero. The mean must be linear. Each run
+/// has measured it at both `places`. The interval is that of the delta method.
+[[nodiscard]] Finding zero_of_line(std::string what, double expected, std::array<double, 2> places,
+                                   std::span<const std::array<double, 2>> runs);
 
 /// Calls job(0), job(1), … job(count - 1) once each. The order is arbitrary, and several may run at
 /// a time.
@@ -100,6 +106,9 @@ struct Check {
 [[nodiscard]] std::vector<Finding> check_double_spend(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_selfish_mining(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_strategies(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_recovery(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_profit_lag(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_two_attackers(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_eclipse(const Plan& plan);
 
 }  // namespace bezant::fidelity

@@ -22,8 +22,7 @@ constexpr std::uint32_t half_life_blocks = 288;  ///< two days of ten minutes ea
 constexpr std::uint64_t wanted_interval_s = 600;
 constexpr std::uint32_t half_lives = 3;
 
-/// How many times too fast blocks are found at first. (Blocks that are too slow cannot be tested,
-/// because the first target is the easiest one.)
+/// How many times too fast blocks are found at first.
 constexpr std::array<std::uint32_t, 2> speeds{4, 16};
 
 sim::Scenario scenario_of(std::uint32_t speed, std::uint64_t seed) {

@@ -294,22 +294,19 @@ void print_figures(std::ostream& out, const sim::AttackOutcome& attack) {
 }
 
 /// Writes what the attacker tries; nothing for an attack that is not built in.
-void print_goal(std::ostream& out, const TextStyle& style, const People& people,
+void print_goal(std::ostream& out, const TextStyle& style, const std::string& attacker,
                 const sim::AttackOutcome& attack) {
     const auto help = std::ranges::find(sim::attack_help(), attack.name, &sim::AttackHelp::name);
     if (help == sim::attack_help().end()) return;
-    const sim::ParticipantId attacker = people.world().scenario().attack.attacker;
-    out << wrapped(style, "  ",
-                   fmt::format("{} tries to {}.", people.name(attacker), help->meaning))
-        << '\n';
+    out << wrapped(style, "  ", fmt::format("{} tries to {}.", attacker, help->meaning)) << '\n';
 }
 
 }  // namespace
 
-void print_attack(std::ostream& out, const TextStyle& style, const People& people,
-                  const sim::AttackOutcome& attack) {
+void print_attack(std::ostream& out, const TextStyle& style, const Roster& people,
+                  sim::ParticipantId attacker, const sim::AttackOutcome& attack) {
     out << '\n' << heading(style, fmt::format("Attack: {}", attack.name));
-    print_goal(out, style, people, attack);
+    print_goal(out, style, people.name(attacker), attack);
     for (const auto& [at, what] : attack.story)
         out << wrapped(style, fmt::format("  {:>9}  ", seconds_text(at)), people.named(what) + '.');
     if (!attack.story.empty()) out << '\n';

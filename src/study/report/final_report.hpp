@@ -17,7 +17,7 @@ void print_final_report(std::ostream& out, const TextStyle& style, const People&
 
 /// Prints the story of an attack: what the attacker tries, what happens step by step, the result
 /// with the rule that decided it and who gained or lost what, and what was measured.
-void print_attack(std::ostream& out, const TextStyle& style, const People& people,
-                  const sim::AttackOutcome& attack);
+void print_attack(std::ostream& out, const TextStyle& style, const Roster& people,
+                  sim::ParticipantId attacker, const sim::AttackOutcome& attack);
 
 }  // namespace bezant::report

@@ -22,6 +22,8 @@ constexpr std::array named{
     Named{"attack.theory.", {Kind::exact}},
     Named{"attack.figures.hash_share", {Kind::exact}},
     Named{"attack.figures.tie_share", {Kind::exact}},
+    Named{"agreement.tips", {Kind::exact}},
+    Named{"reorganisations.count", {Kind::events}},
     Named{"stale_share", {Kind::share, "blocks.mined"}},
     Named{"attack.figures.revenue_share", {Kind::share, "blocks.main_chain"}},
     Named{"attack.figures.empty_share", {Kind::share, "blocks.main_chain"}},
@@ -56,6 +58,9 @@ MeasureLaw law_of(std::string_view measure, MeasureKind kind) {
     if (found != named.end()) return found->law;
     if (kind == MeasureKind::proportion) return {Kind::truth};
     if (kind == MeasureKind::count) return {Kind::tally};
+    if (measure.starts_with("revenue.") && measure.ends_with(".share"))
+        return {Kind::share, "blocks.main_chain"};
+    if (measure.starts_with("revenue.") && measure.ends_with(".hash_share")) return {Kind::exact};
     return {measure.ends_with("_share") ? Kind::share : Kind::number};
 }
 

@@ -65,6 +65,7 @@ sim::Summary full_summary() {
     summary.attack.emplace();
     summary.attack->theory_odds = 0;
     summary.compact_blocks.emplace();
+    summary.confirmation.samples = 1;
     return summary;
 }
 
@@ -73,7 +74,8 @@ sim::Summary full_summary() {
 std::optional<bool> open_part(std::string_view name) {
     const json::object summary = summary_object(full_summary(), {}, 0);
     const json::value* part = summary.if_contains(name);
-    if (part == nullptr || (!part->is_array() && name != "attack")) return std::nullopt;
+    if (part == nullptr || (!part->is_array() && name != "attack" && name != "revenue"))
+        return std::nullopt;
     return part->is_array();
 }
 

@@ -49,16 +49,15 @@ std::vector<std::string> labels_of(std::uint32_t participants,
     return names;
 }
 
-People::People(const sim::ObservedWorld& world, std::span<const std::string> labels)
-    : world_(world),
-      names_(labels_of(static_cast<std::uint32_t>(world.size()), labels)),
-      are_numbers_(labels.empty() && world.size() > first_names.size()) {}
+Roster::Roster(std::uint32_t participants, std::span<const std::string> labels)
+    : names_(labels_of(participants, labels)),
+      are_numbers_(labels.empty() && participants > first_names.size()) {}
 
-std::string People::numbered(sim::ParticipantId id) const {
+std::string Roster::numbered(sim::ParticipantId id) const {
     return are_numbers_ ? name(id) : fmt::format("{} {}", id, name(id));
 }
 
-std::vector<std::string> People::all_numbered() const {
+std::vector<std::string> Roster::all_numbered() const {
     std::vector<std::string> all;
     for (sim::ParticipantId id = 0; id < names_.size(); ++id) all.push_back(numbered(id));
     return all;
@@ -69,7 +68,7 @@ std::string People::name_of(const PublicKeyHash& owner) const {
     return fmt::format("stranger {}", to_hex(owner.view().first(4)));
 }
 
-std::string People::named(std::string_view sentence) const {
+std::string Roster::named(std::string_view sentence) const {
     std::string result;
     while (!sentence.empty()) {
         if (take(sentence, "participants ")) {
@@ -87,7 +86,7 @@ std::string People::named(std::string_view sentence) const {
 }
 
 /// Takes a list of numbers off the start of the text, and returns their names.
-std::string People::take_names(std::string_view& text) const {
+std::string Roster::take_names(std::string_view& text) const {
     std::string names;
     std::string_view rest = text;
     std::string_view joint;

@@ -19,12 +19,6 @@ using sim::RelaySummary;
 
 constexpr std::size_t bar_columns = 40;
 
-double stale_share(const RelaySummary& summary) {
-    return summary.blocks.mined == 0 ? 0
-                                     : static_cast<double>(summary.blocks.stale) /
-                                           static_cast<double>(summary.blocks.mined);
-}
-
 void print_blocks(std::ostream& out, const TextStyle& style, const RelaySummary& summary) {
     const auto& [mined, main_chain, stale, invalid] = summary.blocks;
     out << '\n' << heading(style, "Blocks");
@@ -33,9 +27,12 @@ void print_blocks(std::ostream& out, const TextStyle& style, const RelaySummary&
         out << fmt::format("   one in {:.1f} s",
                            seconds_of(summary.virtual_time) / static_cast<double>(mined));
     out << fmt::format("\n  on the main chain{:>16}\n", grouped(main_chain));
-    out << fmt::format("  stale{:>28}   {:.2f} %, where {:.2f} % are to be expected\n",
-                       grouped(stale), 100 * stale_share(summary),
-                       100 * summary.stale_share_expected);
+    out << fmt::format("  stale{:>28}   {:.2f} %", grouped(stale),
+                       100 * summary.blocks.stale_share());
+    if (!summary.attack)
+        out << fmt::format(", where {:.2f} % are to be expected",
+                           100 * summary.stale_share_expected);
+    out << '\n';
 }
 
 void print_spread(std::ostream& out, const TextStyle& style, const RelaySummary& summary) {
@@ -67,34 +64,34 @@ void print_relay_report(std::ostream& out, const TextStyle& style, const RelaySu
 
 json::object summary_object(const RelaySummary& summary, std::string_view version,
                             double wall_seconds) {
-    const auto& [mined, main_chain, stale, invalid] = summary.blocks;
     json::array spread;
     for (const auto& [share_ppm, within] : summary.spread)
         spread.push_back({{"share", share_ppm / 1e6}, {"within_ms", milliseconds_of(within)}});
-    return {
-        {"scenario", summary.scenario},
-        {"seed", summary.seed},
-        {"version", version},
-        {"digest", summary.digest},
-        {"participants", summary.participants},
-        {"links", summary.links},
-        {"virtual_seconds", seconds_of(summary.virtual_time)},
-        {"wall_seconds", wall_seconds},
-        {"events", summary.events},
-        {"blocks",
-         {{"mined", mined}, {"main_chain", main_chain}, {"stale", stale}, {"invalid", invalid}}},
-        {"stale_share", stale_share(summary)},
-        {"stale_share_expected", summary.stale_share_expected},
-        {"propagation",
-         {{"samples", summary.propagation.samples},
-          {"p50_ms", milliseconds_of(summary.propagation.p50)},
-          {"p90_ms", milliseconds_of(summary.propagation.p90)},
-          {"p99_ms", milliseconds_of(summary.propagation.p99)},
-          {"mean_ms", milliseconds_of(summary.propagation_mean)},
-          {"half_ms", milliseconds_of(summary.half)},
-          {"nine_tenths_ms", milliseconds_of(summary.nine_tenths)},
-          {"spread", spread}}},
-        {"failure", nullptr}};
+    json::object object{{"scenario", summary.scenario},
+                        {"seed", summary.seed},
+                        {"version", version},
+                        {"digest", summary.digest},
+                        {"participants", summary.participants},
+                        {"links", summary.links},
+                        {"virtual_seconds", seconds_of(summary.virtual_time)},
+                        {"wall_seconds", wall_seconds},
+                        {"events", summary.events},
+                        {"agreement", {{"tips", 1}, {"height", summary.blocks.main_chain}}},
+                        {"stale_share_expected", summary.stale_share_expected},
+                        {"propagation",
+                         {{"samples", summary.propagation.samples},
+                          {"p50_ms", milliseconds_of(summary.propagation.p50)},
+                          {"p90_ms", milliseconds_of(summary.propagation.p90)},
+                          {"p99_ms", milliseconds_of(summary.propagation.p99)},
+                          {"mean_ms", milliseconds_of(summary.propagation_mean)},
+                          {"half_ms", milliseconds_of(summary.half)},
+                          {"nine_tenths_ms", milliseconds_of(summary.nine_tenths)},
+                          {"spread", spread}}}};
+    // The theory is that of honest miners.
+    if (summary.attack) object["stale_share_expected"] = nullptr;
+    add_common_members(object, summary.blocks, summary.chain, summary.attack);
+    object["failure"] = nullptr;
+    return object;
 }
 
 std::string relay_summary_json(const RelaySummary& summary, std::string_view version,

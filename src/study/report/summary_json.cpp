@@ -52,6 +52,32 @@ json::object propagation_of(const sim::Summary::Propagation& propagation) {
             {"p99_ms", milliseconds_of(propagation.p99)}};
 }
 
+json::object confirmation_of(const sim::Summary::Confirmation& confirmation) {
+    json::object object{{"samples", confirmation.samples}};
+    const auto time = [&](std::string_view name, Duration value) {
+        object[name] = confirmation.samples == 0 ? json::value{} : json::value(seconds_of(value));
+    };
+    time("mean_seconds", confirmation.mean);
+    time("p50_seconds", confirmation.p50);
+    time("p90_seconds", confirmation.p90);
+    time("p99_seconds", confirmation.p99);
+    return object;
+}
+
+json::object revenue_of(const sim::ChainFigures& chain) {
+    constexpr std::size_t listed_max = 20;
+    json::object object;
+    for (std::size_t who = 0; who < chain.revenues.size(); ++who) {
+        const sim::Revenue& revenue = chain.revenues[who];
+        if (who >= listed_max && !revenue.is_attacker) continue;
+        object[std::to_string(who)] = {{"hash_share", revenue.hash_share},
+                                       {"blocks", revenue.blocks},
+                                       {"share", chain.share_of(revenue)},
+                                       {"per_hour", chain.per_hour(revenue)}};
+    }
+    return object;
+}
+
 json::object compact_blocks_of(const sim::CompactBlocks& compact) {
     return {{"arrived", compact.arrived},
             {"first", compact.first},
@@ -85,39 +111,57 @@ json::object whole(const sim::RunFailure& failure, const sim::World& world,
 
 }  // namespace
 
+void add_common_members(json::object& summary, const sim::Summary::Blocks& blocks,
+                        const sim::ChainFigures& chain,
+                        const std::optional<sim::AttackOutcome>& attack) {
+    summary["blocks"] = {{"mined", blocks.mined},
+                         {"main_chain", blocks.main_chain},
+                         {"stale", blocks.stale},
+                         {"invalid", blocks.invalid}};
+    summary["stale_share"] = blocks.stale_share();
+    summary["block_interval_seconds"] = chain.block_interval_seconds();
+    if (chain.blocks == 0 && chain.span() > Duration{}) summary["block_interval_seconds"] = nullptr;
+    summary["reorganisations"] = nullptr;
+    if (const auto& undone = chain.reorganisations) {
+        summary["reorganisations"] = {{"count", undone->count},
+                                      {"depth_mean", undone->depth_mean()},
+                                      {"depth_max", undone->depth_max}};
+    }
+    summary["revenue"] = revenue_of(chain);
+    summary["attack"] = attack_of(attack);
+}
+
 json::object summary_object(const sim::Summary& summary, std::string_view version,
                             double wall_seconds) {
-    const auto& [mined, main_chain, stale, invalid] = summary.blocks;
     const auto& [created, confirmed, rejected, pending] = summary.transactions;
-    json::object object{
-        {"scenario", summary.scenario},
-        {"seed", summary.seed},
-        {"version", version},
-        {"digest", summary.digest},
-        {"participants", summary.participants},
-        {"virtual_seconds", seconds_of(summary.virtual_time)},
-        {"wall_seconds", wall_seconds},
-        {"events", summary.events},
-        {"blocks",
-         {{"mined", mined}, {"main_chain", main_chain}, {"stale", stale}, {"invalid", invalid}}},
-        {"transactions",
-         {{"created", created},
-          {"confirmed", confirmed},
-          {"rejected", rejected},
-          {"pending", pending}}},
-        {"agreement",
-         {{"tips", summary.agreement.tips},
-          {"height", summary.agreement.height.value},
-          {"tip", to_hex_reversed(summary.agreement.tip.view())}}},
-        {"ledger", ledger_of(summary.ledger)},
-        {"propagation", propagation_of(summary.propagation)},
-        {"rejections", counts(summary.rejections, "reason")},
-        {"dropped_peers", counts(summary.dropped_peers, "misconduct")},
-        {"messages", counts(summary.messages, "kind")},
-        {"message_bytes", summary.message_bytes},
-        {"checker_steps", summary.checker_steps},
-        {"attack", attack_of(summary.attack)},
-        {"failure", nullptr}};
+    json::object object{{"scenario", summary.scenario},
+                        {"seed", summary.seed},
+                        {"version", version},
+                        {"digest", summary.digest},
+                        {"participants", summary.participants},
+                        {"virtual_seconds", seconds_of(summary.virtual_time)},
+                        {"wall_seconds", wall_seconds},
+                        {"events", summary.events},
+                        {"transactions",
+                         {{"created", created},
+                          {"confirmed", confirmed},
+                          {"rejected", rejected},
+                          {"pending", pending}}},
+                        {"agreement",
+                         {{"tips", summary.agreement.tips},
+                          {"height", summary.agreement.height.value},
+                          {"tip", to_hex_reversed(summary.agreement.tip.view())}}},
+                        {"ledger", ledger_of(summary.ledger)},
+                        {"propagation", propagation_of(summary.propagation)},
+                        {"confirmation", confirmation_of(summary.confirmation)},
+                        {"rejections", counts(summary.rejections, "reason")},
+                        {"dropped_peers", counts(summary.dropped_peers, "misconduct")},
+                        {"messages", counts(summary.messages, "kind")},
+                        {"message_bytes", summary.message_bytes},
+                        {"bytes_by_kind", counts(summary.bytes_by_kind, "kind")},
+                        {"checker_steps", summary.checker_steps}};
+    add_common_members(object, summary.blocks, summary.chain, summary.attack);
+    object["failure"] = nullptr;
     if (summary.compact_blocks)
         object["compact_blocks"] = compact_blocks_of(*summary.compact_blocks);
     return object;

@@ -16,4 +16,10 @@ namespace bezant::report {
 [[nodiscard]] boost::json::object summary_object(const sim::RelaySummary& summary,
                                                  std::string_view version, double wall_seconds);
 
+/// Adds the members that the summaries of both models have alike: blocks, stale_share,
+/// block_interval_seconds, reorganisations, revenue and attack.
+void add_common_members(boost::json::object& summary, const sim::Summary::Blocks& blocks,
+                        const sim::ChainFigures& chain,
+                        const std::optional<sim::AttackOutcome>& attack);
+
 }  // namespace bezant::report

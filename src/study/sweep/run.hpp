@@ -24,8 +24,9 @@ struct PreparedRun {
     sim::Scenario scenario;
     sim::Topology topology;
     std::optional<sim::RegionModel> regions;  ///< only if participants just relay blocks
-    Hash256 source;                    ///< a hash of the texts that the scenario was read from
-    std::vector<sim::IdleKey> idle{};  ///< keys that the user set and that change nothing
+    Hash256 source;                     ///< a hash of the texts that the scenario was read from
+    std::vector<sim::IdleKey> idle{};   ///< keys that the user set and that change nothing
+    std::vector<std::string> doubts{};  ///< other warnings
 };
 
 /// Reads the plan's scenario, applies the settings of a cell, and builds its network. Several

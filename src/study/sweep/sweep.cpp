@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <ranges>
+#include <set>
 #include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/results/plan_copy.hpp"
@@ -26,7 +28,8 @@ void warn_of_idle_keys(const Task& task, const std::vector<IdleKeys>& idle) {
         const bool is_always_idle = std::ranges::all_of(idle, [&](const IdleKeys& of_cell) {
             return std::ranges::find(of_cell, key.key, &sim::IdleKey::key) != of_cell.end();
         });
-        if (is_always_idle) task.warn(key);
+        if (is_always_idle)
+            task.warn(fmt::format("{} changes nothing in this sweep: {}", key.key, key.reason));
     }
 }
 
@@ -35,12 +38,14 @@ void warn_of_idle_keys(const Task& task, const std::vector<IdleKeys>& idle) {
 Result<std::vector<Hash256>> check_cells(const Task& task) {
     const Plan& plan = task.plan;
     std::vector<IdleKeys> idle(plan.cells.size());
+    std::vector<std::vector<std::string>> doubts(plan.cells.size());
     std::vector<RunKind> kinds(plan.cells.size());
     const auto prepared =
         parallel_map(plan.cells.size(), task.threads, [&](std::size_t i) -> Result<Hash256> {
             const auto run = task.prepare(plan, static_cast<std::uint32_t>(i), plan.first_seed);
             if (!run) return unexpected(run.error());
             idle[i] = run->idle;
+            doubts[i] = run->doubts;
             kinds[i] = run_kind_of(run->scenario);
             return run->source;
         });
@@ -54,6 +59,9 @@ Result<std::vector<Hash256>> check_cells(const Task& task) {
         sources.push_back(*prepared[cell]);
     }
     if (const auto good = check_measures(plan, kinds); !good) return unexpected(good.error());
+    std::set<std::string_view> told;
+    for (const std::string& doubt : doubts | std::views::join)
+        if (task.warn && told.insert(doubt).second) task.warn(doubt);
     warn_of_idle_keys(task, idle);
     return sources;
 }

@@ -24,9 +24,9 @@ struct Task {
     std::string version;
     unsigned threads = 1;  ///< in each process
     ProgressReport report;
-    /// Called before the first run for each key that the user set and that changes nothing in any
-    /// cell.
-    std::function<void(const sim::IdleKey&)> warn{};
+    /// Called before the first run with each doubt about a cell's scenario or network, and for each
+    /// key that the user set and that changes nothing in any cell.
+    std::function<void(const std::string&)> warn{};
     SweepSource source{};  ///< is stored with the results
 };
 

@@ -77,11 +77,11 @@ TEST(NetworkParameters, FollowTheIntervalWhereTheTargetStaysTheSame) {
     scenario.mining.hash_rate = 500;
     scenario.network.block_interval_seconds = 20;
     scenario.network.hashes_per_block = 7;
-    EXPECT_EQ(parameters_of(scenario, {}).target_limit, target_of_hashes(10'000));
+    EXPECT_EQ(parameters_of(scenario, {}).first_target(), target_of_hashes(10'000));
     scenario.network.schedule = TargetSchedule::asert;
-    EXPECT_EQ(parameters_of(scenario, {}).target_limit, target_of_hashes(7));
+    EXPECT_EQ(parameters_of(scenario, {}).first_target(), target_of_hashes(7));
     scenario.model = Model::relay;
-    EXPECT_EQ(parameters_of(scenario, {}).target_limit, target_of_hashes(10'000));
+    EXPECT_EQ(parameters_of(scenario, {}).first_target(), target_of_hashes(10'000));
 }
 
 TEST(Keys, DifferByParticipantBranchAndSeed) {

@@ -34,11 +34,11 @@ TEST(ScenarioText, OfEveryBuiltInScenarioReadsAsTheSameScenario) {
 
 /// A value that this key can have besides its default.
 std::string other_value(const ScenarioKey& key) {
-    constexpr std::array<std::string_view, 16> candidates{
-        "100000",       "1",           "3",          "4000",
-        "true",         "false",       "0.25",       "\"0.25\"",
-        "[0.25, 0.75]", "\"2 s\"",     "\"zipf:1\"", "\"test\"",
-        "\"stream\"",   "\"sampled\"", "\"asert\"",  "\"x\""};
+    constexpr std::array<std::string_view, 17> candidates{
+        "100000",     "1",        "3",          "4000",         "true",
+        "false",      "0.25",     "\"0.25\"",   "[0.25, 0.75]", "\"2 s\"",
+        "\"zipf:1\"", "\"test\"", "\"stream\"", "\"sampled\"",  "\"asert\"",
+        "\"x\"",      "[1]"};
     for (const std::string_view value : candidates) {
         Scenario scenario;
         if (value != key.default_text && set_scenario_key(scenario, key.path, value))
@@ -54,7 +54,9 @@ TEST(ScenarioText, HasEveryKeyThatIsNotAsByDefault) {
         const std::string value = other_value(key);
         ASSERT_TRUE(set_scenario_key(scenario, key.path, value)) << key.path << " = " << value;
         const std::string text = scenario_to_toml(scenario);
-        EXPECT_THAT(text, HasSubstr(fmt::format("{} = ", key.path)));
+        EXPECT_THAT(text,
+                    HasSubstr(fmt::format(
+                        "{} = ", key.path == "link.latency" ? "link.latency_min" : key.path)));
         EXPECT_EQ(written_again(text), text);
     }
 }

@@ -80,6 +80,9 @@ Result<Summary> summarise(Fleet& fleet, std::uint64_t payments) {
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *std::move(ledger);
     summary.propagation = sim::propagation_of(world.measurement().propagation(world.common_tip()));
+    summary.chain =
+        world.measurement().chain_figures(world.common_tip(), world.scenario(), world.started_at());
+    summary.chain.reorganisations.reset();
     return summary;
 }
 

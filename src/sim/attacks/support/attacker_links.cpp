@@ -47,25 +47,33 @@ std::vector<NodeIndex> in_random_order(const Graph& others, NodeIndex attacker, 
     return first;
 }
 
-}  // namespace
-
-void link_attacker(const Scenario& scenario, Graph& graph) {
-    if (!scenario.attack.connections) return;
-    const NodeIndex attacker = scenario.attack.attacker;
+void link_one_attacker(NodeIndex attacker, PartsPerMillion connections, const Random& random,
+                       Graph& graph) {
     Links links = links_without(graph, attacker);
     const Graph others{graph.node_count(), links.edges};
-    const std::vector<NodeIndex> peers =
-        in_random_order(others, attacker, Random{scenario.seed}.stream("attacker's links"));
+    const std::vector<NodeIndex> peers = in_random_order(others, attacker, random);
     const std::size_t parts = components(others).size() - 1;
     const std::uint64_t wanted =
-        (std::uint64_t{*scenario.attack.connections} * peers.size() + one_million / 2) /
-        one_million;
+        (std::uint64_t{connections} * peers.size() + one_million / 2) / one_million;
     for (std::size_t i = 0; i < std::max<std::uint64_t>(wanted, parts); ++i) {
         const Edge edge = edge_of(attacker, peers[i]);
         const auto before = graph.find(edge);
         links.add(edge, before ? graph.traits(*before) : LinkTraits{});
     }
+    if (!graph.has_traits()) links.traits.clear();
     graph = Graph{graph.node_count(), std::move(links.edges), std::move(links.traits)};
+}
+
+}  // namespace
+
+void link_attacker(const Scenario& scenario, Graph& graph) {
+    if (!scenario.attack.connections) return;
+    Random random = Random{scenario.seed}.stream("attacker's links");
+    link_one_attacker(scenario.attack.attacker, *scenario.attack.connections, random, graph);
+    for (const FurtherAttacker& further : scenario.attack.further) {
+        link_one_attacker(further.participant, *scenario.attack.connections,
+                          random.stream("further", further.participant), graph);
+    }
 }
 
 }  // namespace bezant::sim

@@ -6,9 +6,9 @@
 
 namespace bezant::sim {
 
-/// Links the attacker to the share `attack.connections` of the other participants, drawn at random,
-/// and to no others. It gets more links if the network would fall apart otherwise, and at least
-/// one. Links that were there before keep their traits. Does nothing if the share is not set.
+/// Links each attacker to the share `attack.connections` of the other participants, drawn at
+/// random, and to no others. It gets more links if the network would fall apart otherwise, and at
+/// least one. Links that were there before keep their traits. Does nothing if the share is not set.
 void link_attacker(const Scenario& scenario, Graph& graph);
 
 }  // namespace bezant::sim

@@ -14,6 +14,15 @@ double MinerShare::found() const {
     return all == 0 ? 0.0 : static_cast<double>(own + own_stale) / static_cast<double>(all);
 }
 
+double MinerShare::revenue_without_luck(double hash_share) const {
+    const auto kept = [](std::uint64_t in_chain, std::uint64_t stale) {
+        return in_chain + stale == 0 ? 1 : ratio(in_chain, in_chain + stale);
+    };
+    const double of_own = hash_share * kept(own, own_stale);
+    const double of_others = (1 - hash_share) * kept(others, others_stale);
+    return of_own + of_others == 0 ? 0 : of_own / (of_own + of_others);
+}
+
 double seconds_withheld(const World& world, ParticipantId miner) {
     double sum = 0;
     double count = 0;

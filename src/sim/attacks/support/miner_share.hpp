@@ -21,6 +21,10 @@ struct MinerShare {
     [[nodiscard]] double revenue() const;
     /// Returns its share of all blocks, stale ones included; 0 if there are none.
     [[nodiscard]] double found() const;
+    /// Returns the share of the main chain's blocks that a miner with this share of the hash rate
+    /// expects, if both sides lose as large a part of their blocks as they did. Where messages take
+    /// long compared with a block, a large miner loses fewer than others.
+    [[nodiscard]] double revenue_without_luck(double hash_share) const;
 };
 
 /// Returns for how many seconds a miner kept its blocks secret on average, as far as it published

@@ -5,6 +5,8 @@
 #include <numeric>
 #include <vector>
 
+#include <array>
+#include "core/base/wide.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/topology/graph_distance.hpp"
 
@@ -12,13 +14,10 @@ namespace bezant::sim {
 
 namespace {
 
-std::vector<PartsPerMillion> shares_of(const Scenario& scenario) {
-    Scenario of_a_million = scenario;
-    of_a_million.mining.hash_rate = one_million;
-    std::vector<PartsPerMillion> shares;
-    for (const HashRate& rate : hash_rates(of_a_million))
-        shares.push_back(static_cast<PartsPerMillion>(rate.per_million_seconds / one_million));
-    return shares;
+/// Returns the hash rates as they are if all together have a million hashes a second.
+std::vector<HashRate> rates_in_proportion(Scenario scenario) {
+    scenario.mining.hash_rate = one_million;
+    return hash_rates(scenario);
 }
 
 }  // namespace
@@ -30,20 +29,33 @@ ParticipantId victim_of(const AttackSettings& attack, const Graph& graph) {
 }
 
 void give_share(Scenario& scenario, ParticipantId who, PartsPerMillion share) {
-    std::vector<PartsPerMillion> shares = shares_of(scenario);
-    shares[who] = 0;
-    const auto others = std::accumulate(shares.begin(), shares.end(), std::uint64_t{0});
-    const std::uint64_t rest = one_million - share;
-    for (PartsPerMillion& other : shares) {
-        if (others > 0) other = static_cast<PartsPerMillion>(other * rest / others);
+    give_shares(scenario, std::array{GivenShare{who, share}});
+}
+
+void give_shares(Scenario& scenario, std::span<const GivenShare> given) {
+    std::vector<HashRate> rates = rates_in_proportion(scenario);
+    PartsPerMillion rest = one_million;
+    for (const auto& [who, share] : given) {
+        rates[who] = {};
+        rest -= share;
     }
-    shares[who] = share;
+    // The sums so far are rounded, not the shares, so that those of many small miners add up.
+    const Wide others = std::max<std::uint64_t>(1, sum_of(rates).per_million_seconds);
+    std::vector<PartsPerMillion> shares;
+    Wide so_far = 0;
+    for (const HashRate rate : rates) {
+        const Wide before = so_far * rest / others;
+        so_far += rate.per_million_seconds;
+        shares.push_back(static_cast<PartsPerMillion>(so_far * rest / others - before));
+    }
+    for (const auto& [who, share] : given) shares[who] = share;
     scenario.mining.shares = std::move(shares);
     scenario.mining.miners.reset();
 }
 
 PartsPerMillion share_of(const Scenario& scenario, ParticipantId who) {
-    return shares_of(scenario)[who];
+    return static_cast<PartsPerMillion>(rates_in_proportion(scenario)[who].per_million_seconds /
+                                        one_million);
 }
 
 double percent(PartsPerMillion share) { return static_cast<double>(share) / (one_million / 100.0); }

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include <span>
 #include "sim/attack.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"
@@ -18,6 +19,13 @@ namespace bezant::sim {
 /// Gives one participant this share of the hash rate. The others share the rest in the same
 /// proportions as before.
 void give_share(Scenario& scenario, ParticipantId who, PartsPerMillion share);
+
+struct GivenShare {
+    ParticipantId who = 0;
+    PartsPerMillion share = 0;
+};
+/// The same for several participants, whose shares add up to at most one.
+void give_shares(Scenario& scenario, std::span<const GivenShare> given);
 
 /// Returns a share in per cent: 35 for 350,000 millionths.
 [[nodiscard]] double percent(PartsPerMillion share);

@@ -73,6 +73,7 @@ void make_split_network(Scenario& scenario, Graph& graph,
     graph = Graph{scenario.participants, std::move(edges), std::move(traits)};
     scenario.link.jitter = {};
     scenario.link.loss = 0;
+    scenario.link.latency_law = LatencyKind::fixed;
     scenario.link.bandwidth_bps = 0;
     scenario.participant.block_relay = BlockRelay::headers;
 }

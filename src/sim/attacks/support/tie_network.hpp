@@ -53,6 +53,13 @@ private:
     std::optional<ParticipantId> finder_;  ///< of the last block; empty: hash rates do not move
 };
 
+/// Whether the scenario's attack runs on such a network, and not on the scenario's.
+[[nodiscard]] inline bool does_attack_replace_network(const Scenario& scenario) {
+    const AttackSettings& attack = scenario.attack;
+    return scenario.model == Model::ledger && (attack.kind == AttackKind::vector76 ||
+                                               (is_mining_strategy(attack.kind) && attack.gamma));
+}
+
 /// The minimum number of participants of such a network.
 inline constexpr std::uint32_t tie_network_min = 4;
 

@@ -35,6 +35,18 @@ enum class RaceAction : std::uint8_t {
     wait,  ///< mine on its own branch, and publish nothing
 };
 
+/// Returns the fork after a new block, which the others or the secret miner have found.
+[[nodiscard]] constexpr RaceFork fork_after_block(RaceFork fork, bool is_theirs) {
+    if (is_theirs) return RaceFork::relevant;
+    return fork == RaceFork::active ? fork : RaceFork::irrelevant;
+}
+
+/// Returns the fork after an action of the secret miner.
+[[nodiscard]] constexpr RaceFork fork_after_action(RaceFork fork, RaceAction action) {
+    if (action == RaceAction::wait) return fork;
+    return action == RaceAction::match ? RaceFork::active : RaceFork::irrelevant;
+}
+
 /// The strategy of a secret miner: a pure function of the state of the race. While the miner is two
 /// or more blocks ahead, every strategy matches each block of the others: that risks nothing.
 class MiningStrategy {

@@ -139,9 +139,11 @@ ChartSeries shares_of_miners(std::span<const FoundBlock> blocks,
     return measured;
 }
 
-/// Nothing if all miners are equally fast, or too many to be shown.
+/// Nothing if all miners are equally fast, too many to be shown, or change their hash rates.
 std::optional<Chart> revenue_chart(std::span<const FoundBlock> blocks,
                                    const sim::Scenario& scenario) {
+    if (!scenario.hash_rate_changes.empty() || !scenario.mining.switchers.empty())
+        return std::nullopt;
     ChartSeries measured = shares_of_miners(blocks, sim::hash_rates(scenario));
     const auto& points = measured.points;
     if (points.empty() || points.size() > miners_max || points.front().x == points.back().x)

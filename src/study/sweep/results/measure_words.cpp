@@ -164,7 +164,6 @@ constexpr std::array key_entries{
     WordsEntry{"churn.online_mean", "Mean time online"},
     WordsEntry{"churn.offline_mean", "Mean time offline"},
     WordsEntry{"attack.kind", "Attack"},
-    WordsEntry{"attack.attackers", "Attackers"},
     WordsEntry{"attack.hash_share", "Attacker's share of the hash rate"},
     WordsEntry{"attack.gamma", "Others' hash rate on the attacker's block in a tie"},
     WordsEntry{"attack.trail", "Blocks that the attacker may trail"},

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sim/attacks/strategic_mining.hpp"
+#include "sim/attacks/strategies/strategic_mining.hpp"
 
 #include <algorithm>
 #include <cmath>

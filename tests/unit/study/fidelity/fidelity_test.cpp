@@ -131,6 +131,26 @@ TEST(Fidelity, FindsADifficultyForATenthMoreHashRate) {
         "");
 }
 
+TEST(Fidelity, AgreesOnTheRecoveryOfBothSchedules) { expect_good("recovery"); }
+
+TEST(Fidelity, FindsATargetThatNeverGetsEasier) {
+    EXPECT_NE(disagreement_with("recovery", quick,
+                                [](sim::Scenario& scenario) {
+                                    scenario.network.schedule = TargetSchedule::fixed;
+                                }),
+              "");
+}
+
+TEST(Fidelity, AgreesOnTheTimeUntilSelfishMiningPays) { expect_good("profit-lag"); }
+
+TEST(Fidelity, AgreesOnTwoSelfishMiners) { expect_good("two-attackers"); }
+
+TEST(Fidelity, FindsASelfishMinerWithoutARival) {
+    EXPECT_NE(disagreement_with("two-attackers", quick,
+                                [](sim::Scenario& scenario) { scenario.attack.further.clear(); }),
+              "");
+}
+
 TEST(Fidelity, AgreesOnForks) { expect_good("forks"); }
 
 TEST(Fidelity, FindsAThirdMoreStaleBlocks) {

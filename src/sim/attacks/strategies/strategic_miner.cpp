@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sim/attacks/support/strategic_miner.hpp"
+#include "sim/attacks/strategies/strategic_miner.hpp"
 
 namespace bezant::sim {
 
@@ -36,30 +36,25 @@ void StrategicMiner::decide(Time now, Effects& effects) {
     ours_ = secret_tip();
     theirs_ = best_known();
     if (!is_ours && !is_theirs) return;
-    if (is_theirs)
-        fork_ = RaceFork::relevant;
-    else if (fork_ != RaceFork::active)
-        fork_ = RaceFork::irrelevant;
+    fork_ = fork_after_block(fork_, is_theirs);
     const RaceState state = race();
     const bool is_race = state.ours > 0 || state.theirs > 0;
-    if (is_race) act(strategy_.choose(state), state, now, effects);
+    if (is_race) act(state, now, effects);
     ours_ = secret_tip();
     theirs_ = best_known();
 }
 
-void StrategicMiner::act(RaceAction action, const RaceState& state, Time now, Effects& effects) {
-    const Height fork = blocks()[blocks().fork_point(secret_tip(), best_known())].height;
+void StrategicMiner::act(const RaceState& state, Time now, Effects& effects) {
+    const auto [action, published] = strategist_.decide(state);
     BlockIndex shown = no_block;
-    const auto publish_first = [&](std::uint32_t count) {
-        shown = blocks().ancestor(secret_tip(), Height{fork.value + count});
-        publish(shown, now, effects);
-    };
     adopting_ = action == RaceAction::adopt;
-    if (action == RaceAction::adopt) follow(now, effects);
-    if (action == RaceAction::overtake) publish_first(state.theirs + 1);
-    if (action == RaceAction::match) publish_first(state.theirs);
-    if (action == RaceAction::match) fork_ = RaceFork::active;
-    if (action == RaceAction::adopt || action == RaceAction::overtake) fork_ = RaceFork::irrelevant;
+    if (adopting_) follow(now, effects);
+    if (published > 0) {
+        const Height fork = blocks()[blocks().fork_point(secret_tip(), best_known())].height;
+        shown = blocks().ancestor(secret_tip(), Height{fork.value + published});
+        publish(shown, now, effects);
+    }
+    fork_ = fork_after_action(fork_, action);
     witness_(state, action, shown);
 }
 

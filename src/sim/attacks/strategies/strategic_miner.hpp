@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "sim/attacks/secret_miner.hpp"
-#include "sim/attacks/theory/mining_strategy.hpp"
+#include "sim/attacks/strategies/strategists.hpp"
 
 namespace bezant::sim {
 
@@ -16,19 +16,19 @@ public:
     /// Called with each decision. `shown` is the last block of the miner that others may have now.
     using Witness = std::function<void(const RaceState&, RaceAction, BlockIndex shown)>;
 
-    /// The strategy must outlive the actor.
-    StrategicMiner(const Seat& seat, const MiningStrategy& strategy, Witness witness)
-        : SecretMiner(seat), strategy_(strategy), witness_(std::move(witness)) {}
+    /// The strategist must outlive the actor.
+    StrategicMiner(const Seat& seat, const Strategist& strategist, Witness witness)
+        : SecretMiner(seat), strategist_(strategist), witness_(std::move(witness)) {}
 
     void handle(const Event& event, Time now, Effects& effects) override;
 
 private:
     [[nodiscard]] RaceState race() const;
     void decide(Time now, Effects& effects);
-    void act(RaceAction action, const RaceState& state, Time now, Effects& effects);
+    void act(const RaceState& state, Time now, Effects& effects);
     void end_race(Time now, Effects& effects);
 
-    const MiningStrategy& strategy_;
+    const Strategist& strategist_;
     Witness witness_;
     RaceFork fork_ = RaceFork::irrelevant;
     BlockIndex ours_ = no_block;    ///< the secret tip at the last decision

@@ -1,0 +1,193 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/attacks/strategies/strategists.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "sim/attacks/make_attack.hpp"
+#include "sim/attacks/theory/best_strategy.hpp"
+#include "sim/results/wording.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+constexpr PartsPerMillion strategist_share_default = 350'000;
+/// The attacker's guess of the share that mines on its block in a tie, where it cannot know it.
+constexpr double tie_share_guessed = 0.5;
+/// The guess for which the optimal strategy is computed. That strategy earns no less in any
+/// network. One for a higher guess may earn less than honest mining.
+constexpr double tie_share_safe = 0;
+
+double as_number(PartsPerMillion share) { return static_cast<double>(share) / one_million; }
+
+Strategist make_strategist(GivenShare given, AttackKind kind, std::optional<std::uint32_t> trail,
+                           std::optional<double> gamma) {
+    Strategist made{.who = given.who, .share = as_number(given.share), .strategy = {}};
+    if (kind == AttackKind::optimal_selfish) {
+        BestStrategy best =
+            best_strategy({.share = made.share, .tie_share = gamma.value_or(tie_share_safe)});
+        made.strategy = std::move(best.strategy);
+        made.missed = best.revenue_max - best.revenue;
+        return made;
+    }
+    made.strategy = std::make_unique<SelfishStrategy>(SelfishStrategy::Stubborn{
+        .in_lead = kind == AttackKind::lead_stubborn || kind == AttackKind::stubborn,
+        .in_tie = kind == AttackKind::fork_stubborn || kind == AttackKind::stubborn,
+        .trail = trail.value_or(kind == AttackKind::trail_stubborn ? 1 : 0)});
+    return made;
+}
+
+/// Explains a decision. The story has only the first of each kind.
+std::string explained(const RaceState& state, RaceAction action, const Strategist& miner) {
+    const std::string who = named(miner.who);
+    switch (action) {
+        case RaceAction::adopt:
+            return fmt::format(
+                "The others are {} ahead. {} gives up its own branch, and mines on theirs",
+                counted(state.theirs - state.ours, "block"), who);
+        case RaceAction::overtake:
+            return fmt::format(
+                "Since the fork, {0} has found {1}, and the others {2}. {0} publishes {3} of its "
+                "own, so theirs become stale, and the work in them is lost",
+                who, counted(state.ours, "block"), state.theirs, miner.decide(state).published);
+        case RaceAction::match:
+            return fmt::format(
+                "The others find a block, and {0} publishes one of the same height. Each miner "
+                "continues on the one that it receives first",
+                who);
+        case RaceAction::wait:
+            return fmt::format("{} finds a block, keeps it secret, and mines on it", who);
+    }
+    return {};
+}
+
+}  // namespace
+
+Strategist::Decision Strategist::decide(const RaceState& state) const {
+    if (branch_max && state.ours >= *branch_max && state.ours > state.theirs)
+        return {RaceAction::overtake, state.ours};
+    const RaceAction action = strategy->choose(state);
+    if (action == RaceAction::overtake) return {action, state.theirs + 1};
+    return {action, action == RaceAction::match ? state.theirs : 0};
+}
+
+std::vector<GivenShare> strategists_shares(const AttackSettings& settings) {
+    const PartsPerMillion first = settings.hash_share.value_or(strategist_share_default);
+    std::vector<GivenShare> shares{{settings.attacker, first}};
+    for (const FurtherAttacker& further : settings.further)
+        shares.push_back({further.participant, further.hash_share.value_or(first)});
+    return shares;
+}
+
+Scenario honest_control(Scenario prepared, std::uint64_t height) {
+    constexpr std::uint64_t blocks_min = 100;
+    prepared.attack = {};
+    prepared.checkers = false;
+    prepared.network.proof_of_work = ProofOfWork::sampled;
+    prepared.workload.blocks = static_cast<std::uint32_t>(std::max(blocks_min, height / 2));
+    prepared.workload.duration = {};
+    return prepared;
+}
+
+Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma)
+    : kind_(settings.kind) {
+    if (gamma) gamma_ = as_number(*gamma);
+    const std::vector<GivenShare> shares = strategists_shares(settings);
+    all_.push_back(make_strategist(shares.front(), kind_, settings.trail, gamma_));
+    for (const FurtherAttacker& further : settings.further)
+        all_.push_back(make_strategist(shares[all_.size()], further.kind.value_or(kind_),
+                                       further.trail, gamma_));
+    for (Strategist& each : all_) each.branch_max = settings.branch_max;
+}
+
+void Strategists::decided(Duration at, const RaceState& state, RaceAction action) {
+    if (!std::exchange(told_.at(static_cast<std::size_t>(action)), true))
+        story_.tell(at, explained(state, action, all_.front()));
+}
+
+RaceOdds Strategists::odds(const RaceResults& results) const {
+    const double guess = kind_ == AttackKind::optimal_selfish ? tie_share_safe : tie_share_guessed;
+    return {.share = hash_share(results),
+            .tie_share = results.tie_share.value_or(gamma_.value_or(guess))};
+}
+
+double Strategists::honest_share(const RaceResults& results) const {
+    const double share = hash_share(results);
+    return results.found_honestly ? results.found_honestly->revenue_without_luck(share) : share;
+}
+
+AttackOutcome Strategists::outcome(const RaceResults& results) const {
+    return {.name = std::string{to_text(kind_)},
+            .succeeded = results.found.front().revenue() > honest_share(results),
+            .detail = detail(results),
+            .story = story_.steps(),
+            .theory_odds = {},
+            .figures = figures(results)};
+}
+
+std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& results) const {
+    const MinerShare& found = results.found.front();
+    const RaceOdds race = odds(results);
+    const bool is_alone = all_.size() == 1;
+    std::optional<double> theory;
+    if (has_theory(results)) theory = all_.front().strategy->revenue(race);
+    std::vector<AttackOutcome::Figure> list;
+    const auto figure = [&](std::string name, std::string meaning, auto value,
+                            std::optional<double> expected = {}) {
+        list.push_back({std::move(name), std::move(meaning), static_cast<double>(value), expected});
+    };
+    figure("hash_share", "the attacker's share of the hash rate", race.share);
+    figure("revenue_share", "its share of the main chain's blocks", found.revenue(), theory);
+    figure("honest_share", "its share if everyone is honest", honest_share(results));
+    figure("tie_share", "share of the others on its block in a tie", race.tie_share,
+           is_alone ? gamma_ : std::nullopt);
+    figure("ties", "ties that one of the others ended", results.ties);
+    if (has_theory(results))
+        figure("threshold", "hash rate share from which selfish mining pays",
+               selfish_threshold(race.tie_share));
+    figure("blocks", "blocks of the main chain", found.main_chain());
+    figure("stale_his", "blocks that the attacker lost", found.own_stale);
+    figure("stale_others", "blocks that the others lost", found.others_stale);
+    figure("withheld_seconds", "seconds that it kept a block secret, mean",
+           results.withheld_seconds);
+    if (!gamma_)
+        figure("connections", "share of the others to which it is linked", results.connections);
+    if (kind_ == AttackKind::optimal_selfish && theory) {
+        figure("revenue_missed", "the most that a better strategy could add",
+               gamma_ ? all_.front().missed
+                      : std::max(0.0, best_strategy(race).revenue_max - *theory));
+    }
+    return list;
+}
+
+std::string Strategists::detail(const RaceResults& results) const {
+    const MinerShare& found = results.found.front();
+    const Strategist& first = all_.front();
+    std::string text =
+        fmt::format("With {:.1f} % of the hash rate, {} mined {:.1f} % of the {} in the main chain",
+                    100 * hash_share(results), named(first.who), 100 * found.revenue(),
+                    counted(found.main_chain(), "block"));
+    if (has_theory(results)) {
+        text += fmt::format(", where theory expects {:.1f} %{}",
+                            100 * first.strategy->revenue(odds(results)),
+                            results.do_delays_matter ? " without delays" : "");
+    }
+    const bool is_unknown = results.do_delays_matter && !results.found_honestly;
+    text +=
+        fmt::format(". Honest mining would have earned it {:.1f} %{}.", 100 * honest_share(results),
+                    is_unknown ? ", if messages took no time" : "");
+    for (std::size_t i = 1; i < all_.size(); ++i) {
+        text += fmt::format(" With {:.1f} %, {} mined {:.1f} %.", 100 * hash_share(results, i),
+                            named(all_[i].who), 100 * results.found[i].revenue());
+    }
+    return text +
+           fmt::format(
+               " The others lost the work and the rewards of {}. This breaks no rule, since a "
+               "miner may publish a block whenever it likes.",
+               counted(found.others_stale, "block"));
+}
+
+}  // namespace bezant::sim

@@ -1,0 +1,191 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "study/report/tables/run_tables.hpp"
+
+#include <boost/unordered/unordered_flat_map.hpp>
+
+#include "core/base/hex.hpp"
+#include "core/base/wide.hpp"
+#include "core/ledger/target.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "core/text/csv.hpp"
+#include "sim/results/measurement.hpp"
+#include "study/report/blocks/payment_text.hpp"
+
+namespace bezant::report {
+
+namespace {
+
+/// Notes that a participant has a copy. Returns whether it is its first.
+bool is_first_copy(std::vector<std::vector<bool>>& holders, std::uint32_t thing,
+                   sim::ParticipantId who, std::size_t participants) {
+    if (thing >= holders.size()) holders.resize(thing + 1);
+    holders[thing].resize(participants);
+    const bool is_first = !holders[thing][who];
+    holders[thing][who] = true;
+    return is_first;
+}
+
+using TransactionsById = boost::unordered_flat_map<TransactionId, const Transaction*, DigestHasher>;
+
+/// Returns payer, payee, amount and fee; empty fields for a forgery that has none.
+std::array<std::string, 4> fields_of_payment(const Transaction& payment,
+                                             const TransactionsById& known,
+                                             const sim::World& world) {
+    SpendingTransaction spending{payment, {}};
+    Wide spent = 0;
+    for (const Input& input : payment.inputs) {
+        const auto source = known.find(input.previous.transaction);
+        if (source == known.end() || input.previous.index >= source->second->outputs.size())
+            return {};
+        spent +=
+            spending.spent.emplace_back(source->second->outputs[input.previous.index]).amount.value;
+    }
+    Wide paid = 0;
+    for (const Output& output : payment.outputs) paid += output.amount.value;
+    if (spending.spent.empty() || paid > spent) return {};
+    const PaymentStory story = story_of(
+        spending, [&](const PublicKeyHash& owner) { return field_of(world.owner_of(owner)); });
+    return {story.payer, story.payee, std::to_string(story.amount.value),
+            std::to_string(story.fee.value)};
+}
+
+}  // namespace
+
+RunTables::RunTables(LineSink arrivals) : arrivals_(std::move(arrivals)) {
+    if (arrivals_) arrivals_(arrivals_head());
+}
+
+void RunTables::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
+                        const Notice& notice) {
+    if (const auto* mined = std::get_if<BlockMined>(&notice)) {
+        if (numbers_.try_emplace(mined->block, std::ssize(mined_) + 1).second)
+            mined_.push_back(mined->block);
+        if (arrivals_) is_first_copy(block_holders_, mined->block.value, who, world.size());
+    } else if (const auto* accepted = std::get_if<PaymentAccepted>(&notice)) {
+        if (arrivals_ && !accepted->from)
+            is_first_copy(payment_holders_, accepted->payment.value, who, world.size());
+    }
+}
+
+void RunTables::delivered(const sim::ObservedWorld& world, sim::ParticipantId from,
+                          sim::ParticipantId to, const Message& message) {
+    const std::size_t bytes = encoded_size(message, world.archive());
+    Traffic& of_sender = traffic_[{from, name_of(message)}];
+    ++of_sender.sent;
+    of_sender.sent_bytes += bytes;
+    Traffic& of_receiver = traffic_[{to, name_of(message)}];
+    ++of_receiver.received;
+    of_receiver.received_bytes += bytes;
+    if (arrivals_)
+        note_arrival(world,
+                     {.participant = to, .from = from, .time_us = world.elapsed().microseconds},
+                     message);
+}
+
+void RunTables::note_arrival(const sim::ObservedWorld& world, ArrivalRow row,
+                             const Message& message) {
+    if (const auto* paid = std::get_if<PaymentMessage>(&message)) {
+        if (!is_first_copy(payment_holders_, paid->payment.value, row.participant, world.size()))
+            return;
+        row.payment = to_hex_reversed(world.archive().transactions()[paid->payment].id.view());
+        return arrivals_(line_of(row));
+    }
+    const auto* whole = std::get_if<BlockMessage>(&message);
+    const auto* compact = std::get_if<CompactBlock>(&message);
+    if (whole == nullptr && compact == nullptr) return;
+    const BlockIndex block = whole != nullptr ? whole->block : compact->block;
+    row.block = number_of(block);
+    if (row.block && is_first_copy(block_holders_, block.value, row.participant, world.size()))
+        arrivals_(line_of(row));
+}
+
+std::optional<std::int64_t> RunTables::number_of(BlockIndex block) const {
+    const auto found = numbers_.find(block);
+    return found == numbers_.end() ? std::nullopt : std::optional{found->second};
+}
+
+std::vector<Table> RunTables::tables(const sim::World& world, const Roster& names) const {
+    const std::vector<BlockRow> rows = block_rows(world);
+    return {blocks_table(rows), payments_table(world, rows),
+            participants_table(names, world.graph(), world.chain_figures(), rows),
+            messages_table()};
+}
+
+std::vector<BlockRow> RunTables::block_rows(const sim::World& world) const {
+    const Archive& archive = world.archive();
+    const BlockIndex tip = world.common_tip();
+    const Time start = world.now() - world.elapsed();
+    const double first =
+        target_from_compact(archive.parameters().first_target()).value().to_double();
+    std::vector<BlockRow> rows;
+    for (const BlockIndex block : mined_) {
+        const sim::BlockHistory& history = *world.history(block);
+        const BlockNode& node = archive.blocks()[block];
+        BlockRow row{
+            .parent = number_of(node.parent),
+            .height = node.height.value,
+            .miner = history.miner.value(),
+            .found_us = (history.mined - start).microseconds,
+            .half_us = history.half.microseconds,
+            .nine_tenths_us = history.nine_tenths.microseconds,
+            .is_on_main_chain = archive.blocks().is_ancestor(block, tip),
+            .payments = archive.body(block).size() - 1,
+            .bytes = encoded_size(archive.assemble(block)),
+            .difficulty = first / target_from_compact(node.header.target).value().to_double(),
+            .hash = to_hex_reversed(node.hash.view())};
+        if (history.holders > 0 || history.violation)
+            row.published_us = (history.published_at() - start).microseconds;
+        row.is_valid =
+            !history.violation && (row.parent.value_or(0) == 0 ||
+                                   rows[static_cast<std::size_t>(*row.parent - 1)].is_valid);
+        if (row.is_on_main_chain) {
+            row.reward = sim::reward_of(archive.sums(block));
+            row.fees = archive.sums(block).fees;
+        }
+        rows.push_back(std::move(row));
+    }
+    return rows;
+}
+
+Table RunTables::payments_table(const sim::World& world, std::span<const BlockRow> rows) const {
+    const Archive& archive = world.archive();
+    std::vector<std::size_t> numbers(archive.transactions().size());  // of the block; 0: none
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        if (!rows[i].is_on_main_chain) continue;
+        for (const TransactionIndex payment : archive.body(mined_[i]))
+            numbers[payment.value] = i + 1;
+    }
+    TransactionsById known;
+    archive.transactions().for_each_known([&](TransactionIndex, const TransactionFact& fact) {
+        known.emplace(fact.id, &fact.transaction);
+    });
+    std::string text = csv_line_of("payment", "payer", "payee", "amount", "fee", "bytes", "made_us",
+                                   "block", "height", "confirmation_us");
+    archive.transactions().for_each_known([&](TransactionIndex payment,
+                                              const TransactionFact& fact) {
+        if (fact.transaction.is_coinbase()) return;
+        const auto [payer, payee, amount, fee] = fields_of_payment(fact.transaction, known, world);
+        std::optional<std::int64_t> made, block, height, took;
+        if (const auto at = world.made_at(payment)) made = at->microseconds;
+        if (const std::size_t number = numbers[payment.value]; number > 0) {
+            block = static_cast<std::int64_t>(number);
+            height = rows[number - 1].height;
+            if (made)
+                took = std::max<std::int64_t>(0, rows[number - 1].published_us.value_or(0) - *made);
+        }
+        text += csv_line_of(to_hex_reversed(fact.id.view()), payer, payee, amount, fee, fact.bytes,
+                            field_of(made), field_of(block), field_of(height), field_of(took));
+    });
+    return {"payments.csv", std::move(text)};
+}
+
+Table RunTables::messages_table() const {
+    std::string text =
+        csv_line_of("participant", "kind", "sent", "sent_bytes", "received", "received_bytes");
+    for (const auto& [key, traffic] : traffic_)
+        text += csv_line_of(key.first, key.second, traffic.sent, traffic.sent_bytes,
+                            traffic.received, traffic.received_bytes);
+    return {"messages.csv", std::move(text)};
+}
+
+}  // namespace bezant::report

@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "sim/world.hpp"
+#include "study/report/tables/table_rows.hpp"
+
+namespace bezant::report {
+
+/// Watches a run of whole participants, and makes its tables. The world must keep its history.
+class RunTables final : public sim::Observer {
+public:
+    /// `arrivals` gets that table while the run goes on, unless it is empty.
+    explicit RunTables(LineSink arrivals = {});
+
+    void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
+                 const Notice& notice) override;
+    void delivered(const sim::ObservedWorld& world, sim::ParticipantId from, sim::ParticipantId to,
+                   const Message& message) override;
+
+    /// Returns the tables of blocks, payments, participants and messages.
+    [[nodiscard]] std::vector<Table> tables(const sim::World& world, const Roster& names) const;
+
+private:
+    struct Traffic {
+        std::uint64_t sent = 0;
+        std::uint64_t sent_bytes = 0;
+        std::uint64_t received = 0;
+        std::uint64_t received_bytes = 0;
+    };
+    /// For each block or payment by its index, who has had a copy.
+    using Holders = std::vector<std::vector<bool>>;
+
+    void note_arrival(const sim::ObservedWorld& world, ArrivalRow row, const Message& message);
+    [[nodiscard]] std::optional<std::int64_t> number_of(BlockIndex block) const;
+    [[nodiscard]] std::vector<BlockRow> block_rows(const sim::World& world) const;
+    [[nodiscard]] Table payments_table(const sim::World& world,
+                                       std::span<const BlockRow> rows) const;
+    [[nodiscard]] Table messages_table() const;
+
+    LineSink arrivals_;
+    std::vector<BlockIndex> mined_;  ///< in the order of finding
+    std::map<BlockIndex, std::int64_t> numbers_{{genesis_index, 0}};
+    std::map<std::pair<sim::ParticipantId, std::string_view>, Traffic> traffic_;  ///< by kind
+    Holders block_holders_;
+    Holders payment_holders_;
+};
+
+}  // namespace bezant::report

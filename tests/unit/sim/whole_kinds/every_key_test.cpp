@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// Every key, changed in every built-in scenario, changes the run or gives a warning. No key that
+// changes the run gives one.
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "tests/seeds.hpp"
+#include "tests/unit/sim/whole_kinds/trials.hpp"
+
+namespace bezant::sim::test {
+namespace {
+
+/// These say what a run is called, or how it is watched.
+const std::set<std::string_view> keys_of_no_run{"name", "description", "names", "encode_messages",
+                                                "checkers"};
+
+/// Values for a key. A limit changes a run only where it is reached, so some are extreme.
+std::vector<std::string> values_of(const ScenarioKey& key) {
+    static const std::map<std::string_view, std::vector<std::string>> by_key{
+        {"topology.generator", {"line", "ring"}},
+        {"topology.regions", {"internet_2015.toml"}},
+        {"participants", {"11", "17"}},
+        {"network.hashes_per_block", {"3000", "700000"}},
+        {"mining.hash_rate", {"1300"}},
+        {"network.block_interval_seconds", {"45"}},
+        {"network.block_bytes_max", {"1000"}},
+        {"participant.mempool_bytes_max", {"10000"}},
+        {"chaos.until", {"3min"}},
+        {"workload.duration", {"30d"}},
+        {"link.bandwidth_bps", {"100000"}},
+        {"attack.kind", {"none", "selfish", "withholding"}}};
+    static const std::map<std::string_view, std::vector<std::string>> by_type{
+        {"whole number", {"1", "3", "40", "0", "4000"}},
+        {"duration", {"70ms", "2s", "1ms", "10s", "0"}},
+        {"amount in BZT", {"0.25", "0.002", "50"}},
+        {"share", {"0.25", "0.9"}},
+        {"factor", {"1.1", "0.5"}},
+        {"true or false", {"true", "false"}},
+        {"list of shares", {"[0.5, 0.3, 0.2]", "[0.25]"}},
+        {"list of participants", {"[1]"}},
+        {"hash rate law", {"zipf:1"}},
+        {"text", {"weight"}}};
+    if (by_key.contains(key.path)) return by_key.at(key.path);
+    if (by_type.contains(key.type)) return by_type.at(key.type);
+    std::vector<std::string> words;  // of a type such as: one of "a", "b"
+    for (std::size_t at = key.type.find('"'); at != key.type.npos;
+         at = key.type.find('"', at + words.back().size()))
+        words.push_back(key.type.substr(at, key.type.find('"', at + 1) + 1 - at));
+    EXPECT_FALSE(words.empty()) << key.path << " needs values in this test";
+    return words;
+}
+
+/// Settings under which a limit is reached. Where it is not, it rightly changes nothing.
+Settings pressure_on(std::string_view key) {
+    const Settings paying{"workload.kind=stream", "workload.blocks=8", "workload.payments_max=90"};
+    const Settings crowd =
+        paying + Settings{"network.allocation_coins=50", "network.allocation=200",
+                          "workload.payments_per_1000_seconds=50000"};
+    if (key == "network.coinbase_maturity")
+        return paying + Settings{"network.allocation=0", "workload.payments_per_1000_seconds=100"};
+    if (key.ends_with("_staying")) return {"relay.churning_share=0.5"};
+    if (key == "mining.switchers")
+        return {"mining.switch_off_above=0.5", "mining.switch_on_below=0.5"};
+    if (key == "participant.mempool_bytes_max" || key == "network.block_bytes_max") return crowd;
+    if (key == "participant.fee_floor_interval")
+        return crowd + Settings{"participant.mempool_bytes_max=10000"};
+    if (key == "workload.duration") return {"workload.blocks=0", "workload.duration=1s"};
+    return {};
+}
+
+/// Makes a scenario small enough for some hundred runs.
+Settings shrunk(const Scenario& scenario) {
+    Settings settings;
+    if (scenario.participants > 10)
+        settings.emplace_back(scenario.topology.generator == "geographic" ? "participants=30"
+                                                                          : "participants=10");
+    if (scenario.mining.miners) settings.emplace_back("mining.miners=8");
+    const WorkloadSettings& workload = scenario.workload;
+    if (workload.kind == WorkloadKind::rounds) return settings + Settings{"workload.rounds=3"};
+    if (workload.blocks == 0 || workload.blocks > 20) settings.emplace_back("workload.blocks=20");
+    if (workload.payments_per_1000_seconds > 0) settings.emplace_back("workload.payments_max=15");
+    return settings;
+}
+
+/// A run with which others are compared.
+class FirstRun {
+public:
+    FirstRun(const std::string& name, const Settings& settings)
+        : loaded_(load_built_in(name, settings).value()) {
+        fingerprint_ = try_out(loaded_, [&](Duration at) {
+                           moments_.push_back(at);
+                           return true;
+                       }).fingerprint();
+    }
+
+    /// Runs a scenario, but only until its events come at other moments.
+    [[nodiscard]] bool differs_from(const LoadedScenario& other) const {
+        std::size_t step = 0;
+        return try_out(other, [&](Duration at) {
+                   return step < moments_.size() && moments_[step++] == at;
+               }).fingerprint() != fingerprint_;
+    }
+
+    /// Whether the key has another value there.
+    [[nodiscard]] bool is_changed_in(const LoadedScenario& other) const {
+        const auto text_of = [](Scenario scenario) {
+            scenario.keys_given.clear();
+            scenario.description.clear();
+            return scenario_to_toml(std::move(scenario));
+        };
+        return text_of(loaded_.scenario) != text_of(other.scenario);
+    }
+
+private:
+    LoadedScenario loaded_;
+    std::vector<Duration> moments_;
+    std::string fingerprint_;
+};
+
+/// A run that gives a warning takes longest, so it is only run if `checks_warning`.
+void try_key(const std::string& name, const Settings& base, const FirstRun& first,
+             const ScenarioKey& key, bool checks_warning) {
+    std::string silent;
+    for (const std::string& value : values_of(key)) {
+        const std::string setting = fmt::format("{}={}", key.path, value);
+        const auto loaded = load_built_in(name, base + Settings{setting});
+        // The relay model always samples, so this is true there.
+        if (loaded && loaded->scenario.model == Model::relay && value == R"("sampled")") continue;
+        if (!loaded || !first.is_changed_in(*loaded)) continue;
+        if (std::ranges::any_of(
+                loaded->idle, [&](const IdleSetting& idle) { return idle.what.key == key.path; })) {
+            EXPECT_FALSE(checks_warning && first.differs_from(*loaded))
+                << name << ": " << setting << " counts, but gives a warning";
+            return;
+        }
+        if (first.differs_from(*loaded)) return;
+        silent = setting;
+    }
+    EXPECT_EQ(silent, "") << name << ": it changes nothing, without a word";
+}
+
+TEST(EveryKey, ChangesEveryBuiltInScenarioOrGivesAWarning) {
+    const std::uint64_t of_hundred = bezant::test::seeds_to_try(100);
+    Random random{1};
+    for (const BuiltInFile& file : built_in_files()) {
+        if (!file.name.ends_with(".toml") || !file.text.contains("[workload]")) continue;
+        const Scenario scenario = scenario_from_toml(file.text, file.name).value();
+        const Settings base = shrunk(scenario);
+        const FirstRun first{scenario.name, base};
+        for (const ScenarioKey& key : scenario_keys()) {
+            if (keys_of_no_run.contains(key.path) || random.below(100) >= of_hundred) continue;
+            const bool checks_warning = random.below(400) < of_hundred;
+            if (const Settings pressure = pressure_on(key.path); !pressure.empty()) {
+                try_key(scenario.name, base + pressure, FirstRun{scenario.name, base + pressure},
+                        key, checks_warning);
+            } else {
+                try_key(scenario.name, base, first, key, checks_warning);
+            }
+        }
+    }
+}
+
+}  // namespace
+}  // namespace bezant::sim::test
