@@ -37,11 +37,10 @@ bool has_own_latencies(const Situation& at) {
     return all_links(at, [](const LinkTraits& link) { return link.latency.has_value(); });
 }
 
-template <auto trait>
-bool has_no_link_with(const Situation& at) {
+bool has_no_link_with_bandwidth(const Situation& at) {
     const Graph& graph = at.topology.graph;
     for (std::size_t i = 0; i < graph.edges().size(); ++i)
-        if (graph.traits(i).*trait) return false;
+        if (graph.traits(i).bandwidth) return false;
     return true;
 }
 
@@ -114,7 +113,6 @@ constexpr std::string_view only_relay = "it counts only with model = \"relay\"";
 constexpr std::string_view only_stream = "it counts only with workload.kind = \"stream\"";
 constexpr std::string_view only_rounds = "it counts only with workload.kind = \"rounds\"";
 constexpr std::string_view no_file = "it counts only with topology.file";
-constexpr std::string_view no_such_attribute = "no link of the file has this attribute";
 constexpr std::string_view only_discovery = "it counts only with discovery.on = true";
 constexpr std::string_view only_simulated = "it counts only in a simulation";
 constexpr std::string_view own_latencies = "every link of this network has its own latency";
@@ -206,9 +204,6 @@ constexpr std::array rules{
 
     Rule{"topology.latency_attribute", has_no_file, no_file},
     Rule{"topology.bandwidth_attribute", has_no_file, no_file},
-    Rule{"topology.latency_attribute", has_no_link_with<&LinkTraits::latency>, no_such_attribute},
-    Rule{"topology.bandwidth_attribute", has_no_link_with<&LinkTraits::bandwidth>,
-         no_such_attribute},
     Rule{"topology.hash_rate_attribute", has_no_file, no_file},
     Rule{"topology.largest_part", has_no_file, no_file},
     Rule{"topology.regions",
@@ -234,8 +229,7 @@ constexpr std::array rules{
          "with model = \"relay\" each participant has one upload for all peers"},
     Rule{"link.shared_upload",
          [](const Situation& at) {
-             return at.scenario.link.bandwidth_bps == 0 &&
-                    has_no_link_with<&LinkTraits::bandwidth>(at);
+             return at.scenario.link.bandwidth_bps == 0 && has_no_link_with_bandwidth(at);
          },
          "no link has a limited bandwidth"},
 

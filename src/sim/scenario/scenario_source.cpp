@@ -230,6 +230,21 @@ void doubt_names(LoadedScenario& loaded, std::size_t count, const ScenarioChoice
                                         count, loaded.scenario.participants));
 }
 
+/// Doubts a hash rate that a list or a file gives to an attacker, since the attack replaces it.
+void doubt_attackers_share(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    const auto counts = [&](std::string_view key) {
+        return reason_for_idleness(key, scenario, loaded.topology).empty();
+    };
+    if (scenario.mining.shares.empty() && scenario.mining.weights.empty()) return;
+    if (!counts("attack.hash_share") || !counts("mining.shares")) return;
+    loaded.doubts.push_back(
+        fmt::format("the attacker's hash rate comes from attack.hash_share{}, not from {}; the "
+                    "others divide the rest",
+                    scenario.attack.hash_share ? "" : " or its default",
+                    scenario.mining.weights.empty() ? "mining.shares" : "the network's file"));
+}
+
 /// Gives the participants their names.
 Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
     if (names.empty()) return {};
@@ -328,6 +343,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return wrong(checked.error());
     loaded.doubts = doubts_about(scenario, *source, *settings);
     doubt_names(loaded, names.size(), choice);
+    doubt_attackers_share(loaded);
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());

@@ -18,6 +18,8 @@ namespace bezant::sim {
 
 namespace {
 
+constexpr std::string_view advice_of_titles =
+    "; a table with other columns needs titles, with 'source' and 'target' for the ends";
 constexpr std::string_view expected_line =
     "write 'FROM TO', 'FROM TO LATENCY_MS' or 'FROM TO "
     "LATENCY_MS BANDWIDTH_BPS'";
@@ -188,13 +190,15 @@ private:
                           fmt::format("{} instead of an edge; {}",
                                       count < 2 ? in_quotes(row.field(0)) + " alone"
                                                 : fmt::format("{} fields", count),
-                                      expected_line));
+                                      expected_line) +
+                              std::string{row_count_ == 0 && count > 2 ? advice_of_titles : ""});
         }
         LinkTraits traits;
         if (count > 2 || row.braces.size() > 2) {
             LinkTexts texts = columns_.texts(row, rows_.has_decimal_commas(), attributes_);
             texts.complete(texts_in_braces(row, attributes_));
-            const auto read = texts.traits();
+            auto read = texts.traits();
+            if (!read && row_count_ == 0) read.error().message += advice_of_titles;
             if (!read) return unexpected(read.error());
             traits = *read;
         }

@@ -260,6 +260,8 @@ GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) {
         key.is_hash_rate = name == options_.hash_rate ||
                            (!title.empty() && title == plain_title(options_.hash_rate));
         has_hash_rate_key_ = has_hash_rate_key_ || key.is_hash_rate;
+        if (has_numbers && title.contains("hash") && options_.hash_rate.empty())
+            unread_hash_rate_ = name;
         if (has_numbers && node_numbers_.size() < node_numbers_named_max)
             node_numbers_.push_back(in_quotes(name));
     }
@@ -292,7 +294,13 @@ Result<Topology, TopologyError> GraphmlReader::finish() {
                                         "the file has no graph; give a GraphML file with one"});
     }
     if (auto checked = check_hash_rate_key(); !checked) return unexpected(checked.error());
-    return network_.finish(NodeOrder::by_appearance, attributes_, options_);
+    auto topology = network_.finish(NodeOrder::by_appearance, attributes_, options_);
+    if (topology && !unread_hash_rate_.empty()) {
+        topology->notes.push_back({0, fmt::format("the nodes' {} is not read; if it is their hash "
+                                                  "rate, name it in topology.hash_rate_attribute",
+                                                  in_quotes(unread_hash_rate_))});
+    }
+    return topology;
 }
 
 }  // namespace bezant::sim

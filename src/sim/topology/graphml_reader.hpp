@@ -117,6 +117,7 @@ private:
 
     bool has_hash_rate_key_ = false;
     std::vector<std::string> node_numbers_;    // names of the nodes' attributes that have numbers
+    std::string unread_hash_rate_;             ///< an attribute of nodes that looks like one
     std::optional<double> default_hash_rate_;  // for nodes without a value
     std::optional<double> hash_rate_;          // of the open node
 

@@ -28,6 +28,16 @@ bool names_identifier(std::string_view name) {
     return name.empty() || std::ranges::find(titles, plain_title(name)) != titles.end();
 }
 
+/// Whether a title ends with another unit than milliseconds or bits a second, as "Latency (s)"
+/// does.
+bool names_other_unit(std::string_view name) {
+    constexpr std::array<std::string_view, 12> units{
+        "s", "sec", "seconds", "us", "ns", "kbps", "mbps", "gbps", "kbit", "mbit", "gbit", "mb"};
+    const std::size_t start = name.find_last_of("_ ([");
+    return start != name.npos &&
+           std::ranges::find(units, plain_title(name.substr(start))) != units.end();
+}
+
 /// Returns a name of the attribute that needs no quotes in a shell.
 std::string name_for_flag(const std::string& name) {
     std::string plain = plain_title(name);
@@ -71,13 +81,15 @@ LinkAttributes::Attribute LinkAttributes::declare(std::string_view name) {
     if (meaning == Meaning::latency && !latency_name_.empty()) expect(meaning);
     if (meaning == Meaning::bandwidth && !bandwidth_name_.empty()) expect(meaning);
     if (meaning != Meaning::nothing) return known->second;
+    const bool has_our_unit = !names_other_unit(name);
     const std::string title = plain_title(name);
     unread_.push_back(
         {.name = std::string{name},
          .is_identifier = names_identifier(name),
          .may_be_latency =
-             has_any_word(title, {"weight", "delay", "latenc", "rtt", "pingms"}) || title == "ping",
-         .may_be_bandwidth = has_any_word(title, {"bandwidth", "speed", "bps"})});
+             has_our_unit && (has_any_word(title, {"weight", "delay", "latenc", "rtt", "pingms"}) ||
+                              title == "ping"),
+         .may_be_bandwidth = has_our_unit && has_any_word(title, {"bandwidth", "speed", "bps"})});
     return known->second;
 }
 
@@ -109,6 +121,12 @@ std::string LinkAttributes::advice() const {
 std::vector<std::string> LinkAttributes::warnings() const {
     std::vector<std::string> warnings;
     const auto need = [&](Meaning meaning, const std::string& name, std::string_view key) {
+        if (is_declared(meaning) && names_other_unit(name)) {
+            warnings.push_back(fmt::format(
+                "{} names a unit, but bare numbers are read as milliseconds or bits a second; "
+                "convert them, or write the unit behind each",
+                in_quotes(name)));
+        }
         if (name.empty() || is_declared(meaning)) return;
         warnings.push_back(
             fmt::format("topology.{}_attribute changes nothing: the links have no attribute {}",

@@ -126,6 +126,8 @@ void add_common_members(json::object& summary, const sim::Summary::Blocks& block
         summary["reorganisations"] = {{"count", undone->count},
                                       {"depth_mean", undone->depth_mean()},
                                       {"depth_max", undone->depth_max}};
+        if (undone->count == 0 && chain.blocks > 0)
+            summary["reorganisations"].as_object()["depth_mean"] = nullptr;
     }
     summary["revenue"] = revenue_of(chain);
     summary["attack"] = attack_of(attack);

@@ -86,7 +86,8 @@ Result<void> check_measures(const Results& results) {
     return unexpected(input_error(
         fmt::format("no run of this sweep has the {} '{}'",
                     missing.size() == 1 ? "measure" : "measures", fmt::join(missing, "', '")),
-        "'bezant simulate --json' prints those that a run of the scenario has"));
+        "'bezant simulate --json' prints those that a run of the scenario has; 'revenue' is that "
+        "of participants 0 to 19 and of attackers"));
 }
 
 std::vector<std::string> measure_warnings(const Plan& plan, const Results& results) {

@@ -85,6 +85,12 @@ Result<KeyValue> value_of(const Item& item, const toml::node& node) {
         if (!units) return item.bad_value(units.error().advice);
         return KeyValue{quantity->write(*units), quantity->store(*units)};
     }
+    if (const toml::array* list = node.as_array()) {
+        std::ostringstream shown;  // 0.1, not 0.10000000000000001
+        shown << toml::toml_formatter{*list, toml::toml_formatter::default_flags |
+                                                 toml::format_flags::relaxed_float_precision};
+        return KeyValue{written, shown.str()};
+    }
     return KeyValue{written, node.value<std::string>().value_or(written)};
 }
 

@@ -87,6 +87,13 @@ TEST(AttackersShare, IsExactAmongManySmallMiners) {
     EXPECT_EQ(trial.chain.revenues[0].hash_share, 0.35);
 }
 
+TEST(AttackersShare, DoesNotReplaceThatOfAListInSilence) {
+    const auto loaded =
+        load_built_in("hundred", {"attack.kind=selfish", "mining.shares=[0.1, 0.9]"});
+    EXPECT_THAT(warnings_of(loaded.value()),
+                testing::ElementsAre(testing::HasSubstr("attack.hash_share or its default")));
+}
+
 TEST(SeveralAttackers, AreRefusedWhereTheyCannotRun) {
     const auto error_with = [](const Settings& settings) {
         return to_text(load_built_in("selfish", settings).error());

@@ -130,8 +130,10 @@ void try_key(const std::string& name, const Settings& base, const FirstRun& firs
         // The relay model always samples, so this is true there.
         if (loaded && loaded->scenario.model == Model::relay && value == R"("sampled")") continue;
         if (!loaded || !first.is_changed_in(*loaded)) continue;
-        if (std::ranges::any_of(
-                loaded->idle, [&](const IdleSetting& idle) { return idle.what.key == key.path; })) {
+        const auto is_about_key = [&](const std::string& warning) {
+            return warning.contains(key.path) && warning.contains("changes nothing");
+        };
+        if (std::ranges::any_of(warnings_of(*loaded), is_about_key)) {
             EXPECT_FALSE(checks_warning && first.differs_from(*loaded))
                 << name << ": " << setting << " counts, but gives a warning";
             return;

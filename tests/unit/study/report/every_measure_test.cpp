@@ -104,6 +104,8 @@ TEST(EveryMeasure, MeansTheSameInBothModels) {
             for (const auto& [name, value] :
                  run_with_tables("hundred", settings + Settings{"model=relay"}).measures) {
                 if (of_relay_only.contains(name)) continue;
+                if (name == "reorganisations.depth_mean" && whole.at("reorganisations.count") == 0)
+                    continue;
                 ASSERT_TRUE(whole.contains(name)) << name;
                 differences[name].add(whole.at(name) - value);
             }
