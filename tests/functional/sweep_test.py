@@ -140,8 +140,10 @@ class SweepTest(SweepCase):
         self.sweep("out", "--threads", 2)
         rows = self.rows("out/runs.csv")
         for cell in self.rows("out/cells.csv"):
-            values = [float(row[cell["measure"]]) for row in rows if row["cell"] == cell["cell"]]
+            values = [float(row[cell["measure"]]) for row in rows if row["cell"] == cell["cell"] and row[cell["measure"]]]
             self.assertEqual(len(values), int(cell["n"]))
+            if len(values) < 2:  # such as the mean depth of reorganisations, where hardly a run has any
+                continue
             self.assertAlmostEqual(sum(values) / len(values), float(cell["mean"]), places=6)
             self.assertLessEqual(float(cell["low"]), float(cell["mean"]))
             self.assertLessEqual(float(cell["mean"]), float(cell["high"]))
@@ -175,7 +177,7 @@ class SweepTest(SweepCase):
     def test_after_a_kill_only_missing_runs_are_done(self):
         self.write_plan(PLAN.replace("seeds = 8", "seeds = 200"))
         process = self.started(os.environ["BEZANT"], "sweep", "small.sweep.toml", "--out", "out", "--threads", 1)
-        self.assertTrue(self.has_written(process, "out", 200_000))
+        self.assertTrue(self.has_written(process, "out", 400_000))
         process.send_signal(signal.SIGKILL)
         process.communicate()
         clock = "SELECT cell, number, wall_seconds FROM runs"

@@ -294,14 +294,6 @@ void check_pace(Checks& checks, const Scenario& scenario) {
                 "raise it, or give the first participants a share");
     if (all.per_million_seconds == 0) return;
     const CompactTarget target = parameters_of(scenario, {}).first_target();
-    const std::string_view key = interval_sets_target(scenario) ? "network.block_interval_seconds"
-                                                                : "network.hashes_per_block";
-    // With 10^8 hashes a second, that is three hours for a block.
-    constexpr unsigned searched_bits_max = 40;
-    checks.need(!searches_nonces(scenario) ||
-                    work_of_target(*target_from_compact(target)).bit_length() <= searched_bits_max,
-                key, "a real search for one block would take hours",
-                "write network.proof_of_work = \"sampled\"");
     // Times are rounded to microseconds, which changes this one by less than 1 %.
     constexpr Duration interval_min = microseconds(100);
     const Duration interval = mean_time_of_block(target, all);

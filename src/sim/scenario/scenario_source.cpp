@@ -9,6 +9,8 @@
 #include <vector>
 
 #include "core/base/suggestion.hpp"
+#include "core/ledger/target.hpp"
+#include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
@@ -245,6 +247,17 @@ void doubt_attackers_share(LoadedScenario& loaded) {
                     scenario.mining.weights.empty() ? "mining.shares" : "the network's file"));
 }
 
+void doubt_long_search(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.model == Model::relay || scenario.network.proof_of_work == ProofOfWork::sampled)
+        return;
+    constexpr unsigned bits_max = 40;  // three hours at 10^8 hashes a second
+    const auto target = target_from_compact(parameters_of(scenario, {}).first_target());
+    if (work_of_target(target.value()).bit_length() > bits_max)
+        loaded.doubts.emplace_back(
+            "a real search for one block takes hours or more; add --pow sampled");
+}
+
 /// Gives the participants their names.
 Result<void> label(LoadedScenario& loaded, std::vector<std::string> names) {
     if (names.empty()) return {};
@@ -347,6 +360,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
+    doubt_long_search(loaded);
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);
     loaded.source = texts.finish();

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/attacks/strategies/strategic_miner.hpp"
+#include "sim/links/network_parameters.hpp"
 #include "sim/results/quantiles.hpp"
 #include "sim/world.hpp"
 
@@ -34,7 +35,9 @@ bool may_rates_change(const Scenario& scenario) {
     const auto stops = [](const Fault& fault) {
         return fault.kind == FaultKind::crash || fault.kind == FaultKind::leave;
     };
-    return !scenario.hash_rate_changes.empty() || !scenario.mining.switchers.empty() ||
+    const bool do_miners_switch =
+        !scenario.mining.switchers.empty() && schedule_of(scenario) != TargetSchedule::fixed;
+    return !scenario.hash_rate_changes.empty() || do_miners_switch ||
            scenario.churn.until > Duration{} ||
            (scenario.chaos.until > Duration{} && scenario.chaos.crashes) ||
            std::ranges::any_of(scenario.faults, stops);

@@ -106,6 +106,8 @@ TEST(EveryMeasure, MeansTheSameInBothModels) {
                 if (of_relay_only.contains(name)) continue;
                 if (name == "reorganisations.depth_mean" && whole.at("reorganisations.count") == 0)
                     continue;
+                if (name == "block_interval_seconds" && whole.at("blocks.main_chain") == 0)
+                    continue;
                 ASSERT_TRUE(whole.contains(name)) << name;
                 differences[name].add(whole.at(name) - value);
             }
