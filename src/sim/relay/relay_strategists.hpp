@@ -22,7 +22,7 @@ public:
     RelayStrategists(const Scenario& scenario, RelayEngine& engine);
 
     /// Lets a participant find a block now, whether it is honest or not.
-    void find_block(ParticipantId miner, std::uint32_t bytes);
+    void find_block(ParticipantId who, std::uint32_t bytes);
     /// Mining ends, so each publishes its secret blocks if they can win.
     void end_races();
 

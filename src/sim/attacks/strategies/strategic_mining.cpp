@@ -28,7 +28,8 @@ double seconds_to_reach_all(const World& world) {
         times.add(std::ranges::max(history->reached).value_or(Duration{}) -
                   history->published.value_or(Duration{}));
     }
-    return static_cast<double>(times.at(one_million / 2).microseconds) / 1e6;
+    const Duration median = times.at(one_million / 2);
+    return static_cast<double>(median.microseconds) / 1e6;
 }
 
 bool may_rates_change(const Scenario& scenario) {

@@ -68,7 +68,7 @@ void link_one_attacker(NodeIndex attacker, PartsPerMillion connections, const Ra
 
 void link_attacker(const Scenario& scenario, Graph& graph) {
     if (!scenario.attack.connections) return;
-    Random random = Random{scenario.seed}.stream("attacker's links");
+    const Random random = Random{scenario.seed}.stream("attacker's links");
     link_one_attacker(scenario.attack.attacker, *scenario.attack.connections, random, graph);
     for (const FurtherAttacker& further : scenario.attack.further) {
         link_one_attacker(further.participant, *scenario.attack.connections,

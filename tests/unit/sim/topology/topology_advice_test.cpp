@@ -8,7 +8,7 @@
 namespace bezant::sim {
 namespace {
 
-std::string notes_on(std::string_view text, const ReadingOptions& options = {}) {
+std::string advice_on(std::string_view text, const ReadingOptions& options = {}) {
     const auto topology = topology_from_text(text, options);
     if (!topology) return topology.error().message;
     std::string all;
@@ -18,19 +18,20 @@ std::string notes_on(std::string_view text, const ReadingOptions& options = {}) 
 
 TEST(TopologyAdvice, LeadsToNoWrongUnit) {
     const std::string_view table = "source,target,latency_us,Bandwidth (Mbps)\n0,1,30000,10\n";
-    EXPECT_THAT(notes_on(table), testing::AllOf(testing::HasSubstr("not read"),
-                                                testing::Not(testing::HasSubstr("--set"))));
-    EXPECT_THAT(notes_on(table, {.latency = "latency_us"}), testing::HasSubstr("names a unit"));
+    EXPECT_THAT(advice_on(table), testing::AllOf(testing::HasSubstr("not read"),
+                                                 testing::Not(testing::HasSubstr("--set"))));
+    EXPECT_THAT(advice_on(table, {.latency = "latency_us"}), testing::HasSubstr("names a unit"));
 }
 
 TEST(TopologyAdvice, NamesTheTitlesOfTheEnds) {
-    EXPECT_THAT(notes_on("peer_a,peer_b,first_seen\nx,y,today\n"),
+    EXPECT_THAT(advice_on("peer_a,peer_b,first_seen\nx,y,today\n"),
                 testing::HasSubstr("'source' and 'target'"));
 }
 
 TEST(TopologyAdvice, NamesHashRatesThatAreNotRead) {
     EXPECT_THAT(
-        notes_on(R"(<graphml><key id="h" for="node" attr.name="hashrate" attr.type="double"/><graph>
+        advice_on(
+            R"(<graphml><key id="h" for="node" attr.name="hashrate" attr.type="double"/><graph>
         <node id="0"><data key="h">3</data></node><node id="1"/><edge source="0" target="1"/></graph></graphml>)"),
         testing::HasSubstr("topology.hash_rate_attribute"));
 }
