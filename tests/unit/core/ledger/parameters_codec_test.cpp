@@ -50,7 +50,7 @@ std::vector<Mistake> mistakes() {
         {"genesis block", genesis_with([](Block& b) { b.transactions[0].inputs.clear(); })},
         {"genesis block", genesis_with([](Block& b) { b.transactions[0].lock_height.value = 1; })},
         {"genesis block", genesis_with([](Block& b) { b.header.previous.bytes[0] = 1; })},
-        {"genesis block", genesis_with([](Block& b) { b.header.target.value = 0x1d00ffff; })},
+        {"genesis block", genesis_with([](Block& b) { b.header.target.value = 0x2100ffff; })},
         {"genesis block",
          genesis_with([](Block& b) { b.transactions[0].outputs[0].amount.value = UINT64_MAX; })},
         {"genesis block",

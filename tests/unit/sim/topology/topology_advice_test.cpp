@@ -31,7 +31,7 @@ TEST(TopologyAdvice, NamesTheTitlesOfTheEnds) {
 TEST(TopologyAdvice, NamesHashRatesThatAreNotRead) {
     EXPECT_THAT(
         advice_on(
-            R"(<graphml><key id="h" for="node" attr.name="hashrate" attr.type="double"/><graph>
+            R"(<graphml><key id="h" for="node" attr.name="hashrate" attr.type="double"/><graph edgedefault="undirected">
         <node id="0"><data key="h">3</data></node><node id="1"/><edge source="0" target="1"/></graph></graphml>)"),
         testing::HasSubstr("topology.hash_rate_attribute"));
 }

@@ -131,7 +131,8 @@ void try_key(const std::string& name, const Settings& base, const FirstRun& firs
         if (loaded && loaded->scenario.model == Model::relay && value == R"("sampled")") continue;
         if (!loaded || !first.is_changed_in(*loaded)) continue;
         const auto is_about_key = [&](const std::string& warning) {
-            return warning.contains(key.path) && warning.contains("changes nothing");
+            const std::size_t verdict = warning.find("changes nothing");
+            return verdict != warning.npos && warning.find(key.path) < verdict;
         };
         if (std::ranges::any_of(warnings_of(*loaded), is_about_key)) {
             EXPECT_FALSE(checks_warning && first.differs_from(*loaded))
