@@ -3,11 +3,12 @@
 
 #include <fmt/format.h>
 
+#include <fmt/ranges.h>
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <ranges>
 
-#include <fmt/ranges.h>
 #include "core/base/suggestion.hpp"
 #include "core/base/wide.hpp"
 #include "sim/topology/probability.hpp"
@@ -38,30 +39,18 @@ bool has_name(const TimeUnit& unit, std::string_view name) {
            unit.other_names.find(lower + ' ') != std::string_view::npos;
 }
 
-/// Reads "80 ms", "80ms" or "1.5 s"; nothing for other text, for parts of a microsecond, and for
-/// more than a Duration can hold.
-std::optional<Duration> duration_from_text(std::string_view written) {
-    constexpr std::uint64_t parts = 1'000'000;
-    const std::size_t end = std::min(written.find_first_not_of("0123456789."), written.size());
-    const auto count = fixed_point_from_text(written.substr(0, end), 6);
-    if (!count) return std::nullopt;
-    std::string_view name = written.substr(end);
-    while (name.starts_with(' ')) name.remove_prefix(1);
-    while (name.ends_with(' ')) name.remove_suffix(1);
-    for (const TimeUnit& unit : time_units) {
-        if (name.empty() || !has_name(unit, name)) continue;
-        const Wide span = Wide{*count} * static_cast<std::uint64_t>(unit.microseconds);
-        if (span % parts != 0 || span / parts > INT64_MAX) return std::nullopt;
-        return Duration{static_cast<std::int64_t>(span / parts)};
-    }
-    return std::nullopt;
-}
-
 /// The number as it was written, in as few digits as tell it from all others; nothing if the node
 /// is no number with a point.
 std::optional<std::string> decimal_text(const toml::node& node) {
     const auto number = node.value_exact<double>();
-    return number ? std::optional{fmt::format("{}", *number)} : std::nullopt;
+    if (!number) return std::nullopt;
+    // The shortest form of a number below 0.0001 has an exponent. No key has more than eight
+    // decimals.
+    const bool is_small = *number < 1e-4 && std::round(*number * 1e8) / 1e8 == *number;
+    if (!is_small) return fmt::format("{}", *number);
+    std::string digits = fmt::format("{:.8f}", *number);
+    while (digits.ends_with('0') && !digits.ends_with(".0")) digits.pop_back();
+    return digits;
 }
 
 std::string text_of(Duration span) {
@@ -142,6 +131,23 @@ std::string toml_string(const std::string& text) {
 }
 
 }  // namespace
+
+std::optional<Duration> duration_from_text(std::string_view written) {
+    constexpr std::uint64_t parts = 1'000'000;
+    const std::size_t end = std::min(written.find_first_not_of("0123456789."), written.size());
+    const auto count = fixed_point_from_text(written.substr(0, end), 6);
+    if (!count) return std::nullopt;
+    std::string_view name = written.substr(end);
+    while (name.starts_with(' ')) name.remove_prefix(1);
+    while (name.ends_with(' ')) name.remove_suffix(1);
+    for (const TimeUnit& unit : time_units) {
+        if (name.empty() || !has_name(unit, name)) continue;
+        const Wide span = Wide{*count} * static_cast<std::uint64_t>(unit.microseconds);
+        if (span % parts != 0 || span / parts > INT64_MAX) return std::nullopt;
+        return Duration{static_cast<std::int64_t>(span / parts)};
+    }
+    return std::nullopt;
+}
 
 ValueKind<std::uint64_t> whole_number(std::uint64_t low, std::uint64_t high) {
     return {"whole number",

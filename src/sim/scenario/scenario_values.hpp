@@ -96,4 +96,8 @@ ValueKind<Enum> one_of(const std::vector<std::pair<std::string_view, Enum>>& wor
             }};
 }
 
+/// Reads "80 ms", "80ms" or "1.5 s"; nothing for other text, for parts of a microsecond, and for
+/// more than a Duration can hold.
+[[nodiscard]] std::optional<Duration> duration_from_text(std::string_view written);
+
 }  // namespace bezant::sim

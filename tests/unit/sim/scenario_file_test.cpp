@@ -149,6 +149,15 @@ TEST(SetKey, AcceptsValuesWithoutQuotes) {
     EXPECT_EQ(scenario.link.loss, one_million / 2);
 }
 
+TEST(SetKey, SmallNumbersAreNotRefusedForTheirExponent) {
+    Scenario scenario;
+    ASSERT_TRUE(set_scenario_key(scenario, "workload.fee_min", "0.00000007"));
+    ASSERT_TRUE(set_scenario_key(scenario, "link.jitter", "3e-6"));
+    EXPECT_EQ(scenario.workload.fee_min, Amount{7});
+    EXPECT_EQ(scenario.link.jitter, microseconds(3));
+    EXPECT_FALSE(set_scenario_key(scenario, "workload.fee_min", "0.000000071"));
+}
+
 TEST(SetKey, ErrorsNameTheFlag) {
     EXPECT_THAT(set_error("link.los", "0.5"), HasSubstr("--set link.los=0.5: unknown key"));
     EXPECT_THAT(set_error("seed", "x"), HasSubstr("whole number"));
