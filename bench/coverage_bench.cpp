@@ -73,7 +73,7 @@ report::MeasureLaw law(std::size_t measure) {
 }
 
 Values values_of(const PreparedRun& run) {
-    const RunResult result = result_of(run);
+    const RunResult result = result_of(run).value();
     CHECK(result.error.empty(), "these runs are good");
     const auto find = [&](std::string_view name) -> std::optional<double> {
         const auto found = std::ranges::find(result.measures, name, &report::Measure::name);

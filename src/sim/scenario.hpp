@@ -13,6 +13,7 @@
 #include "core/participant/participant.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/mining/hash_rate_law.hpp"
+#include "sim/own_behaviour.hpp"
 
 namespace bezant::sim {
 
@@ -329,6 +330,8 @@ struct Scenario {
     /// The keys that a file or a flag has set, in that order, perhaps to their defaults. is_key_set
     /// also knows the fields that a program has changed.
     std::vector<std::string_view> keys_given;
+
+    OwnBehaviour own{};  ///< has no keys
 };
 
 }  // namespace bezant::sim

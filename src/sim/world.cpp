@@ -44,6 +44,7 @@ Result<Summary, RunFailure> World::run() {
 
 bool World::step() {
     Parts& parts = *parts_;
+    parts.pulse();
     if (!std::exchange(parts.has_begun, true)) parts.begin();
     if (parts.failure || parts.workload->is_over()) return false;
     if (const std::string_view why = parts.reason_for_stall(); !why.empty()) {
@@ -83,6 +84,30 @@ Result<Summary, RunFailure> World::finish() {
     return *std::move(summary);
 }
 
+void World::hold(Hold what) { parts_->hold = what; }
+
+Result<void, RunFailure> World::run_for(Duration span) {
+    Parts& parts = *parts_;
+    CHECK(parts.hold != Hold::none, "only a run that is held lasts for any span");
+    // An exception of the pulse may have left an earlier pause among the events to come.
+    parts.engine.schedule_for_world(now() + span, PauseDue{++parts.pauses});
+    while (parts.last_pause != parts.pauses && step()) {
+    }
+    if (parts.failure) return unexpected{*parts.failure};
+    return {};
+}
+
+std::uint64_t World::pay(ParticipantId payer, ParticipantId payee, Amount amount, Amount fee) {
+    return parts_->order(payer, parts_->owners[payee], amount, fee, {});
+}
+
+bool World::mine(ParticipantId who) { return parts_->actions.mine(who); }
+
+void World::inflict(const Fault& fault) {
+    parts_->faults.inflict(fault);
+    parts_->actions.update();
+}
+
 Time World::now() const { return parts_->engine.timeline().now(); }
 
 Duration World::elapsed() const { return now() - parts_->engine.timeline().start(); }
@@ -98,6 +123,8 @@ std::size_t World::size() const { return parts_->engine.size(); }
 const Participant* World::participant(ParticipantId id) const {
     return parts_->engine.participant(id);
 }
+
+bool World::is_honest(ParticipantId id) const { return parts_->engine.is_honest(id); }
 
 std::optional<BlockIndex> World::tip_of(ParticipantId id) const {
     const Participant* participant = parts_->engine.participant(id);

@@ -61,6 +61,25 @@ public:
     /// Makes the last checks and returns the results. To be called once, after the last step.
     [[nodiscard]] Result<Summary, RunFailure> finish();
 
+    // Acting on the world, between two steps or in OwnBehaviour::workload
+
+    /// What lasts until the hold is `none` again.
+    enum class Hold : std::uint8_t {
+        none,
+        run,       ///< the run does not end, and participants may stay apart
+        workload,  ///< nor does the workload end
+    };
+    void hold(Hold what);
+    /// Handles the events of this span of time. The run must be held. Returns its failure, if any.
+    [[nodiscard]] Result<void, RunFailure> run_for(Duration span);
+    /// Lets the user of a participant order a payment. Returns the number of the order.
+    std::uint64_t pay(ParticipantId payer, ParticipantId payee, Amount amount, Amount fee);
+    /// Lets a running participant mine until it has found a block. Returns false if it has no hash
+    /// rate.
+    bool mine(ParticipantId who);
+    /// Causes a fault at once. The world must keep its history.
+    void inflict(const Fault& fault);
+
     [[nodiscard]] Time now() const;
     [[nodiscard]] Duration elapsed() const override;
     [[nodiscard]] const Scenario& scenario() const override;
@@ -70,6 +89,8 @@ public:
     [[nodiscard]] std::optional<BlockIndex> tip_of(ParticipantId id) const override;
     /// A participant, or null while it does not run.
     [[nodiscard]] const Participant* participant(ParticipantId id) const;
+    /// Whether a participant runs and follows the protocol.
+    [[nodiscard]] bool is_honest(ParticipantId id) const;
     /// The peers that a participant is connected with; none while it does not run.
     [[nodiscard]] std::vector<ConnectedPeer> neighbours(ParticipantId id) const;
     /// The address at which a participant can be dialled, if participants find each other.

@@ -44,6 +44,7 @@ struct World::Parts::Reaction {
     void operator()(const WorkloadDue& due) const { parts.workload->step(due.step); }
     void operator()(const ActionDue& due) const { parts.actions.perform(due.action); }
     void operator()(const HashRateDue& due) const { parts.rates.change(due.change); }
+    void operator()(const PauseDue& due) const { parts.last_pause = due.number; }
 };
 
 World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
@@ -67,7 +68,9 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       workload(make_workload(scenario, graph, engine, *this)),
       actions(scenario, engine, *this) {
     for (ParticipantId who = 0; who < owners.size(); ++who) participants[owners[who]] = who;
-    if (scenario.checkers) checkers.emplace(facts, facts.signatures(), scenario.participants);
+    if (!scenario.checkers) return;
+    checkers.emplace(facts, facts.signatures(), scenario.participants);
+    if (scenario.own.fork_choice) checkers->allow_equal_work();
 }
 
 void World::Parts::begin() {
@@ -82,6 +85,11 @@ void World::Parts::begin() {
     workload->begin();
     actions.begin();
     if (attack) attack->begun(*this);
+}
+
+void World::Parts::pulse() {
+    constexpr std::uint64_t steps_between = 64;
+    if (scenario.own.pulse && ++steps % steps_between == 0) scenario.own.pulse();
 }
 
 void World::Parts::step() {
@@ -106,7 +114,8 @@ std::string_view World::Parts::reason_for_stall() const {
     const bool needs_block = rates.have_all_stopped() && engine.is_mining() &&
                              (scenario.workload.kind == WorkloadKind::rounds ||
                               self.elapsed() >= scenario.workload.duration);
-    if (engine.timeline().empty() || (needs_block && !faults_to_come() && engine.is_quiet()))
+    if (engine.timeline().empty() ||
+        (needs_block && !faults_to_come() && !workload->may_repair() && engine.is_quiet()))
         return "nobody is left to mine";
     return {};
 }
@@ -136,7 +145,8 @@ void World::Parts::report_fault(const std::string& what) {
 
 std::optional<Separation> World::Parts::separation() {
     // While more faults are to come, a lost link may still be repaired.
-    if (engine.links_lost() == links_lost_seen || faults_to_come() || wants_more())
+    if (engine.links_lost() == links_lost_seen || faults_to_come() || wants_more() ||
+        workload->may_repair())
         return std::nullopt;
     links_lost_seen = engine.links_lost();
     return find_separation(engine, graph);
@@ -146,6 +156,8 @@ std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
     if (attack) {
         if (auto actor = attack->take(seat, *this)) return actor;
     }
+    if (scenario.own.fork_choice)
+        seat.options.fork_choice = &fork_choices.try_emplace(seat.id, self, seat.id).first->second;
     return std::make_unique<HonestActor>(std::move(seat));
 }
 
@@ -234,10 +246,14 @@ void World::Parts::pay(ParticipantId payer, ParticipantId payee, PaymentPlanner:
         payer, {.order = ++orders, .to = owners[payee], .amount = sum.amount, .fee = sum.fee}, at);
 }
 
-bool World::Parts::wants_more() const { return attack && attack->wants_more(); }
+std::optional<Duration> World::Parts::run_own_workload() { return scenario.own.workload(self); }
+
+bool World::Parts::wants_more() const {
+    return hold == Hold::workload || (attack && attack->wants_more());
+}
 
 bool World::Parts::faults_to_come() const {
-    return faults.any_to_come() || chaos.is_active() || actions.any_to_come();
+    return hold != Hold::none || faults.any_to_come() || chaos.is_active() || actions.any_to_come();
 }
 
 SigningKey World::Parts::key_of(ParticipantId who) const { return keys.of_participant(who); }

@@ -3,6 +3,7 @@
 
 #include <boost/unordered/unordered_flat_map.hpp>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <vector>
@@ -17,6 +18,7 @@
 #include "sim/faults/faults.hpp"
 #include "sim/faults/separation.hpp"
 #include "sim/mining/miner_rates.hpp"
+#include "sim/own_fork_choice.hpp"
 #include "sim/results/measurement.hpp"
 #include "sim/workload/keys.hpp"
 #include "sim/workload/user_actions.hpp"
@@ -32,6 +34,8 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
 
     /// Starts all participants, and schedules faults and the workload.
     void begin();
+    /// Calls OwnBehaviour::pulse if it is due.
+    void pulse();
     /// Handles one event, and what follows from it.
     void step();
     /// Whether the run shall end early.
@@ -76,6 +80,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     void round_started(std::uint32_t round) override;
     void round_ended(std::uint32_t round) override;
     void pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum, Time at) override;
+    [[nodiscard]] std::optional<Duration> run_own_workload() override;
     [[nodiscard]] bool wants_more() const override;
     [[nodiscard]] bool faults_to_come() const override;
 
@@ -109,6 +114,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     Random attack_random;
     Measurement measurement;
     std::optional<Checkers> checkers;
+    std::map<ParticipantId, OwnForkChoice> fork_choices;
     Engine engine;
     MinerRates rates;
     EventPrefetch prefetch{engine, checkers};
@@ -120,6 +126,10 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     std::vector<Observer*> observers;
     std::vector<Observer*> message_observers;  ///< those that want messages
     std::function<bool()> gives_up;            ///< may be empty
+    Hold hold = Hold::none;
+    std::uint64_t pauses = 0;      ///< the number of the last one that was scheduled
+    std::uint64_t last_pause = 0;  ///< and of the last one that was due
+    std::uint64_t steps = 0;
     std::uint64_t orders = 0;
     std::uint64_t unseen_blocks = 0;  ///< found since the tip of an honest participant last moved
     std::uint64_t links_lost_seen = 0;

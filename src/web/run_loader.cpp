@@ -29,8 +29,8 @@ constexpr std::array special_flags{
     SpecialFlag{"topology=", &sim::ScenarioChoice::topology},
 };
 
-/// Returns a reader that looks among the visitor's files first, which must outlive it. A browser
-/// does not tell the folders of files, so only the last part of a path counts.
+}  // namespace
+
 FileReader reader_with(const VisitorFiles& files, FileReader others) {
     return [&files, others = std::move(others)](const std::string& path,
                                                 std::size_t bytes_max) -> Result<Bytes> {
@@ -40,8 +40,6 @@ FileReader reader_with(const VisitorFiles& files, FileReader others) {
         return file->second;
     };
 }
-
-}  // namespace
 
 Choice choice_of(const sim::ScenarioChoice& flags) {
     Choice choice{.scenario = flags.scenario};

@@ -19,6 +19,10 @@ using Loader = std::function<Result<RunSetup>(const Choice&)>;
 /// The command line that chooses the same scenario and settings.
 [[nodiscard]] sim::ScenarioChoice flags_of(const Choice& choice);
 
+/// Returns a reader that looks among the visitor's files first, which must outlive it. A browser
+/// does not tell the folders of files, so only the last part of a path counts.
+[[nodiscard]] FileReader reader_with(const VisitorFiles& files, FileReader others);
+
 /// Loads a choice from its own files, from those of this access, and from the built-in ones.
 [[nodiscard]] Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access);
 

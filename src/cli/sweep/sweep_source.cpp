@@ -64,11 +64,8 @@ std::string scenario_of(const sweep::Plan& plan, const std::filesystem::path& fo
 /// Loads the scenario of one run, with the settings of its cell.
 Result<sim::LoadedScenario> load_run(const sweep::Plan& plan, const std::filesystem::path& folder,
                                      std::uint32_t cell, std::int64_t seed) {
-    sim::ScenarioChoice choice;
+    sim::ScenarioChoice choice = sweep::choice_of(plan, cell, seed);
     choice.scenario = scenario_of(plan, folder);
-    choice.seed = std::to_string(seed);
-    for (const auto& [key, value] : plan.settings_of(cell))
-        choice.settings.push_back(fmt::format("{}={}", key, value));
     return sim::load_scenario(choice, {.files = system::read_file});
 }
 
@@ -100,16 +97,7 @@ sweep::Preparation preparation(const std::filesystem::path& folder) {
         auto loaded = load_run(plan, folder, cell, seed);
         // The settings of a cell stand in the plan, not on the command line.
         if (!loaded) return unexpected(as_kind(ErrorKind::input, loaded.error()));
-        std::vector<sim::IdleKey> idle;
-        for (const sim::IdleSetting& setting : std::exchange(loaded->idle, {}))
-            idle.push_back(setting.what);
-        std::vector<std::string> doubts = sim::warnings_of(*loaded);
-        return sweep::PreparedRun{std::move(loaded->scenario),
-                                  std::move(loaded->topology),
-                                  std::move(loaded->regions),
-                                  loaded->source,
-                                  std::move(idle),
-                                  std::move(doubts)};
+        return sweep::prepared_run_of(*std::move(loaded));
     };
 }
 

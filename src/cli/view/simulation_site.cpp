@@ -63,7 +63,7 @@ boost::asio::awaitable<system::HttpResponse> SimulationSite::answer(const system
     const std::uint64_t run = web::number_of(head.target, "run");
     const std::uint64_t page = web::number_of(head.target, "page");
     if (head.method == "GET") {
-        if (auto file = system::page_file(path)) co_return *std::move(file);
+        if (auto file = system::page_file(path, framing_)) co_return *std::move(file);
         if (path == "/api/start")
             co_return json_response(web::start_in_json(first_, web::WorldKind::simulation));
         if (path.starts_with("/api/")) co_return co_await ask_run(run, head.target, body);

@@ -12,6 +12,7 @@
 #include "cli/view/run_process.hpp"
 #include "core/base/result.hpp"
 #include "system/http/http_service.hpp"
+#include "system/http/page_file.hpp"
 #include "web/choice.hpp"
 
 namespace bezant::cli {
@@ -33,6 +34,9 @@ public:
     [[nodiscard]] boost::asio::awaitable<system::HttpResponse> answer(
         const system::RequestHead& head, std::string_view body) override;
     void close() override;
+
+    /// Lets other pages show this one in a frame.
+    void allow_frames() { framing_ = system::Framing::any; }
 
 private:
     struct Kept {
@@ -56,6 +60,7 @@ private:
 
     web::Choice first_;
     RunOrder order_;
+    system::Framing framing_ = system::Framing::none;
     std::uint64_t last_run_ = 0;
     std::uint64_t requests_ = 0;
     std::map<std::uint64_t, Kept> runs_;  ///< by number

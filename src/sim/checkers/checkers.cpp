@@ -27,7 +27,7 @@ void Checkers::noticed(ParticipantId who, const Notice& notice) {
 void Checkers::tip_moved(ParticipantId who, const TipChange& change) {
     ++steps_;
     moved_to_ = change.to;
-    keep(who, check_tip_change(change, archive_.blocks()));
+    keep(who, check_tip_change(change, archive_.blocks(), is_equal_work_allowed_));
     keep(who, delivery_.check_use(who, change));
     if (!failure_ && audited_.insert(change.to.value)) keep(who, audit_.move_to(change.to));
 }

@@ -34,6 +34,9 @@ public:
         audited_.insert(genesis_index.value);
     }
 
+    /// Lets tips move between chains with equal work, as a rule of a program's own may.
+    void allow_equal_work() { is_equal_work_allowed_ = true; }
+
     void started(ParticipantId who, std::span<const BlockIndex> stored) {
         delivery_.started(who, stored);
     }
@@ -70,6 +73,7 @@ private:
     std::uint64_t moves_ = 0;
     CountAllowance wallet_counts_;  ///< for each participant
     std::uint64_t steps_ = 0;
+    bool is_equal_work_allowed_ = false;
     CheckResult failure_;
 };
 

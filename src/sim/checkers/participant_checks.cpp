@@ -31,13 +31,15 @@ CheckResult compare_with_ledger(Amount owned, const Participant& participant,
 
 }  // namespace
 
-CheckResult check_tip_change(const TipChange& change, const BlockTree& blocks) {
+CheckResult check_tip_change(const TipChange& change, const BlockTree& blocks,
+                             bool is_equal_work_allowed) {
     if (!follows_tree(change, blocks)) {
         return CheckFailure{"tip_moves_to_more_work",
                             fmt::format("the blocks between index {} and {} are not connected",
                                         change.from.value, change.to.value)};
     }
-    if (blocks[change.to].work > blocks[change.from].work) return std::nullopt;
+    const auto order = blocks[change.to].work <=> blocks[change.from].work;
+    if (order > 0 || (order == 0 && is_equal_work_allowed)) return std::nullopt;
     return CheckFailure{
         "tip_moves_to_more_work",
         fmt::format("the tip moved from height {} to {} without more work",

@@ -11,7 +11,8 @@
 namespace bezant::sim {
 
 /// Checks "tip_moves_to_more_work": a tip moves only to a chain with more work, block by block.
-[[nodiscard]] CheckResult check_tip_change(const TipChange& change, const BlockTree& blocks);
+[[nodiscard]] CheckResult check_tip_change(const TipChange& change, const BlockTree& blocks,
+                                           bool is_equal_work_allowed = false);
 
 /// Checks "pool_is_consistent" for one payment in the pool: it spends coins that neither the chain
 /// nor another payment in the pool spends.

@@ -121,8 +121,15 @@ struct WorkloadDue {
     std::uint64_t step = 0;  ///< the workload's own number for it
 };
 
+/// The world stops for its caller (World::run_for).
+struct PauseDue {
+    static constexpr EventKind kind = EventKind::workload;
+    std::uint64_t number = 0;
+};
+
 /// An event that no participant is given, and that the engine does not handle itself.
-using WorldEvent = std::variant<FaultDue, ChaosDue, AttackDue, WorkloadDue, ActionDue, HashRateDue>;
+using WorldEvent =
+    std::variant<FaultDue, ChaosDue, AttackDue, WorkloadDue, ActionDue, HashRateDue, PauseDue>;
 
 using EventContent =
     std::variant<UserRequest, LocalEvent, ConnectionChange, Delivery, MiningSuccess, Poke,

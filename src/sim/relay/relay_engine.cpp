@@ -46,8 +46,9 @@ void RelayEngine::schedule(std::uint64_t at_us, RelayEventKind kind, std::uint32
 }
 
 void RelayEngine::handle(const RelayEvent& event) {
+    constexpr std::uint64_t events_of_pulse = 4'096;
+    if (++events_ % events_of_pulse == 0 && pulse_) pulse_();
     now_us_ = event.microseconds();
-    ++events_;
     digest_.word(event.microseconds());
     digest_.word(event.what());
     --relayed_[event.block_slot()].pending;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <span>
 #include <string>
 #include <utility>
@@ -67,6 +68,8 @@ public:
 
     /// Sets the observer, which must outlive the engine.
     void watch(RelayObserver& observer) { observer_ = &observer; }
+    /// Sets what is called now and then between events (OwnBehaviour::pulse). It may be empty.
+    void set_pulse(std::function<void()> pulse) { pulse_ = std::move(pulse); }
 
     /// Sets the miners that are not honest, which must outlive the engine.
     void distrust(SecretMiners& miners, std::span<const ParticipantId> them);
@@ -167,6 +170,7 @@ private:
 
     const RelayNetwork& network_;
     RelayObserver* observer_ = nullptr;
+    std::function<void()> pulse_;
     SecretMiners* secret_miners_ = nullptr;
     std::vector<bool> is_distrusted_;  ///< by participant, if there are secret miners
     const RelaySettings& settings_;

@@ -10,7 +10,7 @@ RelayStrategists::RelayStrategists(const Scenario& scenario, RelayEngine& engine
     : engine_(engine),
       gamma_(scenario.attack.gamma),
       shares_(scenario.mining.shares),
-      strategists_(scenario.attack, gamma_),
+      strategists_(scenario.attack, gamma_, scenario.own),
       random_(Random{scenario.seed}.stream("attack")) {
     for (const Strategist& each : strategists_.all()) miners_.push_back({.strategist = &each});
     engine.distrust(*this, attackers_of(scenario.attack));
@@ -59,25 +59,32 @@ void RelayStrategists::heard(ParticipantId who, RelayBlockIndex block) {
     decide(miner, true);
 }
 
-RaceState RelayStrategists::race_of(const Miner& miner) const {
-    const std::uint32_t fork = height_of(engine_.fork_point(miner.secret, miner.known));
-    return {.ours = height_of(miner.secret) - fork,
-            .theirs = height_of(miner.known) - fork,
-            .fork = miner.fork};
+RaceStanding RelayStrategists::standing_of(Miner& miner) const {
+    const RelayBlockIndex fork = engine_.fork_point(miner.secret, miner.known);
+    const auto blocks = engine_.blocks();
+    return {
+        .state = {.ours = height_of(miner.secret) - height_of(fork),
+                  .theirs = height_of(miner.known) - height_of(fork),
+                  .fork = miner.fork},
+        .settled = height_of(fork),
+        .won = miner.won.up_to(
+            fork, [&](RelayBlockIndex block) { return blocks[block].parent; },
+            [&](RelayBlockIndex block) { return blocks[block].miner == miner.strategist->who; })};
 }
 
 void RelayStrategists::decide(Miner& miner, bool is_theirs) {
     miner.fork = fork_after_block(miner.fork, is_theirs);
-    const RaceState state = race_of(miner);
+    const RaceStanding standing = standing_of(miner);
+    const RaceState& state = standing.state;
     if (state.ours == 0 && state.theirs == 0) return;
-    const auto [action, published] = miner.strategist->decide(state);
+    const Duration now{static_cast<std::int64_t>(engine_.now_us())};
+    const auto [action, published] = miner.strategist->decide(standing, now);
     miner.is_adopting = action == RaceAction::adopt;
     if (action != RaceAction::wait) miner.matched.reset();
     if (action == RaceAction::adopt) follow(miner);
     if (published > 0) publish(miner, height_of(miner.secret) - state.ours + published);
     miner.fork = fork_after_action(miner.fork, action);
-    if (&miner == &miners_.front())
-        strategists_.decided(Duration{static_cast<std::int64_t>(engine_.now_us())}, state, action);
+    if (&miner == &miners_.front()) strategists_.decided(now, state, {action, published});
 }
 
 void RelayStrategists::publish(Miner& miner, std::uint32_t height) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/attacks/strategies/strategists.hpp"
+#include "sim/attacks/strategies/won_blocks.hpp"
 #include "sim/relay/relay_engine.hpp"
 
 namespace bezant::sim {
@@ -43,13 +44,14 @@ private:
         RaceFork fork = RaceFork::irrelevant;
         bool is_adopting = false;  ///< until the blocks of the public chain have arrived
         std::optional<RelayBlockIndex> matched{};  ///< its block in a tie
+        WonBlocks won{};
     };
 
     [[nodiscard]] Miner* miner_of(ParticipantId who);
     [[nodiscard]] std::uint32_t height_of(RelayBlockIndex block) const {
         return engine_.blocks()[block].height;
     }
-    [[nodiscard]] RaceState race_of(const Miner& miner) const;
+    [[nodiscard]] RaceStanding standing_of(Miner& miner) const;
     void decide(Miner& miner, bool is_theirs);
     void publish(Miner& miner, std::uint32_t height);
     void follow(Miner& miner);

@@ -84,6 +84,7 @@ RelayWorld::RelayWorld(Scenario scenario, RelayNetwork network)
       rates_so_far_(sums_of(hash_rates(scenario_))) {
     const CompactTarget target = parameters_of(scenario_, {}).first_target();
     first_interval_ = mean_time_of_block(target, {rates_so_far_.back()});
+    engine_.set_pulse(scenario_.own.pulse);
     engine_.set_hash_rates(parts_of(rates_so_far_));
     if (is_mining_strategy(scenario_.attack.kind)) strategists_.emplace(scenario_, engine_);
 }

@@ -46,8 +46,8 @@ bool has_no_link_with_bandwidth(const Situation& at) {
 
 bool has_no_restart(const Situation& at) {
     const Scenario& scenario = at.scenario;
-    return scenario.chaos.until == Duration{} && scenario.churn.until == Duration{} &&
-           scenario.attack.kind == AttackKind::none &&
+    return at.runner != Runner::program && scenario.chaos.until == Duration{} &&
+           scenario.churn.until == Duration{} && scenario.attack.kind == AttackKind::none &&
            std::ranges::count(scenario.faults, FaultKind::restart, &Fault::kind) == 0;
 }
 
@@ -90,9 +90,9 @@ bool makes_payments(const Situation& at) {
                                            : workload.payments_per_round > 0);
 }
 
-/// Whether nobody pays, not even an attacker or the user of an [[action]] table.
+/// Whether nobody pays, not even an attacker, a program or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
-    return !makes_payments(at) && at.scenario.actions.empty() &&
+    return !makes_payments(at) && at.scenario.actions.empty() && at.runner != Runner::program &&
            !is_attack_among(at, {AttackKind::double_spend, AttackKind::race, AttackKind::finney,
                                  AttackKind::vector76, AttackKind::majority, AttackKind::partition,
                                  AttackKind::forge, AttackKind::flood});

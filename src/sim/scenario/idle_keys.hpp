@@ -19,7 +19,11 @@ struct IdleKey {
 };
 
 /// Who runs a scenario.
-enum class Runner : std::uint8_t { simulation, real_nodes };
+enum class Runner : std::uint8_t {
+    simulation,
+    real_nodes,
+    program,  ///< a simulation in which a program may pay and cause faults
+};
 
 /// Returns the keys of a scenario that were given a value and change nothing in its run on this
 /// network, in the order in which they were given. Keys that never change a run, such as `name`,

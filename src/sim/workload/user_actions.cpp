@@ -23,16 +23,17 @@ void UserActions::perform(std::size_t number) {
             return host_.pay(who, action.payee, {.amount = action.amount, .fee = action.fee},
                              engine_.timeline().now());
         case ActionKind::mine:
-            return mine(who);
+            mine(who);
     }
 }
 
-void UserActions::mine(ParticipantId who) {
+bool UserActions::mine(ParticipantId who) {
     const bool can_mine = hash_rates(scenario_)[who].per_million_seconds > 0;
-    if (!can_mine || std::ranges::find(miners_, who) != miners_.end()) return;
+    if (!can_mine || std::ranges::find(miners_, who) != miners_.end()) return can_mine;
     miners_.push_back(who);
     did_all_mine_ = engine_.is_mining();
     if (!did_all_mine_) engine_.switch_miner(who, true);
+    return true;
 }
 
 void UserActions::mined(ParticipantId who) {

@@ -21,6 +21,9 @@ public:
     void begin();
     /// Does the action with this number; an ActionDue is due.
     void perform(std::size_t number);
+    /// Lets a running participant mine until it has found a block. Returns false if it has no hash
+    /// rate.
+    bool mine(ParticipantId who);
     /// Learns that a participant has found a block.
     void mined(ParticipantId who);
     /// Keeps those mining whom the workload has switched off with all others. To be called after
@@ -35,7 +38,6 @@ public:
     }
 
 private:
-    void mine(ParticipantId who);
     void keep_mining();
 
     const Scenario& scenario_;

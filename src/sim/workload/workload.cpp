@@ -13,7 +13,7 @@ std::unique_ptr<Workload> make_workload(const Scenario& scenario, const Graph& g
     if (scenario.workload.kind == WorkloadKind::rounds) {
         return std::make_unique<RoundsWorkload>(scenario.workload, planner, engine, host);
     }
-    return std::make_unique<StreamWorkload>(scenario.workload, planner, engine, host);
+    return std::make_unique<StreamWorkload>(scenario, planner, engine, host);
 }
 
 }  // namespace bezant::sim

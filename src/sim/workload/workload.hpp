@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 
 #include "sim/engine/engine.hpp"
 #include "sim/scenario.hpp"
@@ -23,7 +24,9 @@ public:
     /// Orders a payment between two participants at `at`.
     virtual void pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum,
                      Time at) = 0;
-    /// Whether an attack needs the run to go on.
+    /// Calls OwnBehaviour::workload, and returns its answer.
+    [[nodiscard]] virtual std::optional<Duration> run_own_workload() = 0;
+    /// Whether an attack or a caller needs the run to go on.
     [[nodiscard]] virtual bool wants_more() const = 0;
     /// Whether a fault, its repair or a user's action is still to come, so that the run must go on.
     [[nodiscard]] virtual bool faults_to_come() const = 0;
@@ -46,6 +49,8 @@ public:
     [[nodiscard]] virtual bool is_over() const = 0;
     /// Whether participants should agree by now, and never will (Convergence::has_failed).
     [[nodiscard]] virtual bool has_failed() const = 0;
+    /// Whether OwnBehaviour::workload is still to be called. It may repair any fault.
+    [[nodiscard]] virtual bool may_repair() const { return false; }
     /// The share of the workload that is done, from 0 to 1.
     [[nodiscard]] virtual double progress() const = 0;
 };

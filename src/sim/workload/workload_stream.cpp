@@ -9,7 +9,7 @@ namespace bezant::sim {
 
 namespace {
 
-enum StreamStep : std::uint64_t { payment, time_is_up };
+enum StreamStep : std::uint64_t { payment, time_is_up, own_workload };
 
 /// How many random participants are tried as payers of a payment. If all have too little to spend,
 /// the payment is left out.
@@ -17,15 +17,21 @@ constexpr int payers_tried_max = 16;
 
 }  // namespace
 
-StreamWorkload::StreamWorkload(const WorkloadSettings& settings, PaymentPlanner planner,
-                               Engine& engine, WorkloadHost& host)
-    : settings_(settings), planner_(planner), engine_(engine), host_(host), convergence_(engine) {
-    CHECK(settings.blocks > 0 || settings.duration > Duration{}, "a stream has an end");
+StreamWorkload::StreamWorkload(const Scenario& scenario, PaymentPlanner planner, Engine& engine,
+                               WorkloadHost& host)
+    : settings_(scenario.workload),
+      has_own_workload_(scenario.own.workload),
+      planner_(planner),
+      engine_(engine),
+      host_(host),
+      convergence_(engine) {
+    CHECK(settings_.blocks > 0 || settings_.duration > Duration{}, "a stream has an end");
 }
 
 void StreamWorkload::begin() {
     engine_.switch_mining(true);
     schedule_payment();
+    if (has_own_workload_) schedule_own(Duration{});
     if (settings_.duration > Duration{}) {
         engine_.schedule_for_world(engine_.timeline().now() + settings_.duration,
                                    WorkloadDue{time_is_up});
@@ -44,10 +50,19 @@ void StreamWorkload::schedule_payment() {
     engine_.schedule_for_world(engine_.timeline().now() + pause(), WorkloadDue{payment});
 }
 
+void StreamWorkload::schedule_own(std::optional<Duration> after) {
+    has_own_workload_ = after.has_value();
+    if (after)
+        engine_.schedule_for_world(engine_.timeline().now() + *after, WorkloadDue{own_workload});
+}
+
 void StreamWorkload::step(std::uint64_t number) {
-    if (number == payment && phase_ == Phase::streaming) {
+    if (phase_ != Phase::streaming) return;
+    if (number == payment) {
         pay();
         schedule_payment();
+    } else if (number == own_workload) {
+        schedule_own(host_.run_own_workload());
     }
 }
 

@@ -13,8 +13,8 @@ namespace bezant::sim {
 /// run ends once the world is quiet. If tips still differ then, mining goes on until they agree.
 class StreamWorkload final : public Workload {
 public:
-    /// The settings must have an end: a number of blocks, or a duration.
-    StreamWorkload(const WorkloadSettings& settings, PaymentPlanner planner, Engine& engine,
+    /// The workload of the scenario must have an end: a number of blocks, or a duration.
+    StreamWorkload(const Scenario& scenario, PaymentPlanner planner, Engine& engine,
                    WorkloadHost& host);
 
     void begin() override;
@@ -22,6 +22,9 @@ public:
     void update() override;
     [[nodiscard]] bool is_over() const override { return phase_ == Phase::over; }
     [[nodiscard]] bool has_failed() const override { return convergence_.has_failed(); }
+    [[nodiscard]] bool may_repair() const override {
+        return has_own_workload_ && phase_ == Phase::streaming;
+    }
     [[nodiscard]] double progress() const override;
 
 private:
@@ -35,12 +38,14 @@ private:
 
     [[nodiscard]] Duration pause();
     void schedule_payment();
+    void schedule_own(std::optional<Duration> after);
     void pay();
     [[nodiscard]] std::optional<Planned> next_payment();
     [[nodiscard]] std::optional<Planned> payment_of(ParticipantId payer);
     [[nodiscard]] bool has_reached_end() const;
 
     WorkloadSettings settings_;
+    bool has_own_workload_;  ///< one that has not ended
     PaymentPlanner planner_;
     Engine& engine_;
     WorkloadHost& host_;

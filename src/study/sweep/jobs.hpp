@@ -29,7 +29,8 @@ public:
                                                       std::optional<FinishedJob> finished) = 0;
 };
 
-/// Runs jobs on this number of threads until there are no more.
-void run_jobs(Jobs& jobs, const Plan& plan, const Preparation& prepare, unsigned threads);
+/// Runs jobs on this number of threads until there are no more. Returns false if one was
+/// interrupted.
+bool run_jobs(Jobs& jobs, const Plan& plan, const Preparation& prepare, unsigned threads);
 
 }  // namespace bezant::sweep

@@ -4,16 +4,13 @@
 #include <fmt/format.h>
 
 #include <chrono>
+#include <utility>
 
 #include "sim/relay/relay_world.hpp"
 
 namespace bezant::sweep {
 
 namespace {
-
-Result<sim::Summary, sim::RunFailure> summary_of(const PreparedRun& run) {
-    return sim::World{run.scenario, run.topology.graph}.run();
-}
 
 /// The error of a run that ended but left the participants or the ledger in a wrong state; empty if
 /// there is none.
@@ -28,36 +25,63 @@ std::string error_of(const sim::RunFailure& failure) {
     return fmt::format("{}: {}", failure.check, failure.detail);
 }
 
-void run_chain(const PreparedRun& run, RunResult& result) {
-    const auto summary = summary_of(run);
+std::string error_of(const sim::RelaySummary& /*summary*/) { return {}; }
+
+template <class Summary>
+RunResult judged(const Result<Summary, sim::RunFailure>& summary) {
+    RunResult result;
     result.error = summary ? error_of(*summary) : error_of(summary.error());
-    if (!result.error.empty()) return;
+    if (!result.error.empty()) return result;
     result.digest = summary->digest;
     result.measures = report::measures_of(*summary);
+    return result;
 }
 
-void run_relay(const PreparedRun& run, RunResult& result) {
-    const auto summary = sim::RelayWorld{run.scenario, run.topology, run.regions.value()}.run();
-    if (!summary) {
-        result.error = error_of(summary.error());
-        return;
-    }
-    result.digest = summary->digest;
-    result.measures = report::measures_of(*summary);
+std::optional<RunResult> run_to_end(const PreparedRun& run) {
+    if (run.runner) return run.runner();
+    if (run.scenario.model == sim::Model::relay)
+        return result_of(sim::RelayWorld{run.scenario, run.topology, run.regions.value()}.run());
+    return result_of(sim::World{run.scenario, run.topology.graph}.run());
 }
 
 }  // namespace
 
-RunResult result_of(const PreparedRun& run) {
+sim::ScenarioChoice choice_of(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+    sim::ScenarioChoice choice;
+    choice.scenario = plan.scenario;
+    choice.seed = std::to_string(seed);
+    for (const auto& [key, value] : plan.settings_of(cell))
+        choice.settings.push_back(fmt::format("{}={}", key, value));
+    return choice;
+}
+
+PreparedRun prepared_run_of(sim::LoadedScenario loaded) {
+    std::vector<sim::IdleKey> idle;
+    for (const sim::IdleSetting& setting : std::exchange(loaded.idle, {}))
+        idle.push_back(setting.what);
+    std::vector<std::string> doubts = sim::warnings_of(loaded);
+    return {std::move(loaded.scenario),
+            std::move(loaded.topology),
+            std::move(loaded.regions),
+            loaded.source,
+            std::move(idle),
+            std::move(doubts)};
+}
+
+RunResult result_of(const Result<sim::Summary, sim::RunFailure>& summary) {
+    return judged(summary);
+}
+
+RunResult result_of(const Result<sim::RelaySummary, sim::RunFailure>& summary) {
+    return judged(summary);
+}
+
+std::optional<RunResult> result_of(const PreparedRun& run) {
     const auto started = std::chrono::steady_clock::now();
-    RunResult result;
-    result.source = run.source;
-    if (run.scenario.model == sim::Model::relay) {
-        run_relay(run, result);
-    } else {
-        run_chain(run, result);
-    }
-    result.wall_seconds =
+    auto result = run_to_end(run);
+    if (!result) return result;
+    result->source = run.source;
+    result->wall_seconds =
         std::chrono::duration<double>(std::chrono::steady_clock::now() - started).count();
     return result;
 }

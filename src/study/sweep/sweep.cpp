@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <filesystem>
-
 #include <ranges>
 #include <set>
+
 #include "study/sweep/missing_measures.hpp"
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/results/plan_copy.hpp"
@@ -79,8 +79,8 @@ Hash256 common_hash(const SweepIdentity& identity) {
 Result<void> work(const Task& task, const SweepIdentity& identity, Coordinator& coordinator,
                   MessagePort* port) {
     if (port == nullptr) {
-        run_jobs(coordinator, task.plan, task.prepare, task.threads);
-        return {};
+        if (run_jobs(coordinator, task.plan, task.prepare, task.threads)) return {};
+        return unexpected(as_kind(ErrorKind::interrupted, {.what = "the sweep was interrupted"}));
     }
     [[maybe_unused]] const auto here =  // its end waits for the jobs
         in_background([&] { run_jobs(coordinator, task.plan, task.prepare, task.threads); });

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string_view>
 
@@ -8,9 +9,16 @@
 
 namespace bezant::system {
 
+/// Which pages may show the page in a frame.
+enum class Framing : std::uint8_t {
+    none,
+    any,  ///< for notebooks, which may have any origin; only where the page controls nothing real
+};
+
 /// Returns the answer to a request for the page's file at this path, if there is one. "/" is the
 /// page itself. Every server with the page uses it, so that all set the same limits on what the
 /// page may load.
-[[nodiscard]] std::optional<HttpResponse> page_file(std::string_view path);
+[[nodiscard]] std::optional<HttpResponse> page_file(std::string_view path,
+                                                    Framing framing = Framing::none);
 
 }  // namespace bezant::system

@@ -29,6 +29,15 @@ RaceState StrategicMiner::race() const {
             .fork = fork_};
 }
 
+std::uint32_t StrategicMiner::won_up_to(BlockIndex last) {
+    return won_.up_to(
+        last.value, [&](std::uint32_t block) { return blocks()[BlockIndex{block}].parent.value; },
+        [&](std::uint32_t block) {
+            const BlockHistory* history = world_.history(BlockIndex{block});
+            return history != nullptr && history->miner == strategist_.who;
+        });
+}
+
 void StrategicMiner::decide(Time now, Effects& effects) {
     if (adopting_) follow(now, effects);
     const bool is_ours = secret_tip() != ours_ && !blocks().is_ancestor(secret_tip(), best_known());
@@ -45,17 +54,19 @@ void StrategicMiner::decide(Time now, Effects& effects) {
 }
 
 void StrategicMiner::act(const RaceState& state, Time now, Effects& effects) {
-    const auto [action, published] = strategist_.decide(state);
+    const BlockIndex fork = blocks().fork_point(secret_tip(), best_known());
+    const std::uint32_t settled = blocks()[fork].height.value;
+    const auto [action, published] = strategist_.decide(
+        {.state = state, .settled = settled, .won = won_up_to(fork)}, world_.elapsed());
     BlockIndex shown = no_block;
     adopting_ = action == RaceAction::adopt;
     if (adopting_) follow(now, effects);
     if (published > 0) {
-        const Height fork = blocks()[blocks().fork_point(secret_tip(), best_known())].height;
-        shown = blocks().ancestor(secret_tip(), Height{fork.value + published});
+        shown = blocks().ancestor(secret_tip(), Height{settled + published});
         publish(shown, now, effects);
     }
     fork_ = fork_after_action(fork_, action);
-    witness_(state, action, shown);
+    witness_(state, {action, published}, shown);
 }
 
 }  // namespace bezant::sim

@@ -63,7 +63,7 @@ void StrategicMining::prepare(Scenario& scenario, Graph& graph) {
         gamma = ties_network_.tie_share;
     }
     shares_ = scenario.mining.shares;
-    strategists_ = Strategists{settings_, gamma};
+    strategists_ = Strategists{settings_, gamma, scenario.own};
 }
 
 void StrategicMining::begun(AttackControl& control) {
@@ -74,18 +74,19 @@ std::unique_ptr<Actor> StrategicMining::take(Seat& seat, AttackControl& control)
     const auto found = std::ranges::find(strategists_.all(), seat.id, &Strategist::who);
     if (found == strategists_.all().end()) return nullptr;
     return std::make_unique<StrategicMiner>(
-        seat, *found,
-        [this, &control, who = seat.id](const RaceState& state, RaceAction action,
+        seat, *found, control.world(),
+        [this, &control, who = seat.id](const RaceState& state, Strategist::Decision decision,
                                         BlockIndex shown) {
-            if (who == settings_.attacker) on_decision(control, state, action, shown);
+            if (who == settings_.attacker) on_decision(control, state, decision, shown);
         });
 }
 
-void StrategicMining::on_decision(AttackControl& control, const RaceState& state, RaceAction action,
-                                  BlockIndex shown) {
+void StrategicMining::on_decision(AttackControl& control, const RaceState& state,
+                                  Strategist::Decision decision, BlockIndex shown) {
+    const RaceAction action = decision.action;
     if (action == RaceAction::match) ties_.begin(shown);
     if (action == RaceAction::adopt || action == RaceAction::overtake) ties_.drop();
-    strategists_.decided(control.world().elapsed(), state, action);
+    strategists_.decided(control.world().elapsed(), state, decision);
 }
 
 void StrategicMining::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {

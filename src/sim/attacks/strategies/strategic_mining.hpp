@@ -25,7 +25,7 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    void on_decision(AttackControl& control, const RaceState& state, RaceAction action,
+    void on_decision(AttackControl& control, const RaceState& state, Strategist::Decision decision,
                      BlockIndex shown);
 
     AttackSettings settings_;

@@ -24,8 +24,12 @@ constexpr double tie_share_safe = 0;
 double as_number(PartsPerMillion share) { return static_cast<double>(share) / one_million; }
 
 Strategist make_strategist(GivenShare given, AttackKind kind, std::optional<std::uint32_t> trail,
-                           std::optional<double> gamma) {
+                           std::optional<double> gamma, const OwnBehaviour& own) {
     Strategist made{.who = given.who, .share = as_number(given.share), .strategy = {}};
+    if (const auto found = own.strategies.find(given.who); found != own.strategies.end()) {
+        made.own = found->second;
+        return made;
+    }
     if (kind == AttackKind::optimal_selfish) {
         BestStrategy best =
             best_strategy({.share = made.share, .tie_share = gamma.value_or(tie_share_safe)});
@@ -41,9 +45,9 @@ Strategist make_strategist(GivenShare given, AttackKind kind, std::optional<std:
 }
 
 /// Explains a decision. The story has only the first of each kind.
-std::string explained(const RaceState& state, RaceAction action, const Strategist& miner) {
-    const std::string who = named(miner.who);
-    switch (action) {
+std::string explained(const RaceState& state, Strategist::Decision decision, ParticipantId miner) {
+    const std::string who = named(miner);
+    switch (decision.action) {
         case RaceAction::adopt:
             return fmt::format(
                 "The others are {} ahead. {} gives up its own branch, and mines on theirs",
@@ -52,7 +56,7 @@ std::string explained(const RaceState& state, RaceAction action, const Strategis
             return fmt::format(
                 "Since the fork, {0} has found {1}, and the others {2}. {0} publishes {3} of its "
                 "own, so theirs become stale, and the work in them is lost",
-                who, counted(state.ours, "block"), state.theirs, miner.decide(state).published);
+                who, counted(state.ours, "block"), state.theirs, decision.published);
         case RaceAction::match:
             return fmt::format(
                 "The others find a block, and {0} publishes one of the same height. Each miner "
@@ -66,10 +70,11 @@ std::string explained(const RaceState& state, RaceAction action, const Strategis
 
 }  // namespace
 
-Strategist::Decision Strategist::decide(const RaceState& state) const {
+Strategist::Decision Strategist::decide(const RaceStanding& standing, Duration at) const {
+    const RaceState& state = standing.state;
     if (branch_max && state.ours >= *branch_max && state.ours > state.theirs)
         return {RaceAction::overtake, state.ours};
-    const RaceAction action = strategy->choose(state);
+    const RaceAction action = own ? own(standing, at) : strategy->choose(state);
     if (action == RaceAction::overtake) return {action, state.theirs + 1};
     return {action, action == RaceAction::match ? state.theirs : 0};
 }
@@ -85,6 +90,7 @@ std::vector<GivenShare> strategists_shares(const AttackSettings& settings) {
 Scenario honest_control(Scenario prepared, std::uint64_t height) {
     constexpr std::uint64_t blocks_min = 100;
     prepared.attack = {};
+    prepared.own = {.pulse = prepared.own.pulse};
     prepared.checkers = false;
     prepared.network.proof_of_work = ProofOfWork::sampled;
     prepared.workload.blocks = static_cast<std::uint32_t>(std::max(blocks_min, height / 2));
@@ -92,20 +98,23 @@ Scenario honest_control(Scenario prepared, std::uint64_t height) {
     return prepared;
 }
 
-Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma)
+Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma,
+                         const OwnBehaviour& own)
     : kind_(settings.kind) {
     if (gamma) gamma_ = as_number(*gamma);
     const std::vector<GivenShare> shares = strategists_shares(settings);
-    all_.push_back(make_strategist(shares.front(), kind_, settings.trail, gamma_));
+    all_.push_back(make_strategist(shares.front(), kind_, settings.trail, gamma_, own));
+    has_own_behaviour_ = all_.front().own || own.fork_choice;
     for (const FurtherAttacker& further : settings.further)
         all_.push_back(make_strategist(shares[all_.size()], further.kind.value_or(kind_),
-                                       further.trail, gamma_));
+                                       further.trail, gamma_, own));
     for (Strategist& each : all_) each.branch_max = settings.branch_max;
 }
 
-void Strategists::decided(Duration at, const RaceState& state, RaceAction action) {
-    if (!std::exchange(told_.at(static_cast<std::size_t>(action)), true))
-        story_.tell(at, explained(state, action, all_.front()));
+void Strategists::decided(Duration at, const RaceState& state, Strategist::Decision decision) {
+    const bool is_explained = decision.action != RaceAction::wait || state.ours > state.theirs;
+    if (is_explained && !std::exchange(told_.at(static_cast<std::size_t>(decision.action)), true))
+        story_.tell(at, explained(state, decision, all_.front().who));
 }
 
 RaceOdds Strategists::odds(const RaceResults& results) const {
@@ -120,7 +129,7 @@ double Strategists::honest_share(const RaceResults& results) const {
 }
 
 AttackOutcome Strategists::outcome(const RaceResults& results) const {
-    return {.name = std::string{to_text(kind_)},
+    return {.name = std::string{all_.front().own ? "own-strategy" : to_text(kind_)},
             .succeeded = results.found.front().revenue() > honest_share(results),
             .detail = detail(results),
             .story = story_.steps(),

@@ -22,13 +22,14 @@ struct Strategist {
     std::unique_ptr<MiningStrategy> strategy;
     double missed = 0;  ///< the most that a better strategy could add to the optimal one's revenue
     std::optional<std::uint32_t> branch_max{};
+    OwnStrategy own{};  ///< if there is one, it decides, and `strategy` is null
 
     struct Decision {
         RaceAction action{};
-        std::uint32_t published =
-            0;  ///< how many blocks of its branch are public afterwards; 0: no more than before
+        /// How many blocks of its branch are public afterwards; 0: no more than before.
+        std::uint32_t published = 0;
     };
-    [[nodiscard]] Decision decide(const RaceState& state) const;
+    [[nodiscard]] Decision decide(const RaceStanding& standing, Duration at) const;
 };
 
 /// What a run has shown of the strategists.
@@ -65,17 +66,20 @@ class Strategists {
 public:
     Strategists() = default;
     /// `gamma` is the share that mines on an attacker's block in a tie, if it is set.
-    Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma);
+    Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma,
+                const OwnBehaviour& own);
 
     [[nodiscard]] std::span<const Strategist> all() const { return all_; }
     /// Tells of a decision of the first strategist.
-    void decided(Duration at, const RaceState& state, RaceAction action);
+    void decided(Duration at, const RaceState& state, Strategist::Decision decision);
     [[nodiscard]] AttackOutcome outcome(const RaceResults& results) const;
 
 private:
-    /// The theory is that of one attacker with a steady share, whose races may be of any length.
+    /// The theory is that of one attacker with a built-in strategy and a steady share, whose races
+    /// may be of any length.
     [[nodiscard]] bool has_theory(const RaceResults& results) const {
-        return all_.size() == 1 && !all_.front().branch_max && !results.may_rates_change;
+        return all_.size() == 1 && !has_own_behaviour_ && !all_.front().branch_max &&
+               !results.may_rates_change;
     }
     [[nodiscard]] double hash_share(const RaceResults& results, std::size_t number = 0) const {
         return results.may_rates_change ? results.found[number].found() : all_[number].share;
@@ -87,6 +91,7 @@ private:
 
     AttackKind kind_ = AttackKind::none;
     std::optional<double> gamma_;
+    bool has_own_behaviour_ = false;
     std::vector<Strategist> all_;
     std::array<bool, 4> told_{};  ///< by RaceAction: whether the story has it
     Story story_;

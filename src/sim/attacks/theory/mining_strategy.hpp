@@ -4,48 +4,9 @@
 #include <cstdint>
 
 #include "sim/attacks/theory/odds.hpp"
+#include "sim/attacks/theory/race_state.hpp"
 
 namespace bezant::sim {
-
-/// Who found the last block of a race. This decides whether there can be a tie.
-enum class RaceFork : std::uint8_t {
-    irrelevant,  ///< the secret miner
-    relevant,    ///< the others; miners that receive the secret block in time may mine on it
-    active,      ///< there is a tie, and some of the others mine on the secret miner's block
-};
-
-/// The state of a race between a secret miner and all others: how many blocks each side has since
-/// the fork.
-struct RaceState {
-    std::uint32_t ours = 0;  ///< of the secret miner
-    std::uint32_t theirs = 0;
-    RaceFork fork = RaceFork::irrelevant;
-
-    friend bool operator==(const RaceState&, const RaceState&) = default;
-};
-
-/// The actions of a secret miner (Sapirshtein, Sompolinsky, Zohar 2016, section 3).
-enum class RaceAction : std::uint8_t {
-    adopt,  ///< drop its blocks and mine on theirs; possible if they have more
-    /// Publish one block more than they have, so theirs become stale; possible if it has more.
-    overtake,
-    /// Publish as many as they have, which is a tie; possible if the fork is relevant and it has as
-    /// many.
-    match,
-    wait,  ///< mine on its own branch, and publish nothing
-};
-
-/// Returns the fork after a new block, which the others or the secret miner have found.
-[[nodiscard]] constexpr RaceFork fork_after_block(RaceFork fork, bool is_theirs) {
-    if (is_theirs) return RaceFork::relevant;
-    return fork == RaceFork::active ? fork : RaceFork::irrelevant;
-}
-
-/// Returns the fork after an action of the secret miner.
-[[nodiscard]] constexpr RaceFork fork_after_action(RaceFork fork, RaceAction action) {
-    if (action == RaceAction::wait) return fork;
-    return action == RaceAction::match ? RaceFork::active : RaceFork::irrelevant;
-}
 
 /// The strategy of a secret miner: a pure function of the state of the race. While the miner is two
 /// or more blocks ahead, every strategy matches each block of the others: that risks nothing.

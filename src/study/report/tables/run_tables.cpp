@@ -69,6 +69,7 @@ void RunTables::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
 
 void RunTables::delivered(const sim::ObservedWorld& world, sim::ParticipantId from,
                           sim::ParticipantId to, const Message& message) {
+    if (!counts_messages_) return;
     const std::size_t bytes = encoded_size(message, world.archive());
     Traffic& of_sender = traffic_[{from, name_of(message)}];
     ++of_sender.sent;
@@ -106,9 +107,10 @@ std::optional<std::int64_t> RunTables::number_of(BlockIndex block) const {
 
 std::vector<Table> RunTables::tables(const sim::World& world, const Roster& names) const {
     const std::vector<BlockRow> rows = block_rows(world);
-    return {blocks_table(rows), payments_table(world, rows),
-            participants_table(names, world.graph(), world.chain_figures(), rows),
-            messages_table()};
+    std::vector all{blocks_table(rows), payments_table(world, rows),
+                    participants_table(names, world.graph(), world.chain_figures(), rows)};
+    if (counts_messages_) all.push_back(messages_table());
+    return all;
 }
 
 std::vector<BlockRow> RunTables::block_rows(const sim::World& world) const {

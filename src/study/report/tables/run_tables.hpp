@@ -17,6 +17,9 @@ public:
     /// `arrivals` gets that table while the run goes on, unless it is empty.
     explicit RunTables(LineSink arrivals = {});
 
+    /// Does without the tables of messages and of arrivals, which take most of the time.
+    void ignore_messages() { counts_messages_ = false; }
+
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
     void delivered(const sim::ObservedWorld& world, sim::ParticipantId from, sim::ParticipantId to,
@@ -43,6 +46,7 @@ private:
     [[nodiscard]] Table messages_table() const;
 
     LineSink arrivals_;
+    bool counts_messages_ = true;
     std::vector<BlockIndex> mined_;  ///< in the order of finding
     std::map<BlockIndex, std::int64_t> numbers_{{genesis_index, 0}};
     std::map<std::pair<sim::ParticipantId, std::string_view>, Traffic> traffic_;  ///< by kind

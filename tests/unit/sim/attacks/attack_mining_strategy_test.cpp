@@ -9,6 +9,7 @@
 
 #include "core/base/random.hpp"
 #include "sim/attacks/theory/best_strategy.hpp"
+#include "sim/attacks/theory/ideal_race.hpp"
 #include "sim/attacks/theory/race_solver.hpp"
 #include "sim/scenario.hpp"
 #include "tests/seeds.hpp"
@@ -55,47 +56,14 @@ TEST(SelfishRevenue, ExceedsTheShareFromTheThresholdOn) {
     }
 }
 
-/// Plays a race block by block, as docs/attacks.md describes it, without using the model. Returns
-/// the secret miner's share of the final blocks.
+/// Plays races block by block, which shares no code with the models. Returns the secret miner's
+/// share of the settled blocks.
 double play_race(const MiningStrategy& strategy, const RaceOdds& odds, std::uint64_t blocks,
                  std::uint64_t seed) {
-    Random random{seed};
-    const auto happens = [&](double chance) {
-        return random.chance(static_cast<std::uint64_t>(chance * one_million), one_million);
-    };
-    std::uint64_t own = 0;     // final blocks of the secret miner
-    std::uint64_t others = 0;  // final blocks of the others
-    std::uint32_t secret = 0;  // blocks of the secret miner since the fork
-    std::uint32_t known = 0;   // blocks of the others since the fork
-    std::uint32_t shown = 0;   // how many of the secret blocks are published
-    for (std::uint64_t block = 0; block < blocks; ++block) {
-        const bool is_tie = shown > 0 && shown == known;
-        const bool is_own = happens(odds.share);
-        const bool is_on_secret = !is_own && is_tie && happens(odds.tie_share);
-        if (is_on_secret) {
-            own += shown;
-            secret -= shown;
-            known = 0;
-            shown = 0;
-        }
-        ++(is_own ? secret : known);
-        const bool still_tie = shown > 0 && shown == known;
-        const RaceFork fork = still_tie ? RaceFork::active
-                              : is_own  ? RaceFork::irrelevant
-                                        : RaceFork::relevant;
-        const RaceAction action = strategy.choose({.ours = secret, .theirs = known, .fork = fork});
-        if (action == RaceAction::match) shown = known;
-        if (action == RaceAction::overtake) {
-            own += known + 1;
-            secret -= known + 1;
-        }
-        if (action == RaceAction::adopt) {
-            others += known;
-            secret = 0;
-        }
-        if (action == RaceAction::overtake || action == RaceAction::adopt) known = shown = 0;
-    }
-    return static_cast<double>(own) / static_cast<double>(own + others);
+    IdealRace race{odds, seed};
+    for (std::uint64_t block = 0; block < blocks; ++block)
+        race.act(strategy.choose(race.standing().state));
+    return static_cast<double>(race.standing().won) / race.standing().settled;
 }
 
 /// The limit is five standard deviations, by the same bound as in tests of whole worlds. A false

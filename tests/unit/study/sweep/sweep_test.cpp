@@ -168,7 +168,8 @@ TEST_F(Sweep, ContinuesAfterAnInterruption) {
                                   static_cast<std::uint32_t>(i) / 2};
                     file->add(
                         job,
-                        result_of(*small_world(cut.plan, job.cell, cut.plan.seed_of(job.number))),
+                        result_of(*small_world(cut.plan, job.cell, cut.plan.seed_of(job.number)))
+                            .value(),
                         {});
                 }
                 ASSERT_EQ(file->error(), "");
@@ -261,7 +262,7 @@ TEST_F(Sweep, HasNoMeasuresIfAllRunsFail) {
 TEST_F(Sweep, StoresTheMeasuresOfRuns) {
     const Task stored = task("seeds = 1\n[grid]\nparticipants = [4]\n", "stored");
     good(stored);
-    const RunResult expected = result_of(*small_world(stored.plan, 0, 1));
+    const RunResult expected = result_of(*small_world(stored.plan, 0, 1)).value();
     auto database = sqlite::Database::open(stored.folder + "/results.sqlite").value();
     auto runs = database.prepare("SELECT seed, digest, error FROM runs");
     ASSERT_TRUE(runs.step());
@@ -394,7 +395,7 @@ TEST(ResultOf, HasOnlyMeasuresOfBlocksIfParticipantsJustRelayThem) {
     run.scenario.workload.blocks = 20;
     run.topology.graph = sim::ring(5).value();
     run.regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
-    const RunResult result = result_of(run);
+    const RunResult result = result_of(run).value();
     EXPECT_EQ(result.error, "");
     EXPECT_EQ(result.digest,
               (sim::RelayWorld{run.scenario, run.topology, *run.regions}.run()->digest));
