@@ -11,6 +11,7 @@ if(PROJECT_IS_TOP_LEVEL)
   option(BUILD_TESTING "Build the tests" ON)
 endif()
 option(BEZANT_REQUIRE_TESTS "Fail where the tests cannot be built, rather than leave them out" OFF)
+option(BEZANT_PYTHON "Build the package for Python, too" OFF)
 option(BEZANT_BENCH "Build the benchmarks" OFF)
 
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
@@ -28,6 +29,8 @@ include(BezantBuiltInFiles)
 include(BezantMpi)
 
 # One static library a layer: each may use those named before it.
+# The module for Python has another way to fail.
+bezant_compile_alone(${PROJECT_SOURCE_DIR}/src/core/base/check.cpp)
 bezant_layer(core/base)
 bezant_layer(core/text DEPENDS base LIBRARIES Boost::json fmt::fmt)
 # Each for another processor.
@@ -89,6 +92,9 @@ bezant_sanitize_quickly(statistics report sweep web class view fidelity rpc flee
 include(BezantProgram)
 include(BezantSite)
 include(BezantInstall)
+if(BEZANT_PYTHON)
+  include(BezantPython)
+endif()
 if(NOT PROJECT_IS_TOP_LEVEL OR NOT BEZANT_NODES)
   return()
 endif()

@@ -81,8 +81,9 @@ class ReleaseTest(FolderTest):
         cls.site = made / cls.zip.stem
         cls.programs = [cls.package / "usr/bin/bezant", cls.archive / "bin/bezant"]
 
-    def test_four_files_with_checksums_replace_the_earlier_release(self):
-        names = sorted(file.name for file in (self.deb, self.tar, self.zip, self.page))
+    def test_its_files_with_checksums_replace_the_earlier_release(self):
+        names = sorted(file.name for file in (self.deb, self.tar, self.zip, self.page, *self.release.glob("*.whl")))
+        self.assertEqual(len(names), 4 if "no wheel" in self.said else 5)
         self.assertEqual(sorted(os.listdir(self.release)), ["SHA256SUMS", *names])
         checked = run("sha256sum", "--check", "--strict", "SHA256SUMS", cwd=self.release)
         self.assertEqual(sorted(line.split(":")[0] for line in checked.splitlines()), names)

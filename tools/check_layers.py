@@ -39,6 +39,7 @@ DIRECTLY_BELOW = {
     "node/stratum": ["node", "core/text"],
     "node/rpc": ["node/stratum"],
     "cli": ["node/rpc", "web", "study/sweep", "study/fidelity"],
+    "python": ["cli"],
 }
 MAY_INCLUDE: dict[str, set[str]] = {}
 for name, below in DIRECTLY_BELOW.items():

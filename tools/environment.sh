@@ -153,26 +153,28 @@ conda_program() {
     return 1
 }
 
-# An environment works only in the folder in which it was made.
-conda_recipe() { echo "$conda_folder" && cat "$root/environment.yml"; }
+# conda_recipe FOLDER FILE: an environment works only in the folder in which it was made.
+conda_recipe() { echo "$1" && cat "$2"; }
 
+# make_conda_environment FOLDER FILE WHAT: makes the environment that the file describes, unless the folder has it.
 make_conda_environment() {
-    if holds "$conda_folder/recipe" "$(conda_recipe)"; then return; fi
-    local program log="$root/build/conda.log"
-    program=$(conda_program) || fail "$conda_folder must be made again, but micromamba, mamba and conda are not found." \
+    local folder=$1 file=$2 program log="$root/build/conda.log"
+    if holds "$folder/recipe" "$(conda_recipe "$folder" "$file")"; then return; fi
+    program=$(conda_program) || fail "$folder must be made again, but micromamba, mamba and conda are not found." \
         "Put one of them on the PATH, or remove that folder to use the system's packages."
-    echo "Installing compiler and libraries from conda-forge in $conda_folder; this takes some minutes." >&2
-    rm -rf "$conda_folder"
-    CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$program" env create -p "$conda_folder" -f "$root/environment.yml" \
+    echo "Installing $3 from conda-forge in $folder; this takes some minutes." >&2
+    rm -rf "$folder"
+    CONDA_ALWAYS_YES=true MAMBA_ALWAYS_YES=true "$program" env create -p "$folder" -f "$file" \
         >"$log" 2>&1 </dev/null || fail_with_log "$log" "The environment could not be made. Check the network and the disk."
-    echo "$(date) $$" >"$conda_folder/made"
-    conda_recipe >"$conda_folder/recipe"
+    echo "$(date) $$" >"$folder/made"
+    conda_recipe "$folder" "$file" >"$folder/recipe"
 }
 
 # use_conda: makes the environment if it is missing or out of date, and lets builds use it. Its programs find their
 # libraries by the path that the linker writes into them.
 use_conda() {
-    with_lock "$conda_folder.lock" make_conda_environment || exit
+    with_lock "$conda_folder.lock" make_conda_environment "$conda_folder" "$root/environment.yml" "compiler and libraries" ||
+        exit
     # By the compiler's long name CMake finds the archiver that belongs to it.
     for CXX in "$conda_folder"/bin/*-conda-*-c++ "$conda_folder/bin/c++"; do
         if [[ -x $CXX ]]; then break; fi

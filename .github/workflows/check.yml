@@ -42,6 +42,8 @@ jobs:
           path: ~/.cache
           key: debian12-${{ github.sha }}
           restore-keys: debian12-
+      # For the wheel and its tests.
+      - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

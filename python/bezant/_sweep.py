@@ -1,0 +1,209 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Many runs, with different settings and seeds."""
+from __future__ import annotations
+
+import numbers
+import os
+import re
+import tempfile
+import threading
+from collections.abc import Callable, Iterable, Mapping
+from contextlib import suppress
+from typing import TYPE_CHECKING, Any, Literal, Optional, Union
+
+from . import _core
+from ._behaviour import Behaviour, ForkChoice, Strategy, Workload
+from ._fingerprint import KeptFingerprints
+from ._run import Run, Running
+from ._setup import Prepared, Request
+from ._values import Settings, flattened, is_list, measure_of, toml_of, whole_number, wrong
+from ._waiting import ProgressBar, in_background
+from .errors import InputError, warn
+
+if TYPE_CHECKING:
+    import pandas
+
+Measure = Callable[[Run], Optional[float]]
+Measures = Iterable[Union[str, Measure, Mapping[str, Measure]]]
+
+# By folder. After Ctrl+C a sweep holds its lock until the functions that it has called return.
+_turns: dict[str, threading.Lock] = {}
+
+
+class _Stopped(Exception):
+    """Ends the runs of a sweep whose caller has left."""
+
+
+class Runner:
+    """Loads and does the runs that the compiled module asks for. Several threads call it."""
+
+    def __init__(self, request: Request, behaviour: Behaviour, measures: dict[str, Measure]) -> None:
+        self._request, self._behaviour, self._measures = request, behaviour, measures
+        self._is_stopped = False
+        self.progress = (0, 0)
+        self.first_warning = ""
+        self._unwritten: KeptFingerprints | None = None
+        self._writing = threading.Lock()
+
+    def _functions(self) -> dict[str, object]:
+        behaviour = self._behaviour
+        every: dict[str, object] = {"fork_choice": behaviour.fork_choice, "workload": behaviour.workload}
+        every.update((f"the strategy of {who}", strategy) for who, strategy in behaviour.strategies.items())
+        every.update((f"the measure {name}", measure) for name, measure in self._measures.items())
+        return {name: function for name, function in every.items() if function is not None}
+
+    def sweep(self, plan: str, folder: str, threads: int | None, is_kept: bool) -> list[str]:
+        """Returns the warnings."""
+        functions = self._functions()
+        beyond_plan = "\n".join([*self._request.settings, *sorted(functions)])
+        with _turns.setdefault(folder, threading.Lock()) if is_kept else threading.Lock():
+            if is_kept and functions:
+                self._unwritten = KeptFingerprints(folder, functions)
+                self._unwritten.check()
+            try:
+                return _core.sweep(plan, list(self._measures), os.fsencode(folder), threads, self, beyond_plan)
+            except InputError as error:
+                if beyond_plan and "has another text" in str(error):
+                    raise InputError(f"{error}\nThe network and which of your functions you give count, too.") from None
+                raise
+
+    def stop(self) -> None:
+        self._is_stopped = True
+
+    def _check_stop(self, *_: object) -> None:
+        if self._is_stopped:
+            raise _Stopped
+
+    def report(self, done: int, total: int) -> None:
+        self.progress = (done, total)
+
+    def load(self, settings: list[str], seed: int) -> Prepared | str:
+        """Returns a text if the run cannot be loaded."""
+        self._check_stop()
+        try:
+            return Prepared(self._request.then(*settings, f"seed={seed}"), self._behaviour)
+        except InputError as error:
+            return str(error)
+
+    def run(self, prepared: Prepared) -> tuple[_core.Simulation, list[tuple[str, float]]]:
+        with self._writing:
+            if self._unwritten is not None:
+                self._unwritten.keep()
+                self._unwritten = None
+        try:
+            running = Running(prepared, tables=bool(self._measures), messages=False)
+            running.simulation.finish(self._check_stop)
+            for warning in running.warnings():
+                self.first_warning = self.first_warning or f"with seed {prepared.setup.seed()}, {warning}"
+            is_measured = self._measures and not running.simulation.error()
+            return running.simulation, self._measured(Run(running.simulation, prepared)) if is_measured else []
+        except BaseException as error:
+            if hasattr(error, "add_note"):
+                with suppress(AttributeError):  # it may be frozen
+                    error.add_note(f"in the run with {', '.join(prepared.request.settings)}")
+            raise
+
+    def _measured(self, run: Run) -> list[tuple[str, float]]:
+        values = [(name, measure_of(f"the measure {name}", measure(run))) for name, measure in self._measures.items()]
+        return [(name, value) for name, value in values if value is not None]
+
+
+def _split(measures: Any) -> tuple[list[str], dict[str, Measure]]:
+    """Returns the names of built-in measures, and the user's functions by the names of their columns."""
+    names: list[str] = []
+    own: dict[str, Measure] = {}
+    for item in measures if is_list(measures) else [] if measures is None else [measures]:
+        if isinstance(item, str):
+            names.append(item)
+            continue
+        for name, function in item.items() if isinstance(item, Mapping) else [(getattr(item, "__name__", ""), item)]:
+            if not callable(function) or not re.fullmatch(r"[A-Za-z_]\w*", str(name), re.ASCII):
+                raise wrong("a measure", item, 'give the name of a built-in one, a function with a name, or {"name": function}; '
+                            "a name has only ASCII letters, digits and underscores")
+            if f"own.{name}".lower() in map(str.lower, own):
+                raise InputError(f"two measures have the name {name}; rename one")
+            own[f"own.{name}"] = function
+    return names, own
+
+
+def _axes_of(grid: Settings | None) -> dict[str, Any]:
+    axes = flattened("grid", grid)
+    for key, values in axes.items():
+        if not is_list(values):
+            raise wrong(f"{key} in grid", values, "give a list of values, or move it to settings")
+        axes[key] = values if hasattr(values, "__len__") else list(values)
+    return axes
+
+
+def _plan_of(tables: list[tuple[str, dict[str, Any]]]) -> str:
+    """Returns the text of a plan (docs/sweeps.md) with these headings and their keys."""
+    return "".join(heading + "".join(f"{key} = {toml_of(key, value)}\n" for key, value in keys.items()) for heading, keys in tables)
+
+
+def _seeds_of(seeds: object) -> dict[str, Any]:
+    if isinstance(seeds, range) and seeds.step == 1:
+        return {"first_seed": seeds.start, "seeds": seeds.stop - seeds.start}
+    if not isinstance(seeds, numbers.Integral):
+        raise wrong("seeds", seeds, "give their number, or a range such as range(100, 140)")
+    return {"seeds": seeds}
+
+
+def _read(folder: str, table: str) -> pandas.DataFrame:
+    import pandas
+
+    def read(name: str) -> pandas.DataFrame:
+        return pandas.read_csv(os.path.join(folder, f"{name}.csv"), dtype={"digest": str, "error": str},
+                               float_precision="round_trip", keep_default_na=False, na_values=[""])
+
+    runs = read("runs")
+    failed = runs[runs["error"].notna()]
+    if len(failed):
+        first = failed.iloc[0]
+        warn(f"{len(failed)} of {len(runs)} runs failed and have no measures; the first: cell {first['cell']}, "
+             f"seed {first['seed']}: {first['error']}")
+    return runs if table == "runs" else read(table)
+
+
+def sweep(scenario: str | os.PathLike[str] = "classroom", *, grid: Settings | None = None,
+          cells: Iterable[Settings] | None = None, seeds: int | range = 10, network: Any = None,
+          settings: Settings | None = None, measures: Measures | Mapping[str, Measure] | None = None,
+          strategies: Mapping[Any, Strategy] | None = None, fork_choice: ForkChoice | None = None,
+          workload: Workload | None = None, table: Literal["runs", "cells", "differences"] = "runs",
+          out: str | os.PathLike[str] | None = None, threads: int | None = None, progress: bool | None = None) -> pandas.DataFrame:
+    """Runs a scenario with many settings and seeds on all processors, as `bezant sweep` does.
+
+    Args:
+        grid: For each of some keys a list of values. Each combination is a cell.
+        cells: A list of settings, each of which is combined with each cell of the grid.
+        seeds: How many runs each cell has, with the seeds from 1 on; or a range of seeds.
+        measures: What is kept: names such as "stale_share", and functions that get a Run and return a number. The column
+            of a function f is "own.f". By default all built-in measures are kept.
+        table: "runs" has a row for each run. "cells" has the mean and the 95 % interval of each measure in each cell.
+            "differences" has those of each cell's difference from the first.
+        out: A folder for the results. The same call then goes on where an earlier one stopped.
+        threads: How many runs are done at a time. It does not change the results.
+
+    The other arguments are those of `simulate`. Several threads call your functions, so these must keep no state.
+    A run that fails a check has its reason in the column "error", and gives a warning.
+    """
+    if not isinstance(table, str) or table not in ("runs", "cells", "differences"):
+        raise wrong("table", table, 'give "runs", "cells" or "differences"')
+    if cells is not None and not is_list(cells):
+        raise wrong("cells", cells, "give a list of dictionaries")
+    if out is not None and (not isinstance(out, (str, os.PathLike)) or not os.fspath(out) or b"\0" in os.fsencode(out)):
+        raise wrong("out", out, "give the name of a folder")
+    behaviour = Behaviour.checked(strategies, fork_choice, workload)
+    names, own = _split(measures)
+    listed = [] if cells is None else [("[[cell]]\n", flattened("a cell", cell)) for cell in cells]
+    tables = [("[set]\n", flattened("settings", settings)), *listed, ("[grid]\n", _axes_of(grid))]
+    request = Request.of(scenario, network, [key for _, keys in tables for key in keys])
+    plan = _plan_of([("", {"scenario": request.scenario, **_seeds_of(seeds), **({"measures": names} if names else {})}), *tables])
+    count = None if threads is None else whole_number("threads", threads, 1, 1_024)
+    runner = Runner(request, behaviour, own)
+    with tempfile.TemporaryDirectory(ignore_cleanup_errors=True) as scratch, ProgressBar(progress, "sweeping", "run") as bar:
+        folder = scratch if out is None else os.path.abspath(out)
+        warn(*in_background(lambda: runner.sweep(plan, folder, count, out is not None),
+                            lambda: bar.show(*runner.progress), runner.stop))
+        if runner.first_warning:
+            warn(runner.first_warning)
+        return _read(folder, table)

@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: Apache-2.0
+# What makes and tests the wheel, from conda-forge. tools/wheel makes this environment in the user's cache folder.
+name: bezant-python
+channels:
+  - conda-forge
+  - nodefaults
+dependencies:
+  - python=3.11
+  # The wheel
+  - pip
+  - pybind11
+  - scikit-build-core
+  - auditwheel
+  - patchelf
+  # The package, its tests and its notebooks
+  - pandas
+  - tqdm
+  - networkx
+  - gymnasium
+  - matplotlib-base
+  - nbclient
+  - ipykernel

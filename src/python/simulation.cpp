@@ -1,0 +1,159 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "python/simulation.hpp"
+
+#include <fmt/format.h>
+
+#include <array>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "python/behaviour.hpp"
+
+namespace bezant::python {
+
+Simulation::Simulation(const Setup& setup, const py::object& callbacks, bool tables,
+                       bool messages) {
+    sim::OwnBehaviour own = behaviour_of(callbacks, control_);
+    own.pulse = [this] { pulse(); };
+    work([&] {
+        sim::LoadedScenario loaded = setup.loaded;
+        loaded.scenario.own = own;
+        run_ = make_run(std::move(loaded), {.tables = tables || messages, .messages = messages});
+    });
+    if (!own.workload) return;
+    if (ready_world().scenario().workload.kind != sim::WorkloadKind::stream)
+        throw Raised{input_error("a workload needs a stream, and this run has rounds",
+                                 "remove workload.kind, or choose another attack")};
+    ready_world().add_observer(*control_);
+}
+
+Simulation::~Simulation() {
+    control_->close(Control::finished);
+    const Unlocked unlocked;
+    run_.reset();
+}
+
+void Simulation::hold(bool has_workload) {
+    sim::World& world = ready_world();
+    world.hold(has_workload ? sim::World::Hold::workload : sim::World::Hold::run);
+    if (!world.scenario().own.workload) world.add_observer(*control_);
+}
+
+std::optional<std::string> Simulation::run_for(std::int64_t count_us, const py::object& tick) {
+    sim::World& world = ready_world();
+    std::optional<std::string> error;
+    work(
+        [&] {
+            if (const auto done = world.run_for(microseconds(count_us)); !done)
+                error = fmt::format("{}: {}", done.error().check, done.error().detail);
+        },
+        tick);
+    return error;
+}
+
+void Simulation::finish(const py::object& tick) {
+    need_ready();
+    if (sim::World* world = run_->world()) world->hold(sim::World::Hold::none);
+    try {
+        work([&] { run_->finish(); }, tick);
+    } catch (...) {
+        enter(State::broken);
+        throw;
+    }
+    enter(State::finished);
+}
+
+py::dict Simulation::tables() {
+    if (state_ != State::finished) need_ready();
+    std::vector<report::Table> tables;
+    work([&] { tables = run_->tables(); });
+    py::dict all;
+    for (const auto& [name, text] : tables) all[py::str{name}] = py::bytes{text};
+    return all;
+}
+
+py::str Simulation::summary_json() const {
+    return text_of(finished().summary_json(std::chrono::duration<double>(worked_).count()));
+}
+
+py::list Simulation::charts() {
+    const RecordedRun& run = finished();
+    std::vector<std::array<std::string, 3>> charts;
+    work([&] {
+        for (const report::Chart& chart : run.charts())
+            charts.push_back({chart.name, chart.caption, report::svg_file(chart)});
+    });
+    return py::cast(charts);
+}
+
+void Simulation::work(const std::function<void()>& action, const py::object& tick) {
+    const State before = state_;
+    const auto started = Clock::now();
+    enter(State::busy);
+    tick_ = &tick;
+    try {
+        const Unlocked unlocked;
+        action();
+    } catch (const std::exception&) {
+        enter(std::exchange(is_ticking_, false) ? before : State::broken);
+        throw;
+    }
+    worked_ += Clock::now() - started;
+    enter(before);
+}
+
+void Simulation::pulse() {
+    constexpr std::chrono::milliseconds interval{50};
+    if (Clock::now() < next_tick_) return;
+    const Locked lock;
+    is_ticking_ = true;
+    if (PyErr_CheckSignals() != 0) throw py::error_already_set{};
+    if (!tick_->is_none())
+        call(*tick_, run_->progress(),
+             run_->world() != nullptr ? run_->world()->elapsed().microseconds : 0);
+    is_ticking_ = false;
+    next_tick_ = Clock::now() + interval;
+}
+
+void Simulation::enter(State state) {
+    state_ = state;
+    if (state == State::ready) return control_->open(run_ ? run_->world() : nullptr);
+    control_->close(state == State::busy       ? Control::busy
+                    : state == State::finished ? Control::finished
+                                               : Control::broken);
+}
+
+void Simulation::need_ready() const {
+    // While a workload acts, the access is open though the run is busy.
+    if (state_ == State::busy) throw Raised{usage_error(std::string{Control::busy})};
+    if (state_ != State::ready) std::ignore = control_->world();
+}
+
+sim::World& Simulation::ready_world() const {
+    need_ready();
+    return control_->world();
+}
+
+const RecordedRun& Simulation::finished() const {
+    CHECK(state_ == State::finished, "the package asks for results after the end");
+    return *run_;
+}
+
+void bind_simulation(py::module_& module) {
+    py::class_<Simulation>(module, "Simulation")
+        .def(py::init<const Setup&, const py::object&, bool, bool>())
+        .def("control", &Simulation::control)
+        .def("hold", &Simulation::hold)
+        .def("run_for", &Simulation::run_for)
+        .def("finish", &Simulation::finish)
+        .def("tables", &Simulation::tables)
+        .def("error", [](const Simulation& self) { return self.result().error; })
+        .def("summary_json", &Simulation::summary_json)
+        .def("charts", &Simulation::charts);
+    module.def("named", [](const std::vector<std::string>& names, std::string_view sentence) {
+        return report::Roster{static_cast<std::uint32_t>(names.size()), names}.named(sentence);
+    });
+}
+
+}  // namespace bezant::python

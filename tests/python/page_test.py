@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The page of a run."""
+import io
+import json
+import socket
+import time
+import urllib.request
+from contextlib import redirect_stderr
+from unittest import mock
+
+import bezant
+from common import TestCase, honest, python, selfish
+
+OPENER = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+
+
+def ask(page, path, body=None):
+    data = None if body is None else json.dumps(body).encode()
+    with OPENER.open(urllib.request.Request(page.url + path, data, {"Content-Type": "application/json"})) as answer:
+        return answer.read().decode()
+
+
+def digest_of(page, choice):
+    """Runs a choice as the page does."""
+    run = json.loads(ask(page, "api/run", choice))["run"]
+    while not (part := json.loads(ask(page, f"api/run?run={run}&events=0&blocks=0&payments=0&transfers=0")))["isOver"]:
+        time.sleep(0.05)
+    return part["result"]["digest"]
+
+
+class Pages(TestCase):
+    def view(self, run, **arguments):
+        self.enterContext(mock.patch("webbrowser.open"))
+        with redirect_stderr(io.StringIO()):
+            return self.enterContext(run.view(**arguments))
+
+    def test_it_shows_the_same_run_with_its_network_and_functions(self):
+        def workload(world):
+            world.pay("a", "b", 1)
+
+        run = bezant.simulate(seed=3, network=list(zip("abc", "bcd")), settings={"workload.blocks": 9}, strategies={"c": honest},
+                              workload=workload, fork_choice=lambda fork: True)
+        page = self.view(run)
+        self.assertEqual(run.digest, digest_of(page, json.loads(ask(page, "api/start"))["choice"]))
+        self.assertEqual(bezant.simulate().digest, digest_of(page, {"scenario": "classroom", "settings": [], "actions": []}))
+
+    def test_it_shows_no_other_run_after_a_function_has_changed(self):
+        rules = [selfish]
+        run = bezant.simulate("selfish", strategies={9: lambda race: rules[0](race)}, settings={"workload.blocks": 30})
+        for rules[0] in (honest, None):
+            with self.refuses("behave otherwise"):
+                self.view(run)
+
+    def test_a_notebook_may_frame_it(self):
+        page = self.view(bezant.simulate())
+        self.assertIn(f'<iframe src="{page.url}"', page._repr_html_())
+        with OPENER.open(page.url) as answer:
+            self.assertNotIn("frame-ancestors", answer.headers["Content-Security-Policy"])
+
+    def test_what_cannot_be_shown_is_refused(self):
+        with self.refuses("only relay blocks"):
+            self.view(bezant.simulate("internet", settings={"workload.blocks": 1}))
+        with self.refuses("step by step"):
+            self.view(bezant.World().finish())
+        with socket.create_server(("127.0.0.1", 0)) as taken, self.assertRaises(bezant.ResourceError):
+            self.view(bezant.simulate(), port=taken.getsockname()[1])
+
+    def test_the_server_ends_with_a_python_that_is_killed(self):
+        with python("import bezant, webbrowser; webbrowser.open = id; page = bezant.simulate().view(); page.wait()") as process:
+            self.assertIn("http://127.0.0.1:", process.stderr.readline())
+            process.kill()
+            self.assertEqual(process.stderr.read(), "", "the server has this pipe too, so it has ended")

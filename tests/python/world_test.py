@@ -1,0 +1,111 @@
+# SPDX-License-Identifier: Apache-2.0
+"""A world, step by step."""
+import gc
+import random
+import weakref
+from contextlib import suppress
+from decimal import Decimal
+from fractions import Fraction
+from hashlib import sha256
+
+import bezant
+from common import TestCase
+
+
+class Steps(TestCase):
+    def test_steps_change_nothing(self):
+        world = bezant.World("stormy")
+        for span in (0, "1 ms", 2.5, 3):
+            world.run_for(span)
+        self.assertEqual(world.time, 5.501)
+        self.assertEqual(world.finish().digest, bezant.simulate("stormy").digest)
+        with self.refuses("has ended"):
+            world.run_for(1)
+
+    def test_a_payment_counts_once_it_is_in_a_block(self):
+        world = bezant.World(automatic=False)
+        world.pay("Alice", "Bob", 2.5, fee="0.00000001")
+        world.run_for("1 min")
+        self.assertEqual([(who.pending, who.height, who.balance) for who in world], [(1, 0, 10)] * 10)
+        with self.refuses("Alice cannot pay 8 BZT"):
+            world.pay("Alice", "Carol", 8)
+        world.mine("Carol")
+        world.run_for("1 h")
+        self.assertEqual([who.balance for who in world][:3], [Decimal("7.49999999"), Decimal("12.5"), Decimal("20.00000001")])
+        self.assertEqual(list(world.payments["height"]), [1])
+        block = world["Judy"].tip
+        self.assertEqual((block.height, block.miner, block.payments, block.previous), (1, "Carol", 1, world[0].block(0).hash))
+        self.assertEqual(sha256(sha256(block.header).digest()).digest()[::-1].hex(), block.hash)
+        self.assertLessEqual(int(block.hash, 16), block.target)
+
+    def test_a_cut_keeps_two_sides_apart_until_it_is_mended(self):
+        world = bezant.World()
+        world.run_for(1)
+        world.cut("Carol", "Dave")
+        world.run_for("3 min")
+        self.assertNotIn("Dave", world["Carol"].peers)
+        self.assertNotEqual(world["Carol"].block(1), world["Dave"].block(1))
+        world.mend("Dave", "Carol")
+        self.assertGreater(world.finish().summary["reorganisations"]["count"], 0)
+
+    def test_the_world_goes_on_beyond_its_scenario(self):
+        world = bezant.World(settings={"workload.rounds": 1})
+        world.run_for("3 min")
+        self.assertGreater(world[0].height, 5)
+
+    def test_a_world_whose_function_names_it_is_collected(self):
+        class Owner:
+            def rule(self, fork):
+                return True
+
+        owner = Owner()
+        owner.world = bezant.World(fork_choice=owner.rule)
+        self.assertEqual(("Bob" in owner.world, "Zed" in owner.world), (True, False))
+        owner = weakref.ref(owner)
+        gc.collect()
+        self.assertIsNone(owner())
+
+    def test_a_fraction_is_never_rounded(self):
+        world = bezant.World(automatic=False)
+        world.pay("Alice", "Bob", Fraction(1, 8))
+        with self.refuses("eight decimals"):
+            world.pay("Bob", "Alice", 1 + Fraction(1, 10**20))
+
+    def test_wrong_actions_are_refused(self):
+        world = bezant.World(settings={"mining.miners": 3})
+        world.crash("Heidi")
+        for pattern, action in [("did you mean 'Alice'", lambda: world["Alise"]), ("from 0 to 9", lambda: world[10]),
+                                ("eight decimals", lambda: world.pay(0, 1, 0.1 + 0.2)),
+                                ("itself", lambda: world.pay(0, "Alice", 1)),
+                                ("cannot pay 11", lambda: world.pay(0, 1, 11)), ("no link", lambda: world.cut(0, 9)),
+                                ("no hash rate", lambda: world.mine(5)), ("does not run", lambda: world["Heidi"].balance),
+                                ("duration", lambda: world.run_for("30")), ("two sides", world.partition),
+                                ("ledger", lambda: bezant.World("internet"))]:
+            with self.subTest(pattern), self.refuses(pattern):
+                action()
+
+    def test_a_signature_fits_one_key_and_one_message(self):
+        alice, bob, *_ = bezant.World()
+        signature = alice.sign("é")
+        self.assertEqual([bezant.verify(who.public_key, text, signature) for who in (alice, bob) for text in ("é".encode(), "e")],
+                         [True, False, False, False])
+
+    def test_after_any_actions_and_their_repair_all_agree(self):
+        for seed in range(30):
+            chance = random.Random(seed)
+            world = bezant.World(seed=seed, network="complete", automatic=seed % 2 == 0,
+                                 settings={"participants": 4, "network.proof_of_work": "sampled"})
+            for _ in range(40):
+                one, other = chance.sample(range(4), 2)
+                with suppress(bezant.InputError):
+                    chance.choice([lambda: world.pay(one, other, 1), lambda: world.mine(one), lambda: world.cut(one, other),
+                                   lambda: world.mend(one, other), lambda: world.partition(one), world.heal,
+                                   lambda: world.crash(one),
+                                   lambda: world.restart(one), lambda: world.run_for(chance.choice([0, 0.01, 20]))])()
+            self.assertEqual(world.participants["blocks_mined"].sum(), len(world.blocks))
+            world.heal()
+            for one in range(4):
+                world.restart(one)
+                for other in range(one):
+                    world.mend(one, other)
+            self.assertTrue(world.finish().summary["ledger"]["balanced"], seed)
