@@ -36,7 +36,8 @@ class ProgressBar:
             from tqdm import tqdm
 
             form = None if self._unit else "{l_bar}{bar}| {elapsed}<{remaining}"
-            self._bar = tqdm(desc=self._title, total=total, initial=done, unit=self._unit, bar_format=form, leave=False, miniters=0)
+            self._bar = tqdm(desc=self._title, total=total, initial=done, unit=self._unit, bar_format=form, leave=False,
+                             miniters=0, smoothing=0)  # a smoothed rate would count a look without progress as no time
         self._bar.total = total
         self._bar.update(done - self._bar.n)
 

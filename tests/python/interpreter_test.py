@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """The interpreter goes on, whatever is passed or raised; and so do its other threads."""
 import itertools
+import os
 import signal
 import threading
 import time
@@ -117,6 +118,20 @@ class Interruptions(TestCase):
         self.interrupt(lambda: bezant.simulate("internet", settings=ENDLESS))
         self.interrupt(lambda: bezant.simulate(settings={"network.hashes_per_block": 10**12, "mining.hash_rate": 10**11}))
         self.interrupt(lambda: bezant.sweep("selfish", settings=ENDLESS))
+
+    def test_a_sweep_goes_on_at_once_although_a_function_of_the_last_still_runs(self):
+        def slow(run):
+            if os.environ.pop("BEZANT_TEST_PRESS", None):
+                signal.pthread_kill(threading.main_thread().ident, signal.SIGINT)
+                time.sleep(2)
+            return 1
+
+        def sweep():
+            return bezant.sweep("selfish", settings=SHORT, seeds=2, measures=[slow], out=self.folder, threads=1)
+
+        os.environ["BEZANT_TEST_PRESS"] = "once"
+        self.assertRaises(KeyboardInterrupt, sweep)
+        self.assertEqual(list(sweep()["own.slow"]), [1, 1])
 
     def test_a_world_goes_on_as_if_nothing_had_happened(self):
         world, twin = (bezant.World("selfish", settings=SHORT) for _ in range(2))

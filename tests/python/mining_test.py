@@ -4,7 +4,7 @@ import threading
 import warnings
 
 import bezant
-from common import TestCase, needs
+from common import TestCase, needs, python
 
 ADOPT, OVERRIDE, MATCH, WAIT = range(4)
 
@@ -72,6 +72,22 @@ class Environments(TestCase):
         self.assertLessEqual(threading.active_count(), before + 1)
         del env
         self.assertLessEqual(threading.active_count(), before)
+
+    def test_after_a_fork_an_episode_is_refused_and_does_not_hang(self):
+        process = python("""
+            import os, bezant, gymnasium
+            env = gymnasium.make("bezant/Mining-v0", scenario="selfish")
+            env.reset(seed=1)
+            if os.fork() == 0:
+                try:
+                    env.step(3)
+                except bezant.InputError as error:
+                    print(error)
+                env.reset(seed=1)
+                os._exit(env.step(3)[2])
+            print(os.wait()[1])
+        """)
+        self.assertRegex(process.communicate()[0], "another process; call reset\n0\n")
 
     def test_wrong_use_is_refused(self):
         for arguments in ({"share": 0.5}, {"gamma": 2}, {"network": "ring"}, {"scenario": "nowhere"}):

@@ -2,7 +2,9 @@
 """A world, step by step."""
 import gc
 import random
+import sys
 import weakref
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from decimal import Decimal
 from fractions import Fraction
@@ -64,6 +66,22 @@ class Steps(TestCase):
         owner = weakref.ref(owner)
         gc.collect()
         self.assertIsNone(owner())
+
+    def test_a_payment_that_raises_because_of_another_thread_is_not_made(self):
+        world = bezant.World(automatic=False)
+
+        def pay(payer):
+            with suppress(bezant.InputError):
+                world.pay(payer, 9, "0.01")
+                return 1
+            return 0
+
+        self.addCleanup(sys.setswitchinterval, sys.getswitchinterval())
+        sys.setswitchinterval(1e-6)
+        with ThreadPoolExecutor(4) as threads:
+            paid = sum(threads.map(pay, list(range(9)) * 20))
+        world.run_for(10)
+        self.assertEqual(len(world.payments), paid)
 
     def test_a_fraction_is_never_rounded(self):
         world = bezant.World(automatic=False)
