@@ -128,6 +128,7 @@ void expect_blocks_to_agree(TabledRun& run) {
     EXPECT_EQ(mined, summary.at("blocks.mined"));
     EXPECT_EQ(run.sum("blocks", "main_chain"), summary.at("blocks.main_chain"));
     EXPECT_EQ(run.sum("blocks", "valid", "main_chain", "0"), summary.at("blocks.stale"));
+    EXPECT_NEAR(summary.at("stale_share") * mined, summary.at("blocks.stale"), 1e-9);
     EXPECT_EQ(run.sum("participants", "blocks_mined"), mined);
     const double span_s = summary.at("block_interval_seconds") * summary.at("blocks.main_chain");
     for (CsvRow& row : run.tables["participants.csv"]) {
