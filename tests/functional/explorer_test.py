@@ -28,7 +28,7 @@ class ExplorerTest(ProgramTest):
 
     def test_serves_the_page_without_the_cookie(self):
         for path, part in (("/", b'id="page"'), ("/main.js", b"api/start"), ("/main.css", b"--first:")):
-            response, body = self.ask(path)
+            response, body = self.ask(path, **{"Accept-Encoding": "gzip"})
             self.assertEqual(response.status, 200)
             self.assertIn(part, gzip.decompress(body))
             self.assertIn("default-src 'none'", response.headers["Content-Security-Policy"])

@@ -65,7 +65,7 @@ class UpViewTest(ProgramTest):
         self.addCleanup(self.process.wait)
         self.addCleanup(self.process.kill)
         wait_until(lambda: self.process.poll() is not None or "Ctrl+C" in self.output.read_text(), "the address")
-        return Visitor(re.search(r"http://127\.0\.0\.1:\d+/", self.output.read_text())[0])
+        return Visitor(re.search(r"http://127\.0\.0\.1:\d+/\w+/", self.output.read_text())[0])
 
     def end(self):
         self.process.send_signal(signal.SIGINT)

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
 #include "cli/common/commands.hpp"
 
@@ -14,6 +15,7 @@ inline constexpr std::uint16_t view_port_default = 7'390;
 struct ViewOptions {
     bool on = false;
     std::optional<std::uint16_t> port;  ///< left out: the default, or any other if that is taken
+    std::string path{};                 ///< of the page, behind the first slash
 };
 
 /// Adds the flags --view and --view-port.

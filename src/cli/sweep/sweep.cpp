@@ -75,6 +75,7 @@ Result<Port> connect_to_processes() {
     if (!program) return unexpected(program.error());
     auto port = sweep::open_message_port(*program);
     if (port) return *std::move(port);
+    if (sweep::may_be_only_process()) return Port{};
     return unexpected(
         environment_error(fmt::format("cannot run in several processes: {}", port.error().what),
                           "install libopenmpi-dev and build again, or start one process"));

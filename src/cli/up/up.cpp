@@ -3,6 +3,7 @@
 #include <stdlib.h>  // mkdtemp
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <filesystem>
 #include <iostream>
@@ -20,6 +21,7 @@
 #include "cli/up/fleet/rounds.hpp"
 #include "cli/up/live/visited_fleet.hpp"
 #include "cli/view/view_server.hpp"
+#include "core/base/hex.hpp"
 #include "core/version/version.hpp"
 #include "sim/scenario/scenario_source.hpp"
 #include "study/report/final_report.hpp"
@@ -27,6 +29,7 @@
 #include "study/report/round_report.hpp"
 #include "study/report/summary_json.hpp"
 #include "study/report/wrapped_text.hpp"
+#include "system/entropy.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
 #include "system/program_path.hpp"
@@ -191,7 +194,11 @@ private:
     Result<Page> show(fleet::Fleet& fleet, const report::People& people) {
         if (!flags_.view.on) return Page{};
         auto nodes = std::make_unique<live::VisitedFleet>(fleet, loaded_.topology.graph, people);
-        auto thread = PageThread::start(nodes->make_site(), flags_.view);
+        std::array<Byte, 16> secret{};
+        system::fill_with_entropy(secret);
+        ViewOptions view = flags_.view;
+        view.path = to_hex(secret) + "/";
+        auto thread = PageThread::start(nodes->make_site(view.path), view);
         if (!thread) return unexpected(thread.error());
         return Page{.nodes = std::move(nodes), .thread = *std::move(thread)};
     }

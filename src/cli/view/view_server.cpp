@@ -66,7 +66,7 @@ Result<std::unique_ptr<system::HttpServer>> start_page_server(
         return unexpected(
             environment_error(server.error().what, "choose another port with --view-port"));
     const std::string address =
-        fmt::format("http://127.0.0.1:{}/", (*server)->addresses().front().port);
+        fmt::format("http://127.0.0.1:{}/{}", (*server)->addresses().front().port, options.path);
     fmt::print("Bezant shows the network at {}\nPress Ctrl+C to end.\n", address);
     std::fflush(stdout);
     open_browser(address);

@@ -30,6 +30,15 @@ bool is_started_by_mpirun() {
     return false;
 }
 
+bool may_be_only_process() {
+    const auto is = [](const char* variable, std::string_view alone) {
+        const char* const value = std::getenv(variable);
+        return value == nullptr || value == alone;
+    };
+    return is("PMI_RANK", "0") && is("PMIX_RANK", "0") && is("PMI_SIZE", "1") &&
+           is("OMPI_COMM_WORLD_SIZE", "1") && is("SLURM_STEP_NUM_TASKS", "1");
+}
+
 Result<std::unique_ptr<MessagePort>> open_message_port(const std::filesystem::path& program) {
     for (const std::filesystem::path& path : library_paths(program)) {
         std::error_code ignored;

@@ -46,6 +46,8 @@ inline constexpr const char* open_message_port_name = "bezant_open_message_port"
 
 /// Whether this process was started by mpirun or another launcher for MPI.
 [[nodiscard]] bool is_started_by_mpirun();
+/// Whether nothing in the environment says that the launcher has started other processes, too.
+[[nodiscard]] bool may_be_only_process();
 
 /// Opens the port to those processes. The library for MPI is loaded only here, because it would
 /// slow down each start of the program. It is looked for near `program`, the path of the running

@@ -2,6 +2,7 @@
 #include "system/http/access.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
 
 #include "core/crypto/base64.hpp"
@@ -51,8 +52,12 @@ bool is_trusted_host(std::string_view host, std::span<const std::string> names) 
 }
 
 bool is_own_origin(std::string_view origin, std::string_view host) {
-    constexpr std::string_view scheme = "http://";
-    return origin.starts_with(scheme) && equal_ignoring_case(origin.substr(scheme.size()), host);
+    // A proxy in front of this server may speak TLS.
+    return std::ranges::any_of(std::array<std::string_view, 2>{"http://", "https://"},
+                               [&](std::string_view scheme) {
+                                   return origin.starts_with(scheme) &&
+                                          equal_ignoring_case(origin.substr(scheme.size()), host);
+                               });
 }
 
 bool equal_in_constant_time(std::string_view left, std::string_view right) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/http/http_server.hpp"
 
+#include <fmt/chrono.h>
 #include <algorithm>
 #include <array>
 #include <boost/asio.hpp>
@@ -11,6 +12,9 @@
 
 #include "system/http/as_result.hpp"
 #include "system/http/connections.hpp"
+#include "system/http/endpoint.hpp"
+#include "system/http/guess_limit.hpp"
+#include "system/http/gzip.hpp"
 #include "system/http/listen.hpp"
 
 namespace bezant::system {
@@ -57,13 +61,31 @@ struct AnswerForm {
     unsigned version = 11;  ///< of HTTP, times ten
     bool keep_alive = false;
     bool has_body = true;  ///< false: only the headers are sent (RFC 9110, section 9.3.2)
+    bool takes_gzip = false;
 };
+
+/// Turns "GET http://HOST/PATH" into "GET /PATH" for that host (RFC 9112, section 3.2.2).
+void to_origin_form(http::request_header<>& head) {
+    for (const std::string_view scheme : {"http://", "https://"}) {
+        if (!beast::iequals(head.target().substr(0, scheme.size()), scheme)) continue;
+        const std::string rest{head.target().substr(scheme.size())};
+        const std::size_t end = std::min(rest.find_first_of("/?"), rest.size());
+        head.set(http::field::host, rest.substr(0, end));
+        head.target(fmt::format("{}{}", rest[end] == '/' ? "" : "/", rest.substr(end)));
+    }
+}
+
+std::string http_date() {
+    const auto now = std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
+    return fmt::format("{:%a, %d %b %Y %H:%M:%S} GMT", fmt::gmtime(now));
+}
 
 using Message = http::response<http::string_body>;
 
 Message message_of(HttpResponse response, const AnswerForm& form) {
     Message message{static_cast<http::status>(response.status), form.version};
     message.set(http::field::server, "bezant");
+    message.set(http::field::date, http_date());
     message.set(http::field::cache_control, "no-store");
     message.set("X-Content-Type-Options", "nosniff");
     if (response.status != 204) message.set(http::field::content_type, response.content_type);
@@ -73,7 +95,14 @@ Message message_of(HttpResponse response, const AnswerForm& form) {
     for (const auto& [name, value] : response.more_headers) message.set(name, value);
     message.keep_alive(form.keep_alive);
     message.body() = std::move(response.body);
-    message.prepare_payload();
+    if (message[http::field::content_encoding] == "gzip") {
+        message.set(http::field::vary, "Accept-Encoding");
+        if (!form.takes_gzip) {
+            message.erase(http::field::content_encoding);
+            message.body() = unpacked(message.body());
+        }
+    }
+    if (response.status != 204) message.prepare_payload();
     return message;
 }
 
@@ -119,6 +148,7 @@ struct HttpServer::State : std::enable_shared_from_this<State> {
     HttpServerOptions options;
     std::vector<std::unique_ptr<Tcp::acceptor>> acceptors;
     Connections connections;
+    GuessLimit guesses;
     bool stopped = false;
 };
 
@@ -167,14 +197,24 @@ private:
             co_await answer_unreadable(error);
             co_return false;
         }
-        AnswerForm form{.version = parser.get().version(), .has_body = !is_head(parser.get())};
+        AnswerForm form{.version = parser.get().version(),
+                        .has_body = !is_head(parser.get()),
+                        .takes_gzip = accepts_gzip(parser.get()[http::field::accept_encoding])};
+        to_origin_form(parser.get());
+        const bool may_be_guess = server_.service->may_be_guess(head_of(parser.get()));
+        if (may_be_guess && !knows_password_) {
+            const bool is_open = co_await wait_for_check();
+            if (!is_open) co_return false;
+        }
+        const bool is_authorized = server_.service->is_authorized(head_of(parser.get()));
+        knows_password_ = may_be_guess && is_authorized;
+        if (may_be_guess && !is_authorized) note_wrong_password();
         std::optional<HttpResponse> refusal = refuse(parser);
         if (refusal) {
             co_await send(*std::move(refusal), form);
             co_return false;
         }
-        if (server_.service->is_authorized(head_of(parser.get())))
-            server_.connections.set_authorized(stream_);
+        if (is_authorized) server_.connections.set_authorized(stream_);
         const bool read = co_await read_body(parser);
         if (!read || server_.stopped) co_return false;
         if (server_.service->is_upgrade(parser.get())) {
@@ -189,8 +229,41 @@ private:
         co_return sent&& form.keep_alive;
     }
 
+    [[nodiscard]] Host client() const {
+        beast::error_code ignored;
+        return address_of(stream_.socket().remote_endpoint(ignored)).host;
+    }
+
+    /// Waits until this client's password may be checked. Returns false if the connection has
+    /// ended.
+    asio::awaitable<bool> wait_for_check() {
+        const Host host = client();
+        asio::steady_timer timer{server_.loop};
+        GuessLimit& guesses = server_.guesses;
+        const std::uint64_t ticket = guesses.join_line(host);
+        const auto is_open = [this] { return !server_.stopped && stream_.socket().is_open(); };
+        while (is_open()) {
+            const auto now = GuessLimit::Clock::now();
+            if (guesses.next_check(host) <= now && guesses.is_first(host, ticket)) break;
+            timer.expires_at(
+                std::max(guesses.next_check(host), now + std::chrono::milliseconds{1}));
+            co_await timer.async_wait(as_result);
+        }
+        guesses.leave_line(host, ticket);
+        co_return is_open();
+    }
+
+    void note_wrong_password() {
+        const auto count = server_.guesses.note_wrong(client(), GuessLimit::Clock::now());
+        if (count && server_.options.guessed) server_.options.guessed(client(), *count);
+    }
+
     std::optional<HttpResponse> refuse(const Parser& parser) const {
         const http::request_header<>& head = parser.get();
+        const std::size_t codings = head.count(http::field::transfer_encoding);
+        if (codings > 1 ||
+            (codings == 1 && !beast::iequals(head[http::field::transfer_encoding], "chunked")))
+            return HttpResponse{.status = 400, .body = "the only Transfer-Encoding is chunked\n"};
         if (repeats_header(head))
             return HttpResponse{.status = 400,
                                 .body = "Host, Origin and Authorization may be given only once\n"};
@@ -213,7 +286,8 @@ private:
     /// does not arrive or is too long.
     asio::awaitable<bool> read_body(Parser& parser) {
         stream_.expires_after(wait_of(server_.options.body_wait_max));
-        if (beast::iequals(parser.get()[http::field::expect], "100-continue")) {
+        if (parser.get().version() >= 11 &&
+            beast::iequals(parser.get()[http::field::expect], "100-continue")) {
             const bool sent = co_await send_continue();
             if (!sent) co_return false;
         }
@@ -257,6 +331,7 @@ private:
     State& server_;
     beast::tcp_stream stream_;
     bool is_upgraded_ = false;
+    bool knows_password_ = false;  ///< its last request had a right one
     beast::flat_buffer buffer_{server_.options.head_bytes_max + read_ahead_bytes};
 };
 

@@ -3,6 +3,7 @@
 
 #include <boost/asio/io_context.hpp>
 #include <cstddef>
+#include <functional>
 #include <memory>
 #include <string>
 #include <vector>
@@ -35,6 +36,8 @@ struct HttpServerOptions {
     Duration body_wait_max = seconds(60);
     /// Maximum time to send an answer.
     Duration answer_wait_max = seconds(60);
+    /// Is told of a wrong password, at most once a minute, with the number of all so far.
+    std::function<void(const Host&, std::uint64_t)> guessed{};
 };
 
 /// Answers HTTP requests on an event loop.

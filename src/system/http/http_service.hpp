@@ -58,6 +58,9 @@ public:
     /// there are too many.
     [[nodiscard]] virtual bool is_authorized(const RequestHead& /*head*/) const { return false; }
 
+    /// Whether the request has credentials that could be guessed (system/http/guess_limit.hpp).
+    [[nodiscard]] virtual bool may_be_guess(const RequestHead& /*head*/) const { return false; }
+
     /// Answers a request that `refuse` has let pass. The service, `head` and `body` must exist
     /// until the answer is there.
     [[nodiscard]] virtual boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,

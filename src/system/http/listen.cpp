@@ -37,4 +37,10 @@ Result<std::unique_ptr<tcp::acceptor>> listen_in_clear(boost::asio::io_context& 
     return std::make_unique<tcp::acceptor>(*std::move(acceptor));
 }
 
+bool has_ipv6() {
+    boost::asio::io_context loop;
+    return open_acceptor(loop.get_executor(), {.host = Host{}, .port = 0}, DualStack::off)
+        .has_value();
+}
+
 }  // namespace bezant::system

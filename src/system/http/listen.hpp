@@ -30,4 +30,7 @@ enum class DualStack : std::uint8_t {
 [[nodiscard]] Result<std::unique_ptr<boost::asio::ip::tcp::acceptor>> listen_in_clear(
     boost::asio::io_context& loop, const NetworkAddress& address, bool allow_remote);
 
+/// Whether this machine can listen at addresses of IPv6.
+[[nodiscard]] bool has_ipv6();
+
 }  // namespace bezant::system

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "cli/view/site.hpp"
+#include "system/http/access.hpp"
 #include "system/http/page_file.hpp"
 #include "web/choice.hpp"
 #include "web/start_json.hpp"
@@ -36,8 +37,17 @@ std::optional<system::HttpResponse> NodesSite::refuse(const system::RequestHead&
 
 boost::asio::awaitable<system::HttpResponse> NodesSite::answer(const system::RequestHead& head,
                                                                std::string_view body) {
-    if (head.method == "GET") co_return read(head.target);
-    if (web::path_of(head.target) == "/api/run") co_return act(body);
+    const std::string secret = "/" + nodes_.secret_path;
+    const bool has_secret =
+        system::equal_in_constant_time(head.target.substr(0, secret.size()), secret);
+    const std::string_view target = head.target.substr(has_secret ? secret.size() - 1 : 0);
+    if (head.method == "GET") co_return read(target);
+    if (!has_secret) {
+        co_return cli::failure_response(403,
+                                        input_error("this address only shows the nodes",
+                                                    "open the one that 'bezant up' has printed"));
+    }
+    if (web::path_of(target) == "/api/run") co_return act(body);
     co_return cli::failure_response(404,
                                     input_error("real nodes cannot do that", "use a simulation"));
 }

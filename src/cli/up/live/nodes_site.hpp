@@ -25,6 +25,9 @@ public:
         const web::Recording* recording = nullptr;
         /// Has a payment made. Called on the server's thread.
         std::function<void(const sim::Action&)> pay;
+        /// The page is also at "/" and this, which ends with a slash. Only there can it pay, so
+        /// that other users of this machine cannot.
+        std::string secret_path;
     };
     explicit NodesSite(Nodes nodes) : nodes_(std::move(nodes)) {}
 

@@ -35,7 +35,7 @@ VisitedFleet::VisitedFleet(fleet::Fleet& fleet, const sim::Graph& graph,
 
 VisitedFleet::~VisitedFleet() { fleet_.watch({}); }
 
-std::unique_ptr<system::HttpService> VisitedFleet::make_site() {
+std::unique_ptr<system::HttpService> VisitedFleet::make_site(const std::string& secret_path) {
     const auto pay = [this](const sim::Action& action) {
         boost::asio::post(fleet_.executor(), [this, action] { wanted_.push_back(action); });
     };
@@ -43,7 +43,8 @@ std::unique_ptr<system::HttpService> VisitedFleet::make_site() {
         NodesSite::Nodes{.scenario = fleet_.world().scenario().name,
                          .participants = fleet_.world().scenario().participants,
                          .recording = &recording_,
-                         .pay = pay});
+                         .pay = pay,
+                         .secret_path = secret_path});
 }
 
 std::uint64_t VisitedFleet::pay() {

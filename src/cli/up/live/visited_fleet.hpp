@@ -28,7 +28,7 @@ public:
     ~VisitedFleet();
 
     /// What the page asks. It may be served on another thread, and must not outlive this object.
-    [[nodiscard]] std::unique_ptr<system::HttpService> make_site();
+    [[nodiscard]] std::unique_ptr<system::HttpService> make_site(const std::string& secret_path);
 
     /// To be told of the fleet's rounds.
     [[nodiscard]] FleetRecorder& recorder() { return recorder_; }

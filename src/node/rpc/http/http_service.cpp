@@ -54,11 +54,11 @@ bool asks_for_work(std::string_view request) {
     return call && text_in(*call, "method") == "getwork" && !has_arguments(*call);
 }
 
-/// The path of a request. Monitoring programs may add a query to these two paths, which changes
-/// nothing.
+/// The path of a request. Browsers and monitoring programs may add a query, which counts only for
+/// REST.
 std::string_view path_of(std::string_view target) {
     const std::string_view path = target.substr(0, target.find('?'));
-    return path == "/metrics" || path == "/health" ? path : target;
+    return path.starts_with("/rest/") ? target : path;
 }
 
 bool is_read_only(std::string_view target) {
@@ -87,7 +87,7 @@ void HttpService::close() {
 }
 
 bool HttpService::is_upgrade(const system::UpgradeRequest& request) const {
-    return request.target() == events_path && boost::beast::websocket::is_upgrade(request);
+    return path_of(request.target()) == events_path && boost::beast::websocket::is_upgrade(request);
 }
 
 boost::asio::awaitable<void> HttpService::upgrade(
@@ -108,6 +108,11 @@ bool HttpService::is_authorized(const RequestHead& head) const {
                         users_, [&](const RpcUser& known) { return is_named_by(known, *named); });
 }
 
+bool HttpService::may_be_guess(const RequestHead& head) const {
+    return head.authorization &&
+           !system::equal_in_constant_time(*head.authorization, authorization_);
+}
+
 /// The refusal of a request that a web page may have made its reader's browser send.
 std::optional<HttpResponse> HttpService::refuse_page(const RequestHead& head) const {
     if (!head.host && !head.is_http_1_0) return refusal(400, "the Host header is missing");
@@ -123,14 +128,15 @@ std::optional<HttpResponse> HttpService::refuse_page(const RequestHead& head) co
 
 std::optional<HttpResponse> HttpService::refuse(const RequestHead& head) const {
     if (auto refused = refuse_page(head)) return refused;
-    if (head.target == "/" && head.method == "GET") return std::nullopt;
-    if (is_read_only(path_of(head.target)))
+    const std::string_view path = path_of(head.target);
+    if (path == "/" && head.method == "GET") return std::nullopt;
+    if (is_read_only(path))
         return head.method == "GET" ? std::nullopt : std::optional{wrong_method("GET")};
-    if (head.target != "/" && head.target != events_path && head.target != long_poll_path)
+    if (path != "/" && path != events_path && path != long_poll_path)
         return refusal(404, "there is nothing at this path");
-    if (head.target == events_path && head.method != "GET") return wrong_method("GET");
-    if (head.target == "/" && head.method != "POST") return wrong_method("GET, POST");
-    if (head.target == long_poll_path && head.method != "GET" && head.method != "POST")
+    if (path == events_path && head.method != "GET") return wrong_method("GET");
+    if (path == "/" && head.method != "POST") return wrong_method("GET, POST");
+    if (path == long_poll_path && head.method != "GET" && head.method != "POST")
         return wrong_method("GET, POST");
     if (is_authorized(head)) return std::nullopt;
     HttpResponse response =
@@ -141,8 +147,8 @@ std::optional<HttpResponse> HttpService::refuse(const RequestHead& head) const {
 
 boost::asio::awaitable<HttpResponse> HttpService::answer(const RequestHead& head,
                                                          std::string_view body) {
-    if (head.target == "/" && head.method == "POST") co_return co_await answer_call(body);
-    if (head.target == long_poll_path) co_return co_await answer_long_poll(body);
+    if (path_of(head.target) == "/" && head.method == "POST") co_return co_await answer_call(body);
+    if (path_of(head.target) == long_poll_path) co_return co_await answer_long_poll(body);
     co_return read(path_of(head.target));
 }
 

@@ -52,6 +52,8 @@ public:
 
     /// Whether the request has the right cookie, or the name and password of a user.
     [[nodiscard]] bool is_authorized(const RequestHead& head) const override;
+    /// Nobody can guess the cookie, so its holders never wait.
+    [[nodiscard]] bool may_be_guess(const RequestHead& head) const override;
 
     [[nodiscard]] boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,
                                                               std::string_view body) override;

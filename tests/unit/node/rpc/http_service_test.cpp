@@ -156,11 +156,13 @@ TEST_F(Service, RefusesOtherOriginsEvenWithTheCookie) {
 
 TEST_F(Service, RefusesOtherPathsAndMethods) {
     RequestHead head = call();
-    for (const char* target : {"", "/x", "//", "/?", "/rest", "http://127.0.0.1/", "/main.js/",
-                               "/index.html", "/api/", "/api/run", "/api/start?x=1"}) {
+    for (const char* target : {"", "/x", "//", "/x?", "/rest", "http://127.0.0.1/", "/main.js/",
+                               "/index.html", "/api/", "/api/run", "/api/run?x=1"}) {
         head.target = target;
         EXPECT_EQ(refused(head), 404U) << target;
     }
+    head.target = "/?x=1";
+    EXPECT_EQ(refused(head), 0U) << "a query changes nothing";
     head = call();
     for (const char* method : {"PUT", "OPTIONS", "post", "DELETE", ""}) {
         head.method = method;

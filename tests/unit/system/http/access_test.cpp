@@ -30,9 +30,10 @@ TEST(Access, OnlyListedNamesAreTrusted) {
 
 TEST(Access, OnlyTheServersOwnPagesMaySendRequests) {
     EXPECT_TRUE(is_own_origin("http://localhost:27332", "localhost:27332"));
+    EXPECT_TRUE(is_own_origin("https://node.example", "node.example")) << "behind a proxy with TLS";
     for (const char* origin :
          {"null", "", "http://", "http://localhost", "http://localhost:1", "http://evil.example",
-          "https://localhost:27332", "localhost:27332", "http://localhost:27332.evil.example"})
+          "ftp://localhost:27332", "localhost:27332", "http://localhost:27332.evil.example"})
         EXPECT_FALSE(is_own_origin(origin, "localhost:27332")) << origin;
 }
 

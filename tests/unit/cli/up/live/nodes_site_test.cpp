@@ -25,7 +25,7 @@ protected:
         return test::awaited(site.answer(head, body));
     }
     system::HttpResponse act(std::string_view actions) {
-        return ask("POST", "/api/run",
+        return ask("POST", "/secret/api/run",
                    fmt::format(R"({{"scenario":"ten","settings":[],"actions":[{}]}})", actions));
     }
 
@@ -34,7 +34,8 @@ protected:
     NodesSite site{{.scenario = "ten",
                     .participants = 10,
                     .recording = &recording,
-                    .pay = [this](const sim::Action& action) { paid.push_back(action); }}};
+                    .pay = [this](const sim::Action& action) { paid.push_back(action); },
+                    .secret_path = "secret/"}};
 };
 
 TEST_F(NodesSiteTest, TellsThePageThatNodesAreReal) {
@@ -54,6 +55,15 @@ TEST_F(NodesSiteTest, CarriesOutEachActionOnce) {
     EXPECT_EQ(paid.front().amount, Amount{150'000'000});
 }
 
+TEST_F(NodesSiteTest, PaysOnlyAtItsSecretAddress) {
+    constexpr std::string_view body =
+        R"({"scenario":"ten","settings":[],"actions":[)"
+        R"({"kind":"pay","at":3,"participant":2,"payee":9,"amount":1}]})";
+    for (const char* target : {"/api/run", "/secre/api/run", "/secrets/api/run"})
+        EXPECT_EQ(ask("POST", target, body).status, 403U) << target;
+    EXPECT_TRUE(paid.empty());
+}
+
 TEST_F(NodesSiteTest, RefusesWhatNodesCannotDo) {
     constexpr std::string_view valid =
         R"({"kind":"pay","at":3,"participant":2,"payee":9,"amount":1},)";
@@ -68,8 +78,8 @@ TEST_F(NodesSiteTest, RefusesWhatNodesCannotDo) {
         EXPECT_EQ(answer.status, 400U) << wrong;
         EXPECT_FALSE(json::parse(answer.body).at("what").as_string().empty());
     }
-    EXPECT_EQ(ask("POST", "/api/run", "{").status, 400U);
-    EXPECT_EQ(ask("POST", "/api/alter", "{}").status, 404U);
+    EXPECT_EQ(ask("POST", "/secret/api/run", "{").status, 400U);
+    EXPECT_EQ(ask("POST", "/secret/api/alter", "{}").status, 404U);
     EXPECT_TRUE(paid.empty()) << "a request with a wrong action has no effect";
 }
 

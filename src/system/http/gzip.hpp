@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+
+namespace bezant::system {
+
+/// Whether the value of a header Accept-Encoding allows gzip (RFC 9110, section 12.5.3).
+[[nodiscard]] bool accepts_gzip(std::string_view accepted);
+
+/// Unpacks one of our own files, which `gzip --no-name` has packed.
+[[nodiscard]] std::string unpacked(std::string_view file);
+
+}  // namespace bezant::system
