@@ -16,6 +16,7 @@ constexpr auto program_commands = std::to_array<AddCommand>({
     add_verify,
     add_show,
     add_up,
+    add_network,
     add_node,
     add_replay,
     add_rpc,

@@ -15,6 +15,7 @@ namespace bezant::node {
 namespace {
 
 constexpr Duration tidy_interval = seconds(900);
+constexpr std::string_view closed_by_operator = "closed by the operator";
 constexpr std::size_t default_outbound_slots = 8;
 constexpr std::size_t default_inbound_slots = 117;
 
@@ -51,21 +52,13 @@ DriverOptions driver_options(const NodeOptions& options, const Log& log) {
 
 ParticipantOptions default_participant_options(const Parameters& parameters) {
     ParticipantOptions options;
+    options.version = protocol_version;
     options.block_relay = BlockRelay::compact;
     options.outbound_slots = default_outbound_slots;
     options.inbound_slots = default_inbound_slots;
     options.address_realm =
         is_public(parameters) ? AddressRealm::internet : AddressRealm::private_network;
     return options;
-}
-
-std::uint16_t default_port(const Parameters& parameters) {
-    constexpr std::array<std::pair<std::string_view, std::uint16_t>, 4> ports{
-        {{"main", 7'333}, {"test", 17'333}, {"local", 27'333}, {"classroom", 37'333}}};
-    for (const auto& [name, port] : ports) {
-        if (name == parameters.name) return port;
-    }
-    return ports.front().second;
 }
 
 Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& executor,
@@ -98,7 +91,8 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
              .listens_at = {}},
       ban_length_(options.ban_length),
       stopped_(std::move(stopped)),
-      tls_(identity, options.allowed_peers),
+      tls_(identity, options.allowed_peers,
+           [this](const PublicKey& key) { log_.not_allowed(key); }),
       driver_(std::move(driver)),
       bans_(driver_->database()),
       log_(log, driver_->archive()),
@@ -125,7 +119,8 @@ Result<void> Node::begin(const NodeOptions& options) {
         log_.wallet_opened(*wallet_);
     }
     driver_->begin(*network_);
-    for (const NetworkAddress& address : options.dial) network_->keep_dialling(address);
+    restore_pool();
+    for (const PeerName& name : options.dial) network_->keep_dialling(name);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
     tidy_up_later();
     return {};
@@ -140,13 +135,44 @@ Network::Hooks Node::hooks() {
                 },
             .closed =
                 [this](const PeerReport& peer, std::string_view why) {
-                    log_.closed(peer, why);
+                    report_end(peer, why);
                     for (NodeListener* const listener : driver_->listeners())
                         listener->peer_gone(peer);
                 },
             .dropped = [this](const PeerReport& peer, Misconduct why) { punish(peer, why); },
             .refused = [this](const NetworkAddress& address,
-                              std::string_view why) { log_.refused(address, why); }};
+                              std::string_view why) { log_.refused(address, why); },
+            .unreachable = [this](const PeerName& name,
+                                  std::string_view why) { log_.unreachable(name.text(), why); },
+            .accepted = [this](const PeerReport& peer) { log_.accepted(peer); }};
+}
+
+/// A named peer that ends the connection before its second message has refused this node, unless
+/// another connection between the two takes its place.
+void Node::report_end(const PeerReport& peer, std::string_view why) {
+    const bool has_refused =
+        !peer.dialled_as.empty() && peer.messages_received < 2 && why != Network::replaced &&
+        why != closed_by_operator &&
+        std::ranges::count(network_->peers(), peer.identity, &PeerReport::identity) == 0;
+    if (has_refused)
+        log_.turned_away(peer, why);
+    else
+        log_.closed(peer, why);
+}
+
+/// The wallet may have given up a payment after the pool was saved.
+void Node::restore_pool() {
+    const auto is_wanted = [this](const TransactionId& id) {
+        const PaymentFacts* const known = wallet_ ? wallet_->live().graph().find(id) : nullptr;
+        return known == nullptr || !known->is_given_up;
+    };
+    pool_.emplace(*driver_, std::filesystem::path{about_.data_folder} / "pool");
+    log_.pool_restored(pool_->restore(is_wanted, now()));
+}
+
+void Node::save_pool() {
+    if (!pool_) return;
+    if (const auto saved = pool_->save(now()); !saved) log_.pool_not_saved(saved.error());
 }
 
 void Node::punish(const PeerReport& peer, Misconduct why) {
@@ -179,14 +205,12 @@ const store::LedgerIndex* Node::index() {
     return index_ ? &index_->ledger_index() : nullptr;
 }
 
-void Node::keep_dialling(const NetworkAddress& address) { network_->keep_dialling(address); }
-void Node::dial_once(const NetworkAddress& address) { network_->dial_once(address); }
-bool Node::stop_dialling(const NetworkAddress& address) { return network_->stop_dialling(address); }
-std::vector<NetworkAddress> Node::dialled() const { return network_->dialled(); }
+void Node::keep_dialling(const PeerName& name) { network_->keep_dialling(name); }
+void Node::dial_once(const PeerName& name) { network_->dial_once(name); }
+bool Node::stop_dialling(const PeerName& name) { return network_->stop_dialling(name); }
+std::vector<PeerName> Node::dialled() const { return network_->dialled(); }
 
-bool Node::disconnect(PeerId peer) {
-    return network_->close_connection(peer, "closed by the operator");
-}
+bool Node::disconnect(PeerId peer) { return network_->close_connection(peer, closed_by_operator); }
 
 std::vector<BanReport> Node::bans() const { return bans_.all(now()); }
 
@@ -202,7 +226,8 @@ void Node::tidy_up_later() {
     tidying_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive) return;
         driver_->save_addresses();
-        expiry_.sweep(*driver_, now());
+        pool_->expire(now());
+        save_pool();
         tidy_up_later();
     });
 }
@@ -220,6 +245,7 @@ void Node::close() {
     driver_->mine(0);
     driver_->flush();
     driver_->save_addresses();
+    save_pool();
     network_->close();
     driver_->end_record();
     const Recorder* const recorder = driver_->recorder();

@@ -10,13 +10,13 @@
 
 #include "core/base/result.hpp"
 #include "node/driver/driver.hpp"
+#include "node/kept_pool.hpp"
 #include "node/log.hpp"
 #include "node/node_index.hpp"
 #include "node/node_log.hpp"
 #include "node/peers/ban_list.hpp"
 #include "node/peers/network.hpp"
 #include "node/peers/tls_context.hpp"
-#include "node/pool_expiry.hpp"
 #include "node/running_node.hpp"
 #include "node/wallet/node_wallet.hpp"
 
@@ -27,7 +27,7 @@ struct NodeOptions {
     std::string version;           ///< of the program
     std::filesystem::path folder;  ///< created if it does not exist
     std::vector<NetworkAddress> listen_at;
-    std::vector<NetworkAddress> dial;  ///< addresses to which connections are kept up
+    std::vector<PeerName> dial;  ///< peers to which connections are kept up
     std::optional<std::vector<PublicKey>> allowed_peers;  ///< by default all peers are allowed
     ParticipantOptions participant{};
     NetworkLimits limits{};
@@ -43,9 +43,6 @@ struct NodeOptions {
 /// Returns the options of a participant in the real world, which also relays compact blocks, opens
 /// connections by itself and keeps an address book.
 [[nodiscard]] ParticipantOptions default_participant_options(const Parameters& parameters);
-
-/// Returns the port at which this network's nodes listen by default.
-[[nodiscard]] std::uint16_t default_port(const Parameters& parameters);
 
 /// A node: a participant with its disk, connections and miner. It lives on the executor's one
 /// thread.
@@ -65,6 +62,11 @@ public:
     std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) override {
         return driver_->ledger().spent_by(archive().blocks()[block].hash);
     }
+    void each_coin(const std::function<bool(const OutPoint&, const Coin&)>& visit) override {
+        driver_->flush();
+        driver_->ledger().each_coin(visit);
+    }
+    [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }
     void verify_together(std::span<const Transaction> payments) override {
         driver_->verify_together(payments);
@@ -78,10 +80,10 @@ public:
     void handle(const Event& event) override { driver_->handle(event); }
 
     [[nodiscard]] std::vector<PeerReport> peers() const override { return network_->peers(); }
-    void keep_dialling(const NetworkAddress& address) override;
-    void dial_once(const NetworkAddress& address) override;
-    bool stop_dialling(const NetworkAddress& address) override;
-    [[nodiscard]] std::vector<NetworkAddress> dialled() const override;
+    void keep_dialling(const PeerName& name) override;
+    void dial_once(const PeerName& name) override;
+    bool stop_dialling(const PeerName& name) override;
+    [[nodiscard]] std::vector<PeerName> dialled() const override;
     bool disconnect(PeerId peer) override;
 
     [[nodiscard]] std::vector<BanReport> bans() const override;
@@ -106,6 +108,9 @@ private:
     [[nodiscard]] Result<void> begin(const NodeOptions& options);
     [[nodiscard]] Network::Hooks hooks();
     void punish(const PeerReport& peer, Misconduct why);
+    void restore_pool();
+    void save_pool();
+    void report_end(const PeerReport& peer, std::string_view why);
     void tidy_up_later();
     void close();
 
@@ -120,7 +125,7 @@ private:
     std::unique_ptr<Network> network_;
     std::optional<NodeIndex> index_;
     std::unique_ptr<NodeWallet> wallet_;
-    PoolExpiry expiry_;
+    std::optional<KeptPool> pool_;  ///< from when the node has begun
     boost::asio::steady_timer tidying_;
     Lifetime lifetime_;
     bool is_closed_ = false;

@@ -75,8 +75,9 @@ void NodeLog::recording_ended(const Recorder& recorder) const {
 
 void NodeLog::peer_connected(const PeerReport& peer) {
     log_.of(LogCategory::network)
-        .info("peer {} connected: {} {}, key {}", peer.id.value, peer.outbound ? "to" : "from",
-              to_text(peer.address), key_text(peer.identity));
+        .log(refusing_.contains(peer.dialled_as) ? spdlog::level::debug : spdlog::level::info,
+             "peer {} connected: {} {}, key {}", peer.id.value, peer.outbound ? "to" : "from",
+             to_text(peer.address), key_text(peer.identity));
 }
 
 void NodeLog::closed(const PeerReport& peer, std::string_view why) const {
@@ -85,6 +86,51 @@ void NodeLog::closed(const PeerReport& peer, std::string_view why) const {
 
 void NodeLog::refused(const NetworkAddress& address, std::string_view why) const {
     log_.of(LogCategory::network).debug("no connection with {}: {}", to_text(address), why);
+}
+
+void NodeLog::unreachable(const std::string& name, std::string_view why) {
+    const bool is_news = failures_[name].emplace(why).second;
+    log_.of(LogCategory::network)
+        .log(is_news ? spdlog::level::warn : spdlog::level::debug, "cannot connect to {}: {}", name,
+             why);
+}
+
+void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
+    if (refusing_.insert(peer.dialled_as).second) closed(peer, why);
+    constexpr std::string_view other_network =
+        "it is a node of another network; give both the same --network";
+    // Such a node often ends the connection before its hello is read.
+    const bool is_of_other_network = why == to_text(Misconduct::wrong_network) ||
+                                     failures_[peer.dialled_as].contains(other_network);
+    unreachable(peer.dialled_as,
+                is_of_other_network
+                    ? other_network
+                    : "it ends the connection at once; it may be on another network, have no "
+                      "room, or lack this node's key in --allow-peer");
+}
+
+void NodeLog::accepted(const PeerReport& peer) {
+    failures_.erase(peer.dialled_as);
+    if (refusing_.erase(peer.dialled_as) != 0) peer_connected(peer);
+}
+
+void NodeLog::not_allowed(const PublicKey& key) {
+    constexpr std::size_t named_max = 100;
+    if (not_allowed_.size() == named_max || !not_allowed_.insert(key).second) return;
+    log_.of(LogCategory::network)
+        .warn("refused a node whose key is not in --allow-peer: {}", to_hex(key.view()));
+}
+
+void NodeLog::pool_restored(const Result<std::size_t>& payments) const {
+    spdlog::logger& log = log_.of(LogCategory::pool);
+    if (!payments)
+        log.warn("the pool begins empty: {}", payments.error().what);
+    else if (*payments > 0)
+        log.info("{} payments of the last run are in the pool again", *payments);
+}
+
+void NodeLog::pool_not_saved(const Error& error) const {
+    log_.of(LogCategory::pool).warn("the pool is not saved: {}", error.what);
 }
 
 void NodeLog::banned(const PeerReport& peer, Misconduct why) const {
@@ -100,6 +146,10 @@ void NodeLog::wallet_opened(const NodeWallet& wallet) const {
 void NodeLog::wallet_noticed(const WalletNotice& notice) {
     if (const auto warning = warning_of(notice, archive_.parameters().address_prefix))
         log_.of(LogCategory::wallet).warn("{}", *warning);
+}
+
+void NodeLog::wallet_password_refused() {
+    log_.of(LogCategory::wallet).warn("a call had a wrong password for the wallet");
 }
 
 void NodeLog::write(const TipMoved& notice) const {

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
+#include <set>
+
 #include "node/log.hpp"
 #include "node/record/recorder.hpp"
 #include "node/running_node.hpp"
@@ -19,6 +22,7 @@ public:
     void peer_gone(const PeerReport&) override {}
     /// Logs a warning if the owner may be losing money.
     void wallet_noticed(const WalletNotice& notice) override;
+    void wallet_password_refused() override;
 
     void started(const NodeAbout& about, Height height) const;
     void stopped() const;
@@ -29,6 +33,16 @@ public:
     void indexed(Height height) const;
     void closed(const PeerReport& peer, std::string_view why) const;
     void refused(const NetworkAddress& address, std::string_view why) const;
+    // Peers that the operator has named. Each reason for a failure is a warning once, until the
+    // peer has accepted this node.
+    void unreachable(const std::string& name, std::string_view why);
+    void turned_away(const PeerReport& peer, std::string_view why);
+    void accepted(const PeerReport& peer);
+    /// Names each key once, and only the first hundred.
+    void not_allowed(const PublicKey& key);
+
+    void pool_restored(const Result<std::size_t>& payments) const;
+    void pool_not_saved(const Error& error) const;
     void wallet_opened(const NodeWallet& wallet) const;
     void banned(const PeerReport& peer, Misconduct why) const;
 
@@ -52,6 +66,9 @@ private:
 
     const Log& log_;
     const Archive& archive_;
+    std::map<std::string, std::set<std::string, std::less<>>> failures_;  ///< by PeerName
+    std::set<PublicKey> not_allowed_;
+    std::set<std::string> refusing_;  ///< peers whose last connection ended at once
 };
 
 }  // namespace bezant::node

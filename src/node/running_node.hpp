@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -13,6 +14,7 @@
 #include "core/participant/effects.hpp"
 #include "core/participant/event.hpp"
 #include "core/participant/participant.hpp"
+#include "node/peers/peer_name.hpp"
 
 namespace bezant::store {
 class LedgerIndex;
@@ -47,6 +49,7 @@ struct PeerReport {
     std::optional<Time> last_sent_at{};
     std::optional<Time> last_received_at{};
     std::size_t bytes_waiting = 0;  ///< queued for it
+    std::string dialled_as{};       ///< the text of the operator's PeerName, if there is one
 };
 
 /// A banned host.
@@ -76,6 +79,7 @@ public:
     virtual void peer_connected(const PeerReport& peer) = 0;
     virtual void peer_gone(const PeerReport& peer) = 0;
     virtual void wallet_noticed(const WalletNotice& /*notice*/) {}
+    virtual void wallet_password_refused() {}
 };
 
 /// A node that runs in this process, as other parts of the program see and control it. All that it
@@ -98,6 +102,10 @@ public:
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) = 0;
+    /// Visits the coins after the tip in the order of their keys in the store, while `visit`
+    /// returns true.
+    virtual void each_coin(const std::function<bool(const OutPoint&, const Coin&)>& visit) = 0;
+
     // The next four bring facts into memory and may forget others. No listener may call them.
     /// Loads the body of a known block.
     virtual void load(BlockIndex block) = 0;
@@ -113,13 +121,13 @@ public:
 
     [[nodiscard]] virtual std::vector<PeerReport> peers() const = 0;
     /// Connects to this address now and whenever the connection is lost, until `stop_dialling`.
-    virtual void keep_dialling(const NetworkAddress& address) = 0;
+    virtual void keep_dialling(const PeerName& name) = 0;
     /// Tries once to connect to this address.
-    virtual void dial_once(const NetworkAddress& address) = 0;
+    virtual void dial_once(const PeerName& name) = 0;
     /// Returns false if the address was not being dialled.
-    virtual bool stop_dialling(const NetworkAddress& address) = 0;
+    virtual bool stop_dialling(const PeerName& name) = 0;
     /// The addresses that `keep_dialling` was given.
-    [[nodiscard]] virtual std::vector<NetworkAddress> dialled() const = 0;
+    [[nodiscard]] virtual std::vector<PeerName> dialled() const = 0;
     /// Returns false if there is no such peer.
     virtual bool disconnect(PeerId peer) = 0;
 
@@ -138,6 +146,8 @@ public:
     [[nodiscard]] virtual const store::LedgerIndex* index() = 0;
 
     [[nodiscard]] virtual MiningReport mining() const = 0;
+    /// Whether miners get no work, because the node is catching up (node/driver/mining_pause.hpp).
+    [[nodiscard]] virtual bool withholds_work() const = 0;
     /// Mines with this many threads; 0 stops mining.
     virtual void mine(unsigned threads) = 0;
 

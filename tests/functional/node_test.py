@@ -173,7 +173,7 @@ class NodeTest(ProgramTest):
 
     def test_wrong_flags_are_refused(self):
         for flags, message in (
-                (("--connect", "nonsense"), "nonsense is not an address"),
+                (("--connect", "non sense"), "is no name or address"),
                 (("--allow-peer", "abc"), "abc is not the key of a node"),
                 (("--network", "moon"), "--network"),
                 (("--hash-rate", "0"), "--hash-rate"),
@@ -185,7 +185,7 @@ class NodeTest(ProgramTest):
         self.assertFalse((self.folder / "x").exists())
 
     def test_a_missing_host_name_is_a_failure_of_the_environment(self):
-        for flag in ("--connect", "--listen", "--rpc-listen", "--stratum-listen"):
+        for flag in ("--listen", "--rpc-listen", "--stratum-listen"):
             self.assert_refused(ENVIRONMENT, "cannot find the address of nowhere.invalid:1", "node", "--data",
                                 self.folder / "x", flag, "nowhere.invalid:1")
 

@@ -267,7 +267,7 @@ class PaymentTest(WalletNodesTest):
         self.call(alice, "stop")
         self.assertEqual(alice.process.wait(60), GOOD)
         self.assertEqual(sorted(path.name for path in (alice.folder / "data").iterdir()),
-                         ["identity.key", "miner.key", "store"])
+                         ["identity.key", "miner.key", "pool", "store"])
         self.assertEqual(self.refused(alice, "getblockcount")[1], ENVIRONMENT)
 
     def test_a_wallet_of_another_network_is_refused(self):

@@ -79,10 +79,10 @@ FLAGS = [
 # The words of each command that needs arguments.
 ARGUMENTS = {"replay": ["a"], "show": ["a"], "wallet create": ["a"], "wallet restore": ["a"], "wallet send": ["a", "1"],
              "wallet prepare": ["a", "1", "b"], "wallet verify-message": ["a", "b", "c"], "wallet address": ["a"],
-             "wallet sign": ["a", "b", "c"]}
+             "wallet sign": ["a", "b", "c"], "network create": ["a.toml"]}
 
 # Placeholders and flags for which any text is a right value.
-ANY_TEXT = {"FILE", "FILE.html", "FOLDER", "HOST", "TEXT", "--rpc-host", "--make-user"}
+ANY_TEXT = {"FILE", "FILE.html", "FOLDER", "HOST", "TEXT", "--rpc-host", "--make-user", "--name"}
 
 # Always the same, and no text from its first byte on: the errors below name line 1.
 NOISE = b"\x89" + random.Random(1).randbytes(5000)

@@ -38,6 +38,9 @@ public:
         if (!participant_.chain().is_on_best_chain(block)) return std::nullopt;
         return archive_.effect_of(block).spent;
     }
+    /// Visits no coin: the functional tests compare those of real stores.
+    void each_coin(const std::function<bool(const OutPoint&, const Coin&)>& /*visit*/) override {}
+    [[nodiscard]] bool withholds_work() const override { return participant_.is_catching_up(); }
     void load(BlockIndex block) override { archive_.load(block); }
     TransactionIndex add_transaction(Transaction transaction) override {
         return archive_.add_transaction(std::move(transaction));
@@ -48,15 +51,15 @@ public:
     }
     void handle(const Event& event) override { participant_.handle(event, now_, effects_); }
     [[nodiscard]] std::vector<node::PeerReport> peers() const override { return neighbours; }
-    void keep_dialling(const NetworkAddress& address) override {
+    void keep_dialling(const node::PeerName& address) override {
         dials.push_back(address);
         dialled_.push_back(address);
     }
-    void dial_once(const NetworkAddress& address) override { dials.push_back(address); }
-    bool stop_dialling(const NetworkAddress& address) override {
+    void dial_once(const node::PeerName& address) override { dials.push_back(address); }
+    bool stop_dialling(const node::PeerName& address) override {
         return std::erase(dialled_, address) != 0;
     }
-    [[nodiscard]] std::vector<NetworkAddress> dialled() const override { return dialled_; }
+    [[nodiscard]] std::vector<node::PeerName> dialled() const override { return dialled_; }
     bool disconnect(PeerId peer) override {
         return std::erase_if(neighbours, [&](const auto& each) { return each.id == peer; }) != 0;
     }
@@ -127,7 +130,7 @@ public:
     const Person owner{"owner"};
     const Person miner{"miner"};
     std::vector<node::PeerReport> neighbours;
-    std::vector<NetworkAddress> dials;  ///< all addresses that the node was asked to connect to
+    std::vector<node::PeerName> dials;  ///< all addresses that the node was asked to connect to
     std::vector<node::NodeListener*> listeners;
     const store::LedgerIndex* kept_index = nullptr;
     bool stopped = false;
@@ -184,7 +187,7 @@ private:
     bool met_ = false;
     std::uint32_t blocks_ = 0;
     unsigned threads_ = 0;
-    std::vector<NetworkAddress> dialled_;
+    std::vector<node::PeerName> dialled_;
     std::vector<node::BanReport> bans_;
 };
 

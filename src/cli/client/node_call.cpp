@@ -12,7 +12,6 @@
 #include "core/base/check.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
-#include "node/rpc/client/default_port.hpp"
 #include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
 
@@ -22,17 +21,15 @@ namespace {
 
 constexpr Duration answer_wait_max = seconds(900);
 
-std::filesystem::path data_folder(const NodeLocation& location) {
-    return location.data.empty() ? default_data_folder(location.network)
-                                 : std::filesystem::path{location.data};
+std::filesystem::path data_folder(const NodeLocation& location, const ChosenNetwork& network) {
+    return location.data.empty() ? network.data_folder() : std::filesystem::path{location.data};
 }
 
 /// The node's address: from the flags, otherwise from the file that the node writes to its folder.
-rpc::CallTarget target_of(const NodeLocation& location, const std::string& cookie) {
-    rpc::CallTarget target{.host = "127.0.0.1",
-                           .port = rpc::default_port(location.network).value_or(0),
-                           .cookie = cookie};
-    if (const auto written = rpc::AddressFile::read(data_folder(location))) {
+rpc::CallTarget target_of(const NodeLocation& location, const ChosenNetwork& network,
+                          const std::string& cookie) {
+    rpc::CallTarget target{.host = "127.0.0.1", .port = network.call_port(), .cookie = cookie};
+    if (const auto written = rpc::AddressFile::read(data_folder(location, network))) {
         target.host = rpc::to_text(written->host);
         target.port = written->port;
     }
@@ -64,13 +61,14 @@ unexpected<Error> environment(std::string what, std::string advice) {
     return unexpected{environment_error(std::move(what), std::move(advice))};
 }
 
-Result<rpc::HttpClient> connect(const NodeLocation& location) {
-    const auto cookie = rpc::read_cookie(data_folder(location));
+Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwork& network) {
+    const auto cookie = rpc::read_cookie(data_folder(location, network));
     if (!cookie) {
-        return environment(cookie.error().what,
-                           "check that the node is running, and name its folder with --data");
+        return environment(
+            cookie.error().what,
+            "check that the node is running, and name its --network, or its folder with --data");
     }
-    auto node = rpc::HttpClient::connect(target_of(location, *cookie), answer_wait_max);
+    auto node = rpc::HttpClient::connect(target_of(location, network, *cookie), answer_wait_max);
     if (node) return *std::move(node);
     return environment(node.error().what,
                        "check that the node is running, and name its port with --port");
@@ -83,9 +81,9 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
     const auto option = [&app](const char* name, auto& value, const char* type, const char* help) {
         return app.add_option(name, value, help)->option_text(type)->group(group);
     };
-    option("--network", location.network, "NAME",
-           "Network of the node: main, test, local or classroom (default: local)")
-        ->check(allow_one_of({"main", "test", "local", "classroom"}));
+    option("--network", location.network, "NAME|FILE",
+           "Network of the node: main, test, local, classroom, or its file (default: local)")
+        ->check(no_such_network);
     option("--data", location.data, "FOLDER",
            "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
         ->envname(data_variable);
@@ -98,11 +96,13 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
 }
 
 Result<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
+    const auto network = network_named(location.network);
+    if (!network) return unexpected{network.error()};
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
-    auto node = connect(location);
+    auto node = connect(location, *network);
     while (!node && std::chrono::steady_clock::now() < end) {
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
-        node = connect(location);
+        node = connect(location, *network);
     }
     return node;
 }

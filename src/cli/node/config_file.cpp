@@ -7,7 +7,12 @@
 #include <optional>
 #include <vector>
 
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+
 #include "cli/common/failure.hpp"
+#include "core/ledger/parameters.hpp"
 #include "sim/scenario/toml_parser.hpp"
 #include "system/files.hpp"
 
@@ -38,10 +43,37 @@ std::optional<std::vector<std::string>> words_of(const toml::node& node) {
     return words;
 }
 
+/// A flag on the command line with this value overrides another key of the file.
+struct Override {
+    const char* flag;
+    std::optional<bool> value;
+    std::string_view key;
+};
+
+constexpr std::array<Override, 5> config_overrides{{{"--no-listen", true, "listen"},
+                                                    {"--listen", std::nullopt, "no-listen"},
+                                                    {"--no-rpc", true, "rpc-listen"},
+                                                    {"--rpc-listen", std::nullopt, "no-rpc"},
+                                                    {"--stratum", false, "stratum-listen"}}};
+
+bool names_file(const CLI::Option& option, const std::string& word) {
+    const std::string& kind = option.get_option_text();
+    return !word.empty() && (kind == "FILE" || kind == "FOLDER" ||
+                             (kind == "NAME|FILE" && !built_in_parameters(word)));
+}
+
 /// Reads one file and sets options from it.
 class ConfigFile {
 public:
-    ConfigFile(CLI::App& app, std::string path) : app_(app), path_(std::move(path)) {}
+    ConfigFile(CLI::App& app, std::string path) : app_(app), path_(std::move(path)) {
+        for (const auto& [flag, value, key] : config_overrides) {
+            const CLI::Option* const given = app.get_option_no_throw(flag);
+            if (given != nullptr && given->count() != 0 && (!value || given->as<bool>() == *value))
+                overridden_.insert(key);
+        }
+    }
+
+    [[nodiscard]] const std::set<std::string>& empty_lists() const { return empty_lists_; }
 
     Result<void> read() {
         const auto text = read_text(system::read_file, path_, sim::toml_bytes_max);
@@ -73,7 +105,12 @@ private:
             return wrong(line, key + " is a table or a date",
                          "write a text, a number, true, false, or a list of texts");
         }
-        if (option->count() != 0) return {};
+        if (option->count() != 0 || overridden_.contains(key)) return {};
+        if (words->empty() && option->get_expected_max() <= 1)
+            return wrong(line, key + " is an empty list", "write one value, or remove the line");
+        if (words->empty()) empty_lists_.insert(key);
+        for (std::string& word : *words)
+            if (names_file(*option, word)) word = located(word);
         try {
             for (std::string& word : *words) option->add_result(std::move(word));
             if (!words->empty()) option->run_callback();
@@ -84,6 +121,22 @@ private:
         return {};
     }
 
+    /// A relative path begins at the folder of this file. Released programs began at the working
+    /// directory, so what exists there is still used.
+    [[nodiscard]] std::string located(const std::string& word) const {
+        namespace fs = std::filesystem;
+        const char* const home = std::getenv("HOME");
+        const bool is_at_home = home != nullptr && (word == "~" || word.starts_with("~/"));
+        std::string meant =
+            is_at_home ? home + word.substr(1) : (fs::path{path_}.parent_path() / word).string();
+        std::error_code ignored;
+        if (!fs::exists(word, ignored) || fs::equivalent(meant, word, ignored)) return meant;
+        print_warning(fmt::format(
+            "{} names {}, which is taken from the working directory; write its whole path", path_,
+            word));
+        return word;
+    }
+
     unexpected<Error> wrong(std::size_t line, const std::string& what, std::string advice) const {
         return unexpected{
             input_error(fmt::format("{}, line {}: {}", path_, line, what), std::move(advice))};
@@ -91,6 +144,8 @@ private:
 
     CLI::App& app_;
     std::string path_;
+    std::set<std::string_view> overridden_;
+    std::set<std::string> empty_lists_;
 };
 
 }  // namespace
@@ -99,8 +154,10 @@ bool may_be_in_config(const CLI::Option* option) {
     return !option->check_lname("help") && !option->check_lname("config");
 }
 
-Result<void> read_config_file(CLI::App& app, const std::string& path) {
-    return ConfigFile{app, path}.read();
+Result<std::set<std::string>> read_config_file(CLI::App& app, const std::string& path) {
+    ConfigFile file{app, path};
+    if (const auto read = file.read(); !read) return unexpected{read.error()};
+    return file.empty_lists();
 }
 
 }  // namespace bezant::cli

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <CLI/CLI.hpp>
+#include <set>
 #include <string>
 
 #include "core/base/result.hpp"
@@ -13,7 +14,8 @@ namespace bezant::cli {
 
 /// Sets the options of a command from a TOML file. Each key is the name of a flag without dashes; a
 /// flag that may be repeated takes a list. Options that were given on the command line keep their
-/// values. An error names the line of the file.
-[[nodiscard]] Result<void> read_config_file(CLI::App& app, const std::string& path);
+/// values. Returns the keys whose lists are empty. An error names the line of the file.
+[[nodiscard]] Result<std::set<std::string>> read_config_file(CLI::App& app,
+                                                             const std::string& path);
 
 }  // namespace bezant::cli

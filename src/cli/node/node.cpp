@@ -22,6 +22,7 @@
 #include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/client/address_file.hpp"
+#include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
 #include "node/rpc/http/http_server.hpp"
 #include "node/stratum/stratum_server.hpp"
@@ -107,7 +108,7 @@ Result<std::unique_ptr<stratum::StratumServer>> start_stratum(
 /// Starts the server for calls and for the page, and logs where a browser finds the page. Null
 /// without options. The cookie is made here.
 Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, node::Node& node,
-                                              const std::optional<rpc::HttpServerOptions>& options,
+                                              std::optional<rpc::HttpServerOptions> options,
                                               rpc::AccessRules access, const node::Log& log) {
     if (!options) return nullptr;
     const std::filesystem::path folder = node.about().data_folder;
@@ -116,6 +117,11 @@ Result<std::unique_ptr<RpcService>> start_rpc(boost::asio::io_context& loop, nod
     auto cookie = rpc::Cookie::write(folder, secret);
     if (!cookie) return unexpected{environment_error(cookie.error().what)};
     access.cookie = cookie->text();
+    options->guessed = [&log](const Host& host, std::uint64_t count) {
+        log.of(node::LogCategory::rpc)
+            .warn("a call from {} had a wrong password or cookie; {} so far", rpc::to_text(host),
+                  count);
+    };
     auto server = rpc::serve_node(loop, node, access, *options);
     if (!server) {
         return unexpected{
@@ -155,23 +161,26 @@ void return_memory_regularly(boost::asio::steady_timer& timer) {
     });
 }
 
-ExitCode run_node(CLI::App& app, const NodeFlags& flags) {
+ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
     if (!flags.config_file.empty()) {
-        if (const auto read = read_config_file(app, flags.config_file); !read)
-            return print_failure(read.error());
+        const auto empty_lists = read_config_file(app, flags.config_file);
+        if (!empty_lists) return print_failure(empty_lists.error());
+        flags.empty_lists = *empty_lists;
     }
     if (!flags.core_files) {
         if (const auto forbidden = forbid_core_files(); !forbidden)
             return print_failure(forbidden.error());
     }
-    auto options = node_options(flags);
+    const auto network = network_named(flags.network);
+    if (!network) return print_failure(network.error());
+    auto options = node_options(flags, *network);
     if (!options) return print_failure(options.error());
-    auto rpc = rpc_options(flags, options->parameters);
+    auto rpc = rpc_options(flags, *network);
     if (!rpc) return print_failure(rpc.error());
     const auto users = rpc_users(flags);
     if (!users) return print_failure(users.error());
-    const auto stratum = stratum_options(flags, options->parameters);
+    const auto stratum = stratum_options(flags, *network);
     if (!stratum) return print_failure(stratum.error());
     if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
     const auto log = node::Log::open(log_level(flags), log_file(flags));

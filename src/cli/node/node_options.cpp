@@ -9,13 +9,12 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/view/flag_address.hpp"
 #include "core/base/hex.hpp"
+#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
-#include "core/ledger/ledger_file.hpp"
 #include "core/ledger/target.hpp"
 #include "core/version/version.hpp"
-#include "node/rpc/client/default_port.hpp"
-#include "system/files.hpp"
 #include "system/http/endpoint.hpp"
+#include "system/http/listen.hpp"
 
 namespace bezant::cli {
 
@@ -64,12 +63,26 @@ Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
                     fmt::format("add {}, or listen at 127.0.0.1", remote_flag))};
 }
 
-/// Where a node listens by default: on a public network for all machines, otherwise for this one.
-std::vector<NetworkAddress> default_listening(const Parameters& parameters) {
-    const std::uint16_t port = node::default_port(parameters);
-    if (parameters.schedule == TargetSchedule::asert)
-        return {{.host = ipv4_host(0, 0, 0, 0), .port = port}, {.host = Host{}, .port = port}};
-    return {{.host = ipv4_host(127, 0, 0, 1), .port = port}};
+/// Where a node listens by default: for all machines if the difficulty follows their miners,
+/// otherwise for this one.
+std::vector<NetworkAddress> default_listening(const ChosenNetwork& network) {
+    const std::uint16_t port = network.peer_port();
+    if (network.parameters.schedule != TargetSchedule::asert)
+        return {{.host = ipv4_host(127, 0, 0, 1), .port = port}};
+    std::vector<NetworkAddress> all{{.host = ipv4_host(0, 0, 0, 0), .port = port}};
+    if (system::has_ipv6()) all.push_back({.host = Host{}, .port = port});
+    return all;
+}
+
+/// The nodes of a network file are often in one building, so their private addresses count.
+void follow_file(const NetworkFile& file, NodeOptions& options) {
+    constexpr std::uint64_t bytes_per_kilobyte = 1'000;
+    options.participant.address_realm = AddressRealm::private_network;
+    options.dial = file.peers;
+    if (file.least_fee_rate == 0) return;
+    options.participant.mempool.fee_per_kilobyte_min =
+        Amount{file.least_fee_rate * bytes_per_kilobyte};
+    options.participant.mempool.dust_limit = keys::dust_limit(file.least_fee_rate);
 }
 
 /// The maximum hash rate, or nothing for no maximum. On a network with a fixed target a processor
@@ -79,15 +92,6 @@ std::optional<double> hash_rate(const NodeFlags& flags, const Parameters& parame
     if (parameters.schedule != TargetSchedule::fixed) return std::nullopt;
     const auto target = target_from_compact(parameters.first_target());
     return work_of_target(*target).to_double() / parameters.block_interval_seconds;
-}
-
-/// Checks the value of --network without reading a file. Returns the error, or an empty text.
-std::string no_such_network(const std::string& name) {
-    if (built_in_parameters(name) || std::filesystem::is_regular_file(name)) return {};
-    return fmt::format(
-        "there is no network or file {}; write main, test, local, classroom, or the name of a "
-        "ledger file (.bzt)",
-        name);
 }
 
 Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
@@ -102,15 +106,20 @@ Result<void> add_payout(const NodeFlags& flags, NodeOptions& options) {
     return {};
 }
 
-Result<void> add_addresses(const NodeFlags& flags, NodeOptions& options) {
+Result<void> add_addresses(const NodeFlags& flags, const ChosenNetwork& network,
+                           NodeOptions& options) {
     const auto listen = addresses("--listen", flags.listen);
     if (!listen) return unexpected{listen.error()};
     options.listen_at = *listen;
-    if (listen->empty() && !flags.no_listen)
-        options.listen_at = default_listening(options.parameters);
-    const auto connect = addresses("--connect", flags.connect);
-    if (!connect) return unexpected{connect.error()};
-    options.dial = *connect;
+    if (listen->empty() && !flags.no_listen && !flags.empty_lists.contains("listen"))
+        options.listen_at = default_listening(network);
+    if (!flags.connect.empty() || flags.empty_lists.contains("connect")) options.dial.clear();
+    for (const std::string& text : flags.connect) {
+        const auto name = peer_named(text, network.peer_port());
+        if (!name)
+            return unexpected{usage_error("--connect: " + name.error().what, name.error().advice)};
+        options.dial.push_back(*name);
+    }
     if (flags.advertise.empty()) return {};
     const auto advertised = flag_address("--advertise", flags.advertise);
     if (!advertised) return unexpected{advertised.error()};
@@ -132,8 +141,8 @@ auto option_adder(CLI::App& app, const char* group) {
 void add_general_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, app.option_defaults()->get_group().c_str());
     option("--network", flags.network, "NAME|FILE",
-           "Network to join: main, test, local or classroom; or a ledger file (.bzt), to join the "
-           "network of that ledger (default: local)")
+           "Network to join: main, test, local or classroom; a file of 'bezant network create'; or "
+           "a ledger file (.bzt), to join the network of that ledger (default: local)")
         ->check(no_such_network);
     option("--data", flags.folder, "FOLDER",
            "Folder for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
@@ -152,11 +161,13 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, group);
     option("--listen", flags.listen, "ADDRESS",
            "Accept connections at this address; may be repeated (default: the network's own port, "
-           "on main and test for all machines, otherwise for this one)")
+           "on local and classroom for this machine, otherwise for all)")
         ->allow_extra_args(false);
     app.add_flag("--no-listen", flags.no_listen, "Accept no connections")->group(group);
-    option("--connect", flags.connect, "ADDRESS",
-           "Connect to this peer, and again whenever the connection is lost; may be repeated")
+    option("--connect", flags.connect, "HOST",
+           "Connect to this name or address, and again whenever the connection is lost; may be "
+           "repeated "
+           "(default: the peers of the network file)")
         ->allow_extra_args(false);
     option("--allow-peer", flags.allowed_peers, "KEY",
            "Connect only with nodes that have this key; may be repeated (default: all nodes)")
@@ -175,8 +186,8 @@ void add_mining_flags(CLI::App& app, NodeFlags& flags) {
     option("--mine", flags.mining_threads, "THREADS", "Mine with this many threads (default: 0)")
         ->check(allow_whole_number(0, 1'024));
     option("--hash-rate", flags.hash_rate, "NUMBER",
-           "Maximum hashes per second of all mining threads together (default: no maximum on main "
-           "and test, otherwise enough for one block in each block interval)")
+           "Maximum hashes per second of all mining threads together (default: on local and "
+           "classroom enough for one block in each block interval, otherwise no maximum)")
         ->check(allow_number(0.001, 1e15));
     option("--payout", flags.payout, "ADDRESS",
            "Address that receives the rewards of mining (default: the wallet, or without one the "
@@ -247,24 +258,24 @@ void add_log_flags(CLI::App& app, NodeFlags& flags) {
 
 }  // namespace
 
-Result<NodeOptions> node_options(const NodeFlags& flags) {
+Result<NodeOptions> node_options(const NodeFlags& flags, const ChosenNetwork& network) {
     NodeOptions options;
-    auto parameters = network_named(flags.network);
-    if (!parameters) return unexpected{parameters.error()};
-    options.parameters = *std::move(parameters);
+    options.parameters = network.parameters;
     options.version = program_version();
-    options.folder = flags.folder.empty() ? default_data_folder(options.parameters.name)
-                                          : std::filesystem::path{flags.folder};
+    options.folder =
+        flags.folder.empty() ? network.data_folder() : std::filesystem::path{flags.folder};
     options.participant = node::default_participant_options(options.parameters);
+    if (network.file) follow_file(*network.file, options);
     options.participant.outbound_slots = flags.outbound;
     options.participant.inbound_slots = flags.inbound;
     options.hashes_per_second = hash_rate(flags, options.parameters);
     options.mining_threads = flags.mining_threads;
     options.index = flags.index;
     if (!flags.record_file.empty()) options.record = flags.record_file;
-    if (auto added = add_addresses(flags, options); !added) return unexpected{added.error()};
+    if (auto added = add_addresses(flags, network, options); !added)
+        return unexpected{added.error()};
     if (auto added = add_payout(flags, options); !added) return unexpected{added.error()};
-    if (!flags.allowed_peers.empty()) {
+    if (!flags.allowed_peers.empty() || flags.empty_lists.contains("allow-peer")) {
         const auto allowed = keys(flags.allowed_peers);
         if (!allowed) return unexpected{allowed.error()};
         options.allowed_peers = *allowed;
@@ -273,16 +284,15 @@ Result<NodeOptions> node_options(const NodeFlags& flags) {
 }
 
 Result<std::optional<rpc::HttpServerOptions>> rpc_options(const NodeFlags& flags,
-                                                          const Parameters& parameters) {
-    if (flags.no_rpc) return std::nullopt;
+                                                          const ChosenNetwork& network) {
+    if (flags.no_rpc || flags.empty_lists.contains("rpc-listen")) return std::nullopt;
     rpc::HttpServerOptions options;
     const auto listen = addresses_in_clear("--rpc-listen", flags.rpc_listen, flags.rpc_allow_remote,
                                            "--rpc-allow-remote");
     if (!listen) return unexpected{listen.error()};
     options.addresses = *listen;
     if (options.addresses.empty()) {
-        options.addresses = {{.host = ipv4_host(127, 0, 0, 1),
-                              .port = rpc::default_port(parameters.name).value_or(0)}};
+        options.addresses = {{.host = ipv4_host(127, 0, 0, 1), .port = network.call_port()}};
     }
     options.allow_remote = flags.rpc_allow_remote;
     options.head_wait_max = seconds(flags.rpc_idle_seconds);
@@ -304,30 +314,8 @@ Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags) {
     return users;
 }
 
-Result<Parameters> network_named(const std::string& name) {
-    if (auto built_in = built_in_parameters(name)) return *std::move(built_in);
-    const auto refused = [&](const std::string& why) {
-        return unexpected{
-            usage_error(fmt::format("--network {}: {}", name, why),
-                        "write main, test, local, classroom, or the name of a ledger file "
-                        "(.bzt)")};
-    };
-    auto file = system::InputFile::open(name);
-    if (!file) return refused(file.error().what);
-    const auto damaged = [&](const DecodeError& error) {
-        return refused(file->error() ? file->error()->what : to_text(error));
-    };
-    auto ledger = LedgerReader::open(file->source());
-    if (!ledger) return damaged(ledger.error());
-    while (ledger->blocks_left() > 0) {
-        if (const auto block = ledger->next_block(); !block) return damaged(block.error());
-    }
-    if (const auto whole = ledger->check_trailer(); !whole) return damaged(whole.error());
-    return ledger->parameters();
-}
-
 Result<std::optional<stratum::StratumServerOptions>> stratum_options(const NodeFlags& flags,
-                                                                     const Parameters& parameters) {
+                                                                     const ChosenNetwork& network) {
     if (!flags.stratum && flags.stratum_listen.empty()) return std::nullopt;
     stratum::StratumServerOptions options;
     const auto listen = addresses_in_clear("--stratum-listen", flags.stratum_listen,
@@ -335,8 +323,7 @@ Result<std::optional<stratum::StratumServerOptions>> stratum_options(const NodeF
     if (!listen) return unexpected{listen.error()};
     options.addresses = *listen;
     if (options.addresses.empty()) {
-        options.addresses = {
-            {.host = ipv4_host(127, 0, 0, 1), .port = stratum::default_stratum_port(parameters)}};
+        options.addresses = {{.host = ipv4_host(127, 0, 0, 1), .port = network.mining_port()}};
     }
     options.allow_remote = flags.stratum_allow_remote;
     if (flags.stratum_difficulty > 0)
@@ -352,11 +339,6 @@ node::LogLevel log_level(const NodeFlags& flags) {
 std::optional<std::filesystem::path> log_file(const NodeFlags& flags) {
     if (flags.log_file.empty()) return std::nullopt;
     return flags.log_file;
-}
-
-std::filesystem::path default_data_folder(std::string_view network) {
-    const char* const home = std::getenv("HOME");
-    return std::filesystem::path{home != nullptr ? home : "."} / ".bezant" / network;
 }
 
 void add_node_flags(CLI::App& app, NodeFlags& flags) {

@@ -4,10 +4,12 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
 #include "cli/common/failure.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/http/http_server.hpp"
@@ -47,33 +49,28 @@ struct NodeFlags {
     std::string config_file;
     bool until_input_ends = false;
     bool core_files = false;
+    std::set<std::string> empty_lists;  ///< the keys that the configuration sets to []
 };
 
 /// Adds the flags of `bezant node` to a command.
 void add_node_flags(CLI::App& app, NodeFlags& flags);
 
-/// The parameters of the network that --network names: a built-in one, or that of a ledger file.
-/// The file is read to its end and must be whole.
-[[nodiscard]] Result<Parameters> network_named(const std::string& name);
-
-/// Converts the flags to the options of a node. Resolves host names: if one is not found, the exit
-/// code is `environment`, because it may be found later.
-[[nodiscard]] Result<node::NodeOptions> node_options(const NodeFlags& flags);
+/// Converts the flags to the options of a node. Resolves the names of its own addresses: if one is
+/// not found, the exit code is `environment`, because it may be found later.
+[[nodiscard]] Result<node::NodeOptions> node_options(const NodeFlags& flags,
+                                                     const ChosenNetwork& network);
 /// The options of the server that answers calls; nothing with --no-rpc.
 [[nodiscard]] Result<std::optional<rpc::HttpServerOptions>> rpc_options(
-    const NodeFlags& flags, const Parameters& parameters);
+    const NodeFlags& flags, const ChosenNetwork& network);
 /// Who may call with a password. An error does not quote what was given, which may be a password.
 [[nodiscard]] Result<std::vector<rpc::RpcUser>> rpc_users(const NodeFlags& flags);
 /// The options of the server for mining programs; nothing unless a flag asks for it.
 [[nodiscard]] Result<std::optional<stratum::StratumServerOptions>> stratum_options(
-    const NodeFlags& flags, const Parameters& parameters);
+    const NodeFlags& flags, const ChosenNetwork& network);
 [[nodiscard]] node::LogLevel log_level(const NodeFlags& flags);
 [[nodiscard]] std::optional<std::filesystem::path> log_file(const NodeFlags& flags);
 
 /// The environment variable that names a node's folder if --data does not.
 inline constexpr const char* data_variable = "BEZANT_DATA";
-
-/// The default folder of a node of this network: ~/.bezant/NETWORK.
-[[nodiscard]] std::filesystem::path default_data_folder(std::string_view network);
 
 }  // namespace bezant::cli

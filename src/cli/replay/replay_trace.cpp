@@ -109,6 +109,14 @@ struct EventWords {
     std::string operator()(const PaymentExpired& event) const {
         return fmt::format("payment expired: {}", name_of(archive, event.payment));
     }
+    std::string operator()(const BlockSetAside& event) const {
+        return fmt::format("block {}: {}", event.is_aside ? "set aside" : "reconsidered",
+                           name_of(archive, event.block));
+    }
+    std::string operator()(const LedgerTimeSet& event) const {
+        if (!event.time) return "time of the ledger released";
+        return fmt::format("time of the ledger set to {}", unix_seconds(*event.time));
+    }
     std::string operator()(const DialFailed& event) const {
         return fmt::format("no answer from {}", to_text(event.address));
     }

@@ -7,6 +7,7 @@
 
 #include "cli/common/command.hpp"
 #include "cli/common/terminal.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "cli/verify/checked_ledger.hpp"
 #include "core/base/hex.hpp"
 #include "study/report/text_style.hpp"
@@ -52,9 +53,20 @@ Command add_verify(CLI::App& program) {
     CLI::App* app = program.add_subcommand(
         "verify", "Check every block, signature and sum of a ledger, in a file or a node's folder");
     const auto path = std::make_shared<std::string>();
-    app->add_option("file", *path, "Ledger file (.bzt), or data folder of a node")->required();
+    const auto network = std::make_shared<std::string>();
+    app->add_option("file", *path, "Ledger file (.bzt), or data folder of a node");
+    app->add_option("--network", *network,
+                    "Check the default folder of this network's node instead")
+        ->option_text("NAME|FILE")
+        ->check(no_such_network);
+    app->require_option(1);
     app->footer("Example: bezant simulate --out out && bezant verify out/ledger.bzt");
-    return {app, [path] { return verify(*path); }};
+    return {app, [path, network] {
+                if (network->empty()) return verify(*path);
+                const auto chosen = network_named(*network);
+                return chosen ? verify(chosen->data_folder().string())
+                              : print_failure(chosen.error());
+            }};
 }
 
 }  // namespace bezant::cli

@@ -76,13 +76,14 @@ void show_words(const SecretBuffer& entropy) {
 }
 
 Result<void> create(const MakingFlags& flags) {
-    const WalletNetwork network = network_of(flags.network);
+    const auto network = network_of(flags.network);
+    if (!network) return unexpected{network.error()};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
     SecretBuffer entropy(flags.words == few_words ? bytes_of_few_words : bytes_of_many_words);
     system::fill_with_entropy(entropy);
     const SecretBuffer shown = entropy;
-    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, network); !made)
+    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, *network); !made)
         return made;
     if (flags.gap_limit > keys::gap_limit_default)
         fmt::print("Write down the gap limit, {}, with the words: restoring needs it.\n",
@@ -111,7 +112,8 @@ Result<std::uint32_t> ask_for_gap_limit() {
 }
 
 Result<void> restore(MakingFlags flags) {
-    const WalletNetwork network = network_of(flags.network);
+    const auto network = network_of(flags.network);
+    if (!network) return unexpected{network.error()};
     const bool typed = ::isatty(STDIN_FILENO) == 1;
     if (typed) fmt::print(stderr, "Words: ");
     const auto words = read_secret_input();
@@ -125,7 +127,7 @@ Result<void> restore(MakingFlags flags) {
         if (!limit) return unexpected{limit.error()};
         flags.gap_limit = *limit;
     }
-    auto made = make(flags, {std::move(*entropy), std::move(*passphrase)}, network);
+    auto made = make(flags, {std::move(*entropy), std::move(*passphrase)}, *network);
     if (made && !flags.gap_limit) {
         fmt::print(
             "its gap limit is {}; if it had a higher one, set that with 'bezant wallet "

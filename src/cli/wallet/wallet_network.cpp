@@ -6,6 +6,7 @@
 #include <array>
 
 #include "cli/common/flag_values.hpp"
+#include "cli/network/chosen_network.hpp"
 #include "core/base/hex.hpp"
 #include "core/keys/key_path.hpp"
 
@@ -28,10 +29,11 @@ bool is_genesis(const std::string& text) {
 
 void add_network_flags(CLI::App& app, NetworkFlags& flags) {
     const std::string preset = flags.name.empty() ? "all that fit the address" : flags.name;
-    app.add_option("--network", flags.name,
-                   fmt::format("Network: main, test, local or classroom (default: {})", preset))
-        ->option_text("NAME")
-        ->check(allow_one_of({"main", "test", "local", "classroom"}));
+    app.add_option(
+           "--network", flags.name,
+           fmt::format("Network: main, test, local, classroom, or its file (default: {})", preset))
+        ->option_text("NAME|FILE")
+        ->check(no_such_network);
     app.add_option("--genesis", flags.genesis,
                    "Hash of the genesis block, for a network of your own (default: that of the "
                    "network)")
@@ -39,11 +41,14 @@ void add_network_flags(CLI::App& app, NetworkFlags& flags) {
         ->check(allow("64 hexadecimal digits, as 'bezant verify' prints them", is_genesis));
 }
 
-WalletNetwork network_of(const NetworkFlags& flags) {
-    WalletNetwork network = built_in(flags.name.c_str());
+Result<WalletNetwork> network_of(const NetworkFlags& flags) {
+    const auto chosen = network_named(flags.name);
+    if (!chosen) return unexpected{chosen.error()};
+    const Parameters& rules = chosen->parameters;
+    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix};
     if (flags.genesis.empty()) return network;
     network.genesis = fixed_from_hex_reversed<BlockHash>(flags.genesis).value();
-    if (network.genesis != built_in(flags.name.c_str()).genesis)
+    if (network.genesis != rules.genesis_hash)
         network.name = fmt::format("like {}, with genesis {}", flags.name, flags.genesis);
     return network;
 }

@@ -27,8 +27,8 @@ struct NetworkFlags {
 };
 void add_network_flags(CLI::App& app, NetworkFlags& flags);
 
-/// The network that the flags name: a built-in one, or one like it with another genesis block.
-[[nodiscard]] WalletNetwork network_of(const NetworkFlags& flags);
+/// The network that the flags name, perhaps with another genesis block.
+[[nodiscard]] Result<WalletNetwork> network_of(const NetworkFlags& flags);
 
 /// The network of a wallet file. For one that is not built in, the address prefix follows from the
 /// coin type.

@@ -119,18 +119,24 @@ Result<void> sign_text(const SigningFlags& flags) {
 }
 
 /// The networks to check the signature for: the one that was named, or all that fit the address.
-std::vector<WalletNetwork> networks_for(const SigningFlags& flags) {
-    if (!flags.network.name.empty()) return {network_of(flags.network)};
+Result<std::vector<WalletNetwork>> networks_for(const SigningFlags& flags) {
+    if (!flags.network.name.empty()) {
+        const auto named = network_of(flags.network);
+        if (!named) return unexpected{named.error()};
+        return std::vector{*named};
+    }
     auto networks = networks_with_prefix(flags.address.substr(0, flags.address.find('1')));
     if (flags.network.genesis.empty()) return networks;
     for (WalletNetwork& network : networks)
-        network = network_of(NetworkFlags{.name = network.name, .genesis = flags.network.genesis});
+        network = network_of(NetworkFlags{.name = network.name, .genesis = flags.network.genesis})
+                      .value();
     return networks;
 }
 
 Result<void> verify_text(const SigningFlags& flags) {
     const auto networks = networks_for(flags);
-    const std::string prefix = networks.empty() ? "bzt" : networks.front().address_prefix;
+    if (!networks) return unexpected{networks.error()};
+    const std::string prefix = networks->empty() ? "bzt" : networks->front().address_prefix;
     const auto owner = owner_from(flags.address, prefix);
     if (!owner) return unexpected{owner.error()};
     const auto proof = keys::message_proof_from_text(flags.signature);
@@ -138,7 +144,7 @@ Result<void> verify_text(const SigningFlags& flags) {
         return unexpected{
             input_error("the signature is not 192 hexadecimal digits", "copy the whole signature")};
     }
-    for (const WalletNetwork& network : networks) {
+    for (const WalletNetwork& network : *networks) {
         if (!keys::is_signed_by(*owner, flags.text, network.genesis, *proof)) continue;
         fmt::print("good: the owner of {} signed this text, for network {}\n", flags.address,
                    network.name);

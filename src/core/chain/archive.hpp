@@ -227,6 +227,11 @@ public:
     /// stored blocks were recalled and before others are added.
     void resume_above(BlockIndex tip);
 
+    /// Reads into memory what is needed to move from the stored tip to this valid block.
+    void prepare_tip(BlockIndex tip) {
+        load_coins_at(tip);
+        facts_.blocks.set_trunk(tip);
+    }
     /// Reads a known body into memory, if it is not there.
     void load(BlockIndex block);
     /// Reads this owner's coins from the storage into memory. Linear in all stored coins.

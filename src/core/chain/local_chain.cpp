@@ -46,6 +46,7 @@ void LocalChain::remember_invalid(BlockIndex block, BlockIndex culprit) {
 
 void LocalChain::remember_header(BlockIndex block) {
     headers_.insert(block.value);
+    if (is_set_aside(block)) return;
     contenders_.push_back(block);
     if (contenders_.size() > contenders_until_pruning_) prune_contenders();
     if (node(block).work > node(best_header_).work) best_header_ = block;
@@ -136,7 +137,9 @@ void LocalChain::connect_waiting_from(BlockIndex block, TipChange& change) {
 // equal work.
 void LocalChain::choose_tip() {
     for (const auto& [block, bytes] : waiting_) {
-        if (is_connected(block) && choice_.prefers(archive_.blocks(), block, tip_)) tip_ = block;
+        if (is_connected(block) && !is_set_aside(block) &&
+            choice_.prefers(archive_.blocks(), block, tip_))
+            tip_ = block;
     }
 }
 

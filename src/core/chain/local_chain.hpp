@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -87,6 +88,25 @@ public:
     [[nodiscard]] std::vector<BlockIndex> missing_bodies(
         std::size_t count_max, const std::function<bool(BlockIndex)>& skip = {}) const;
 
+    // A user's choice (core/chain/local_chain_aside.cpp). Each change is linear in the headers.
+
+    /// Follows this connected block and its descendants no longer. They stay valid. The block must
+    /// not be genesis.
+    [[nodiscard]] TipChange set_aside(BlockIndex block);
+    /// Undoes `set_aside` for this block, its ancestors and its descendants.
+    [[nodiscard]] TipChange reconsider(BlockIndex block);
+    /// Restores a tip, and the result of `blocks_set_aside`.
+    void resume(BlockIndex tip, std::vector<BlockIndex> set_aside);
+    [[nodiscard]] const std::vector<BlockIndex>& blocks_set_aside() const { return set_aside_; }
+    /// Whether the block or one of its ancestors is set aside.
+    [[nodiscard]] bool is_set_aside(BlockIndex block) const {
+        return std::ranges::any_of(set_aside_, [&](BlockIndex first) {
+            return archive_.blocks().is_ancestor(first, block);
+        });
+    }
+    /// The height of the tip, or of a higher one that was set aside.
+    [[nodiscard]] Height greatest_height() const { return std::max(height(), height_left_); }
+
     /// Bytes of the bodies that wait for an ancestor's body.
     [[nodiscard]] std::size_t waiting_bytes() const { return waiting_bytes_; }
     /// Number of the bodies that wait for an ancestor's body.
@@ -129,6 +149,8 @@ private:
     void refuse(BlockIndex block);
     void choose_tip();
     void forget_connected_waiting();
+    [[nodiscard]] TipChange choose_anew(BlockIndex start);
+    void gather_contenders();
     void fill_branches(TipChange& change) const;
     [[nodiscard]] Height first_unconnected_height() const;
 
@@ -147,6 +169,8 @@ private:
     /// out to be invalid, one remains.
     std::vector<BlockIndex> contenders_;
     std::size_t contenders_until_pruning_ = 0;
+    std::vector<BlockIndex> set_aside_;
+    Height height_left_;  ///< the greatest that the tip had before blocks were set aside
 };
 
 }  // namespace bezant

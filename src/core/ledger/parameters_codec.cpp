@@ -81,7 +81,9 @@ std::optional<std::string_view> invalid_field(const Parameters& parameters) {
     return std::nullopt;
 }
 
-void encode(Encoder& out, const Parameters& parameters) {
+namespace {
+
+void encode_rules(Encoder& out, const Parameters& parameters) {
     out.text(parameters.name);
     out.text(parameters.address_prefix);
     out.u8(static_cast<std::uint8_t>(parameters.schedule));
@@ -94,6 +96,37 @@ void encode(Encoder& out, const Parameters& parameters) {
     out.u32(parameters.block_bytes_max);
     out.u32(parameters.transaction_bytes_max);
     out.u32(parameters.future_seconds_max);
+}
+
+Bytes bytes_of_rules(const Parameters& parameters) {
+    Bytes bytes;
+    Encoder out{bytes};
+    encode_rules(out, parameters);
+    return bytes;
+}
+
+/// Whether the name and the first target alone say what the rules are.
+bool has_built_in_rules(const Parameters& parameters, CompactTarget first) {
+    auto built_in = built_in_parameters(parameters.name);
+    if (!built_in) return false;
+    if (built_in->schedule == TargetSchedule::fixed) built_in->target_limit = first;
+    return bytes_of_rules(*built_in) == bytes_of_rules(parameters);
+}
+
+}  // namespace
+
+void set_genesis(Parameters& parameters, std::uint32_t time, CompactTarget first,
+                 std::span<const Output> allocation) {
+    const Bytes rules = bytes_of_rules(parameters);
+    const std::string network = has_built_in_rules(parameters, first)
+                                    ? parameters.name
+                                    : std::string(rules.begin(), rules.end());
+    parameters.genesis = make_genesis(network, time, first, allocation);
+    parameters.genesis_hash = block_hash(parameters.genesis.header);
+}
+
+void encode(Encoder& out, const Parameters& parameters) {
+    encode_rules(out, parameters);
     out.u32(static_cast<std::uint32_t>(encoded_size(parameters.genesis)));
     encode(out, parameters.genesis);
 }

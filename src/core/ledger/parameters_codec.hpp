@@ -24,4 +24,9 @@ void encode(Encoder& out, const Parameters& parameters);
 /// Reads parameters. An invalid field fails with bad_value.
 [[nodiscard]] Parameters decode_parameters(Decoder& in);
 
+/// Gives parameters a genesis block that commits to all their other fields, so that networks with
+/// different rules have different genesis hashes. Call it after those fields are set.
+void set_genesis(Parameters& parameters, std::uint32_t time, CompactTarget first,
+                 std::span<const Output> allocation);
+
 }  // namespace bezant

@@ -125,6 +125,10 @@ std::optional<Refusal> Mempool::conflict_of(TransactionIndex payment,
 std::optional<Refusal> Mempool::fee_refusal(const TransactionFact& fact, Amount fee) const {
     const Amount required = required_fee(fact.bytes, limits_.fee_per_kilobyte_min);
     if (fee < required) return FeeTooLow{fee, required};
+    if (limits_.dust_limit > Amount{}) {
+        for (const Output& output : fact.transaction.outputs)
+            if (output.amount < limits_.dust_limit) return Dust{output.amount, limits_.dust_limit};
+    }
     if (floor_ && !floor_->pays_less_than({fee.value, fact.bytes})) return PoolFull{{}};
     return std::nullopt;
 }

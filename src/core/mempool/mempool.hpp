@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 #include <vector>
 
-#include <algorithm>
 #include "core/base/result.hpp"
 #include "core/chain/archive.hpp"
 #include "core/chain/held_facts.hpp"
@@ -26,6 +26,7 @@ struct MempoolLimits {
     Amount fee_per_kilobyte_min{0};
     /// Maximum number of orphans. Their size is limited, too (orphan_bytes_max).
     std::size_t orphans_max = 100;
+    Amount dust_limit{0};  ///< the smallest output of a new payment
 };
 
 /// An orphan that was refused when its parents arrived.

@@ -11,6 +11,7 @@ struct Name {
     std::string_view operator()(const Conflict&) const { return "conflict"; }
     std::string_view operator()(const MissingParents&) const { return "missing_parents"; }
     std::string_view operator()(const FeeTooLow&) const { return "fee_too_low"; }
+    std::string_view operator()(const Dust&) const { return "dust"; }
     std::string_view operator()(const TooLongChain&) const { return "too_long_chain"; }
     std::string_view operator()(const PoolFull&) const { return "pool_full"; }
     std::string_view operator()(const Invalid& invalid) const {

@@ -35,6 +35,12 @@ struct FeeTooLow {
     Amount required;
 };
 
+/// An output is so small that it is not worth the fee of spending it.
+struct Dust {
+    Amount output;
+    Amount limit;
+};
+
 /// The payment would have too many unconfirmed ancestors, or give one of them too many descendants.
 struct TooLongChain {};
 
@@ -50,7 +56,7 @@ struct Invalid {
 };
 
 using Refusal = std::variant<AlreadyHeld, AlreadyConfirmed, Conflict, MissingParents, FeeTooLow,
-                             TooLongChain, PoolFull, Invalid>;
+                             TooLongChain, PoolFull, Invalid, Dust>;
 
 /// The name of the refusal, such as "conflict" or "fee_too_low"; for Invalid, that of the rule.
 [[nodiscard]] std::string_view to_text(const Refusal& refusal);

@@ -102,9 +102,22 @@ struct PaymentExpired {
     TransactionIndex payment = no_transaction;
 };
 
-using Event =
-    std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
-                 MiningSwitched, NonceFound, BlockGranted, PaymentOrdered, PaymentSubmitted,
-                 DialFailed, AddressesGiven, BlockSubmitted, PaymentExpired>;
+/// A user forbids to follow a connected block and its descendants, or allows it again
+/// (LocalChain::set_aside). Peers that follow it are not to blame.
+struct BlockSetAside {
+    BlockIndex block = no_block;
+    bool is_aside = true;
+};
+
+/// A user stops the clock by which blocks are made and judged at this time; without one, it is the
+/// participant's clock again. Timers are not affected.
+struct LedgerTimeSet {
+    std::optional<Time> time;
+};
+
+using Event = std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
+                           MiningSwitched, NonceFound, BlockGranted, PaymentOrdered,
+                           PaymentSubmitted, DialFailed, AddressesGiven, BlockSubmitted,
+                           PaymentExpired, BlockSetAside, LedgerTimeSet>;
 
 }  // namespace bezant

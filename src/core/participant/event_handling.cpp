@@ -4,6 +4,7 @@
 #include "core/participant/addresses/address_exchange.hpp"
 #include "core/participant/blocks/block_submission.hpp"
 #include "core/participant/blocks/block_sync.hpp"
+#include "core/participant/blocks/chain_follow.hpp"
 #include "core/participant/blocks/header_sync.hpp"
 #include "core/participant/handlers/handlers.hpp"
 #include "core/participant/participant_state.hpp"
@@ -91,7 +92,7 @@ void on_event(Turn& turn, const Started&) {
 void on_event(Turn& turn, const PeerConnected& event) {
     const ParticipantState& self = turn.self;
     Peer& peer = add_peer(turn, event);
-    turn.send(peer, Hello{.version = protocol_version,
+    turn.send(peer, Hello{.version = self.options.version,
                           .genesis = self.archive.parameters().genesis_hash,
                           .nonce = self.hello_nonce,
                           .height = self.chain.height()});
@@ -146,6 +147,26 @@ void on_event(Turn& turn, const AddressesGiven& event) {
 void on_event(Turn& turn, const BlockSubmitted& event) { submit_block(turn, *event.block); }
 
 void on_event(Turn& turn, const PaymentExpired& event) { expire(turn, event.payment); }
+
+void on_event(Turn& turn, const BlockSetAside& event) {
+    LocalChain& chain = turn.self.chain;
+    if (event.block == genesis_index || !chain.has_header(event.block)) return;
+    if (event.is_aside && !chain.is_connected(event.block)) return;
+    const TipChange change =
+        event.is_aside ? chain.set_aside(event.block) : chain.reconsider(event.block);
+    if (change.moved()) follow_tip(turn, change);
+    ask_for_bodies(turn);
+}
+
+// Headers that were too early may be valid now.
+void on_event(Turn& turn, const LedgerTimeSet& event) {
+    turn.self.set_ledger_time = event.time;
+    turn.self.miner.replace_job(turn);
+    for (Peer& peer : turn.self.peers.greeted()) {
+        if (peer.future_header_at) peer.future_header_at = turn.now;
+        retry_future_header(turn, peer);
+    }
+}
 
 void remove_dropped_peers(Turn& turn) {
     while (turn.self.peers_dropped) {

@@ -23,6 +23,8 @@ void on_event(Turn& turn, const DialFailed& event);
 void on_event(Turn& turn, const AddressesGiven& event);
 void on_event(Turn& turn, const BlockSubmitted& event);
 void on_event(Turn& turn, const PaymentExpired& event);
+void on_event(Turn& turn, const BlockSetAside& event);
+void on_event(Turn& turn, const LedgerTimeSet& event);
 
 /// Ends the turn: removes the peers that were disconnected, and requests from others what they had
 /// been asked for.

@@ -186,4 +186,7 @@ static_assert(blocks_per_request_max <= inventory_per_message_max);
 // A peer may be asked for all that a first look at its chain shows.
 static_assert(service_slack >= body_window_max);
 
+/// A participant that lacks no more blocks than this of the best known chain is not catching up.
+inline constexpr std::uint32_t blocks_behind_max = 2;
+
 }  // namespace bezant

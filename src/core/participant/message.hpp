@@ -21,7 +21,12 @@
 
 namespace bezant {
 
-inline constexpr std::uint32_t protocol_version = 1;
+// Versions of the protocol (docs/formats.md, "Versions").
+inline constexpr std::uint32_t first_protocol_version = 1;
+/// From this version on, a participant skips messages of kinds that it does not know.
+inline constexpr std::uint32_t growing_protocol_version = 2;
+/// The version of nodes.
+inline constexpr std::uint32_t protocol_version = 2;
 
 // The messages between participants. In memory a message refers to facts by their index in the
 // archive; core/participant/messages/message_codec.hpp converts it to the bytes of docs/formats.md
@@ -31,7 +36,7 @@ inline constexpr std::uint32_t protocol_version = 1;
 struct Hello {
     static constexpr MessageKind kind = MessageKind::hello;
 
-    std::uint32_t version = protocol_version;
+    std::uint32_t version = first_protocol_version;
     BlockHash genesis;
     std::uint64_t nonce = 0;  ///< random; a participant that receives its own has dialled itself
     Height height;
@@ -127,6 +132,7 @@ struct Malformed {
     std::string_view fault;
     /// The broken rule, if the message is about blocks or a payment.
     std::optional<Boxed<Rejection>> rejection{};
+    bool is_of_unknown_kind = false;  ///< a later version of the protocol may know it
 
     friend bool operator==(const Malformed&, const Malformed&) = default;
 };

@@ -64,6 +64,24 @@ bool Participant::is_awaited(TransactionIndex payment, PeerId from) const {
     return peer != nullptr && peer->payments_asked.contains(payment);
 }
 
+bool Participant::is_catching_up() const {
+    const LocalChain& chain = state_->chain;
+    const Height best = state_->archive.blocks().height_of(chain.best_header());
+    return best.value > chain.height().value + blocks_behind_max &&
+           state_->block_requests.is_asking();
+}
+
+std::uint32_t Participant::version_of(PeerId peer) const {
+    const Peer* const found = state_->peers.find(peer);
+    return found != nullptr ? found->version : 0;
+}
+
+Time Participant::ledger_time(Time now) const { return state_->ledger_time(now); }
+
+void Participant::resume(BlockIndex tip, std::vector<BlockIndex> set_aside) {
+    state_->chain.resume(tip, std::move(set_aside));
+}
+
 const LocalChain& Participant::chain() const { return state_->chain; }
 const Mempool& Participant::mempool() const { return state_->pool; }
 const Wallet& Participant::wallet() const { return state_->wallet; }

@@ -76,6 +76,9 @@ struct ParticipantOptions {
     AddressRealm address_realm = AddressRealm::internet;
     AddressBookLimits address_book{};
     Duration address_interval = seconds(30);  ///< mean delay that gathers addresses for a peer
+
+    /// The version of the protocol. Simulations need nothing beyond the first.
+    std::uint32_t version = first_protocol_version;
 };
 
 /// What an external miner may choose about the next block.
@@ -133,6 +136,18 @@ public:
 
     /// Whether this payment was requested from the peer and has not arrived.
     [[nodiscard]] bool is_awaited(TransactionIndex payment, PeerId from) const;
+
+    /// Whether it is fetching blocks of a chain that is ahead by more than `blocks_behind_max`. A
+    /// block on its tip would then be stale.
+    [[nodiscard]] bool is_catching_up() const;
+    /// The version of the protocol in a peer's hello; 0 before it has arrived.
+    [[nodiscard]] std::uint32_t version_of(PeerId peer) const;
+    /// The time by which it makes and judges blocks: `now`, unless LedgerTimeSet has given another.
+    [[nodiscard]] Time ledger_time(Time now) const;
+
+    /// Goes on with the tip of an earlier run, in which these blocks were set aside. For a
+    /// participant with a storage, before its first event.
+    void resume(BlockIndex tip, std::vector<BlockIndex> set_aside);
 
     [[nodiscard]] const LocalChain& chain() const;
     [[nodiscard]] const Mempool& mempool() const;

@@ -51,6 +51,9 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     /// reveals nothing about earlier or later draws.
     [[nodiscard]] std::uint64_t draw_public_nonce();
 
+    /// Returns the time by which blocks are made and judged.
+    [[nodiscard]] Time ledger_time(Time now) const { return set_ledger_time.value_or(now); }
+
     // Every event reads these members, so they share four cache lines
     // (core/participant/prefetching.cpp).
     Archive& archive;
@@ -97,6 +100,8 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     Random address_random;  ///< for all draws about addresses; its numbers are never shown
     Outbound outbound;
     AddressExchange exchange;
+
+    std::optional<Time> set_ledger_time;  ///< see LedgerTimeSet
 
 private:
     static AddressBook empty_book(const ParticipantOptions& options, const Random& random);

@@ -65,6 +65,8 @@ Driver::Driver(const boost::asio::any_io_executor& executor, const Parameters& p
       options_(std::move(options)),
       timers_(executor, [this](const Timer& timer) { handle(TimerFired{timer}); }),
       sync_timer_(executor),
+      pause_(parameters.block_interval_seconds),
+      pause_timer_(executor),
       miner_([this](std::uint64_t job, std::uint32_t nonce) { nonce_found(job, nonce); },
              options_.hashes_per_second),
       pool_(parameters_, options_.checking_threads.value_or(default_checking_threads())) {}
@@ -139,6 +141,10 @@ void Driver::carry_out(const Event& event) {
     participant_->handle(event, now_, effects());
     if (recorder_) recorder_->record_outcome();
     handling_ = false;
+    const LocalChain& chain = participant().chain();
+    const std::uint64_t headers = archive().blocks().height_of(chain.best_header()).value;
+    pause_.note(headers + chain.height().value, now_);
+    steer_miner();
     if (participant_->is_unsynced()) flush_later();
 }
 
@@ -310,8 +316,33 @@ void Driver::disconnect(PeerId peer, Misconduct why) {
 void Driver::set_timer(Timer timer, Time at) { timers_.set(timer, at - now_); }
 
 void Driver::store(BlockIndex block) { participant_->store(block); }
-void Driver::mine(const MiningJob& job) { miner_.work_on(job); }
-void Driver::stop_mining() { miner_.pause(); }
+void Driver::mine(const MiningJob& job) {
+    job_ = job;
+    is_job_begun_ = false;
+}
+void Driver::stop_mining() {
+    job_.reset();
+    miner_.pause();
+}
+
+bool Driver::withholds_work() const {
+    return participant().is_catching_up() && system::time_of_day() < pause_.end();
+}
+
+/// Lets the threads work on the last job, unless work is withheld.
+void Driver::steer_miner() {
+    if (!job_) return;
+    if (withholds_work()) {
+        miner_.pause();
+        is_job_begun_ = false;
+        pause_timer_.expires_after(real(pause_.end() - now_));
+        pause_timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
+            if (!cancelled && *alive) steer_miner();
+        });
+    } else if (!std::exchange(is_job_begun_, true)) {
+        miner_.work_on(*job_);
+    }
+}
 
 /// Does nothing: real work takes real time.
 void Driver::charge(Verification) {}

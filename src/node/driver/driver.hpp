@@ -11,6 +11,7 @@
 
 #include "core/base/result.hpp"
 #include "node/driver/held_notices.hpp"
+#include "node/driver/mining_pause.hpp"
 #include "node/driver/mining_threads.hpp"
 #include "node/driver/peer_ports.hpp"
 #include "node/driver/read_ahead.hpp"
@@ -89,6 +90,8 @@ public:
 
     [[nodiscard]] MiningReport mining() const;
     void mine(unsigned threads);
+    /// See RunningNode.
+    [[nodiscard]] bool withholds_work() const;
 
     void add_listener(NodeListener& listener) { listeners_.push_back(&listener); }
     void remove_listener(NodeListener& listener) { std::erase(listeners_, &listener); }
@@ -122,6 +125,7 @@ private:
     [[nodiscard]] bool is_body_wanted(BlockIndex block) const;
     [[nodiscard]] std::optional<CoinIndex> load_coin(const OutPoint& outpoint);
     void make_room();
+    void steer_miner();
     void flush_later();
     void write_begins();
     void notify_listeners();
@@ -158,6 +162,10 @@ private:
     std::size_t loaded_bytes_ = 0;
 
     std::optional<ReadAhead> read_ahead_;
+    MiningPause pause_;
+    boost::asio::steady_timer pause_timer_;
+    std::optional<MiningJob> job_;
+    bool is_job_begun_ = false;
     Lifetime lifetime_;
     MiningThreads miner_;
     system::CheckingPool pool_;  ///< destroyed first: its threads use the members above

@@ -98,13 +98,23 @@ Result<void> StoredParticipant::recall(ParticipantStart start) {
     for (const BlockIndex block : *stored) stored_.insert(block.value);
     participant_.emplace(archive_, std::move(start.signer), start.options, Random{start.seed},
                          *stored, std::move(start.peers));
+    if (auto aside = storage_.load_set_aside())
+        participant_->resume(archive_.stored_tip(), *std::move(aside));
     return {};
 }
 
 void StoredParticipant::handle(const Event& event, Time now, Effects& effects) {
     has_revealed_state_ = false;
     WatchedEffects watched{effects, *this, has_revealed_state_, has_named_payments_};
+    const bool changes_choice = std::holds_alternative<BlockSetAside>(event);
+    std::vector<BlockIndex> set_aside;
+    if (changes_choice) {
+        flush();  // the tip moves back only from the stored one
+        set_aside = participant_->chain().blocks_set_aside();
+    }
     participant_->handle(event, now, watched);
+    if (changes_choice && participant_->chain().blocks_set_aside() != set_aside)
+        storage_.replace_set_aside(participant_->chain().blocks_set_aside());
     const bool may_wait = std::holds_alternative<MessageArrived>(event) && may_go_on_unsynced();
     if (may_wait && is_unsynced() && !is_write_due()) return;
     // Listeners must know of payments before these are forgotten.
@@ -116,7 +126,7 @@ void StoredParticipant::handle(const Event& event, Time now, Effects& effects) {
 }
 
 bool StoredParticipant::is_unsynced() const {
-    return storage_.is_syncing() || unsynced_blocks_ != 0 ||
+    return storage_.is_syncing() || unsynced_blocks_ != 0 || storage_.has_new_set_aside() ||
            archive_.stored_tip() != participant_->chain().tip();
 }
 

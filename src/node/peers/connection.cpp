@@ -6,6 +6,7 @@
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/post.hpp>
+#include <boost/asio/ssl/error.hpp>
 #include <boost/asio/use_awaitable.hpp>
 #include <boost/asio/write.hpp>
 #include <utility>
@@ -15,6 +16,12 @@
 namespace bezant::node {
 
 namespace {
+
+std::string end_in_words(const boost::system::error_code& failure) {
+    if (failure == boost::asio::ssl::error::stream_truncated || failure == boost::asio::error::eof)
+        return "closed by the peer";
+    return failure.message();
+}
 
 using boost::asio::as_tuple;
 using boost::asio::buffer;
@@ -112,7 +119,7 @@ Task<> Connection::read_all() {
         const auto room = reader_.room();
         const auto [failure, count] = co_await stream_.async_read_some(
             buffer(room.data(), room.size()), as_tuple(use_awaitable));
-        if (failure) co_return end(failure.message());
+        if (failure) co_return end(end_in_words(failure));
         reader_.filled(count);
         about_.bytes_received += count;
         about_.last_received_at = system::time_of_day();
@@ -165,7 +172,7 @@ Task<> Connection::write_all() {
         const auto [failure, count] =
             co_await boost::asio::async_write(stream_, buffer(writing_), as_tuple(use_awaitable));
         write_began_.reset();
-        if (failure) co_return end(failure.message());
+        if (failure) co_return end(end_in_words(failure));
         about_.bytes_sent += count;
         about_.last_sent_at = system::time_of_day();
         writing_.clear();

@@ -28,6 +28,23 @@ void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
 #endif
 }
 
+Error failure_to_connect(const boost::system::error_code& failure) {
+    namespace error = boost::asio::error;
+    if (failure == error::connection_refused)
+        return environment_error("nothing listens there; check the port, and that its node runs");
+    if (failure == error::operation_aborted || failure == error::timed_out)
+        return environment_error("it does not answer; check the address, and firewalls");
+    if (failure == error::network_unreachable || failure == error::host_unreachable)
+        return environment_error("there is no route to it; check the address");
+    return environment_error(failure.message());
+}
+
+Error failure_to_greet(const boost::system::error_code& failure) {
+    return environment_error(
+        "it is no node of Bezant, it has banned this host, or --allow-peer lacks a key (" +
+        failure.message() + ")");
+}
+
 }  // namespace
 
 Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbound,
@@ -41,11 +58,12 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
     {
         const Deadline deadline{stream.next_layer(), limit};
         const auto [failure] = co_await stream.async_handshake(role, as_tuple(use_awaitable));
-        if (failure) co_return unexpected{environment_error(failure.message())};
+        if (failure) co_return unexpected{failure_to_greet(failure)};
     }
     const auto identity = peer_identity(stream);
     if (!identity) co_return unexpected{environment_error("it does not speak Bezant's protocol")};
-    if (*identity == context.identity()) co_return unexpected{environment_error("it is this node")};
+    if (*identity == context.identity())
+        co_return unexpected{environment_error(std::string{is_this_node})};
     co_return OpenStream{.stream = std::move(stream), .identity = *identity};
 }
 
@@ -55,7 +73,7 @@ Task<Handshake> dial(TlsContext& context, tcp::endpoint endpoint, Duration conne
     {
         const Deadline deadline{socket, connect_limit};
         const auto [failure] = co_await socket.async_connect(endpoint, as_tuple(use_awaitable));
-        if (failure) co_return unexpected{environment_error(failure.message())};
+        if (failure) co_return unexpected{failure_to_connect(failure)};
     }
     co_return co_await shake_hands(context, std::move(socket), true, handshake_limit);
 }

@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <boost/asio/as_tuple.hpp>
 #include <boost/asio/use_awaitable.hpp>
+#include <set>
 
+#include "node/peers/name_lookup.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/listen.hpp"
 #include "system/wall_clock.hpp"
@@ -137,37 +139,61 @@ void Network::dial(const NetworkAddress& address) {
 
 Task<> Network::dial_and_report(NetworkAddress address) {
     const auto open = lifetime_.watch();
-    const auto peer = co_await try_to_dial(address);
-    if (*open && !peer) events_.dial_failed(address);
+    const std::string no_name;
+    const auto peer = co_await try_to_dial(address, no_name);
+    if (*open && !(peer && *peer)) events_.dial_failed(address);
 }
 
-Task<std::optional<PeerId>> Network::try_to_dial(NetworkAddress address) {
+// NOLINTBEGIN(performance-unnecessary-value-param): they live in the coroutine's frame
+
+Task<Network::Dialled> Network::try_to_dial(NetworkAddress address, std::string name) {
     const auto open = lifetime_.watch();
-    if (!hooks_.admits(address.host)) {
-        hooks_.refused(address, "its host is banned");
-        co_return std::nullopt;
+    Handshake dialled = unexpected{environment_error("its host is banned")};
+    if (hooks_.admits(address.host)) {
+        dialled = co_await node::dial(tls_, endpoint_of(address), limits_.connect_time_max,
+                                      limits_.handshake_time_max);
     }
-    auto dialled = co_await node::dial(tls_, endpoint_of(address), limits_.connect_time_max,
-                                       limits_.handshake_time_max);
     if (!*open) co_return std::nullopt;
-    if (dialled) co_return add(*std::move(dialled), address, true);
+    if (dialled) co_return add(*std::move(dialled), address, true, name);
     hooks_.refused(address, dialled.error().what);
+    co_return unexpected{dialled.error()};
+}
+
+/// Dials the addresses of a name in turn, until one answers. Each attempt begins with another one,
+/// because the one that answers may then refuse this node.
+Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t attempt) {
+    const auto open = lifetime_.watch();
+    const auto addresses = co_await look_up(name);
+    std::set<std::string> reasons;
+    if (!addresses) reasons.insert(addresses.error().what);
+    for (std::size_t i = 0; *open && addresses && i < addresses->size(); ++i) {
+        const Dialled peer =
+            co_await try_to_dial((*addresses)[(attempt + i) % addresses->size()], name.text());
+        if (peer) co_return *peer;
+        reasons.insert(peer.error().what);
+    }
+    // All nodes have the same list of first peers, so those find themselves in it.
+    if (reasons.contains(std::string{is_this_node})) co_return std::nullopt;
+    for (const std::string& why : reasons)
+        if (*open) hooks_.unreachable(name, why);
     co_return std::nullopt;
 }
 
-void Network::keep_dialling(const NetworkAddress& address) {
-    const auto [entry, added] = redials_.try_emplace(address);
+// NOLINTEND(performance-unnecessary-value-param)
+
+void Network::keep_dialling(const PeerName& name) {
+    const auto [entry, added] = redials_.try_emplace(name);
     if (!added) return;
-    entry->second = std::make_shared<Redial>(executor_, address);
+    entry->second = std::make_shared<Redial>(executor_, name);
     run([this, redial = entry->second] { return dial_again(redial); });
 }
 
-void Network::dial_once(const NetworkAddress& address) {
-    run([this, address]() -> Task<> { (void)co_await try_to_dial(address); });
+void Network::dial_once(const PeerName& name) {
+    run([this, name]() -> Task<> { (void)co_await try_to_reach(name, 0); });
 }
 
-bool Network::stop_dialling(const NetworkAddress& address) {
-    const auto found = redials_.find(address);
+bool Network::stop_dialling(const PeerName& name) {
+    const auto found = redials_.find(name);
     if (found == redials_.end()) return false;
     found->second->is_over = true;
     found->second->timer.cancel();
@@ -175,18 +201,18 @@ bool Network::stop_dialling(const NetworkAddress& address) {
     return true;
 }
 
-std::vector<NetworkAddress> Network::dialled() const {
-    std::vector<NetworkAddress> addresses;
-    for (const auto& [address, redial] : redials_) addresses.push_back(address);
-    return addresses;
+std::vector<PeerName> Network::dialled() const {
+    std::vector<PeerName> names;
+    for (const auto& [name, redial] : redials_) names.push_back(name);
+    return names;
 }
 
 Task<> Network::dial_again(std::shared_ptr<Redial> redial) {
     const auto open = lifetime_.watch();
     RedialPace pace{limits_.redial};
-    while (!redial->is_over) {
+    for (std::size_t attempt = 0; !redial->is_over; ++attempt) {
         std::optional<Duration> stood;
-        redial->peer = co_await try_to_dial(redial->address);
+        redial->peer = co_await try_to_reach(redial->name, attempt);
         if (!*open || redial->is_over) co_return;
         if (redial->peer && connections_.contains(*redial->peer)) {
             const auto began = std::chrono::steady_clock::now();
@@ -201,8 +227,8 @@ Task<> Network::dial_again(std::shared_ptr<Redial> redial) {
     }
 }
 
-std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& address,
-                                   bool outbound) {
+std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& address, bool outbound,
+                                   const std::string& name) {
     const auto twin = std::ranges::find_if(connections_, [&](const auto& entry) {
         return entry.second->about().identity == stream.identity;
     });
@@ -211,7 +237,7 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
             hooks_.refused(address, "already connected to this node");
             return std::nullopt;
         }
-        close_connection(twin->first, "replaced by another connection with the same node");
+        close_connection(twin->first, replaced);
     }
     const PeerId peer{next_peer_++};
     Connection::Owner& owner = *this;
@@ -221,7 +247,8 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
                                                 .address = address,
                                                 .outbound = outbound,
                                                 .identity = stream.identity,
-                                                .connected_at = system::time_of_day()},
+                                                .connected_at = system::time_of_day(),
+                                                .dialled_as = name},
                                      limits_.connection, owner);
     connections_.emplace(peer, connection);
     connection->start();
@@ -312,6 +339,7 @@ void Network::forget(const Connection& connection, std::string_view why) {
 }
 
 void Network::arrived(Connection& connection, ByteView message) {
+    if (connection.about().messages_received == 2) hooks_.accepted(connection.about());
     events_.arrived(connection.about().id, message);
 }
 

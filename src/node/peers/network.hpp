@@ -37,7 +37,15 @@ public:
         std::function<void(const PeerReport&, std::string_view why)> closed;
         std::function<void(const PeerReport&, Misconduct why)> dropped;  ///< after `closed`
         std::function<void(const NetworkAddress&, std::string_view why)> refused;
+        /// An attempt to reach a peer that the operator has named has failed.
+        std::function<void(const PeerName&, std::string_view why)> unreachable = [](auto&&...) {};
+        /// A peer has sent a message after its hello, so it has accepted this node.
+        std::function<void(const PeerReport&)> accepted = [](auto&&...) {};
     };
+
+    /// One of the reasons that `closed` gives.
+    static constexpr std::string_view replaced =
+        "replaced by another connection with the same node";
 
     /// All arguments must outlive the network.
     Network(const boost::asio::any_io_executor& executor, TlsContext& tls,
@@ -59,10 +67,10 @@ public:
     void dial(const NetworkAddress& address) override;
 
     // These carry out an operator's requests; see node/running_node.hpp.
-    void keep_dialling(const NetworkAddress& address);
-    void dial_once(const NetworkAddress& address);
-    bool stop_dialling(const NetworkAddress& address);
-    [[nodiscard]] std::vector<NetworkAddress> dialled() const;
+    void keep_dialling(const PeerName& name);
+    void dial_once(const PeerName& name);
+    bool stop_dialling(const PeerName& name);
+    [[nodiscard]] std::vector<PeerName> dialled() const;
     /// Closes a connection and reports it as disconnected. Returns false if there is no such peer.
     bool close_connection(PeerId peer, std::string_view why);
     void close_connections_with(const Host& host, std::string_view why);
@@ -90,9 +98,13 @@ private:
     Task<> accept_peer(Socket socket, NetworkAddress from);
     Task<> dial_and_report(NetworkAddress address);
     Task<> dial_again(std::shared_ptr<Redial> redial);
-    Task<std::optional<PeerId>> try_to_dial(NetworkAddress address);
+    /// Nothing, and no error, if this node is connected with that one already.
+    using Dialled = Result<std::optional<PeerId>>;
+    Task<Dialled> try_to_dial(NetworkAddress address, std::string name);
+    Task<std::optional<PeerId>> try_to_reach(PeerName name, std::size_t attempt);
 
-    std::optional<PeerId> add(OpenStream stream, const NetworkAddress& address, bool outbound);
+    std::optional<PeerId> add(OpenStream stream, const NetworkAddress& address, bool outbound,
+                              const std::string& name = {});
     void evict(const std::shared_ptr<Connection>& connection);
     [[nodiscard]] bool should_replace(const Connection& old, bool new_is_outbound) const;
     void forget(const Connection& connection, std::string_view why);
@@ -109,7 +121,7 @@ private:
     Hooks hooks_;
     std::vector<std::shared_ptr<Acceptor>> acceptors_;
     std::map<PeerId, std::shared_ptr<Connection>> connections_;
-    std::map<NetworkAddress, std::shared_ptr<Redial>> redials_;
+    std::map<PeerName, std::shared_ptr<Redial>> redials_;
     std::vector<std::weak_ptr<Connection>> leaving_;  ///< being evicted
     std::uint32_t next_peer_ = 1;
     std::vector<NetworkAddress> greeting_;  ///< inbound connections in their handshake

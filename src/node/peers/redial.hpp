@@ -8,6 +8,7 @@
 
 #include "core/base/time.hpp"
 #include "core/participant/event.hpp"
+#include "node/peers/peer_name.hpp"
 
 namespace bezant::node {
 
@@ -41,10 +42,10 @@ private:
 
 /// An address to which a connection is kept up.
 struct Redial {
-    Redial(const boost::asio::any_io_executor& executor, const NetworkAddress& where)
-        : address(where), timer(executor) {}
+    Redial(const boost::asio::any_io_executor& executor, PeerName where)
+        : name(std::move(where)), timer(executor) {}
 
-    NetworkAddress address;
+    PeerName name;
     std::optional<PeerId> peer;       ///< set while connected
     bool is_over = false;             ///< no further attempts are wanted
     boost::asio::steady_timer timer;  ///< cancelled when a member above changes

@@ -86,9 +86,11 @@ int choose_protocol(SSL*, const unsigned char** chosen, unsigned char* length,
 
 }  // namespace
 
-TlsContext::TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed)
+TlsContext::TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed,
+                       Refused refused)
     : identity_(SigningKey::from_seed(key).public_key()),
       allowed_(std::move(allowed)),
+      refused_(std::move(refused)),
       context_(boost::asio::ssl::context::tls) {
     set_certificate(key);
     require_newest_version();
@@ -132,7 +134,9 @@ TlsStream TlsContext::stream(boost::asio::ip::tcp::socket socket) {
 }
 
 bool TlsContext::allows(const PublicKey& key) const {
-    return !allowed_ || std::ranges::find(*allowed_, key) != allowed_->end();
+    if (!allowed_ || std::ranges::find(*allowed_, key) != allowed_->end()) return true;
+    if (refused_) refused_(key);
+    return false;
 }
 
 std::optional<PublicKey> peer_identity(TlsStream& stream) {

@@ -4,6 +4,7 @@
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/stream.hpp>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -18,8 +19,12 @@ using TlsStream = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
 /// (docs/formats.md, "Frames"). Only this class uses OpenSSL.
 class TlsContext {
 public:
-    /// If `allowed` is given, the handshake fails with every peer whose key is not in it.
-    TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed);
+    using Refused = std::function<void(const PublicKey&)>;
+
+    /// If `allowed` is given, the handshake fails with every peer whose key is not in it, and
+    /// `refused` is told the key.
+    TlsContext(const SecretSeed& key, std::optional<std::vector<PublicKey>> allowed,
+               Refused refused = {});
     TlsContext(const TlsContext&) = delete;
     TlsContext& operator=(const TlsContext&) = delete;
     ~TlsContext() = default;
@@ -37,6 +42,7 @@ private:
 
     PublicKey identity_;
     std::optional<std::vector<PublicKey>> allowed_;
+    Refused refused_;
     boost::asio::ssl::context context_;
 };
 

@@ -25,6 +25,8 @@ enum class EventKind : std::uint8_t {
     addresses_given = 11,
     block_submitted = 12,
     payment_expired = 13,
+    block_set_aside = 14,
+    ledger_time_set = 15,
 };
 
 void begin(Encoder& out, EventKind kind, Time at) {
@@ -101,6 +103,16 @@ public:
         begin(EventKind::payment_expired);
         out_.raw(archive_.transactions()[event.payment].full_id.view());
     }
+    void operator()(const BlockSetAside& event) {
+        begin(EventKind::block_set_aside);
+        out_.raw(archive_.blocks()[event.block].hash.view());
+        out_.u8(event.is_aside ? 1 : 0);
+    }
+    void operator()(const LedgerTimeSet& event) {
+        begin(EventKind::ledger_time_set);
+        put_optional(out_, event.time,
+                     [&](Time time) { out_.u64(static_cast<std::uint64_t>(time.microseconds)); });
+    }
 
 private:
     void begin(EventKind kind) { bezant::node::begin(out_, kind, at_); }
@@ -162,6 +174,12 @@ Event read_addresses_given(Decoder& in) {
     return event;
 }
 
+Event read_block_set_aside(Decoder& in, const Archive& archive) {
+    const auto block = archive.blocks().find(in.fixed<BlockHash>("block hash"));
+    if (!block) in.fail(DecodeReason::bad_value, "block hash");
+    return BlockSetAside{.block = block.value_or(genesis_index), .is_aside = flag(in, "on")};
+}
+
 Event read_event(EventKind kind, Decoder& in, Archive& archive) {
     switch (kind) {
         case EventKind::started:
@@ -192,6 +210,10 @@ Event read_event(EventKind kind, Decoder& in, Archive& archive) {
             return BlockSubmitted{Boxed{decode_block(in)}};
         case EventKind::payment_expired:
             return PaymentExpired{read_known_payment(in, archive)};
+        case EventKind::block_set_aside:
+            return read_block_set_aside(in, archive);
+        case EventKind::ledger_time_set:
+            return flag(in, "on") ? LedgerTimeSet{decode_time(in)} : LedgerTimeSet{};
     }
     in.fail(DecodeReason::bad_value, "event kind");
     return Started{};

@@ -30,7 +30,7 @@ std::uint32_t bounded(Decoder& in, std::string_view field, std::uint32_t value_m
 }
 
 void encode(Encoder& out, const MempoolLimits& limits) {
-    const auto& [bytes, ancestors, descendants, fee, orphans] = limits;
+    const auto& [bytes, ancestors, descendants, fee, orphans, dust] = limits;
     out.u64(bytes);
     out.u64(ancestors);
     out.u64(descendants);
@@ -68,12 +68,13 @@ AddressBookLimits decode_address_book_limits(Decoder& in) {
 
 }  // namespace
 
-// All members are listed, so that the compiler reports a new one that is missing here.
+// All members are listed, so that the compiler reports a new one that is missing here. `dust` and
+// `version` are at the end of the record's start (node/record/record_format.cpp).
 void encode(Encoder& out, const ParticipantOptions& options) {
     const auto& [mempool, announce, request, ping, block_template, fee_floor, blocks_in_flight,
                  payments_in_flight, waiting_bytes, block_relay, in_memory, mines, payout, work,
-                 fork_choice, outbound, inbound, dial, feeler, advertised, realm, book, address] =
-        options;
+                 fork_choice, outbound, inbound, dial, feeler, advertised, realm, book, address,
+                 version] = options;
     CHECK(fork_choice == nullptr, "a node uses the default fork choice");
     encode(out, mempool);
     for (const Duration span : {announce, request, ping, block_template, fee_floor}) put(out, span);

@@ -48,7 +48,7 @@ The [glossary](glossary.md) explains the words.
 - **Users** call with a name and a password instead of the cookie, which is a new one after each start.
   `bezant rpc --make-user NAME` asks for the password and prints the value for `bezant node --rpc-user`. It contains a
   salted hash, as bitcoind's `rpcauth` does, and not the password. The hash is quickly computed, so choose a long random
-  password.
+  password. A wrong one is logged, and the next password from that host waits for 250 ms.
 - **Loopback:** A node listens on other addresses only with two flags: `--rpc-listen` for the address, and
   `--rpc-allow-remote`. Nothing is encrypted, so put a proxy with TLS in front of it.
 - **Browsers:** A web page must not be able to call a node through the browser of its reader. So the answer is status

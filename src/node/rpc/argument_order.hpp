@@ -16,6 +16,6 @@ namespace bezant::rpc {
 /// and is empty if there is no other order.
 [[nodiscard]] std::optional<json::value> named_in_bitcoind_order(
     std::span<const Parameter> parameters, std::span<const std::string_view> bitcoind_order,
-    const json::value& given);
+    const json::value& given, bool is_version_1 = false);
 
 }  // namespace bezant::rpc

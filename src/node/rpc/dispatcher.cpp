@@ -167,7 +167,8 @@ Dispatcher::Task<Answer> Dispatcher::call(const json::object& request, bool is_v
 
 Dispatcher::Task<Answer> Dispatcher::run(const Method& method, const json::value& given,
                                          bool is_version_1, Afterwards& afterwards) {
-    const auto named = named_in_bitcoind_order(method.parameters, method.bitcoind_order, given);
+    const auto named =
+        named_in_bitcoind_order(method.parameters, method.bitcoind_order, given, is_version_1);
     const auto arguments = bind_arguments(method.parameters, named ? *named : given);
     if (!arguments) co_return unexpected{arguments.error()};
     afterwards.warning = arguments->warning();

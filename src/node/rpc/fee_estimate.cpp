@@ -33,6 +33,11 @@ std::uint64_t highest_rate_left_out(std::vector<WaitingPayment> waiting, std::ui
     return 0;
 }
 
+std::uint64_t least_fee_rate(const node::RunningNode& node) {
+    const Amount floor = node.participant().mempool().fee_floor();
+    return std::max(fee_rate_min, floor.value / bytes_per_kilobyte + 1);
+}
+
 Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::uint32_t blocks) {
     if (blocks == 0 || blocks > fee_target_max) {
         return fail(ErrorCode::invalid_parameter,
@@ -41,11 +46,9 @@ Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::ui
     }
     const Mempool& pool = node.participant().mempool();
     const std::uint64_t room = std::uint64_t{blocks} * node.archive().parameters().block_bytes_max;
-    const std::uint64_t floor = pool.fee_floor().value / bytes_per_kilobyte + 1;
     const std::uint64_t left_out =
         pool.bytes() <= room ? 0 : highest_rate_left_out(payments_in(pool), room);
-    return std::max(
-        {fee_rate_min, pool.fee_floor() > Amount{} ? floor : 0, left_out > 0 ? left_out + 1 : 0});
+    return std::max(least_fee_rate(node), left_out + 1);
 }
 
 }  // namespace bezant::rpc

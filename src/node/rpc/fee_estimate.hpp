@@ -26,6 +26,9 @@ struct WaitingPayment {
 [[nodiscard]] std::uint64_t highest_rate_left_out(std::vector<WaitingPayment> waiting,
                                                   std::uint64_t room);
 
+/// Returns `fee_rate_min`, or more if the pool demands that.
+[[nodiscard]] std::uint64_t least_fee_rate(const node::RunningNode& node);
+
 /// Estimates the lowest fee for each byte with which a payment is confirmed within so many blocks,
 /// in units of 0.00000001 BZT: more than what the payments in the pool pay that do not fit into
 /// these blocks, and no less than the pool demands or `fee_rate_min`. Payments that arrive later

@@ -32,6 +32,11 @@ json::object schema_of(ParameterType type) {
             return {{"type", "array"}, {"items", {{"type", "string"}}}};
         case ParameterType::object:
             return {{"type", "object"}};
+        case ParameterType::objects:
+            return {{"type", json::array{"array", "object"}}, {"items", {{"type", "object"}}}};
+        case ParameterType::rate:
+            number["type"] = "number";
+            return number;
         case ParameterType::block:
             return {{"oneOf", json::array{number, schema_of(ParameterType::hash)}}};
     }

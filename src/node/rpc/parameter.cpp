@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "core/base/suggestion.hpp"
 #include "core/text/json.hpp"
@@ -18,6 +19,24 @@ std::optional<std::uint32_t> as_number(const json::value& value) {
     const auto* integer = value.if_int64();  // the parser makes an int64 of every number that fits
     if (integer == nullptr || *integer < 0 || *integer > UINT32_MAX) return std::nullopt;
     return static_cast<std::uint32_t>(*integer);
+}
+
+std::optional<std::uint32_t> as_rate(const json::value& value) {
+    const auto number = double_from_json(value);
+    if (!number || *number < 0 || *number > UINT32_MAX) return std::nullopt;
+    return static_cast<std::uint32_t>(std::ceil(*number));
+}
+
+bool is_array_of_objects(const json::value& value) {
+    const auto* array = array_in(value);
+    return array != nullptr &&
+           std::ranges::all_of(*array, [](const json::value& item) { return item.is_object(); });
+}
+
+std::string_view kind_of_value(const json::value& value) {
+    if (value.is_string()) return "a string";
+    if (double_from_json(value)) return "another number";
+    return value.is_bool() ? "true or false" : "null";
 }
 
 bool says_all(const json::value& value) {
@@ -47,7 +66,7 @@ bool may_be_quoted(std::span<const Parameter> parameters) {
 std::string shown_argument(std::span<const Parameter> parameters, const json::value& value) {
     if (array_in(value) != nullptr) return "an array";
     if (value.is_object()) return "an object";
-    if (!may_be_quoted(parameters)) return value.is_string() ? "a string" : "no string";
+    if (!may_be_quoted(parameters)) return std::string{kind_of_value(value)};
     std::string text = json_text(value);
     if (text.size() > shown_max) return fmt::format("{} characters", text.size());
     return text;
@@ -165,6 +184,10 @@ bool has_type(const json::value& value, ParameterType type) {
             return value.is_object();
         case ParameterType::block:
             return is_hash(value) || as_number(value).has_value();
+        case ParameterType::objects:
+            return value.is_object() || is_array_of_objects(value);
+        case ParameterType::rate:
+            return as_rate(value).has_value();
     }
     CHECK(false, "all types are listed above");
 }
@@ -192,6 +215,10 @@ std::string_view to_text(ParameterType type) {
             return "an object";
         case ParameterType::block:
             return "an integer from 0, or a string of 64 hexadecimal digits";
+        case ParameterType::objects:
+            return "an array of objects";
+        case ParameterType::rate:
+            return "a number from 0 to 4294967295, which is rounded up";
     }
     CHECK(false, "all types are listed above");
 }
@@ -220,6 +247,19 @@ std::uint32_t Arguments::number(std::size_t i) const {
     const auto number = as_number(value);
     CHECK(number, "an argument has the type of its parameter");
     return *number;
+}
+
+std::uint32_t Arguments::rate(std::size_t i) const {
+    const auto rate = as_rate(values_.at(i));
+    CHECK(rate, "an argument has the type of its parameter");
+    return *rate;
+}
+
+std::vector<const json::object*> Arguments::objects(std::size_t i) const {
+    if (values_.at(i).is_object()) return {&object(i)};
+    std::vector<const json::object*> list;
+    for (const json::value& item : values_.at(i).as_array()) list.push_back(&item.as_object());
+    return list;
 }
 
 Amount Arguments::amount(std::size_t i) const {

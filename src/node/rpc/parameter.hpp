@@ -32,6 +32,8 @@ enum class ParameterType : std::uint8_t {
     texts,          ///< an array of strings
     object,         ///< an object
     block,          ///< the height of a block, or its hash
+    objects,        ///< an array of objects, or one object
+    rate,           ///< a number that may have a fraction, which is rounded up
 };
 /// A description for people, such as "a string of 64 hexadecimal digits".
 [[nodiscard]] std::string_view to_text(ParameterType type);
@@ -76,6 +78,8 @@ public:
     [[nodiscard]] bool has(std::size_t i) const { return !values_.at(i).is_null(); }
     [[nodiscard]] std::string text(std::size_t i) const;
     [[nodiscard]] std::uint32_t number(std::size_t i) const;
+    [[nodiscard]] std::uint32_t rate(std::size_t i) const;
+    [[nodiscard]] std::vector<const json::object*> objects(std::size_t i) const;
     /// The amount, if the argument is not "all".
     [[nodiscard]] Amount amount(std::size_t i) const;
     /// Whether an amount is "all".

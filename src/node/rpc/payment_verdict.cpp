@@ -39,6 +39,11 @@ public:
                 fmt::format("got {} BZT, expected at least {} BZT", to_text(fee.offered),
                             to_text(fee.required))};
     }
+    RpcError operator()(const Dust& dust) const {
+        return {ErrorCode::verify_rejected,
+                fmt::format("an output has {} BZT, expected at least {} BZT", to_text(dust.output),
+                            to_text(dust.limit))};
+    }
     RpcError operator()(const TooLongChain&) const {
         return {ErrorCode::verify_rejected,
                 "it rests on too many payments that wait for a block themselves"};

@@ -22,6 +22,7 @@ enum class ErrorCode : int {
     invalid_address_or_key = -5,
     wallet_insufficient_funds = -6,
     invalid_parameter = -8,
+    catching_up = -10,
     wallet_invalid_label_name = -11,
     wallet_keypool_ran_out = -12,
     wallet_unlock_needed = -13,

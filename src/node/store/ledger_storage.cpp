@@ -44,6 +44,17 @@ Result<std::vector<BlockIndex>, StorageError> LedgerStorage::load() {
     return blocks;
 }
 
+std::optional<std::vector<BlockIndex>> LedgerStorage::load_set_aside() const {
+    const auto hashes = ledger_.database().get(Family::meta, meta_set_aside());
+    if (!hashes) return std::nullopt;
+    std::vector<BlockIndex> blocks;
+    for (Decoder in{*hashes}; in.left() > 0 && !in.failed();) {
+        const auto block = archive_.blocks().find(in.fixed<BlockHash>("block hash"));
+        if (block) blocks.push_back(*block);
+    }
+    return blocks;
+}
+
 Result<void, StorageError> LedgerStorage::append(BlockIndex block) {
     appended_.push_back(block);
     return {};
@@ -51,10 +62,12 @@ Result<void, StorageError> LedgerStorage::append(BlockIndex block) {
 
 Result<void, StorageError> LedgerStorage::sync(BlockIndex tip) {
     if (auto finished = finish_sync(); !finished) return finished;
-    if (appended_.empty() && tip == archive_.stored_tip()) return {};
+    if (appended_.empty() && tip == archive_.stored_tip() && !set_aside_) return {};
     Move move{.tip = tip, .appended = std::exchange(appended_, {})};
     Database::Batch batch = batch_for(move);
-    return settle(std::move(move), ledger_.database().write(std::move(batch)));
+    const auto written = ledger_.database().write(std::move(batch));
+    if (written) set_aside_.reset();
+    return settle(std::move(move), written);
 }
 
 void LedgerStorage::begin_sync(BlockIndex tip) {
@@ -75,6 +88,12 @@ Database::Batch LedgerStorage::batch_for(const Move& move) {
     Database::Batch batch{ledger_.database(), batch_bytes_per_block_byte * bytes};
     put_blocks(batch, move.appended);
     move_to(batch, move.tip);
+    if (set_aside_) {
+        Bytes hashes;
+        for (const BlockIndex block : *set_aside_)
+            Encoder{hashes}.raw(archive_.blocks()[block].hash.view());
+        put_set_aside(batch, hashes);
+    }
     return batch;
 }
 

@@ -48,6 +48,12 @@ public:
     [[nodiscard]] Result<void, StorageError> finish_sync();
     [[nodiscard]] bool is_syncing() const { return under_way_.has_value(); }
 
+    /// Reads the blocks that a user has set aside, after `load`. Nothing if there never were any.
+    [[nodiscard]] std::optional<std::vector<BlockIndex>> load_set_aside() const;
+    /// Adds them to the next sync, in place of the earlier ones.
+    void replace_set_aside(std::vector<BlockIndex> blocks) { set_aside_ = std::move(blocks); }
+    [[nodiscard]] bool has_new_set_aside() const { return set_aside_.has_value(); }
+
     /// Adds a companion, called after those added before. It must exist until it is removed by
     /// `remove_companion`.
     void add_companion(LedgerCompanion& companion) { companions_.push_back(&companion); }
@@ -76,7 +82,8 @@ private:
     Archive& archive_;
     std::vector<LedgerCompanion*> companions_;
     std::vector<BlockIndex> appended_;
-    std::optional<Move> under_way_;  ///< what another thread writes
+    std::optional<std::vector<BlockIndex>> set_aside_;  ///< not written yet
+    std::optional<Move> under_way_;                     ///< what another thread writes
     std::uint64_t next_sequence_ = 1;
 };
 

@@ -19,6 +19,8 @@ namespace bezant::store {
 /// The version of the store's format. It rises when a record changes its form or meaning, and each
 /// store contains its own.
 inline constexpr std::uint32_t format_version = 1;
+/// The version of a store in which blocks were set aside: its tip need not have the most work.
+inline constexpr std::uint32_t format_version_with_set_aside = 2;
 
 /// The record of a block without its transactions. It is enough to know the block without reading
 /// them.

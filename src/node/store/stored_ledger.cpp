@@ -12,9 +12,9 @@ namespace bezant::store {
 
 namespace {
 
-Bytes format_bytes() {
+Bytes format_bytes(std::uint32_t version = format_version) {
     Bytes bytes;
-    Encoder{bytes}.u32(format_version);
+    Encoder{bytes}.u32(version);
     return bytes;
 }
 
@@ -23,7 +23,13 @@ Bytes format_bytes() {
 ByteView meta_format() { return as_bytes("format"); }
 ByteView meta_parameters() { return as_bytes("parameters"); }
 ByteView meta_tip() { return as_bytes("tip"); }
+ByteView meta_set_aside() { return as_bytes("set aside"); }
 ByteView meta_addresses() { return as_bytes("addresses"); }
+
+void put_set_aside(Database::Batch& batch, ByteView hashes) {
+    batch.put(Family::meta, meta_set_aside(), hashes);
+    batch.put(Family::meta, meta_format(), format_bytes(format_version_with_set_aside));
+}
 
 Result<std::unique_ptr<StoredLedger>> StoredLedger::open(const std::string& folder,
                                                          const Parameters& parameters,
@@ -53,7 +59,9 @@ Result<std::unique_ptr<StoredLedger>> StoredLedger::open_to_read(const std::stri
 bool StoredLedger::is_new() const { return !database_.get(Family::meta, meta_format()); }
 
 std::optional<Error> StoredLedger::format_error() const {
-    if (*database_.get(Family::meta, meta_format()) == format_bytes()) return std::nullopt;
+    const auto format = database_.get(Family::meta, meta_format());
+    if (format == format_bytes() || format == format_bytes(format_version_with_set_aside))
+        return std::nullopt;
     return open_error(ErrorKind::input, database_.folder(),
                       "has a format that this version of Bezant does not know: update Bezant, "
                       "or choose another folder");

@@ -67,6 +67,10 @@ private:
 [[nodiscard]] ByteView meta_parameters();
 [[nodiscard]] ByteView meta_tip();
 [[nodiscard]] ByteView meta_addresses();
+[[nodiscard]] ByteView meta_set_aside();
+
+/// Puts the hashes of the blocks that are set aside, and the format version that they need.
+void put_set_aside(Database::Batch& batch, ByteView hashes);
 
 /// Puts the changes of a step from a block to its child, or back, into the batch and the coin
 /// changes; the caller writes the coin changes to the batch. A batch may contain several such

@@ -58,8 +58,9 @@ Result<void, ShareRefusal> ShareJudge::judge(const Share& share, const std::stri
 }
 
 Result<void, ShareRefusal> ShareJudge::check_time(const BlockWork& work, std::uint32_t time) const {
+    const Time now = context_.node.participant().ledger_time(context_.node.now());
     const std::int64_t latest =
-        unix_seconds(context_.node.now()) + context_.node.archive().parameters().future_seconds_max;
+        unix_seconds(now) + context_.node.archive().parameters().future_seconds_max;
     if (time >= work.time_min() && time <= latest) return {};
     return refuse(StratumError::other, "the time is out of range", ShareOutcome::malformed);
 }

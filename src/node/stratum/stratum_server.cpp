@@ -7,7 +7,6 @@
 #include <set>
 #include <utility>
 
-#include "node/node.hpp"
 #include "node/spawn.hpp"
 #include "node/stratum/stratum_client.hpp"
 #include "system/http/as_result.hpp"
@@ -132,16 +131,12 @@ void StratumServer::State::schedule_job(asio::steady_timer::time_point moment) {
 /// Sends a new job to all programs. Makes no work if there are none.
 void StratumServer::State::send_jobs() {
     last_job = asio::steady_timer::clock_type::now();
-    const bool clean = std::exchange(tip_moved, false);
+    const bool clean = std::exchange(tip_moved, node.withholds_work());
     if (!clients.empty()) {
         const WorkSource::Issued& issued = context.works.renew();
         for (StratumClient* const client : clients) client->send_job(issued, clean);
     }
     schedule_job(last_job + node::real(options.job_interval));
-}
-
-std::uint16_t default_stratum_port(const Parameters& parameters) {
-    return static_cast<std::uint16_t>(node::default_port(parameters) - 2);
 }
 
 Result<std::unique_ptr<StratumServer>> StratumServer::start(asio::io_context& loop,

@@ -33,9 +33,6 @@ struct StratumServerOptions {
     Duration idle_time_max = stratum::idle_time_max;
 };
 
-/// The default port for mining programs on this network, two below the port for peers.
-[[nodiscard]] std::uint16_t default_stratum_port(const Parameters& parameters);
-
 /// Gives work to mining programs over Stratum v1, on the event loop of the node's thread. Programs
 /// get a new job as soon as the tip changes, and every `job_interval` one with new payments.
 class StratumServer {

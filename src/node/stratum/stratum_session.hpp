@@ -37,7 +37,7 @@ public:
     /// Makes a job of this work, and returns the lines to send. If `clean` is set, the program must
     /// drop all earlier jobs.
     [[nodiscard]] std::string job(const WorkSource::Issued& issued, bool clean) {
-        return judge_.make_job(issued, clean);
+        return context_.node.withholds_work() ? "" : judge_.make_job(issued, clean);
     }
 
 private:

@@ -18,12 +18,13 @@ const WorkSource::Issued& WorkSource::current() {
     forget_old_tip();
     if (issued_.empty()) return renew();
     const Duration age = node_.now() - issued_.back().made_at;
-    const bool is_fresh = age >= Duration{} && age < work_age_max;
+    const bool is_fresh = age >= Duration{} && age < work_age_max && set_time_ == set_time();
     return is_fresh ? issued_.back() : renew();
 }
 
 const WorkSource::Issued& WorkSource::renew() {
     forget_old_tip();
+    set_time_ = set_time();
     if (issued_.size() >= works_max) issued_.pop_front();
     const std::uint32_t time_min = node_.archive().context_of(tip_).median_time_past + 1;
     Block block = node_.participant().next_block(node_.now(), {.paid = {}, .shape = shape_});

@@ -36,10 +36,13 @@ public:
 
 private:
     void forget_old_tip();
+    /// The time of `setmocktime`, or zero.
+    [[nodiscard]] Time set_time() const { return node_.participant().ledger_time(Time{}); }
 
     node::RunningNode& node_;
     TreeShape shape_;
     BlockIndex tip_ = no_block;
+    Time set_time_;  ///< when the latest work was made
     std::uint64_t next_number_ = 1;
     std::deque<Issued> issued_;  ///< the latest work on the current tip, oldest first
 };

@@ -6,7 +6,7 @@
 #include <cstdlib>
 
 #include "core/ledger/codec.hpp"
-#include "node/pool_expiry.hpp"
+#include "node/kept_pool.hpp"
 #include "node/store/stored_block.hpp"
 
 namespace bezant::node {
@@ -115,6 +115,9 @@ void LiveWallet::step_back(BlockIndex block, Time now) {
                            now);
     }
     content_.progress.tip = stale.header.previous;
+    // The wallet does not wait for blocks that the operator has set aside.
+    if (driver_.participant().chain().is_set_aside(block))
+        content_.progress.reach = Height{stale.height.value - 1};
 }
 
 /// Reads a block of the stored chain, and returns the number of its transactions.

@@ -35,16 +35,22 @@ std::string_view to_text(Shortfall shortfall) {
     CHECK(false, "every shortfall has a text");
 }
 
+void NodeWallet::report_wrong_password() {
+    for (NodeListener* const listener : driver_.listeners()) listener->wallet_password_refused();
+}
+
 Result<std::unique_ptr<NodeWallet>> NodeWallet::open(const boost::asio::any_io_executor& executor,
                                                      Driver& driver, WalletSource source,
                                                      WalletOptions options) {
     const auto refusal = [&](const std::string& why) {
         return unexpected{
             input_error("the wallet " + source.path.string() + " cannot be used: " + why,
-                        "name a wallet of this network")};
+                        "name a wallet of this network, or the wallet's network with --network; "
+                        "'bezant wallet restore' makes one for any network from the same words")};
     };
     if (source.file.genesis != driver.archive().parameters().genesis_hash)
-        return refusal("it is for another network than this node");
+        return refusal("it is for another network than this node, which is on " +
+                       driver.archive().parameters().name);
     if (source.file.keys.front().keys.empty()) return refusal("it has no key to receive with");
     auto use = system::FileLock::to_use(source.path);
     if (!use) return unexpected{use.error()};

@@ -78,6 +78,8 @@ public:
     /// Unlocks the wallet for this time, and derives missing keys. The seed comes from
     /// unsealed_seed.
     [[nodiscard]] Result<void> unlock(const SecretBytes<64>& seed, Duration length);
+    /// Tells the node's listeners.
+    void report_wrong_password();
     void lock();
     /// When it locks itself, or nothing while it is locked.
     [[nodiscard]] std::optional<Time> locks_at() const { return locks_at_; }

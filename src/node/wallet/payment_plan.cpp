@@ -121,10 +121,15 @@ Amount payable_of(const Coins& change, keys::CoinsByAmount& coins, const Mempool
     return keys::payable_max(coins, order);
 }
 
+/// Whether the rest after the fee is an output that a pool with this least fee rate accepts.
+bool leaves_change(Amount sum, Amount fee, const FeeOrder& order) {
+    return sum > fee && Amount{sum.value - fee.value} >= keys::dust_limit(order.units_per_byte);
+}
+
 /// Completes the plan of a payment to the wallet itself.
 PaymentPlanner::Plan with_rest_as_change(keys::CoinChoice choice, Amount sum, const FeeOrder& fee) {
     if (choice.fee > fee.fee_max) return unexpected{SendError::fee_too_high};
-    if (sum <= choice.fee) return unexpected{SendError::fee_above_amount};
+    if (!leaves_change(sum, choice.fee, fee)) return unexpected{SendError::fee_above_amount};
     choice.change = Amount{sum.value - choice.fee.value};
     return choice;
 }
@@ -275,7 +280,7 @@ PaymentPlanner::Plan PaymentPlanner::bump(const TransactionId& payment, const Fe
     Amount sum = first->output.amount;
     for (auto next = books_.free_coins().begin();; ++next) {
         choice.fee = Amount{missing + rate * encoded_size_of_transaction(choice.coins.size(), 1)};
-        if (sum > choice.fee || choice.fee > fee.fee_max) break;
+        if (leaves_change(sum, choice.fee, fee) || choice.fee > fee.fee_max) break;
         if (next == books_.free_coins().end() || !has_room_for_a_coin(choice))
             return unexpected{SendError::insufficient_funds};
         choice.coins.push_back(*next);

@@ -6,6 +6,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/wide.hpp"
+#include "core/ledger/parameters_codec.hpp"
 
 namespace bezant::sim {
 
@@ -43,10 +44,11 @@ void apply(const NetworkSettings& settings, Parameters& parameters) {
         parameters.block_interval_seconds = *settings.block_interval_seconds;
         parameters.half_life_seconds = half_life_blocks * *settings.block_interval_seconds;
     }
-    parameters.half_life_seconds =
-        parameters.schedule == TargetSchedule::retarget
-            ? settings.retarget_blocks * parameters.block_interval_seconds
-            : settings.half_life_seconds.value_or(parameters.half_life_seconds);
+    if (parameters.schedule == TargetSchedule::retarget)
+        parameters.half_life_seconds = settings.retarget_blocks * parameters.block_interval_seconds;
+    // With a fixed target it would change only the genesis block.
+    if (parameters.schedule == TargetSchedule::asert && settings.half_life_seconds)
+        parameters.half_life_seconds = *settings.half_life_seconds;
 }
 
 }  // namespace
@@ -73,9 +75,7 @@ Parameters network_parameters(const NetworkSettings& settings,
     // A schedule must be able to follow a hash rate that falls, however far.
     parameters->target_limit =
         parameters->schedule == TargetSchedule::fixed ? first : target_of_hashes(1);
-    parameters->genesis = make_genesis(parameters->name, parameters->genesis.header.time, first,
-                                       parameters->genesis.transactions.front().outputs);
-    parameters->genesis_hash = block_hash(parameters->genesis.header);
+    set_genesis(*parameters, parameters->genesis.header.time, first, allocation);
     return *parameters;
 }
 

@@ -37,6 +37,10 @@ public:
     void operator()(const PaymentSubmitted& event) { words(event.payment.value); }
     /// The second word tells it from a submission.
     void operator()(const PaymentExpired& event) { words(event.payment.value, 0U); }
+    void operator()(const BlockSetAside& event) { words(event.block.value, event.is_aside, 0U); }
+    void operator()(const LedgerTimeSet& event) {
+        words(static_cast<std::uint64_t>(event.time.value_or(Time{}).microseconds));
+    }
     void operator()(const DialFailed& event) { address(event.address); }
     void operator()(const AddressesGiven& event) {
         words(event.addresses.size());

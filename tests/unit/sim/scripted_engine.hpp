@@ -40,6 +40,8 @@ inline std::string text_of(const Event& event) {
         std::string operator()(const DialFailed&) { return "nobody answers"; }
         std::string operator()(const AddressesGiven&) { return "addresses"; }
         std::string operator()(const PaymentExpired&) { return "expired payment"; }
+        std::string operator()(const BlockSetAside&) { return "block set aside"; }
+        std::string operator()(const LedgerTimeSet&) { return "time set"; }
         std::string operator()(const BlockSubmitted&) { return "handed-in block"; }
     };
     return std::visit(Writer{}, event);

@@ -64,7 +64,7 @@ void report_refused_block(Turn& turn, std::optional<PeerId> from, BlockIndex blo
 }
 
 bool take_header(Turn& turn, Peer& from, BlockIndex block) {
-    const auto taken = turn.self.chain.accept_header(block, turn.now);
+    const auto taken = turn.self.chain.accept_header(block, turn.self.ledger_time(turn.now));
     if (taken) {
         if (*taken) turn.effects.charge({.signatures = 0, .bytes = header_bytes});
         return true;
@@ -107,7 +107,7 @@ void refuse_body(Turn& turn, Peer& from, BlockIndex block, Rejection rejection) 
 
 std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block) {
     ParticipantState& self = turn.self;
-    if (auto taken = self.chain.accept_header(block, turn.now); !taken)
+    if (auto taken = self.chain.accept_header(block, self.ledger_time(turn.now)); !taken)
         return std::move(taken).error();
     self.block_requests.release(block);
     turn.effects.charge(work_of_block(self, block));

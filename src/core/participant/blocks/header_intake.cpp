@@ -126,7 +126,8 @@ void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader>
     HeaderPresync& presync = *peer.presync;
     const Parameters& parameters = turn.self.archive.parameters();
     for (const BlockHeader& header : headers) {
-        if (auto timely = check_header_clock(header, turn.now, parameters); !timely) {
+        if (auto timely = check_header_clock(header, turn.self.ledger_time(turn.now), parameters);
+            !timely) {
             report_routine_refusal(turn, peer, header_text(header), std::move(timely).error());
             return drop_early_chain(turn, peer, headers.back());
         }

@@ -88,8 +88,10 @@ void process_unconnected_headers(Turn& turn, Peer& peer) {
 void postpone_early_header(Turn& turn, Peer& peer, BlockIndex block) {
     const std::int64_t time = turn.self.archive.blocks()[block].header.time;
     const std::int64_t ahead_max = turn.self.archive.parameters().future_seconds_max;
-    const Time good_at = from_unix_seconds(time - ahead_max);
-    peer.future_header_at = std::min(good_at, turn.now + future_header_wait_max);
+    const Duration wait = from_unix_seconds(time - ahead_max) - turn.self.ledger_time(turn.now);
+    // A time that was set stands still.
+    const bool will_pass = !turn.self.set_ledger_time && wait < future_header_wait_max;
+    peer.future_header_at = turn.now + (will_pass ? wait : future_header_wait_max);
     watch_requests(turn, peer);
 }
 

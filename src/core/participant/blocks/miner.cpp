@@ -28,12 +28,27 @@ void make_distinct(BlockHeader& header, const BlockHeader& last, Time now,
     if (last.time < latest) header.time = last.time + 1;
 }
 
+/// Changes the extranonce of a template whose search would find a block that was set aside.
+void avoid_blocks_set_aside(const ParticipantState& self, Block& block) {
+    const auto is_same = [&](BlockIndex other) {
+        return self.archive.blocks()[other].header.merkle_root == block.header.merkle_root;
+    };
+    auto& extranonce = block.transactions.front().inputs.front().previous.transaction.bytes;
+    while (std::ranges::any_of(self.chain.blocks_set_aside(), is_same)) {
+        extranonce = block.header.merkle_root.bytes;
+        block.header.merkle_root = merkle_root(block);
+    }
+}
+
 }  // namespace
 
 Block next_block(const ParticipantState& self, Time now, const BlockPreferences& preferences) {
     const PublicKeyHash usual = self.options.payout.value_or(self.wallet.owner());
-    return make_block_template(self.archive, self.pool, self.chain.tip(), self.wallet.key(),
-                               preferences.paid.value_or(usual), now, preferences.shape);
+    Block block = make_block_template(self.archive, self.pool, self.chain.tip(), self.wallet.key(),
+                                      preferences.paid.value_or(usual), self.ledger_time(now),
+                                      preferences.shape);
+    avoid_blocks_set_aside(self, block);
+    return block;
 }
 
 void Miner::switch_to(Turn& turn, bool on) {
@@ -64,7 +79,7 @@ void Miner::refresh(Turn& turn) {
 void Miner::give_out_job(Turn& turn) {
     Block block = make_block(turn);
     if (!jobs_.empty())
-        make_distinct(block.header, jobs_.back().block.header, turn.now,
+        make_distinct(block.header, jobs_.back().block.header, turn.self.ledger_time(turn.now),
                       turn.self.archive.parameters());
     if (jobs_.size() >= mining_jobs_max) jobs_.erase(jobs_.begin());
     jobs_.push_back({.number = next_job_++, .block = std::move(block)});

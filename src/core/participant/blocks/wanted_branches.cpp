@@ -13,7 +13,7 @@ namespace {
 bool is_wanted_branch(const ParticipantState& self, BlockIndex last) {
     const BlockTree& blocks = self.archive.blocks();
     return !self.chain.is_connected(last) && blocks[last].work >= blocks[self.chain.tip()].work &&
-           !self.chain.violation(last);
+           !self.chain.violation(last) && !self.chain.is_set_aside(last);
 }
 
 /// Returns the height of the branch's first block that is not connected. All connected blocks come

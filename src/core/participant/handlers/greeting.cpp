@@ -1,4 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
+#include <algorithm>
 #include "core/participant/addresses/address_exchange.hpp"
 #include "core/participant/blocks/compact_senders.hpp"
 #include "core/participant/blocks/header_sync.hpp"
@@ -24,6 +25,7 @@ void on_message(Turn& turn, Peer& peer, const Hello& hello) {
         return disconnect_for_misconduct(turn, peer, Misconduct::self);
     peer.greeted = true;
     peer.height = hello.height;
+    peer.version = hello.version;
     if (peer.outbound && peer.address) record_greeting(turn, peer);
     if (peer.dropped) return;
     ping_inbound_peer(turn, peer);
@@ -45,6 +47,9 @@ void on_message(Turn& turn, Peer& peer, const Pong& pong) {
 }
 
 void on_message(Turn& turn, Peer& peer, const Malformed& message) {
+    const std::uint32_t common_version = std::min(peer.version, turn.self.options.version);
+    if (message.is_of_unknown_kind && common_version >= growing_protocol_version)
+        return charge_useless_message(turn, peer);
     if (!message.rejection) return penalise(turn, peer, Misconduct::malformed_message);
     penalise_for(turn, peer, Misconduct::malformed_message, "a message", **message.rejection);
 }

@@ -273,8 +273,10 @@ Reader reader_of(MessageKind kind) {
 Message decode_message(ByteView bytes, Archive& archive) {
     if (bytes.size() > message_bytes_max(archive.parameters())) return Malformed{.fault = "length"};
     Decoder in{bytes};
-    const Reader read = reader_of(static_cast<MessageKind>(in.u8("kind")));
-    if (read == nullptr) return Malformed{.fault = "kind"};
+    const auto kind = static_cast<MessageKind>(in.u8("kind"));
+    const Reader read = reader_of(kind);
+    if (read == nullptr)
+        return Malformed{.fault = "kind", .is_of_unknown_kind = kind != MessageKind::none};
     Message message = read(in, archive);
     if (std::holds_alternative<Malformed>(message)) return message;
     if (const auto end = in.finish(); !end) return malformed(end.error());

@@ -43,7 +43,7 @@ void tell_difference(Turn& turn) {
 }  // namespace
 
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced) {
-    const Duration ahead = from_unix_seconds(block_time) - turn.now;
+    const Duration ahead = from_unix_seconds(block_time) - turn.self.ledger_time(turn.now);
     const bool is_old = ahead < Duration{} && !is_tolerated(turn.self, ahead);
     if (is_old && !is_announced) return;
     if (!peer.clock || size_of(ahead - peer.clock->ahead) > block_age_spread_max)

@@ -38,7 +38,8 @@ bool has_had_time(const ParticipantState& self, const ChainWatch& watch) {
 void ask_for_its_chain(Turn& turn, Peer& peer) {
     const ParticipantState& self = turn.self;
     peer.chain_watch.asked = true;
-    ask_headers(turn, peer, self.archive.blocks()[self.chain.tip()].parent);
+    const BlockIndex tip = self.chain.tip();
+    ask_headers(turn, peer, tip == genesis_index ? tip : self.archive.blocks()[tip].parent);
 }
 
 void watch_chain(Turn& turn, Peer& peer) {

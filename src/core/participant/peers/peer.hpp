@@ -94,6 +94,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint32_t score = 0;  ///< of misconduct
 
     Height height;                      ///< according to its hello
+    std::uint32_t version = 0;          ///< of the protocol, according to its hello
     std::optional<std::uint64_t> ping;  ///< nonce of the ping without a pong
 
     // Fee floors, for each kilobyte (core/participant/payments/fee_floor.hpp).

@@ -9,7 +9,7 @@
 namespace bezant {
 
 std::uint64_t served_max(const ParticipantState& self) {
-    return service_slack + service_factor * (std::uint64_t{self.chain.height().value} + 1);
+    return service_slack + service_factor * (std::uint64_t{self.chain.greatest_height().value} + 1);
 }
 
 bool may_be_served_block(Turn& turn, Peer& peer, BlockIndex block) {

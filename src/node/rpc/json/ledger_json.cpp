@@ -147,6 +147,7 @@ json::object chain_in_json(node::RunningNode& node) {
             {"mediantime", archive.context_of(chain.tip()).median_time_past},
             {"chainwork", shown_number(tip.work)},
             {"supply", in_json(archive.sums(chain.tip()).supply)},
+            {"initialblockdownload", node.participant().is_catching_up()},
             {"pruned", false}};
 }
 

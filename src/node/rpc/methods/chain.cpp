@@ -28,7 +28,7 @@ Answer get_difficulty(const Call& call) {
 
 std::string_view tip_status(const LocalChain& chain, BlockIndex block) {
     if (block == chain.tip()) return "active";
-    if (chain.violation(block)) return "invalid";
+    if (chain.violation(block) || chain.is_set_aside(block)) return "invalid";
     if (chain.is_connected(block)) return "valid-fork";
     return chain.has_body(block) ? "valid-headers" : "headers-only";
 }
@@ -65,6 +65,38 @@ Answer get_chain_tips(const Call& call) {
     return tips;
 }
 
+boost::asio::awaitable<Answer> wait_for_new_block(const Call& call) {
+    constexpr Duration without_end = seconds(std::int64_t{3'650} * 86'400);
+    const std::uint32_t timeout = call.arguments.number(0);
+    const bool has_moved = call.arguments.has(1) && call.arguments.hash<BlockHash>(1) !=
+                                                        entry_of(call, chain_of(call).tip()).hash;
+    if (!has_moved) {
+        const bool is_open =
+            co_await call.watch.wait_for_tip(timeout == 0 ? without_end : milliseconds(timeout));
+        if (!is_open) co_return fail(ErrorCode::miscellaneous, "the node is stopping");
+    }
+    const BlockNode& tip = entry_of(call, chain_of(call).tip());
+    json::object answer;
+    answer["hash"] = shown_hash(tip.hash);
+    answer["height"] = tip.height.value;
+    co_return answer;
+}
+
+Method waiting_method() {
+    return {
+        "waitfornewblock",
+        "Chain",
+        "Waits until the tip changes",
+        {{"timeout", ParameterType::number, "the longest wait in milliseconds; 0: no limit", "0"},
+         {"current_tip", ParameterType::hash,
+          "the tip that the caller knows; if it is not the node's, the answer comes at once",
+          "null"}},
+        "An object: `hash` and `height` of the tip, also after the timeout.",
+        {},
+        "1000",
+        wait_for_new_block};
+}
+
 }  // namespace
 
 std::vector<Method> chain_methods() {
@@ -77,7 +109,8 @@ std::vector<Method> chain_methods() {
          "An object: `chain` (name of the network), `blocks` (height of the tip), `headers` "
          "(height of the best header), `bestblockhash`, `bits`, `difficulty`, `time` and "
          "`mediantime` of the tip (times in seconds since 1970), `chainwork` (expected number of "
-         "hashes, in hexadecimal digits), `supply` (all money, in BZT), `pruned`.",
+         "hashes, in hexadecimal digits), `supply` (all money, in BZT), `initialblockdownload` "
+         "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`.",
          {},
          "",
          get_blockchain_info},
@@ -115,6 +148,7 @@ std::vector<Method> chain_methods() {
          {},
          "",
          get_difficulty},
+        waiting_method(),
     };
 }
 

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <boost/json.hpp>
 
+#include "core/crypto/hash.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
+#include "node/store/records.hpp"
 
 namespace bezant::rpc {
 
@@ -20,6 +22,28 @@ Answer get_tx_out(const Call& call) {
     object["confirmations"] = confirmations_of(call.node, *coin);
     object["coinbase"] = coin->coinbase;
     return object;
+}
+
+Answer get_tx_out_set_info(const Call& call) {
+    Sha256 hash;
+    std::uint64_t coins = 0;
+    std::uint64_t transactions = 0;
+    TransactionId last;
+    Amount sum;
+    call.node.each_coin([&](const OutPoint& outpoint, const Coin& coin) {
+        hash.update(store::coin_key(outpoint)).update(store::bytes_of(coin));
+        if (std::exchange(last, outpoint.transaction) != outpoint.transaction) ++transactions;
+        ++coins;
+        sum.value += coin.output.amount.value;
+        return true;
+    });
+    const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
+    return json::object{{"height", tip.height.value},
+                        {"bestblock", shown_hash(tip.hash)},
+                        {"txouts", coins},
+                        {"transactions", transactions},
+                        {"hash_serialized", to_hex(hash.finish().view())},
+                        {"total_amount", in_json(sum)}};
 }
 
 }  // namespace
@@ -43,6 +67,17 @@ std::vector<Method> coin_methods() {
          {},
          "00000000000000000000000000000000000000000000000000000000000000ff 0",
          get_tx_out},
+        {"gettxoutsetinfo",
+         group,
+         "Counts and hashes all unspent coins. The node does nothing else meanwhile",
+         {without_effect("hash_type", text, "\"hash_serialized_3\"")},
+         "An object: `height`, `bestblock`, `txouts` (number of coins), `transactions` (that have "
+         "one), `total_amount` (BZT), and `hash_serialized`: the SHA-256 of the key and the record "
+         "of each coin, as in the [store](formats.md#store), in the order of the keys. Nodes with "
+         "the same tip have the same hash.",
+         {},
+         "",
+         get_tx_out_set_info},
     };
 }
 

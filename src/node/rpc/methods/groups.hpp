@@ -14,6 +14,7 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> coin_methods();
 [[nodiscard]] std::vector<Method> block_statistics_methods();
 [[nodiscard]] std::vector<Method> transaction_methods();
+[[nodiscard]] std::vector<Method> raw_payment_methods();
 [[nodiscard]] std::vector<Method> index_methods();
 [[nodiscard]] std::vector<Method> pool_methods();
 [[nodiscard]] std::vector<Method> fee_methods();
@@ -34,6 +35,7 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> wallet_paying_many_methods();
 [[nodiscard]] std::vector<Method> wallet_preparing_methods();
 [[nodiscard]] std::vector<Method> wallet_secret_methods();
+[[nodiscard]] std::vector<Method> testing_methods();
 [[nodiscard]] std::vector<Method> control_methods();
 
 /// All files, in the order in which groups are shown.
@@ -42,6 +44,7 @@ inline constexpr std::array method_files{chain_methods,
                                          coin_methods,
                                          block_statistics_methods,
                                          transaction_methods,
+                                         raw_payment_methods,
                                          index_methods,
                                          pool_methods,
                                          fee_methods,
@@ -62,6 +65,7 @@ inline constexpr std::array method_files{chain_methods,
                                          wallet_paying_many_methods,
                                          wallet_preparing_methods,
                                          wallet_secret_methods,
+                                         testing_methods,
                                          control_methods};
 
 }  // namespace bezant::rpc

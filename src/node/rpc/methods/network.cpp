@@ -17,11 +17,12 @@ json::value moment_in_json(const std::optional<Time>& moment) {
     return moment ? unix_seconds(*moment) : 0;
 }
 
-json::object peer_in_json(const node::PeerReport& peer) {
+json::object peer_in_json(const Call& call, const node::PeerReport& peer) {
     return {{"id", peer.id.value},
             {"addr", to_text(peer.address)},
             {"inbound", !peer.outbound},
             {"identity", to_hex(peer.identity.view())},
+            {"version", call.node.participant().version_of(peer.id)},
             {"conntime", unix_seconds(peer.connected_at)},
             {"lastsend", moment_in_json(peer.last_sent_at)},
             {"lastrecv", moment_in_json(peer.last_received_at)},
@@ -34,7 +35,8 @@ json::object peer_in_json(const node::PeerReport& peer) {
 
 Answer get_peer_info(const Call& call) {
     json::array list;
-    for (const node::PeerReport& peer : call.node.peers()) list.emplace_back(peer_in_json(peer));
+    for (const node::PeerReport& peer : call.node.peers())
+        list.emplace_back(peer_in_json(call, peer));
     return list;
 }
 
@@ -102,7 +104,8 @@ std::vector<Method> network_methods() {
          group,
          "Lists the connected peers",
          {},
-         "A list of objects: `id`, `addr`, `inbound`, `identity` (its public key), `conntime` "
+         "A list of objects: `id`, `addr`, `inbound`, `identity` (its public key), `version` (of "
+         "the protocol; 0 before its hello), `conntime` "
          "(when it connected), `lastsend` and `lastrecv` (0: never), `bytessent`, `bytesrecv`, "
          "`messagessent`, `messagesrecv`, `byteswaiting` (queued for the peer). Times are in "
          "seconds since 1970.",

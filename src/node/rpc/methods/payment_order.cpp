@@ -7,6 +7,7 @@
 
 #include "core/ledger/address.hpp"
 #include "node/rpc/fee_estimate.hpp"
+#include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 #include "node/rpc/payment_verdict.hpp"
@@ -107,6 +108,33 @@ std::vector<Parameter> wish_parameters() {
             without_effect("estimate_mode", text, "\"unset\"")};
 }
 
+Answer refuse_password(node::NodeWallet& wallet, const Error& error) {
+    wallet.report_wrong_password();
+    return fail(ErrorCode::wallet_passphrase_incorrect, error.what);
+}
+
+Result<std::vector<Output>, RpcError> outputs_of(const Call& call, std::string_view parameter,
+                                                 const json::object& amounts) {
+    std::vector<Output> outputs;
+    for (const auto& [address, value] : amounts) {
+        const auto owner = owner_named(call.node, address);
+        if (!owner) {
+            return fail(ErrorCode::invalid_address_or_key,
+                        fmt::format("parameter '{}': {}", parameter, owner.error().message));
+        }
+        const auto amount = payable_amount(value);
+        if (!amount) {
+            return fail(ErrorCode::type_error,
+                        fmt::format("parameter '{}': the amount for {} is not {}", parameter,
+                                    std::string_view{address}, to_text(ParameterType::amount)));
+        }
+        outputs.push_back({.amount = *amount, .owner = *owner});
+    }
+    if (!outputs.empty()) return outputs;
+    return fail(ErrorCode::invalid_parameter,
+                fmt::format("parameter '{}': got no address", parameter));
+}
+
 Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
     const Arguments& arguments = call.arguments;
     const auto given = arguments.find("fee_rate");
@@ -116,7 +144,7 @@ Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
                     "parameters 'fee_rate' and 'conf_target' both set the fee; give one of them");
     }
     const Amount fee_max = arguments.amount(*arguments.find("max_fee"));
-    if (given) return node::FeeOrder{arguments.number(*given), fee_max};
+    if (given) return node::FeeOrder{arguments.rate(*given), fee_max};
     const auto rate = fee_rate_within(call.node, target ? arguments.number(*target) : 1);
     if (!rate) return unexpected{rate.error()};
     return node::FeeOrder{*rate, fee_max};
@@ -170,7 +198,7 @@ boost::asio::awaitable<Answer> with_passphrase(const Call& call, const Paying& p
     const auto seed =
         co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
     if (!seed) co_return json::value(nullptr);
-    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
+    if (!*seed) co_return refuse_password(wallet, seed->error());
     if (call.node.wallet()->keyring().is_unlocked()) co_return paying(wallet);
     const auto unlocked = wallet.unlock(**seed, seconds(60));
     if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);

@@ -12,7 +12,7 @@ namespace bezant::rpc {
 // What the methods that pay have in common. The functions find arguments by their names.
 
 inline constexpr Parameter fee_rate_parameter{
-    "fee_rate", ParameterType::number,
+    "fee_rate", ParameterType::rate,
     "fee for each byte, in units of 0.00000001 BZT; without it, what estimatesmartfee estimates "
     "for the next block",
     "null"};
@@ -36,6 +36,14 @@ inline constexpr Parameter comment_parameter{"comment", ParameterType::text,
 [[nodiscard]] std::vector<Parameter> payment_parameters();
 /// What bitcoind lets a caller wish for: replaceable, conf_target, estimate_mode.
 [[nodiscard]] std::vector<Parameter> wish_parameters();
+
+/// The answer to a wrong password, which is also logged.
+[[nodiscard]] Answer refuse_password(node::NodeWallet& wallet, const Error& error);
+
+/// The outputs of an object with an amount for each address. Errors name `parameter`.
+[[nodiscard]] Result<std::vector<Output>, RpcError> outputs_of(const Call& call,
+                                                               std::string_view parameter,
+                                                               const json::object& amounts);
 
 /// The fee that fee_rate or conf_target, and max_fee ask for.
 [[nodiscard]] Result<node::FeeOrder, RpcError> fee_order_of(const Call& call);

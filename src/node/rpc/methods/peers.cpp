@@ -10,32 +10,41 @@ namespace bezant::rpc {
 
 namespace {
 
-Result<NetworkAddress, RpcError> address_argument(const Call& call, std::size_t i) {
-    const auto address = network_address_from_text(call.arguments.text(i));
-    if (address) return *address;
+using node::PeerName;
+
+Result<PeerName, RpcError> address_argument(const Call& call, std::size_t i) {
+    if (auto name = PeerName::from_text(call.arguments.text(i))) return *std::move(name);
     return fail(ErrorCode::invalid_host,
-                fmt::format("this is not an address with a port, such as 192.0.2.1:7333: {}",
-                            bezant::to_text(address.error())));
+                "this is not an address or a name with a port, such as 192.0.2.1:7333 or "
+                "ada.example:7333");
 }
 
-bool is_added(const Call& call, const NetworkAddress& address) {
+const node::PeerReport* find_peer(const std::vector<node::PeerReport>& peers,
+                                  const PeerName& name) {
+    const auto found = std::ranges::find_if(peers, [&](const node::PeerReport& peer) {
+        return peer.address == name.address() || peer.dialled_as == name.text();
+    });
+    return found == peers.end() ? nullptr : &*found;
+}
+
+bool is_added(const Call& call, const PeerName& address) {
     const auto added = call.node.dialled();
     return std::ranges::find(added, address) != added.end();
 }
 
-Answer add(const Call& call, const NetworkAddress& address) {
+Answer add(const Call& call, const PeerName& address) {
     if (is_added(call, address))
-        return fail(ErrorCode::already_added, to_text(address) + " was added already");
+        return fail(ErrorCode::already_added, address.text() + " was added already");
     call.node.keep_dialling(address);
     return json::value(nullptr);
 }
 
-Answer remove(const Call& call, const NetworkAddress& address) {
+Answer remove(const Call& call, const PeerName& address) {
     if (call.node.stop_dialling(address)) return json::value(nullptr);
-    return fail(ErrorCode::not_added, to_text(address) + " was not added");
+    return fail(ErrorCode::not_added, address.text() + " was not added");
 }
 
-Answer try_once(const Call& call, const NetworkAddress& address) {
+Answer try_once(const Call& call, const PeerName& address) {
     if (!is_added(call, address)) call.node.dial_once(address);
     return json::value(nullptr);
 }
@@ -51,24 +60,22 @@ Answer add_node(const Call& call) {
                 "parameter 'command': expected add, remove or onetry");
 }
 
-json::object added_in_json(const NetworkAddress& address,
-                           const std::vector<node::PeerReport>& peers) {
-    const auto peer = std::ranges::find(peers, address, &node::PeerReport::address);
-    return {{"addednode", to_text(address)}, {"connected", peer != peers.end()}};
+json::object added_in_json(const PeerName& address, const std::vector<node::PeerReport>& peers) {
+    return {{"addednode", address.text()}, {"connected", find_peer(peers, address) != nullptr}};
 }
 
 Answer get_added_node_info(const Call& call) {
     const auto peers = call.node.peers();
     json::array list;
     if (!call.arguments.has(0)) {
-        for (const NetworkAddress& address : call.node.dialled())
+        for (const PeerName& address : call.node.dialled())
             list.emplace_back(added_in_json(address, peers));
         return list;
     }
     const auto address = address_argument(call, 0);
     if (!address) return unexpected{address.error()};
     if (!is_added(call, *address))
-        return fail(ErrorCode::not_added, to_text(*address) + " was not added");
+        return fail(ErrorCode::not_added, address->text() + " was not added");
     list.emplace_back(added_in_json(*address, peers));
     return list;
 }
@@ -80,9 +87,8 @@ Result<PeerId, RpcError> peer_argument(const Call& call) {
     const auto address = address_argument(call, 0);
     if (!address) return unexpected{address.error()};
     const auto peers = call.node.peers();
-    const auto peer = std::ranges::find(peers, *address, &node::PeerReport::address);
-    if (peer != peers.end()) return peer->id;
-    return fail(ErrorCode::not_connected, to_text(*address) + " is not connected");
+    if (const auto* peer = find_peer(peers, *address)) return peer->id;
+    return fail(ErrorCode::not_connected, address->text() + " is not connected");
 }
 
 Answer disconnect_node(const Call& call) {
@@ -92,7 +98,7 @@ Answer disconnect_node(const Call& call) {
     return fail(ErrorCode::not_connected, fmt::format("there is no peer with id {}", peer->value));
 }
 
-const ErrorCase bad_address{ErrorCode::invalid_host, "the address is not of the form ADDRESS:PORT"};
+const ErrorCase bad_address{ErrorCode::invalid_host, "the address is not of the form HOST:PORT"};
 
 }  // namespace
 
@@ -103,7 +109,8 @@ std::vector<Method> peer_methods() {
         {"addnode",
          group,
          "Connects to a node, now or permanently, or stops reconnecting to it",
-         {{"node", text, "address and port of the node"},
+         {{"node", text,
+           "address or name of the node, and its port; a name is looked up at each attempt"},
           {"command", text,
            "add: connect now, and again whenever the connection is lost; remove: no longer "
            "reconnect; onetry: connect once"}},

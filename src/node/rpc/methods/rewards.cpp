@@ -7,6 +7,7 @@
 
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "node/rpc/fee_estimate.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/payment_verdict.hpp"
@@ -93,12 +94,14 @@ Answer collect_rewards(const Call& call) {
         owner_of_address(call.arguments.text(0), call.node.archive().parameters().address_prefix);
     if (!to)
         return fail(ErrorCode::invalid_address_or_key, "parameter 'address': " + to.error().text);
+    const std::uint64_t rate =
+        call.arguments.has(1) ? call.arguments.rate(1) : least_fee_rate(call.node);
     json::array ids;
     // No sum of one key's coins exceeds the supply, which fits in 64 bits.
     Amount amount;
     Amount fee;
     while (ids.size() < collections_per_call_max) {
-        const auto order = next_collection(call.node, *to, call.arguments.number(1));
+        const auto order = next_collection(call.node, *to, rate);
         if (!order) break;
         const auto paid = pay_collection(call, *order);
         if (!paid && ids.empty()) return unexpected{paid.error()};
@@ -126,7 +129,10 @@ std::vector<Method> reward_methods() {
          "Pays the mature coins of the node's `miner.key` to an address. That key gets the rewards "
          "if the node mines without `--wallet` and `--payout`",
          {{"address", text, "the address to pay"},
-          {"fee_rate", number, "fee for each byte of a payment, in units of 0.00000001 BZT", "2"},
+          {"fee_rate", rate,
+           "fee for each byte of a payment, in units of 0.00000001 BZT; without it 2, or what the "
+           "pool demands",
+           "null"},
           {"max_fee", amount, "highest fee allowed for each payment, in BZT", "0.1"}},
          "An object: `txids` (of at most 10 payments, each with at most 750 coins), `amount` (what "
          "they pay), `fee`, `remaining` (mature coins that were not paid: call again) and "

@@ -136,7 +136,7 @@ constexpr std::string_view acceptance =
 
 constexpr std::string_view submitted =
     "The id, even if the payment was in the pool already. Unless the payment is from the node's "
-    "own wallet, it is only in memory: after a crash it must be submitted again.";
+    "own wallet, a crash in the next 15 minutes loses it: then submit it again.";
 
 }  // namespace
 

@@ -11,26 +11,6 @@ namespace bezant::rpc {
 
 namespace {
 
-Result<std::vector<Output>, RpcError> outputs_of(const Call& call, const json::object& amounts) {
-    std::vector<Output> outputs;
-    for (const auto& [address, value] : amounts) {
-        const auto owner = owner_named(call.node, address);
-        if (!owner) {
-            return fail(ErrorCode::invalid_address_or_key,
-                        fmt::format("parameter 'amounts': {}", owner.error().message));
-        }
-        const auto amount = payable_amount(value);
-        if (!amount) {
-            return fail(ErrorCode::type_error,
-                        fmt::format("parameter 'amounts': the amount for {} is not {}",
-                                    std::string_view{address}, to_text(ParameterType::amount)));
-        }
-        outputs.push_back({.amount = *amount, .owner = *owner});
-    }
-    if (!outputs.empty()) return outputs;
-    return fail(ErrorCode::invalid_parameter, "parameter 'amounts': got no address");
-}
-
 /// Whether the fee is taken from the amount, which is possible only with a single payee.
 Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::object& amounts) {
     const std::vector<std::string> payers = call.arguments.texts(4);
@@ -45,7 +25,7 @@ Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::o
 Result<node::SendOrder, RpcError> order_for_many(const Call& call) {
     if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
     const json::object& amounts = call.arguments.object(1);
-    auto outputs = outputs_of(call, amounts);
+    auto outputs = outputs_of(call, "amounts", amounts);
     if (!outputs) return unexpected{outputs.error()};
     const auto meaning = meaning_of(call, amounts);
     if (!meaning) return unexpected{meaning.error()};

@@ -4,6 +4,7 @@
 #include <boost/json.hpp>
 
 #include "node/rpc/methods/groups.hpp"
+#include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 
 namespace bezant::rpc {
@@ -44,7 +45,7 @@ boost::asio::awaitable<Answer> wallet_passphrase(const Call& call) {
     const auto seed =
         co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
     if (!seed) co_return json::value(nullptr);
-    if (!*seed) co_return fail(ErrorCode::wallet_passphrase_incorrect, seed->error().what);
+    if (!*seed) co_return refuse_password(**wallet, seed->error());
     const auto unlocked = (*wallet)->unlock(**seed, seconds(length));
     if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
     co_return json::value(nullptr);

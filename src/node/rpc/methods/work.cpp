@@ -35,6 +35,13 @@ bool is_on_tip(const Call& call, const std::string& long_poll_id) {
     return long_poll_id.starts_with(shown_hash(call.node.archive().blocks()[tip].hash));
 }
 
+const ErrorCase is_behind{ErrorCode::catching_up, "the node is catching up"};
+
+Answer no_work_yet() {
+    return fail(is_behind.code,
+                "the node is catching up, so a block on its tip would be stale; try again later");
+}
+
 awaitable<Answer> get_block_template(const Call& call) {
     const json::object& request = call.arguments.object(0);
     if (text_member(request, "mode", "template") != "template") {
@@ -46,6 +53,7 @@ awaitable<Answer> get_block_template(const Call& call) {
         const bool is_open = co_await call.watch.wait_for_tip(long_poll_max);
         if (!is_open) co_return fail(ErrorCode::miscellaneous, "the node is stopping");
     }
+    if (call.node.withholds_work()) co_return no_work_yet();
     WorkSources& mining = call.mining;
     TemplateSource& source =
         knows_rule(request, promotion_rule) ? mining.all_payments : mining.full_trees;
@@ -82,6 +90,7 @@ Answer take_work(const Call& call, const std::string& digits) {
 Answer get_work(const Call& call) {
     call.afterwards.headers.emplace_back("X-Long-Polling", long_poll_path);
     if (call.arguments.has(0)) return take_work(call, call.arguments.text(0));
+    if (call.node.withholds_work()) return no_work_yet();
     return issue_work(call);
 }
 
@@ -107,7 +116,7 @@ std::vector<Method> work_methods() {
          "(bytes), `curtime`, `bits`, `height`. Unless the caller knows the rule "
          "`merkle-promotion`, the number of transactions is a power of two, so that Bitcoin's "
          "algorithm computes the right merkle root.",
-         {{ErrorCode::invalid_parameter, "the mode is not `template`"}},
+         {{ErrorCode::invalid_parameter, "the mode is not `template`"}, is_behind},
          "",
          get_block_template},
         {"getwork",
@@ -123,7 +132,7 @@ std::vector<Method> work_methods() {
          "a header that was given out for the current tip can succeed. The HTTP header "
          "`X-Long-Polling` of the answer names the path `/longpoll`, where the same call waits "
          "until the tip changes, for a minute at most.",
-         {{ErrorCode::invalid_parameter, "`data` does not have 256 hexadecimal digits"}},
+         {{ErrorCode::invalid_parameter, "`data` does not have 256 hexadecimal digits"}, is_behind},
          "",
          get_work},
     };

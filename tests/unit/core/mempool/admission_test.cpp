@@ -356,7 +356,18 @@ TEST(Admission, ConsiderDoesNotChangeThePool) {
     EXPECT_EQ(considered(child), Amount{1'000});
 }
 
+TEST(Admission, NoOutputMayBeBelowTheDustLimit) {
+    PoolWorld world{{.dust_limit = Amount{264}}, 1};
+    const auto paying = [&](std::uint64_t last) {
+        const std::vector<Output> outputs{{Amount{264}, bob.owner}, {Amount{last}, bob.owner}};
+        return test::make_payment(std::array{world.coin(0)}, outputs, world.archive.parameters());
+    };
+    EXPECT_TRUE(refused_as<Dust>(world.offer(paying(263))));
+    EXPECT_TRUE(world.offer(paying(264)));
+}
+
 TEST(Admission, EveryRefusalHasAName) {
+    EXPECT_EQ(to_text(Refusal{Dust{}}), "dust");
     EXPECT_EQ(to_text(Refusal{AlreadyHeld{}}), "already_held");
     EXPECT_EQ(to_text(Refusal{AlreadyConfirmed{}}), "already_confirmed");
     EXPECT_EQ(to_text(Refusal{Conflict{}}), "conflict");

@@ -2,6 +2,7 @@
 // The handshake: each side sends one hello first, and both must be on the same network.
 #include <gtest/gtest.h>
 
+#include "core/participant/messages/message_codec.hpp"
 #include "tests/support/test_network.hpp"
 
 namespace bezant::test {
@@ -29,7 +30,7 @@ TEST_F(Handshake, SendsHelloToEveryPeer) {
     ASSERT_EQ(hellos.size(), 1U);
     EXPECT_EQ(hellos[0].genesis, network.archive().parameters().genesis_hash);
     EXPECT_EQ(hellos[0].height, Height{1});
-    EXPECT_EQ(hellos[0].version, protocol_version);
+    EXPECT_EQ(hellos[0].version, first_protocol_version);
     EXPECT_EQ(stranger->inbox.size(), 1U) << "nothing more before its hello";
 }
 
@@ -62,6 +63,25 @@ TEST_F(Handshake, RefusesAnyMessageBeforeHello) {
 TEST_F(Handshake, ReportsMalformedBytesEvenBeforeHello) {
     EXPECT_FALSE(stranger_who_says(Malformed{.fault = "kind"})->connected);
     EXPECT_EQ(dropped_for(), "malformed_message");
+}
+
+TEST(ProtocolVersions, AnUnknownKindIsSkippedOnlyIfBothSidesCanGrow) {
+    for (const std::uint32_t ours : {1U, 2U}) {
+        for (const std::uint32_t theirs : {0U, 1U, 2U, 77U}) {
+            TestNetwork::Settings settings;
+            settings.options.version = ours;
+            TestNetwork network{1, settings};
+            const auto stranger = network.stranger(0, false);
+            Hello hello = network.hello();
+            hello.version = theirs;
+            network.says(*stranger, hello);
+            network.says(*stranger, decode_message(Bytes{200, 1, 2}, network.archive()));
+            EXPECT_EQ(stranger->connected, ours == 2 && theirs >= 2) << ours << " " << theirs;
+            if (!stranger->connected) continue;
+            network.says(*stranger, decode_message(Bytes{0}, network.archive()));
+            EXPECT_FALSE(stranger->connected) << "no version has the kind 0";
+        }
+    }
 }
 
 TEST_F(Handshake, PenalisesASecondHello) {

@@ -224,10 +224,5 @@ TEST_F(Stratum, ErrorsNameAnAddressInUse) {
     EXPECT_EQ(node.listeners.size(), 1U);
 }
 
-TEST(StratumPort, IsTwoBelowTheOneForPeers) {
-    EXPECT_EQ(stratum::default_stratum_port(*built_in_parameters("main")), 7'331);
-    EXPECT_EQ(stratum::default_stratum_port(*built_in_parameters("classroom")), 37'331);
-}
-
 }  // namespace
 }  // namespace bezant::test

@@ -4,7 +4,7 @@
 // it.
 #include <gtest/gtest.h>
 
-#include "node/pool_expiry.hpp"
+#include "node/kept_pool.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/node/wallet/wallet_recount.hpp"
 

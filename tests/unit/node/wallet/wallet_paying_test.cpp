@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "node/pool_expiry.hpp"
+#include "node/kept_pool.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
 
@@ -157,15 +157,15 @@ TEST_F(WalletPaying, APaymentLeavesThePoolAfterTwoWeeksInSpiteOfRestarts) {
 }
 
 TEST_F(WalletPaying, ThePoolRemovesOldPaymentsOfStrangersWithTheirChildren) {
-    PoolExpiry expiry;
+    KeptPool kept{host.driver(), {}};
     const Transaction old = host.strangers_payment(0, host.stranger().owner);
     host.hand_in(old);
-    expiry.sweep(host.driver(), Time{});
+    kept.expire(Time{});
     host.hand_in(host.passed_on(old, 0, host.stranger().owner));
     const TransactionId young = host.hand_in(host.strangers_payment(1, host.stranger().owner));
-    expiry.sweep(host.driver(), Time{} + pool_time_max - seconds(1));
+    kept.expire(Time{} + pool_time_max - seconds(1));
     EXPECT_EQ(host.pool().size(), 3U);
-    expiry.sweep(host.driver(), Time{} + pool_time_max);
+    kept.expire(Time{} + pool_time_max);
     EXPECT_EQ(host.pool().size(), 1U);
     EXPECT_TRUE(host.pool().find(young));
 }

@@ -60,17 +60,17 @@ TEST_F(NodeMethods, AddNode) {
     EXPECT_EQ(caller.error("getaddednodeinfo", arguments(carols)), -24);
     EXPECT_EQ(caller.error("getaddednodeinfo", "[\"x\"]"), -30);
     EXPECT_EQ(caller.error("addnode", arguments(carols, "\"call\"")), -8);
-    for (const char* text : {"", "192.0.2.7", "localhost:1", "192.0.2.7:0"})
+    for (const char* text : {"", "192.0.2.7", "localhost", "192.0.2.7:0"})
         EXPECT_EQ(caller.error("addnode", arguments(text, "\"add\"")), -30);
 }
 
 TEST_F(NodeMethods, AddNodeOnce) {
     EXPECT_TRUE(caller.result("addnode", arguments(carols, "\"onetry\"")).is_null());
-    EXPECT_EQ(node.dials, std::vector{carol});
+    EXPECT_EQ(node.dials, std::vector<node::PeerName>{carol});
     EXPECT_TRUE(node.dialled().empty());
     (void)caller.result("addnode", arguments(carols, "\"add\""));
     (void)caller.result("addnode", arguments(carols, "\"onetry\""));
-    EXPECT_EQ(node.dialled(), std::vector{carol}) << "an added node stays added";
+    EXPECT_EQ(node.dialled(), std::vector<node::PeerName>{carol}) << "an added node stays added";
 }
 
 TEST_F(NodeMethods, DisconnectNode) {

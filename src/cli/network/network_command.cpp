@@ -1,0 +1,206 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant network`: writes and explains the file of a network.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <memory>
+
+#include "cli/common/command.hpp"
+#include "cli/common/flag_values.hpp"
+#include "cli/network/chosen_network.hpp"
+#include "core/base/hex.hpp"
+#include "core/keys/coin_choice.hpp"
+#include "core/ledger/address.hpp"
+#include "core/ledger/target.hpp"
+#include "system/files.hpp"
+#include "system/private_file.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+struct FoundingFlags {
+    std::string path;
+    NetworkFile file;
+    double hash_rate = 10'000'000;
+    std::string subsidy = "10";
+    std::vector<std::string> owners;
+    std::vector<std::string> peers;
+};
+
+void print_fact(std::string_view label, std::string_view value) {
+    fmt::print("  {:<12}  {}\n", label, value);
+}
+
+void explain_blocks(const Parameters& rules) {
+    const double hashes =
+        work_of_target(target_from_compact(rules.first_target()).value()).to_double();
+    const std::uint32_t interval = rules.block_interval_seconds;
+    const std::uint32_t half_life = rules.half_life_seconds / interval;
+    print_fact("blocks",
+               fmt::format("one in {} s; the first takes {:.0f} hashes, which is {:g} a second",
+                           interval, hashes, std::round(hashes) / interval));
+    print_fact("clocks", fmt::format("may differ by {} s", rules.future_seconds_max));
+    if (rules.schedule == TargetSchedule::fixed) return print_fact("difficulty", "never changes");
+    if (rules.schedule == TargetSchedule::retarget)
+        return print_fact("difficulty", fmt::format("changes every {} blocks", half_life));
+    print_fact("difficulty", fmt::format("doubles when the chain is {} blocks ahead of its "
+                                         "schedule, and halves when it is behind",
+                                         half_life));
+    const std::int64_t age = unix_seconds(system::time_of_day()) - rules.genesis.header.time;
+    print_fact("schedule",
+               fmt::format("from {}; by now it has {} blocks", date_of(rules.genesis.header.time),
+                           std::max<std::int64_t>(age, 0) / interval));
+}
+
+void explain_money(const Parameters& rules) {
+    constexpr std::size_t shown_max = 20;
+    print_fact("subsidy",
+               fmt::format("{} BZT a block, halved every {} blocks; can be spent after {} blocks",
+                           to_text(rules.initial_subsidy), rules.halving_interval,
+                           rules.coinbase_maturity));
+    print_fact("all money", to_text(maximum_supply(rules)) + " BZT");
+    const std::vector<Output>& owners = rules.genesis.transactions.front().outputs;
+    for (std::size_t i = 0; i < std::min(owners.size(), shown_max); ++i) {
+        print_fact("first owner",
+                   fmt::format("{} has {} BZT", address_of(owners[i].owner, rules.address_prefix),
+                               to_text(owners[i].amount)));
+    }
+    if (owners.size() > shown_max)
+        print_fact("", fmt::format("and {} more", owners.size() - shown_max));
+}
+
+Result<void> explain_network(const std::string& name) {
+    const auto network = network_named(name);
+    if (!network) return unexpected{network.error()};
+    print_fact("network", network->parameters.name);
+    print_fact("genesis", to_hex_reversed(network->parameters.genesis_hash.view()));
+    explain_blocks(network->parameters);
+    explain_money(network->parameters);
+    const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
+    print_fact("least fee",
+               rate == 0 ? "none"
+                         : fmt::format("{} BZT a byte; no output below {} BZT",
+                                       to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
+    print_fact("ports",
+               fmt::format("{} for peers, {} for calls, {} for mining programs",
+                           network->peer_port(), network->call_port(), network->mining_port()));
+    print_fact("folder", "~/.bezant/" + network->data_folder().filename().string());
+    if (!network->file || network->file->peers.empty())
+        print_fact("first peer", "none; a node names one with --connect");
+    for (std::size_t i = 0; network->file && i < network->file->peers.size(); ++i)
+        print_fact("first peer", network->file->peers[i].text());
+    return {};
+}
+
+Result<NetworkFile> file_from(const FoundingFlags& flags) {
+    constexpr double hashes_max = 9e18;
+    NetworkFile file = flags.file;
+    if (file.name.empty()) file.name = std::filesystem::path{flags.path}.stem().string();
+    file.start = static_cast<std::uint64_t>(unix_seconds(system::time_of_day()));
+    const double hashes = std::round(flags.hash_rate * static_cast<double>(file.block_seconds));
+    if (hashes > hashes_max)
+        return unexpected{usage_error("a block would take too many hashes", "lower --hash-rate")};
+    file.hashes_per_block = static_cast<std::uint64_t>(std::max(hashes, 1.0));
+    file.subsidy = amount_from_text(flags.subsidy).value();
+    for (const std::string& text : flags.owners) {
+        const std::size_t sign = text.find('=');
+        if (sign == text.npos)
+            return unexpected{
+                usage_error("--owner " + text + " has no amount", "write ADDRESS=AMOUNT")};
+        const auto owner = first_owner(text.substr(0, sign), text.substr(sign + 1));
+        if (!owner) return unexpected{as_kind(ErrorKind::usage, owner.error())};
+        file.owners.push_back(*owner);
+    }
+    for (const std::string& text : flags.peers) {
+        const auto peer = peer_named(text, file.port);
+        if (!peer) return unexpected{as_kind(ErrorKind::usage, peer.error())};
+        file.peers.push_back(*peer);
+    }
+    return file;
+}
+
+Result<void> found_network(const FoundingFlags& flags) {
+    if (system::is_taken(flags.path) || built_in_parameters(flags.path) ||
+        flags.path.ends_with(".bzt")) {
+        return unexpected{
+            input_error(flags.path + " exists, or names a built-in network or a ledger",
+                        "choose a new name, such as club.toml")};
+    }
+    const auto file = file_from(flags);
+    if (!file) return unexpected{file.error()};
+    const auto rules = parameters_of(*file);
+    if (!rules) return unexpected{as_kind(ErrorKind::usage, rules.error())};
+    if (auto written = system::write_file(flags.path, as_bytes(text_of(*file, *rules))); !written)
+        return written;
+    if (auto explained = explain_network(flags.path); !explained) return explained;
+    fmt::print(
+        "\nWhoever has {0} can join: bezant node --network {0}\n"
+        "Start a miner soon: the blocks that are overdue by then cost almost no work.\n",
+        flags.path);
+    return {};
+}
+
+void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
+    app.add_option("FILE", flags.path, "File to write, such as club.toml")
+        ->required()
+        ->check(allow_name_of("file"));
+    app.add_option("--name", flags.file.name, "Name of the network (default: that of the file)")
+        ->option_text("NAME");
+    app.add_option("--hash-rate", flags.hash_rate,
+                   "Hashes per second that you expect of all miners together; it sets the first "
+                   "difficulty (default: 10000000, about one processor)")
+        ->option_text("NUMBER")
+        ->check(allow_number(0.001, 1e18));
+    app.add_option("--subsidy", flags.subsidy,
+                   "New money in each of the first blocks, in BZT (default: 10)")
+        ->option_text("AMOUNT")
+        ->check(allow("an amount such as 2.5",
+                      [](const std::string& text) { return amount_from_text(text).has_value(); }));
+    for (const NetworkNumber& number : network_numbers) {
+        if (number.member == &NetworkFile::hashes_per_block) continue;
+        std::string flag = fmt::format("--{}", number.key);
+        std::ranges::replace(flag, '_', '-');
+        std::uint64_t& value = flags.file.*number.member;
+        app.add_option(flag, value, fmt::format("{} (default: {})", number.meaning, value))
+            ->option_text("NUMBER")
+            ->check(allow_whole_number(number.low, number.high));
+    }
+    app.add_option("--owner", flags.owners,
+                   "Give an address money in the genesis block; may be repeated")
+        ->option_text("ADDRESS=AMOUNT")
+        ->allow_extra_args(false);
+    app.add_option("--peer", flags.peers,
+                   "Name or address of a node to which all connect; may be repeated")
+        ->option_text("HOST")
+        ->allow_extra_args(false);
+}
+
+}  // namespace
+
+Command add_network(CLI::App& program) {
+    CLI::App* app =
+        program.add_subcommand("network", "Create a network of your own, or explain one");
+    app->require_subcommand(1);
+    app->footer("Example: bezant network create club.toml --block-seconds 30 --peer ada.example");
+    const auto flags = std::make_shared<FoundingFlags>();
+    CLI::App* create =
+        app->add_subcommand("create", "Write the file of a new network, whose clock starts now");
+    add_founding_flags(*create, *flags);
+    create->footer(
+        "Example: bezant network create club.toml --block-seconds 30 --peer ada.example");
+    CLI::App* show = app->add_subcommand("show", "Explain the rules of a network");
+    show->add_option("NETWORK", flags->path,
+                     "A network file, a ledger file, or main, test, local or classroom")
+        ->required()
+        ->check(no_such_network);
+    show->footer("Example: bezant network show test");
+    return {app, [flags, create] {
+                return exit_code_of(create->parsed() ? found_network(*flags)
+                                                     : explain_network(flags->path));
+            }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,251 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/network/network_file.hpp"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <chrono>
+#include <ctime>
+#include <optional>
+#include <utility>
+
+#include "core/base/hex.hpp"
+#include "core/base/suggestion.hpp"
+#include "core/ledger/address.hpp"
+#include "core/ledger/parameters_codec.hpp"
+#include "sim/links/network_parameters.hpp"
+#include "sim/scenario/toml_parser.hpp"
+#include "system/files.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::string_view own_prefix = "tbzt";
+constexpr std::size_t first_owners_max = 10'000;
+constexpr std::uint32_t future_seconds_min = 15;
+
+std::optional<std::uint64_t> seconds_in(const toml::node& node) {
+    namespace chrono = std::chrono;
+    const auto given = node.value_exact<toml::date_time>();
+    if (!given || !given->offset) return std::nullopt;
+    const chrono::sys_days date =
+        chrono::year{given->date.year} / given->date.month / given->date.day;
+    const auto time = date.time_since_epoch() + chrono::hours{given->time.hour} +
+                      chrono::minutes{given->time.minute - given->offset->minutes} +
+                      chrono::seconds{given->time.second};
+    if (time.count() < 0 || time.count() > UINT32_MAX) return std::nullopt;
+    return static_cast<std::uint64_t>(time.count());
+}
+
+/// An amount may be a text or a number.
+std::string amount_text_in(const toml::node* node) {
+    if (node == nullptr) return {};
+    if (const auto whole = node->value_exact<std::int64_t>()) return fmt::to_string(*whole);
+    if (const auto number = node->value_exact<double>()) return fmt::to_string(*number);
+    return node->value_or(std::string{});
+}
+
+class NetworkFileReader {
+public:
+    explicit NetworkFileReader(std::string path) : path_(std::move(path)) {}
+
+    Result<NetworkFile> read() {
+        const auto text = read_text(system::read_file, path_, sim::toml_bytes_max);
+        if (!text) return unexpected{input_error(text.error().what)};
+        const auto table = sim::parse_toml(*text);
+        if (!table) return at(table.error().line, table.error());
+        for (const auto& [key, node] : *table) {
+            if (const auto taken = take(key.str(), node); !taken)
+                return at(node.source().begin.line, taken.error());
+        }
+        for (const char* key : {"name", "start", "hashes_per_block"}) {
+            if (!table->contains(key)) {
+                return unexpected{input_error(fmt::format("{} lacks the key {}", path_, key),
+                                              "'bezant network create' writes a network file")};
+            }
+        }
+        return finish(*table);
+    }
+
+private:
+    /// Peers come last, because they need the port.
+    Result<NetworkFile> finish(const toml::table& table) {
+        const toml::array none;
+        const toml::array* const peers = table["peers"].as_array();
+        for (const toml::node& node : peers != nullptr ? *peers : none) {
+            const auto peer = peer_named(node.value_or(std::string{}), file_.port);
+            if (!peer) return at(node.source().begin.line, peer.error());
+            file_.peers.push_back(*peer);
+        }
+        const auto rules = parameters_of(file_);
+        if (!rules)
+            return unexpected{input_error(path_ + ": " + rules.error().what, rules.error().advice)};
+        const toml::node* const genesis = table.get("genesis");
+        if (genesis == nullptr || fixed_from_hex_reversed<BlockHash>(
+                                      genesis->value_or(std::string{})) == rules->genesis_hash)
+            return file_;
+        return at(genesis->source().begin.line,
+                  input_error("the rules in this file are no longer those of this genesis block",
+                              "get the file again; to begin another network with these rules, "
+                              "remove the line"));
+    }
+
+    Result<void> take(std::string_view key, const toml::node& node) {
+        const auto number = std::ranges::find(network_numbers, key, &NetworkNumber::key);
+        if (number != network_numbers.end()) return take_number(*number, node);
+        if (key == "owner") return take_owners(node);
+        if (key == "peers") return need(node.is_array(), key, R"(a list such as ["ada.example"])");
+        if (key == "name") file_.name = node.value_or(std::string{});
+        if (key == "name" || key == "genesis")
+            return need(node.is_string(), key, "a text in quotes");
+        if (key == "start") {
+            const auto start = seconds_in(node);
+            file_.start = start.value_or(0);
+            return need(start.has_value(), key, "a time such as 2026-01-01T00:00:00Z");
+        }
+        if (key != "subsidy") return unknown(key);
+        const auto subsidy = amount_from_text(amount_text_in(&node));
+        file_.subsidy = subsidy.value_or(Amount{});
+        return need(subsidy.has_value(), key, R"(an amount of BZT such as "2.5")");
+    }
+
+    Result<void> take_number(const NetworkNumber& number, const toml::node& node) {
+        const std::int64_t value = node.value_exact<std::int64_t>().value_or(-1);
+        file_.*number.member = static_cast<std::uint64_t>(value);
+        return need(
+            std::cmp_greater_equal(value, number.low) && std::cmp_less_equal(value, number.high),
+            number.key, fmt::format("a whole number from {} to {}", number.low, number.high));
+    }
+
+    Result<void> take_owners(const toml::node& node) {
+        constexpr std::string_view form = "tables [[owner]], each with address and amount";
+        if (!node.is_array()) return need(false, "owner", form);
+        for (const toml::node& each : *node.as_array()) {
+            const toml::table* const table = each.as_table();
+            if (table == nullptr) return need(false, "owner", form);
+            for (const auto& [key, value] : *table) {
+                if (key.str() == "address" || key.str() == "amount") continue;
+                return unexpected{
+                    input_error(fmt::format("an owner has no key {}", key.str()),
+                                "keys of the network stand above the first [[owner]]")};
+            }
+            const auto owner = first_owner((*table)["address"].value_or(std::string{}),
+                                           amount_text_in(table->get("amount")));
+            if (!owner) return unexpected{owner.error()};
+            file_.owners.push_back(*owner);
+        }
+        return {};
+    }
+
+    static Result<void> need(bool is_right, std::string_view key, std::string_view form) {
+        if (is_right) return {};
+        return unexpected{
+            input_error(fmt::format("{} has a wrong value", key), fmt::format("write {}", form))};
+    }
+
+    static Result<void> unknown(std::string_view key) {
+        std::vector<std::string_view> keys{"name", "start", "subsidy", "genesis", "peers", "owner"};
+        for (const NetworkNumber& number : network_numbers) keys.push_back(number.key);
+        const auto near = nearest(key, keys);
+        return unexpected{input_error(fmt::format("a network file has no key {}", key),
+                                      near ? fmt::format("did you mean {}?", *near)
+                                           : "'bezant network create' writes one with all keys")};
+    }
+
+    [[nodiscard]] unexpected<Error> at(std::size_t line, const Error& error) const {
+        return unexpected{
+            input_error(fmt::format("{}, line {}: {}", path_, line, error.what), error.advice)};
+    }
+
+    std::string path_;
+    NetworkFile file_;
+};
+
+}  // namespace
+
+Result<Parameters> parameters_of(const NetworkFile& file) {
+    if (file.owners.size() > first_owners_max) {
+        return unexpected{
+            input_error(fmt::format("there are more than {} owners", first_owners_max),
+                        "let one of them pay the others")};
+    }
+    Parameters rules = built_in_parameters("test").value();
+    rules.name = file.name;
+    rules.target_limit = sim::target_of_hashes(1);
+    rules.block_interval_seconds = static_cast<std::uint32_t>(file.block_seconds);
+    rules.half_life_seconds =
+        static_cast<std::uint32_t>(file.half_life_blocks * file.block_seconds);
+    // A miner whose clock is a half life ahead has half of the difficulty.
+    rules.future_seconds_max =
+        std::clamp(rules.half_life_seconds, future_seconds_min, rules.future_seconds_max);
+    rules.initial_subsidy = file.subsidy;
+    rules.halving_interval = static_cast<std::uint32_t>(file.halving_blocks);
+    rules.coinbase_maturity = static_cast<std::uint32_t>(file.maturity_blocks);
+    set_genesis(rules, static_cast<std::uint32_t>(file.start),
+                sim::target_of_hashes(file.hashes_per_block), file.owners);
+    const auto wrong = invalid_field(rules);
+    if (wrong == "name" || built_in_parameters(file.name)) {
+        return unexpected{input_error(
+            fmt::format("'{}' cannot be the name of a new network", file.name),
+            "give --name 1 to 32 of a-z, 0-9, - and _, but not main, test, local or classroom")};
+    }
+    if (!wrong) return rules;
+    return unexpected{
+        input_error("all money together would be more than 184,467,440,737 BZT",
+                    "lower the subsidy, the blocks between halvings, or what owners get")};
+}
+
+Result<Output> first_owner(std::string_view address, std::string_view amount) {
+    const auto owner = owner_of_address(address, own_prefix);
+    if (!owner) {
+        return unexpected{input_error(fmt::format("owner {}: {}", address, owner.error().text),
+                                      "write an address that begins with tbzt1")};
+    }
+    const auto money = amount_from_text(amount);
+    if (money && *money > Amount{}) return Output{.amount = *money, .owner = *owner};
+    return unexpected{input_error(
+        fmt::format("owner {}: '{}' is no amount from 0.00000001 to 184,467,440,737 BZT", address,
+                    amount),
+        "write BZT with at most eight decimals, such as 2.5")};
+}
+
+Result<node::PeerName> peer_named(const std::string& text, std::uint64_t port) {
+    for (const std::string& form : {text, fmt::format("{}:{}", text, port)})
+        if (auto peer = node::PeerName::from_text(form)) return *std::move(peer);
+    return unexpected{
+        input_error(fmt::format("the peer '{}' is no name or address", text),
+                    fmt::format("write it as ada.example, 192.0.2.1:{} or [2001:db8::1]", port))};
+}
+
+std::string date_of(std::uint64_t time) {
+    return fmt::format("{:%Y-%m-%dT%H:%M:%S}Z", fmt::gmtime(static_cast<std::time_t>(time)));
+}
+
+std::string text_of(const NetworkFile& file, const Parameters& parameters) {
+    std::string text = fmt::format(
+        "# A network of Bezant. To join it: bezant node --network FILE\n\n"
+        "# Port, least fee and peers may be changed. Any other change makes another network.\n"
+        "name = \"{}\"\ngenesis = \"{}\"\n\n# When the schedule of its blocks begins\nstart = {}\n"
+        "# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
+        file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start),
+        to_text(file.subsidy));
+    for (const NetworkNumber& number : network_numbers)
+        text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);
+    std::vector<std::string> peers;
+    for (const node::PeerName& peer : file.peers) peers.push_back('"' + peer.text() + '"');
+    text += fmt::format("# Nodes to connect to\npeers = [{}]\n", fmt::join(peers, ", "));
+    for (const Output& output : file.owners) {
+        text += fmt::format("\n[[owner]]\naddress = \"{}\"\namount = \"{}\"\n",
+                            address_of(output.owner, own_prefix), to_text(output.amount));
+    }
+    return text;
+}
+
+Result<NetworkFile> read_network_file(const std::string& path) {
+    return NetworkFileReader{path}.read();
+}
+
+}  // namespace bezant::cli

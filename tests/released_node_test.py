@@ -1,0 +1,58 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""A node of a released program and one of this program work together.
+
+Environment: BEZANT, the program; BEZANT_RELEASED, the released one.
+"""
+import os
+import sys
+import unittest
+from pathlib import Path
+from unittest import mock
+
+sys.path.append(str(Path(__file__).parent / "functional"))
+from support.nodes import wait_until  # noqa: E402
+from support.wallet_nodes import STRANGER, WalletNodesTest  # noqa: E402
+
+
+def released():
+    return mock.patch.dict(os.environ, BEZANT=os.environ["BEZANT_RELEASED"])
+
+
+class ReleasedNodeTest(WalletNodesTest):
+    def work_together(self, ahead, behind, caller):
+        self.ask(ahead, "generatetoaddress", 5, self.ask(ahead, "getnewaddress"))
+        self.ask(ahead, "generatetoaddress", 5, self.ask(behind, "getnewaddress"))
+        self.ask(ahead, "generatetoaddress", 2500, STRANGER)
+        self.ask(caller, "addnode", (behind if caller is ahead else ahead).address, "onetry")
+        self.agree(ahead, behind)
+        for payer, miner in ((ahead, behind), (behind, ahead)):
+            wait_until(lambda: self.ask(payer, "getbalance") > 1, "its wallet has read the blocks")
+            self.ask(payer, "walletpassphrase", "correct horse", 600)
+            payment = self.ask(payer, "sendtoaddress", STRANGER, 1)
+            wait_until(lambda: self.ask(miner, "getrawmempool") == [payment], "the payment arrives")
+            self.ask(miner, "generatetoaddress", 1, STRANGER)
+            self.agree(ahead, behind)
+            self.assertEqual(self.ask(payer, "gettransaction", payment)["confirmations"], 1)
+        self.assertNotIn("disconnected", ahead.log() + behind.log())
+
+    def test_each_catches_up_from_the_other_and_both_relay(self):
+        for case in range(4):
+            with self.subTest(case):
+                with released():
+                    old = self.start(f"old{case}", "--record", self.folder / f"{case}.bzr")
+                new = self.start(f"new{case}")
+                self.work_together(*((old, new) if case & 1 else (new, old)), caller=old if case & 2 else new)
+                self.assertEqual([peer["version"] for peer in self.ask(new, "getpeerinfo")], [1])
+                old.stop()
+                self.assertIn("every event had the recorded result", self.run_good("replay", self.folder / f"{case}.bzr"))
+                self.assertEqual(self.ask(self.start(f"old{case}"), "gettxoutsetinfo"), self.ask(new, "gettxoutsetinfo"))
+
+    def test_a_ledger_with_other_rules_still_opens(self):
+        with released():
+            self.run_good("simulate", "--rounds", 1, "--set", "network.schedule=asert", "--out", "run")
+        self.assertIn("intact", self.run_good("verify", "run/ledger.bzt"))
+
+
+if __name__ == "__main__":
+    unittest.main()
