@@ -239,17 +239,16 @@ private:
     asio::awaitable<bool> wait_for_check() {
         const Host host = client();
         asio::steady_timer timer{server_.loop};
-        GuessLimit& guesses = server_.guesses;
-        const std::uint64_t ticket = guesses.join_line(host);
+        GuessLimit& limit = server_.guesses;
+        const std::uint64_t ticket = limit.join_line(host);
         const auto is_open = [this] { return !server_.stopped && stream_.socket().is_open(); };
         while (is_open()) {
             const auto now = GuessLimit::Clock::now();
-            if (guesses.next_check(host) <= now && guesses.is_first(host, ticket)) break;
-            timer.expires_at(
-                std::max(guesses.next_check(host), now + std::chrono::milliseconds{1}));
+            if (limit.next_check(host) <= now && limit.is_first(host, ticket)) break;
+            timer.expires_at(std::max(limit.next_check(host), now + std::chrono::milliseconds{1}));
             co_await timer.async_wait(as_result);
         }
-        guesses.leave_line(host, ticket);
+        limit.leave_line(host, ticket);
         co_return is_open();
     }
 

@@ -89,7 +89,7 @@ void watch_requests(Turn& turn, Peer& peer) {
     // The clock may have been set. Whatever it says, the timer fires within `timeout`.
     const Duration left = since ? timeout - (turn.now - *since) : timeout;
     peer.timing_requests = true;
-    turn.wake(TimerKind::request_timeout, peer, std::clamp(left, milliseconds(1), timeout));
+    turn.wake(TimerKind::request_timeout, peer, std::min(std::max(left, milliseconds(1)), timeout));
 }
 
 void check_requests(Turn& turn, Peer& peer) {
