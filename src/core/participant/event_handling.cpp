@@ -43,6 +43,7 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
             return;
         case TimerKind::ping:
             check_alive(turn, peer);
+            announce_again(turn, peer);
             return;
         case TimerKind::fee_floor:
             if (peer.telling_floor) tell_fee_floor(turn, peer);

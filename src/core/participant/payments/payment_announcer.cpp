@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/payments/payment_announcer.hpp"
 
+#include <utility>
+
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/turn.hpp"
@@ -34,6 +36,19 @@ void announce_payments(Turn& turn, Peer& peer) {
         peer.payments_announced += payments.size();
         turn.send(peer, Inventory{.payments = std::move(payments)});
     }
+}
+
+void announce_again(Turn& turn, Peer& peer) {
+    const ParticipantState& self = turn.self;
+    if (self.options.version < growing_protocol_version || peer.dropped) return;
+    const std::uint64_t end = std::exchange(peer.waiting_up_to, peer.announced_up_to);
+    auto payments = self.relay.take_all(peer.repeated_up_to, end, inventory_per_message_max);
+    if (peer.repeated_up_to == end) peer.repeated_up_to = 0;
+    std::erase_if(payments,
+                  [&](TransactionIndex payment) { return !is_above_floor(self, peer, payment); });
+    if (payments.empty()) return;
+    peer.payments_announced += payments.size();
+    turn.send(peer, Inventory{.payments = std::move(payments)});
 }
 
 }  // namespace bezant

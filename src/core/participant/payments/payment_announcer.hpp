@@ -17,4 +17,9 @@ void schedule_announcements(Turn& turn);
 /// Handles a peer's timer: announces all payments that it lacks and that reach its fee floor.
 void announce_payments(Turn& turn, Peer& peer);
 
+/// Handles a peer's ping timer: announces payments again that have waited since the timer last
+/// fired, one message of them, in turns. The peer may have refused them while it was on another
+/// tip, or dropped them as orphans. Does nothing in the first version of the protocol.
+void announce_again(Turn& turn, Peer& peer);
+
 }  // namespace bezant

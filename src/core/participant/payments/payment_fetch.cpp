@@ -15,9 +15,16 @@ namespace bezant {
 
 namespace {
 
+/// The first version of the protocol counts orphans that the pool has dropped, too. Records and
+/// digests of released programs depend on that.
+bool waits_as_orphan(const ParticipantState& self, TransactionIndex payment) {
+    return self.orphans.contains(payment) &&
+           (self.options.version < growing_protocol_version || self.pool.is_orphan(payment));
+}
+
 /// Whether the payment may be worth fetching. The coins of a confirmed payment are on the chain.
 bool is_news(const ParticipantState& self, TransactionIndex payment) {
-    if (self.refused.contains(payment) || self.orphans.contains(payment)) return false;
+    if (self.refused.contains(payment) || waits_as_orphan(self, payment)) return false;
     const TransactionFact& fact = self.archive.transactions()[payment];
     return fact.creates.empty() ||
            self.chain.coin(fact.creates.front()).state == CoinState::unknown;

@@ -68,6 +68,11 @@ public:
         return taken;
     }
 
+    /// Returns the next payments from `position` on and before `end`, at most `count_max`, whoever
+    /// knows them. Moves `position` past them.
+    [[nodiscard]] std::vector<TransactionIndex> take_all(std::uint64_t& position, std::uint64_t end,
+                                                         std::size_t count_max) const;
+
     /// Whether there are payments at or after this position.
     [[nodiscard]] bool has_more(std::uint64_t position) const { return position < next_position_; }
     /// Returns the position of the next payment to be added.

@@ -97,6 +97,11 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::uint32_t version = 0;          ///< of the protocol, according to its hello
     std::optional<std::uint64_t> ping;  ///< nonce of the ping without a pong
 
+    // Positions in PaymentRelay for repeated announcements
+    // (core/participant/payments/payment_announcer.hpp).
+    std::uint64_t waiting_up_to = 0;   ///< `announced_up_to` when its ping timer last fired
+    std::uint64_t repeated_up_to = 0;  ///< where the next repetition begins
+
     // Fee floors, for each kilobyte (core/participant/payments/fee_floor.hpp).
     Amount floor_told;               ///< ours, as last sent to it
     bool telling_floor = false;      ///< whether its timer is running

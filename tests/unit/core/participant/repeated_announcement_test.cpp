@@ -1,0 +1,95 @@
+// SPDX-License-Identifier: Apache-2.0
+// A node announces payments again that wait long, since a peer may have refused or dropped them.
+#include <gtest/gtest.h>
+
+#include "core/participant/limits.hpp"
+#include "tests/support/test_network.hpp"
+
+namespace bezant::test {
+namespace {
+
+class RepeatedAnnouncement : public testing::TestWithParam<std::uint32_t> {
+protected:
+    static ParticipantOptions options() {
+        ParticipantOptions chosen;
+        chosen.version = GetParam();
+        return chosen;
+    }
+    static bool is_of_nodes() { return GetParam() == protocol_version; }
+    TransactionIndex submit(std::size_t coin) {
+        const auto payment =
+            network.archive().add_transaction(network.payment(0, coin, network.person(9).owner));
+        network.happen(0, PaymentSubmitted{payment});
+        return payment;
+    }
+    /// The payments that the peer hears of until the next ping timer has fired.
+    std::vector<TransactionIndex> heard_in_an_interval() {
+        peer->inbox.clear();
+        network.run_for(network.options().ping_interval);
+        std::vector<TransactionIndex> all;
+        for (const Inventory& inventory : peer->heard<Inventory>())
+            all.insert(all.end(), inventory.payments.begin(), inventory.payments.end());
+        return all;
+    }
+    void SetUp() override {
+        network.says(*peer, Headers{});
+        network.run_for(seconds(1));
+    }
+
+    TestNetwork network{1, {.coins_each = 1'200, .options = options()}};
+    std::shared_ptr<Stranger> peer = network.stranger(0);
+};
+
+TEST_P(RepeatedAnnouncement, APeerThatRefusedAPaymentHearsOfItAgainUntilItIsConfirmed) {
+    const std::vector payment{submit(0)};
+    const auto repeated = is_of_nodes() ? payment : std::vector<TransactionIndex>{};
+    EXPECT_EQ(heard_in_an_interval(), payment) << "a young payment is announced once";
+    EXPECT_EQ(heard_in_an_interval(), repeated);
+    EXPECT_EQ(heard_in_an_interval(), repeated);
+    network.mine(0);
+    EXPECT_TRUE(heard_in_an_interval().empty());
+}
+
+TEST_P(RepeatedAnnouncement, ALongQueueIsRepeatedInTurnsOfOneMessage) {
+    std::vector<TransactionIndex> all;
+    for (std::size_t coin = 0; coin < 1'200; ++coin) all.push_back(submit(coin));
+    EXPECT_EQ(heard_in_an_interval(), all);
+    const auto middle = all.begin() + (is_of_nodes() ? inventory_per_message_max : 0);
+    const auto end = is_of_nodes() ? all.end() : middle;
+    EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
+    EXPECT_EQ(heard_in_an_interval(), std::vector(middle, end));
+    EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
+}
+
+TEST_P(RepeatedAnnouncement, NothingIsRepeatedBelowThePeersFeeFloor) {
+    const std::vector payment{submit(0)};
+    EXPECT_EQ(heard_in_an_interval(), payment);
+    network.says(*peer, FeeFloor{.fee_per_kilobyte = bezants(1)});
+    EXPECT_TRUE(heard_in_an_interval().empty());
+}
+
+TEST_P(RepeatedAnnouncement, AnOrphanThatThePoolDroppedIsFetchedAgain) {
+    const Person owner = TestNetwork::person(0);
+    const Transaction parent = network.payment(0, 0, owner.owner);
+    const auto bring = [&](const Transaction& payment) {
+        const auto index = network.archive().add_transaction(payment);
+        network.says(*peer, Inventory{.payments = {index}});
+        network.says(*peer, PaymentMessage{.payment = index});
+        return index;
+    };
+    bring(network.payment_of(coin_of(parent, 0, owner), network.person(8).owner));
+    const auto child =
+        bring(network.payment_of(coin_of(parent, 0, owner), network.person(9).owner));
+    ASSERT_TRUE(network[0].mempool().is_orphan(child));
+    bring(parent);
+    ASSERT_FALSE(network[0].mempool().is_orphan(child) || network[0].mempool().contains(child));
+    peer->inbox.clear();
+    network.says(*peer, Inventory{.payments = {child}});
+    EXPECT_EQ(peer->heard<GetData>().size(), is_of_nodes() ? 1U : 0U);
+}
+
+INSTANTIATE_TEST_SUITE_P(Versions, RepeatedAnnouncement,
+                         testing::Values(first_protocol_version, protocol_version));
+
+}  // namespace
+}  // namespace bezant::test
