@@ -76,6 +76,11 @@ std::uint32_t Participant::version_of(PeerId peer) const {
     return found != nullptr ? found->version : 0;
 }
 
+std::uint32_t Participant::score_of(PeerId peer) const {
+    const Peer* const found = state_->peers.find(peer);
+    return found != nullptr ? found->score : 0;
+}
+
 Time Participant::ledger_time(Time now) const { return state_->ledger_time(now); }
 
 void Participant::resume(BlockIndex tip, std::vector<BlockIndex> set_aside) {

@@ -142,6 +142,8 @@ public:
     [[nodiscard]] bool is_catching_up() const;
     /// The version of the protocol in a peer's hello; 0 before it has arrived.
     [[nodiscard]] std::uint32_t version_of(PeerId peer) const;
+    /// The score of a peer's misconduct (core/participant/peers/conduct.hpp).
+    [[nodiscard]] std::uint32_t score_of(PeerId peer) const;
     /// The time by which it makes and judges blocks: `now`, unless LedgerTimeSet has given another.
     [[nodiscard]] Time ledger_time(Time now) const;
 

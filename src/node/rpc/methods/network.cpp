@@ -23,6 +23,7 @@ json::object peer_in_json(const Call& call, const node::PeerReport& peer) {
             {"inbound", !peer.outbound},
             {"identity", to_hex(peer.identity.view())},
             {"version", call.node.participant().version_of(peer.id)},
+            {"banscore", call.node.participant().score_of(peer.id)},
             {"conntime", unix_seconds(peer.connected_at)},
             {"lastsend", moment_in_json(peer.last_sent_at)},
             {"lastrecv", moment_in_json(peer.last_received_at)},
@@ -105,7 +106,8 @@ std::vector<Method> network_methods() {
          "Lists the connected peers",
          {},
          "A list of objects: `id`, `addr`, `inbound`, `identity` (its public key), `version` (of "
-         "the protocol; 0 before its hello), `conntime` "
+         "the protocol; 0 before its hello), `banscore` (its misconduct; at 100 it is "
+         "disconnected), `conntime` "
          "(when it connected), `lastsend` and `lastrecv` (0: never), `bytessent`, `bytesrecv`, "
          "`messagessent`, `messagesrecv`, `byteswaiting` (queued for the peer). Times are in "
          "seconds since 1970.",
