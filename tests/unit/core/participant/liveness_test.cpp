@@ -55,6 +55,17 @@ TEST_F(Liveness, SettingTheClockDisconnectsNoPeer) {
     EXPECT_TRUE(stranger->connected);
 }
 
+TEST(RequestTimeout, BelowAMillisecondIsNotRoundedUp) {
+    ParticipantOptions options;
+    options.request_timeout = microseconds(300);
+    TestNetwork network{1, {.options = options}};
+    const auto silent = network.stranger(0);  // it is asked for headers
+    network.run_for(microseconds(299));
+    EXPECT_TRUE(silent->heard<Ping>().empty());
+    network.run_for(microseconds(1));
+    EXPECT_EQ(silent->heard<Ping>().size(), 1U);
+}
+
 TEST(Clock, SetBackDuringAPingGivesNoPingTime) {
     TestNetwork network{1};
     ParticipantState self{network.archive(),
