@@ -8,7 +8,7 @@
 #include <deque>
 
 #include "tests/seeds.hpp"
-#include "tests/support/deployed_world.hpp"
+#include "tests/support/byte_world.hpp"
 
 namespace bezant::test {
 namespace {
@@ -22,8 +22,10 @@ constexpr std::size_t memory_max = 60'000'000;
 class LongRun {
 public:
     explicit LongRun(std::size_t payments)
-        : random_(payments), world_(parameters(payments), settings()), payments_(payments) {
-        for (std::size_t i = 0; i < lasting + restarts; ++i) world_.add();
+        : random_(payments),
+          world_(parameters(payments), {.delay = milliseconds(50), .has_stores = true}),
+          payments_(payments) {
+        for (std::size_t i = 0; i < lasting + restarts; ++i) world_.add(options());
         for (std::size_t i = 0; i < world_.size(); ++i) join(i);
     }
 
@@ -69,12 +71,12 @@ private:
         parameters.block_bytes_max = 200'000;
         return parameters;
     }
-    static DeployedWorld::Settings settings() {
-        DeployedWorld::Settings settings;
-        settings.options.mempool.bytes_max = 400'000;
-        settings.options.transactions_in_memory_min = 1'000;
-        settings.options.block_relay = BlockRelay::compact;
-        return settings;
+    static ParticipantOptions options() {
+        ParticipantOptions chosen;
+        chosen.mempool.bytes_max = 400'000;
+        chosen.transactions_in_memory_min = 1'000;
+        chosen.block_relay = BlockRelay::compact;
+        return chosen;
     }
 
     void join(std::size_t i) {
@@ -127,7 +129,7 @@ private:
 
     Person payer_{"payer"};
     Random random_;
-    DeployedWorld world_;
+    ByteWorld world_;
     TransactionId genesis_payment_ =
         transaction_id(world_.parameters().genesis.transactions.front());
     std::size_t payments_;

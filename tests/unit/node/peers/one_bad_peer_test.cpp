@@ -5,7 +5,7 @@
 
 #include <functional>
 
-#include "tests/support/deployed_world.hpp"
+#include "tests/support/byte_world.hpp"
 
 namespace bezant::test {
 namespace {
@@ -26,7 +26,7 @@ public:
     /// What the malicious peer does in each round, after a payment was made and before it is sent.
     using Misdeed = std::function<void(Line&, const Transaction&)>;
 
-    Line() : world_(parameters(), {}) {
+    Line() : world_(parameters(), {.delay = milliseconds(50), .has_stores = true}) {
         for (int i = 0; i < 3; ++i) world_.add();
         world_.connect(payer_at, middle);
         world_.connect(middle, miner_at);
@@ -58,7 +58,7 @@ public:
     /// disconnected. The malicious peer answers pings and requests nothing.
     void say(const std::function<Message(Archive&)>& message) {
         if (!bad_ || !world_.is_connected(middle, *bad_)) dial();
-        world_.say(middle, *bad_, encoded(message));
+        world_.says(middle, *bad_, encoded(message));
     }
     void offer(const Transaction& payment) {
         say([&](Archive& facts) {
@@ -97,7 +97,7 @@ private:
         return encode_message(said, facts);
     }
     void dial() {
-        bad_ = world_.dial(middle, [this](const Bytes& heard) {
+        bad_ = world_.stranger(middle, {}, std::nullopt, [this](const Bytes& heard) {
             DirectVerifier verifier;
             Archive facts{world_.parameters(), verifier};
             const Message message = decode_message(heard, facts);
@@ -117,7 +117,7 @@ private:
     }
 
     Person payer_{"payer"};
-    DeployedWorld world_;
+    ByteWorld world_;
     TransactionId genesis_payment_ =
         transaction_id(world_.parameters().genesis.transactions.front());
     std::uint32_t next_coin_ = 0;
