@@ -64,7 +64,7 @@ foreach(layer ledger keys participant store node stratum)
   set(also_of_${layer} bezant_test_support)
 endforeach()
 # A participant with an archive of its own is tested on a store as it will be deployed.
-list(APPEND also_of_participant bezant_store)
+list(APPEND also_of_participant bezant_node)
 # Signatures of a simulated world are verified by workers.
 set(also_of_system bezant_sim bezant_http)
 
@@ -84,6 +84,11 @@ if(NOT BEZANT_SANITIZE)
   bezant_take_functions_of_layers(test_memory)
   add_dependencies(unit_tests test_memory)
   add_test(NAME unit.memory COMMAND test_memory --gtest_brief=1)
+endif()
+
+# It replaces functions of glibc, as sanitizers do.
+if(NOT BEZANT_SANITIZE)
+  add_subdirectory(torture)
 endif()
 
 # Checks of the sources and of the tools themselves.

@@ -1,0 +1,214 @@
+// SPDX-License-Identifier: Apache-2.0
+// Runs seeds, each in a real process of its own, and sums up what they did.
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sched.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <CLI/CLI.hpp>
+#include <chrono>
+#include <csignal>
+#include <cstring>
+#include <fstream>
+
+#include "node/peers/tls_context.hpp"
+#include "tests/torture/world.hpp"
+
+namespace bezant::torture {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+/// Of a processor. A seed needs less than one; one that needs so many has a thread that never
+/// waits.
+constexpr unsigned seed_seconds_max = 300;
+constexpr std::size_t lines_shown = 25;
+
+struct Flags {
+    std::uint64_t first = 1;
+    std::optional<std::uint64_t> seeds;
+    std::optional<unsigned> seconds;
+    std::optional<unsigned> jobs;
+    bool is_verbose = false;
+    bool keeps_going = false;
+};
+
+/// Where one seed runs at a time.
+struct Job {
+    int processor = 0;
+    Outcome* outcome = nullptr;  ///< shared with the child
+    pid_t child = 0;
+    std::uint64_t seed = 0;
+    fs::path folder{};
+};
+
+std::vector<Job> jobs_for(const Flags& flags) {
+    cpu_set_t allowed;
+    CHECK(sched_getaffinity(0, sizeof(allowed), &allowed) == 0, "the system names the processors");
+    std::vector<Job> jobs;
+    for (std::size_t i = 0; i < CPU_SETSIZE && jobs.size() != flags.jobs; ++i) {
+        if (!CPU_ISSET(i, &allowed)) continue;
+        void* const shared = mmap(nullptr, sizeof(Outcome), PROT_READ | PROT_WRITE,
+                                  MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+        CHECK(shared != MAP_FAILED, "there is enough memory");
+        jobs.push_back({.processor = static_cast<int>(i), .outcome = new (shared) Outcome});
+    }
+    // A single job may move to a free processor between seeds.
+    if (jobs.size() == 1) jobs.front().processor = -1;
+    return jobs;
+}
+
+/// All threads of a seed stay on one processor, where they take turns fastest.
+[[noreturn]] void be_child(const Job& job, bool is_verbose) {
+    cpu_set_t one;
+    CPU_ZERO(&one);
+    CPU_SET(static_cast<std::size_t>(job.processor < 0 ? sched_getcpu() : job.processor), &one);
+    sched_setaffinity(0, sizeof(one), &one);
+    const sched_param no_priority{};
+    sched_setscheduler(0, SCHED_BATCH, &no_priority);
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    alarm(seed_seconds_max);
+    if (!is_verbose) dup2(creat((job.folder / "log").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
+    run_seed(job.seed, job.folder, is_verbose, *job.outcome);
+    _exit(0);
+}
+
+void begin(Job& job, std::uint64_t seed, bool is_verbose) {
+    const fs::path memory = "/dev/shm";
+    const bool uses_memory = std::getenv("TMPDIR") == nullptr && access(memory.c_str(), W_OK) == 0;
+    std::string folder =
+        fs::canonical(uses_memory ? memory : fs::temp_directory_path()) / "bezant-torture-XXXXXX";
+    if (mkdtemp(folder.data()) == nullptr)
+        throw std::runtime_error{
+            fmt::format("cannot make {}: {}; set TMPDIR", folder, std::strerror(errno))};
+    job.folder = folder;
+    job.seed = seed;
+    *job.outcome = {};
+    std::fflush(stdout);
+    job.child = fork();
+    CHECK(job.child >= 0, "the system has another process");
+    if (job.child == 0) be_child(job, is_verbose);
+}
+
+void print_failure(const Job& job, int status) {
+    std::deque<std::string> lines;
+    std::ifstream log{job.folder / "log"};
+    for (std::string line; std::getline(log, line);) {
+        lines.push_back(line);
+        if (lines.size() > lines_shown) lines.pop_front();
+    }
+    for (const std::string& line : lines) fmt::print("{}\n", line);
+    fmt::print("Seed {} FAILED{}. Its files are in {}. To repeat it:\n  tools/torture --seed {}\n",
+               job.seed,
+               WIFSIGNALED(status) ? fmt::format(" ({})", strsignal(WTERMSIG(status))) : "",
+               job.folder.native(), job.seed);
+}
+
+struct Totals {
+    Outcome sum;
+    std::uint64_t passed = 0;
+    std::uint64_t failed = 0;
+    std::map<std::uint64_t, Mix> digests;  ///< by seed
+
+    void add(std::uint64_t seed, const Outcome& outcome) {
+        ++passed;
+        for (std::size_t i = 0; i < sum.counts.size(); ++i) sum.counts[i] += outcome.counts[i];
+        sum.simulated = sum.simulated + outcome.simulated;
+        sum.until_agreement = std::max(sum.until_agreement, outcome.until_agreement);
+        sum.bytes_peak = std::max(sum.bytes_peak, outcome.bytes_peak);
+        digests[seed] = outcome.digest;
+    }
+
+    void print(double real_seconds) const {
+        std::uint64_t faults = 0;
+        for (std::size_t i = 0; i < sum.counts.size(); ++i) {
+            if (i < fault_kinds) faults += sum.counts[i];
+            fmt::print("{}{:>10} {}\n", i == fault_kinds ? "\n" : "", sum.counts[i],
+                       counted_names[i]);
+        }
+        Mixer digest;
+        for (const auto& [seed, each] : digests) digest.bytes(each);
+        fmt::print(
+            "\n{} faults in {:.1f} simulated hours took {:.0f} s. Nodes agreed within {} s, and "
+            "held at most {} MB.\n"
+            "digest {}\nseeds: {} passed, {} failed\n",
+            faults, static_cast<double>(sum.simulated.microseconds) / 3.6e9, real_seconds,
+            sum.until_agreement.microseconds / 1'000'000, sum.bytes_peak / 1'000'000,
+            digest.to_text(), passed, failed);
+    }
+};
+
+int run_seeds(const Flags& flags) {
+    // Each child would do this work again.
+    prepare_keys();
+    const node::TlsContext loads_library{SecretSeed{}, std::nullopt};
+    const auto began = std::chrono::steady_clock::now();
+    const auto taken = [&] {
+        return std::chrono::duration<double>{std::chrono::steady_clock::now() - began}.count();
+    };
+    std::vector<Job> jobs = jobs_for(flags);
+    Totals totals;
+    for (std::uint64_t begun = 0;;) {
+        for (Job& job : jobs) {
+            const bool is_over = begun == flags.seeds ||
+                                 (flags.seconds && taken() >= *flags.seconds) ||
+                                 (totals.failed != 0 && !flags.keeps_going);
+            if (job.child == 0 && !is_over) begin(job, flags.first + begun++, flags.is_verbose);
+        }
+        int status = 0;
+        const pid_t child = wait(&status);
+        if (child < 0) break;
+        Job& job = *std::ranges::find(jobs, child, &Job::child);
+        job.child = 0;
+        if (status == 0) {
+            totals.add(job.seed, *job.outcome);
+            fs::remove_all(job.folder);
+        } else {
+            ++totals.failed;
+            print_failure(job, status);
+        }
+    }
+    if (totals.failed == 0 || flags.keeps_going) totals.print(taken());
+    return totals.failed == 0 ? 0 : 1;
+}
+
+}  // namespace
+
+/// The linker calls this in place of the program's `main`.
+int torture_main(int count, char** words) __asm__("__wrap_main");
+int torture_main(int count, char** words) {
+    CLI::App app{"Runs whole nodes with faults that a seed draws; see docs/safety.md",
+                 "tools/torture"};
+    Flags flags;
+    const auto whole = CLI::Range(std::int64_t{1}, std::int64_t{1} << 62U).description("");
+    const auto* seed =
+        app.add_option("--seed", flags.first, "The first seed; alone, the only one (default: 1)")
+            ->check(whole);
+    app.add_option("--seeds", flags.seeds, "Run so many seeds")->check(whole);
+    app.add_option("--seconds", flags.seconds,
+                   "Begin seeds for so long (default without other flags: 60)")
+        ->check(whole);
+    app.add_option("--jobs", flags.jobs, "Use at most so many processors (default: all)")
+        ->check(whole);
+    app.add_flag("--keep-going", flags.keeps_going, "Go on after a seed has failed");
+    app.add_flag("--verbose", flags.is_verbose,
+                 "Print all logs and calls to standard error; the run stays the same");
+    try {
+        app.parse(count, words);
+        if (!flags.seeds && !flags.seconds)
+            *seed ? void(flags.seeds = 1) : void(flags.seconds = 60);
+        if (flags.is_verbose) flags.jobs = 1;
+        return run_seeds(flags);
+    } catch (const CLI::ParseError& error) {
+        return app.exit(error) == 0 ? 0 : 2;
+    } catch (const std::exception& error) {
+        fmt::print(stderr, "tools/torture: {}\n", error.what());
+        return 4;
+    }
+}
+
+}  // namespace bezant::torture

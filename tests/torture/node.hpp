@@ -1,0 +1,80 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "tests/torture/calls.hpp"
+#include "tests/torture/machine/disk.hpp"
+#include "tests/torture/outcome.hpp"
+#include "tests/torture/plan.hpp"
+
+namespace bezant::torture {
+
+struct World;
+
+/// The simulated address of the bad peer.
+inline constexpr std::uint32_t bad_address = 0x0a00'0063;
+inline constexpr std::string_view bad_host = "10.0.0.99:";
+
+/// What a node loses between its end and its next start.
+enum class Loss : std::uint8_t { nothing, store, file };
+
+/// A host with `bezant node`, and its operator, who starts it again and reads its log.
+class Node {
+public:
+    Node(World& world, std::size_t number);
+
+    /// Keeps the node running until `retire`.
+    void operate();
+    /// Stops the node, and has `bezant verify` check its store.
+    void retire();
+
+    /// Who waits on `host` is woken when a call has made a payment.
+    Answer call(std::string_view method, json::value arguments = json::array{});
+    void crash();
+    /// Checks the most memory that it has held in its last life.
+    void check_memory() const;
+    /// Notes a height that the node has reported, so that no later start may have a lower one.
+    void reported(std::int64_t height) { height_ = std::max(height_, height); }
+
+    [[nodiscard]] std::uint64_t lives() const { return lives_; }
+    [[nodiscard]] std::uint64_t lost_stores() const { return lost_stores_; }
+    [[nodiscard]] bool is_up() const { return !cookie_.empty(); }
+
+    const NodePlan& plan;
+    const std::string name;
+    Disk disk;
+    Host host;
+    Loss next_loss = Loss::nothing;
+    bool is_asked_to_stop = false;
+
+private:
+    void install();
+    [[nodiscard]] std::vector<std::string> words();
+    /// Runs the program with these arguments until it ends.
+    Process& run(std::vector<std::string> words);
+    void read_line(std::string_view line);
+    void check_start(std::int64_t height);
+    void clear_up(const Process& process);
+    void check_end(const Process& process);
+    void lose_data();
+
+    World& world_;
+    std::size_t number_;
+    Process* process_ = nullptr;
+    std::string cookie_;  ///< empty while it answers no calls
+    std::uint64_t lives_ = 0;
+    std::uint64_t lost_stores_ = 0;
+    bool has_started_ = false;  ///< in this life
+    bool lacks_file_ = false;
+    bool is_retired_ = false;
+    bool is_verified_ = false;
+
+    // What it has logged
+    std::int64_t height_ = 0;
+    std::string key_;
+    std::set<std::int64_t> bad_peers_;  ///< of this life
+};
+
+}  // namespace bezant::torture

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/torture/shop.hpp"
+
+#include <fmt/format.h>
+
+#include "core/ledger/address.hpp"
+
+namespace bezant::torture {
+
+Shops::Shops(World& world) : world_(world) {
+    for (Node& node : world.nodes) {
+        if (!node.plan.wallet) continue;
+        Shop& shop = shops_.emplace_back(node, 1 + luck().below(4));
+        world.repeat(world.plan.block_gap * luck().between(1, 4), [&shop] { poll(shop); });
+    }
+}
+
+std::optional<PublicKeyHash> Shops::new_address() {
+    Shop& shop = luck().pick(shops_);
+    const std::string label = fmt::format("order {}", ++orders_);
+    const Answer address = shop.node.call("getnewaddress", json::array{label});
+    if (!address) return std::nullopt;
+    const auto owner =
+        owner_of_address(address.text(), world_.plan.parameters.address_prefix).value();
+    if (!shop.labels.emplace(owner, label).second)
+        broken(Promise::loss, fmt::format("{} hands out {} again", shop.node.name, address.text()));
+    return owner;
+}
+
+void Shops::poll(Shop& shop) {
+    constexpr int unknown_block = -5;
+    const Answer news =
+        shop.node.call("listsinceblock", json::array{shop.last_block, shop.confirmations});
+    if (news.error == unknown_block && !shop.last_block.empty()) {
+        if (shop.node.lost_stores() == 0)
+            broken(Promise::loss, shop.node.name + " has forgotten the block " + shop.last_block);
+        shop.last_block.clear();
+        shop.deposits.clear();
+        return poll(shop);
+    }
+    if (!news) return;
+    for (const char* list : {"removed", "transactions"}) {
+        for (const json::value& entry : items_of(news[list])) {
+            if (text_in(entry, "category") != "receive") continue;
+            const OutPoint deposit{
+                fixed_from_hex_reversed<TransactionId>(text_in(entry, "txid")).value(),
+                static_cast<std::uint32_t>(integer_of(member_of(entry, "vout")))};
+            shop.deposits.erase(deposit);
+            if (integer_of(member_of(entry, "confirmations")) > 0) shop.deposits.insert(deposit);
+        }
+    }
+    shop.last_block = text_in(news.value, "lastblock");
+}
+
+void Shops::check(Shop& shop, const Recount& recount) {
+    const std::string& name = shop.node.name;
+    for (const OutPoint& deposit : shop.deposits) {
+        if (!recount.payments.contains(deposit.transaction))
+            broken(Promise::poller,
+                   fmt::format("{} never took back {}", name, hash_text(deposit.transaction)));
+    }
+    for (const auto& [owner, label] : shop.labels) {
+        for (auto [paid, end] = recount.paid.equal_range(owner); paid != end; ++paid) {
+            if (!shop.deposits.contains(paid->second))
+                broken(Promise::poller, fmt::format("{} never told of {}", name,
+                                                    hash_text(paid->second.transaction)));
+            world_.count(Counted::deposit);
+        }
+        const Answer about =
+            shop.node.call("getaddressinfo", json::array{world_.address_of(owner)});
+        if (about["labels"] != json::value(json::array{label}))
+            broken(Promise::loss, fmt::format("{} has lost the label '{}'", name, label));
+    }
+}
+
+void Shops::check(const Recount& recount) {
+    for (Shop& shop : shops_) {
+        poll(shop);
+        check(shop, recount);
+    }
+}
+
+}  // namespace bezant::torture

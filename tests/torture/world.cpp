@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/torture/world.hpp"
+
+#include <fmt/format.h>
+
+#include "core/ledger/address.hpp"
+#include "core/ledger/ledger_file.hpp"
+#include "system/files.hpp"
+#include "tests/torture/audit.hpp"
+#include "tests/torture/faults.hpp"
+#include "tests/torture/payers.hpp"
+#include "tests/torture/shop.hpp"
+
+namespace bezant::torture {
+
+namespace {
+
+/// The time from the end of all faults until all nodes have one tip and no payment waits.
+constexpr Duration agreement_time_max = seconds(1'200);
+
+/// Nodes learn the drawn rules from a ledger file without blocks.
+std::string write_network(const Parameters& parameters, const std::filesystem::path& folder) {
+    Bytes file;
+    LedgerWriter{parameters, 0,
+                 [&](ByteView bytes) { file.insert(file.end(), bytes.begin(), bytes.end()); }}
+        .finish();
+    CHECK(system::write_file(folder / "network.bzt", file), "the real disk has room");
+    return folder / "network.bzt";
+}
+
+/// Says what keeps a node from agreeing on this tip; nothing if it does.
+std::optional<std::string> disagreement(Node& node, const Answer& tip) {
+    const Answer own = node.call("getbestblockhash");
+    if (!own || !tip || own.value != tip.value) return node.name + " has another tip, or none";
+    const Answer pool = node.call("getrawmempool");
+    if (!pool || !items_of(pool.value).empty())
+        return fmt::format("{} has in its pool {}", node.name,
+                           json_text(pool.value).substr(0, 200));
+    if (!node.plan.wallet) return std::nullopt;
+    const Answer wallet = node.call("getwalletinfo");
+    const Answer newest = node.call("listtransactions", json::object{{"count", 1}});
+    if (!wallet || !newest || wallet["scanning"] == true ||
+        !node.call("listsinceblock", json::array{tip.value}))
+        return "the wallet of " + node.name + " is not complete";
+    for (const json::value& payment : items_of(newest.value)) {
+        if (text_in(payment, "status") == "waiting")
+            return fmt::format("{} waits in the wallet of {}", text_in(payment, "txid"), node.name);
+    }
+    return std::nullopt;
+}
+
+/// Only one node mines, so every payment must reach it.
+void await_agreement(World& world, Time healed_at) {
+    for (Node& node : world.nodes) node.call("setmining", json::array{0});
+    Node& miner = world.any_node();
+    for (Duration gap = seconds(2);; gap = std::min(gap + seconds(1), seconds(20))) {
+        world.mine(miner, 1);
+        sleep_for(gap);
+        const Answer tip = miner.call("getbestblockhash");
+        std::optional<std::string> why;
+        for (Node& node : world.nodes)
+            if (!why) why = disagreement(node, tip);
+        if (!why) break;
+        if (now() - healed_at > agreement_time_max) broken(Promise::agreement, *why);
+    }
+    world.outcome.until_agreement = now() - healed_at;
+}
+
+}  // namespace
+
+void World::repeat(Duration gap, std::function<void()> action) {
+    users.push_back(&start_thread([this, gap, action = std::move(action)] {
+        while (!is_healed && !wait_on(&is_healed, now() + luck().exponential(gap)) && !is_healed)
+            action();
+    }));
+}
+
+std::string World::address_of(const PublicKeyHash& owner) const {
+    return bezant::address_of(owner, plan.parameters.address_prefix);
+}
+
+void World::mine(Node& node, std::uint64_t blocks) {
+    const NodePlan& paid = any_node().plan;
+    const PublicKeyHash owner = paid.wallet ? paid.wallet->first_owner : outsider().owner;
+    node.call("generatetoaddress", json::array{blocks, address_of(owner)});
+}
+
+void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_verbose,
+              Outcome& outcome) {
+    const Random random{seed};
+    begin_simulation(random.stream("machine"), start_of_runs, *new Host);
+    // Threads that never end refer to all of this.
+    World& world = *new World{draw_plan(random.stream("plan")), folder, is_verbose, outcome};
+    world.network = write_network(world.plan.parameters, folder);
+    for (std::size_t i = 0; i < world.plan.nodes.size(); ++i) world.nodes.emplace_back(world, i);
+    start_faults(world);
+    for (Node& node : world.nodes) start_thread([&node] { node.operate(); });
+    Shops shops{world};
+    Payers payers{world, shops};
+    Audit audit{world};
+    world.repeat(world.plan.block_gap, [&] {
+        world.mine(world.any_node(), luck().chance(1, 6) ? 2 + luck().below(8) : 1);
+    });
+    sleep_for(world.plan.length);
+
+    const Time healed_at = now();
+    heal(world);
+    for (std::size_t i = 0; i < world.users.size(); ++i)
+        while (world.users[i]->is_alive()) wait_on(world.users[i]);
+    await_agreement(world, healed_at);
+    const Recount recount = audit.check_all();
+    shops.check(recount);
+    payers.check(recount);
+    world.any_node().retire();
+    for (Node& node : world.nodes) node.check_memory();
+    world.count(Counted::block, recount.height);
+    world.count(Counted::payment, recount.payments.size());
+    outcome.simulated = now() - start_of_runs;
+    outcome.digest = trace().mix();
+}
+
+}  // namespace bezant::torture

@@ -1,0 +1,42 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <deque>
+#include <functional>
+
+#include "tests/torture/ledger.hpp"
+#include "tests/torture/node.hpp"
+
+namespace bezant::torture {
+
+/// All of one run. Its users are threads, of which one runs at a time.
+struct World {
+    Plan plan;
+    std::filesystem::path folder;
+    bool is_verbose = false;
+    Outcome& outcome;
+
+    std::string network{};  ///< the value of --network
+    std::deque<Node> nodes{};
+    Ledger ledger{};
+    bool crashes_in_recovery = false;
+    bool is_healed = false;
+    std::vector<const Thread*> users{};
+
+    void count(Counted what, std::uint64_t times = 1) {
+        outcome.counts[static_cast<std::size_t>(what)] += times;
+    }
+    [[nodiscard]] Node& any_node() { return luck().pick(nodes); }
+    /// Does something again and again until all is healed, with this mean time between.
+    void repeat(Duration gap, std::function<void()> action);
+    [[nodiscard]] std::string address_of(const PublicKeyHash& owner) const;
+    /// Lets a node mine blocks for some wallet.
+    void mine(Node& node, std::uint64_t blocks);
+};
+
+/// Runs a seed in this real process, which can do nothing else afterwards. Returns only if all
+/// promises are kept.
+void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_verbose,
+              Outcome& outcome);
+
+}  // namespace bezant::torture
