@@ -71,6 +71,7 @@ std::vector<Job> jobs_for(const Flags& flags) {
     const sched_param no_priority{};
     sched_setscheduler(0, SCHED_BATCH, &no_priority);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
+
     alarm(seed_seconds_max);
     if (!is_verbose) dup2(creat((job.folder / "log").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
     run_seed(job.seed, job.folder, is_verbose, *job.outcome);

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a process learns of its host, its output, its memory and its end.
+#include <malloc.h>
+
 #include <algorithm>
 #include <csignal>
 #include <cstdio>
@@ -25,8 +27,8 @@ struct alignas(std::max_align_t) Allocation {
 
 void* allocate(std::size_t bytes, std::size_t alignment) {
     const std::size_t offset = std::max(alignment, sizeof(Allocation));
-    void* whole = nullptr;
-    CHECK(posix_memalign(&whole, offset, offset + bytes) == 0, "there is enough memory");
+    void* whole = alignment == 0 ? std::malloc(offset + bytes) : memalign(offset, offset + bytes);
+    CHECK(whole != nullptr, "there is enough memory");
     char* const memory = static_cast<char*>(whole) + offset;
     const bool is_counted = running != nullptr && running->depth_in_machine == 0;
     Process* const owner = is_counted ? running->process : nullptr;
@@ -86,7 +88,8 @@ BEZANT_REPLACE(void, _Exit, (int code)) {
     BEZANT_REAL(_Exit)(code);
 }
 
-// The allocator's work in each simulated second would take most of the real time.
+// A node returns freed memory to the system in each simulated second, which would take most of the
+// real time.
 void keep_freed_memory() __asm__("__wrap__ZN6bezant3cli19return_freed_memoryEv");
 void keep_freed_memory() {}
 
