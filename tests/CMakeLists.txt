@@ -89,12 +89,14 @@ endif()
 # It replaces functions of glibc, as sanitizers do.
 if(NOT BEZANT_SANITIZE)
   add_subdirectory(torture)
+  add_test(NAME tools.torture COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/torture/torture_test.py $<TARGET_FILE:torture>)
 endif()
 
 # Checks of the sources and of the tools themselves.
 add_test(NAME tools.check_layers COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers.py)
 add_test(NAME tools.check_layers_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers_test.py)
 add_test(NAME tools.tidy_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/tidy_test.py)
+add_test(NAME tools.mutate_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/mutate_test.py ${CMAKE_CXX_COMPILER})
 add_test(NAME tools.environment COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/environment_test.py)
 add_test(NAME tools.version COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/version_test.py)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")

@@ -1,0 +1,46 @@
+#!/usr/bin/env python3
+# SPDX-License-Identifier: Apache-2.0
+"""A seed of torture repeats exactly, and a failure says how. Usage: torture_test.py PROGRAM"""
+import os
+import re
+import resource
+import subprocess
+import sys
+import tempfile
+import unittest
+
+PROGRAM = sys.argv.pop(1)
+
+
+def torture(*words, **options):
+    return subprocess.run([PROGRAM, *map(str, words)], text=True, capture_output=True, **options)
+
+
+class Torture(unittest.TestCase):
+    def digest(self, *words):
+        done = torture(*words)
+        self.assertEqual(done.returncode, 0, done.stdout)
+        return re.search(r"^digest (\w+)$", done.stdout, re.MULTILINE)[1]
+
+    def test_seeds_repeat_whatever_runs_beside_them_and_whatever_is_printed(self):
+        self.assertEqual(self.digest("--seeds", 4), self.digest("--seeds", 4, "--verbose"))
+        self.assertNotEqual(self.digest("--seed", 1), self.digest("--seed", 2))
+
+    def test_a_failure_prints_the_command_that_repeats_it(self):
+        with tempfile.TemporaryDirectory() as folder:
+            done = torture("--seed", 7, env=os.environ | {"TMPDIR": folder},
+                           preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_FSIZE, (20_000, 20_000)))
+            self.assertEqual(done.returncode, 1)
+            self.assertTrue(done.stdout.endswith("To repeat it:\n  tools/torture --seed 7\n"), done.stdout)
+            self.assertEqual(len(os.listdir(folder)), 1, "its files are kept")
+
+    def test_wrong_flags_are_refused(self):
+        for words in ("--seed", "x"), ("--seed", "-1"), ("--seconds", "0"), ("--jobs", "0"), ("--sed", "1"):
+            with self.subTest(words):
+                done = torture(*words)
+                self.assertEqual(done.returncode, 2)
+                self.assertIn(words[0], done.stderr)
+
+
+if __name__ == "__main__":
+    unittest.main()
