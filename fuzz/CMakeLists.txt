@@ -9,7 +9,7 @@ function(bezant_fuzz_target source)
   string(REGEX REPLACE "_fuzz$" "" name ${stem})
   add_executable(fuzz_${name} ${source})
   target_include_directories(fuzz_${name} PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(fuzz_${name} PRIVATE bezant_report bezant_rpc)
+  target_link_libraries(fuzz_${name} PRIVATE ${also_of_${name}} bezant_report bezant_rpc)
   # libFuzzer's entry point has no header that could declare it.
   target_compile_options(fuzz_${name} PRIVATE $<$<CXX_COMPILER_ID:Clang>:-Wno-missing-prototypes>)
   add_dependencies(fuzz fuzz_${name})
@@ -20,6 +20,20 @@ function(bezant_fuzz_target source)
     add_test(NAME fuzz.${name} COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   endif()
 endfunction()
+
+# The readers of network files and of the configuration are a part of the program, not of a layer.
+set(cli ${PROJECT_SOURCE_DIR}/src/cli)
+bezant_units(units fuzzed_files ${PROJECT_SOURCE_DIR}/src ${cli}/network/chosen_network.cpp ${cli}/network/network_file.cpp
+             ${cli}/node/config_file.cpp ${cli}/node/node_options.cpp)
+add_library(bezant_fuzzed_files STATIC ${units})
+target_compile_options(bezant_fuzzed_files PRIVATE -O0)
+target_link_libraries(bezant_fuzzed_files PUBLIC bezant_simulate_command bezant_view bezant_rpc)
+
+set(also_of_class_message bezant_class)
+set(also_of_configuration bezant_fuzzed_files)
+set(also_of_network_file bezant_fuzzed_files)
+set(also_of_page_request bezant_web)
+set(also_of_plan bezant_sweep)
 
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*_fuzz.cpp)
 foreach(source ${sources})

@@ -74,8 +74,10 @@ void check_index(const Node& node, const PublicKeyHash& owner, const Answer& sai
 }  // namespace
 
 Audit::Audit(World& world) : world_(world) {
-    world.repeat(microseconds(world.plan.length.microseconds / 8),
-                 [this] { (void)check(world_.any_node()); });
+    world.repeat(microseconds(world.plan.length.microseconds / 8), [this] {
+        for (Node& node : world_.nodes) check_peers(node);
+        (void)check(world_.any_node());
+    });
 }
 
 void Audit::check_coins(const Node& node, const Answer& set, const Recount& recount) {
@@ -106,7 +108,6 @@ void Audit::check_ban(Node& node) {
 }
 
 std::optional<Recount> Audit::check(Node& node) {
-    check_peers(node);
     check_ban(node);
     const std::uint64_t life = node.lives();
     const Answer set = node.call("gettxoutsetinfo");
@@ -132,6 +133,7 @@ std::optional<Recount> Audit::check(Node& node) {
 Recount Audit::check_all() {
     std::optional<Recount> recount;
     for (Node& node : world_.nodes) {
+        check_peers(node);
         recount = check(node);
         if (!recount) broken(Promise::agreement, node.name + " has left the agreed tip");
         if (node.plan.wallet)

@@ -31,12 +31,16 @@ void pause_host(World& world, Node& node) {
     node.host.paused_until = lasting(world, node, Counted::pause, "pauses");
 }
 
-/// Stalls or pauses a node at about the moment when it is asked for something.
+/// Stalls or pauses a node when it is asked for a new payment, for longer than its peers wait.
 void interrupt_relay(World& world, Node& node) {
     start_thread([&world, &node] {
-        if (!wait_on(&node.host, now() + seconds(60))) return;
-        sleep_for(milliseconds(draw_size(luck(), 10, 500)));
-        if (!world.is_healed) (luck().chance(1, 2) ? stall_cable : pause_host)(world, node);
+        if (!wait_on(&node.host, now() + seconds(100))) return;
+        for (auto left = luck().between(1, 2); left > 0; --left) wait_on(&node.host.arrivals);
+        if (world.is_healed) return;
+        const bool stalls = luck().chance(1, 2);
+        sudden(world, node, stalls ? Counted::stalled_cable : Counted::pause, "its answer is late");
+        (stalls ? node.host.stalled_until : node.host.paused_until) =
+            now() + seconds(luck().between(15, 50));
     });
 }
 
@@ -98,18 +102,26 @@ void fail_sync(World& world, Node& node) {
     node.disk.fails_next_sync = true;
 }
 
-void crash(World&, Node& node) {
-    if (luck().chance(1, 4)) return node.crash();
-    node.host.counts_only_disk = luck().chance(3, 4);
-    node.host.steps_to_crash = luck().below(node.host.counts_only_disk ? 20 : 200);
+/// Lets a node crash within about so many syncs.
+void crash_within(Node& node, std::uint64_t syncs) {
+    constexpr std::array kinds{Step::other, Step::of_disk, Step::before_sync, Step::before_sync};
+    node.host.least_counted = luck().pick(kinds);
+    node.host.steps_to_crash =
+        luck().below(syncs * (node.host.least_counted == Step::before_sync ? 1 : 5));
+}
+
+void crash(World&, Node& node) { luck().chance(1, 6) ? node.crash() : crash_within(node, 8); }
+
+/// Most of a store's files are written when it is opened or closed.
+void disturb_store(World& world, Node& node) {
+    if (luck().chance(1, 2)) return;
+    if (luck().chance(3, 4)) return crash_within(node, luck().chance(2, 3) ? 20 : 60);
+    fill_disk(world, node);
 }
 
 void restart(World& world, Node& node) {
     sudden(world, node, Counted::restart, "is stopped");
-    if (luck().chance(1, 4)) {
-        node.host.counts_only_disk = true;
-        node.host.steps_to_crash = luck().below(100);
-    }
+    disturb_store(world, node);
     node.is_asked_to_stop = true;
     node.call("stop");
 }
@@ -133,7 +145,7 @@ void start_faults(World& world) {
     const std::uint64_t share = 1 + luck().below(4);
     for (const Fault fault : all_faults)
         if (luck().chance(share, 4)) faults.push_back(fault);
-    world.crashes_in_recovery = luck().chance(1, 2);
+    if (luck().chance(1, 2)) world.disturb_start = disturb_store;
     world.repeat(world.plan.fault_gap,
                  [&world, faults] { luck().pick(faults)(world, world.any_node()); });
 }

@@ -127,10 +127,7 @@ void Node::operate() {
         bad_peers_.clear();
         is_asked_to_stop = has_started_ = false;
         disk.mount();
-        if (world_.crashes_in_recovery && !world_.is_healed && luck().chance(1, 3)) {
-            host.steps_to_crash = luck().below(luck().chance(1, 2) ? 40 : 200);
-            host.counts_only_disk = true;
-        }
+        if (world_.disturb_start && !world_.is_healed) world_.disturb_start(world_, *this);
         const Process& process = run(words());
         clear_up(process);
         check_end(process);

@@ -19,7 +19,7 @@ struct World {
     std::string network{};  ///< the value of --network
     std::deque<Node> nodes{};
     Ledger ledger{};
-    bool crashes_in_recovery = false;
+    std::function<void(World&, Node&)> disturb_start{};
     bool is_healed = false;
     std::vector<const Thread*> users{};
 

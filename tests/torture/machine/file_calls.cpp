@@ -36,9 +36,10 @@ Inode* file_at(int number) {
 }
 
 /// Comes before each change, which may be slow, or be where the process crashes.
-void use_disk(Duration when_slow = milliseconds(20)) {
+void use_disk(Step kind = Step::of_disk) {
+    const Duration when_slow = milliseconds(kind == Step::before_sync ? 300 : 20);
     if (this_disk()->slow_until > now()) sleep_for(luck().exponential(when_slow));
-    step(Step::of_disk);
+    step(kind);
 }
 
 int disk_failed(int error) {
@@ -193,7 +194,7 @@ BEZANT_REPLACE(int, sync_file_range, (int, off_t, off_t, unsigned)) { return 0; 
 BEZANT_REPLACE(int, fsync, (int number)) {
     Inode* const file = file_at(number);
     if (file == nullptr) return 0;
-    use_disk(milliseconds(300));
+    use_disk(Step::before_sync);
     if (std::exchange(this_disk()->fails_next_sync, false)) return disk_failed(EIO);
     const InMachine in_machine;
     file->sync();

@@ -234,7 +234,7 @@ void sleep_for(Duration span) {
 
 void step(Step kind) {
     Host& host = this_host();
-    const bool counts = host.steps_to_crash && (kind == Step::of_disk || !host.counts_only_disk);
+    const bool counts = host.steps_to_crash && kind >= host.least_counted;
     if (counts && (*host.steps_to_crash)-- == 0) end_process(*running->process, std::nullopt);
     if (luck().chance(1, 8)) return sleep_for(delay_of(*running));
     state->now = now() + microseconds(2);

@@ -21,6 +21,9 @@ namespace bezant::torture {
 
 class Disk;
 
+/// The kinds of calls of the system, from the most to the least frequent.
+enum class Step : std::uint8_t { other, of_disk, before_sync };
+
 /// A simulated machine, and the faults that it has now.
 struct Host {
     std::uint32_t address = 0;  ///< IPv4
@@ -37,7 +40,9 @@ struct Host {
 
     /// Its process crashes at so many more steps.
     std::optional<std::uint64_t> steps_to_crash{};
-    bool counts_only_disk = false;  ///< other steps bring that crash no nearer
+    Step least_counted = Step::other;  ///< lesser steps bring that crash no nearer
+
+    std::uint64_t arrivals = 0;  ///< of bytes from other hosts; is woken at each
 };
 
 struct Process {
@@ -113,7 +118,6 @@ void wake(const void* channel, std::size_t count = std::numeric_limits<std::size
 void wait_for_mutex(const void* mutex);
 void sleep_for(Duration span);
 
-enum class Step : std::uint8_t { of_disk, other };
 /// Marks a call of the system: a little time passes, another thread may run, or the process
 /// crashes.
 void step(Step kind = Step::other);

@@ -114,6 +114,7 @@ Result<std::size_t, int> Socket::send(std::string_view bytes) {
 void Socket::take(const std::string& bytes) {
     if (is_closed_ || error_ != 0) return refuse(ECONNRESET);
     inbox_ += bytes;
+    if (&peer_->host_ != &host_) wake(&++host_.arrivals);
     changed();
 }
 
