@@ -9,7 +9,6 @@
 #include "core/ledger/codec.hpp"
 #include "node/record/record_fields.hpp"
 #include "system/files.hpp"
-#include "system/private_file.hpp"
 
 namespace bezant::node {
 
@@ -109,7 +108,7 @@ Result<void> KeptPool::save(Time now) {
         out.u64(static_cast<std::uint64_t>(noted_at_.at(fact.id).microseconds));
         bezant::encode(out, fact.transaction);
     }
-    return system::write_private_file(file_, bytes);
+    return system::write_file(file_, bytes);
 }
 
 }  // namespace bezant::node

@@ -36,8 +36,8 @@ void on_message(Turn& turn, Peer& peer, const NewPayment& message) {
     on_message(turn, peer, PaymentMessage{.payment = payment});
 }
 
-// Payments that were not announced because of the floor are not announced later, when it falls: by
-// then there are newer ones.
+// Payments that were not announced because of the floor are not announced when it falls. If they
+// wait long, announce_again does that.
 void on_message(Turn& turn, Peer& peer, const FeeFloor& message) {
     const Amount floor = message.fee_per_kilobyte;
     if (floor > turn.self.archive.supply_max())

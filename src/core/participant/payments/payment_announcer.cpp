@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/participant/payments/payment_announcer.hpp"
 
-#include <utility>
-
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/turn.hpp"
@@ -39,13 +37,24 @@ void announce_payments(Turn& turn, Peer& peer) {
 }
 
 void announce_again(Turn& turn, Peer& peer) {
-    const ParticipantState& self = turn.self;
+    // A peer that refuses them once more has fetched and verified so much in vain.
+    constexpr std::size_t bytes_max = 500'000;
+    ParticipantState& self = turn.self;
     if (self.options.version < growing_protocol_version || peer.dropped) return;
-    const std::uint64_t end = std::exchange(peer.waiting_up_to, peer.announced_up_to);
-    auto payments = self.relay.take_all(peer.repeated_up_to, end, inventory_per_message_max);
-    if (peer.repeated_up_to == end) peer.repeated_up_to = 0;
-    std::erase_if(payments,
-                  [&](TransactionIndex payment) { return !is_above_floor(self, peer, payment); });
+    if (peer.repeated_up_to == peer.round_end) {
+        peer.repeated_up_to = 0;
+        peer.round_end = peer.waiting_up_to;
+    }
+    peer.waiting_up_to = peer.announced_up_to;
+    std::vector<TransactionIndex> payments;
+    std::size_t bytes = 0;
+    self.relay.visit_until(peer.repeated_up_to, peer.round_end, [&](TransactionIndex payment) {
+        if (!is_above_floor(self, peer, payment)) return true;
+        self.relay.mark_known(payment, peer.slot);
+        payments.push_back(payment);
+        bytes += self.archive.transactions()[payment].bytes;
+        return payments.size() < inventory_per_message_max && bytes < bytes_max;
+    });
     if (payments.empty()) return;
     peer.payments_announced += payments.size();
     turn.send(peer, Inventory{.payments = std::move(payments)});

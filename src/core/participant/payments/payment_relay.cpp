@@ -45,17 +45,6 @@ std::size_t PaymentRelay::offset_of(std::uint64_t position) const {
         std::ranges::lower_bound(order_, position, {}, &Entry::position) - order_.begin());
 }
 
-std::vector<TransactionIndex> PaymentRelay::take_all(std::uint64_t& position, std::uint64_t end,
-                                                     std::size_t count_max) const {
-    std::vector<TransactionIndex> taken;
-    std::size_t next = offset_of(position);
-    const std::size_t last = offset_of(end);
-    for (; next < last && taken.size() < count_max; ++next)
-        if (!order_[next].is_removed()) taken.push_back(order_[next].payment);
-    position = next < last ? order_[next].position : end;
-    return taken;
-}
-
 void PaymentRelay::forget_slot(std::uint32_t slot) {
     if (slot < low_slots) {
         for (Entry& entry : order_) entry.known_by &= ~(1U << slot);

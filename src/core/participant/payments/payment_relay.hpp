@@ -68,10 +68,16 @@ public:
         return taken;
     }
 
-    /// Returns the next payments from `position` on and before `end`, at most `count_max`, whoever
-    /// knows them. Moves `position` past them.
-    [[nodiscard]] std::vector<TransactionIndex> take_all(std::uint64_t& position, std::uint64_t end,
-                                                         std::size_t count_max) const;
+    /// Calls `visit` for the payments from `position` on and before `end`, until it returns false.
+    /// Moves `position` past them.
+    template <class Visit>
+    void visit_until(std::uint64_t& position, std::uint64_t end, const Visit& visit) const {
+        std::size_t next = offset_of(position);
+        const std::size_t last = offset_of(end);
+        for (bool goes_on = true; goes_on && next < last; ++next)
+            goes_on = order_[next].is_removed() || visit(order_[next].payment);
+        position = next < last ? order_[next].position : end;
+    }
 
     /// Whether there are payments at or after this position.
     [[nodiscard]] bool has_more(std::uint64_t position) const { return position < next_position_; }

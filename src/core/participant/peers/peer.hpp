@@ -101,6 +101,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     // (core/participant/payments/payment_announcer.hpp).
     std::uint64_t waiting_up_to = 0;   ///< `announced_up_to` when its ping timer last fired
     std::uint64_t repeated_up_to = 0;  ///< where the next repetition begins
+    std::uint64_t round_end = 0;       ///< there it begins anew, however many payments follow
 
     // Fee floors, for each kilobyte (core/participant/payments/fee_floor.hpp).
     Amount floor_told;               ///< ours, as last sent to it

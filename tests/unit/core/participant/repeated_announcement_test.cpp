@@ -36,7 +36,7 @@ protected:
         network.run_for(seconds(1));
     }
 
-    TestNetwork network{1, {.coins_each = 1'200, .options = options()}};
+    TestNetwork network{1, {.coins_each = 3'900, .options = options()}};
     std::shared_ptr<Stranger> peer = network.stranger(0);
 };
 
@@ -61,11 +61,32 @@ TEST_P(RepeatedAnnouncement, ALongQueueIsRepeatedInTurnsOfOneMessage) {
     EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
 }
 
+TEST_P(RepeatedAnnouncement, NewPaymentsDoNotPutOffTheNextRound) {
+    std::size_t coin = 0;
+    const TransactionIndex oldest = submit(coin++);
+    std::ptrdiff_t times = 0;
+    for (int interval = 0; interval < 4; ++interval) {
+        for (int i = 0; i < (interval == 0 ? 1'100 : 900); ++i) submit(coin++);
+        times += std::ranges::count(heard_in_an_interval(), oldest);
+    }
+    EXPECT_EQ(times, is_of_nodes() ? 3 : 1);
+}
+
 TEST_P(RepeatedAnnouncement, NothingIsRepeatedBelowThePeersFeeFloor) {
     const std::vector payment{submit(0)};
     EXPECT_EQ(heard_in_an_interval(), payment);
     network.says(*peer, FeeFloor{.fee_per_kilobyte = bezants(1)});
     EXPECT_TRUE(heard_in_an_interval().empty());
+}
+
+TEST_P(RepeatedAnnouncement, APaymentThatWasBelowTheFloorIsSentOnceItIsAnnounced) {
+    network.says(*peer, FeeFloor{.fee_per_kilobyte = bezants(1)});
+    const std::vector payment{submit(0)};
+    EXPECT_TRUE(heard_in_an_interval().empty());
+    network.says(*peer, FeeFloor{.fee_per_kilobyte = Amount{1}});
+    EXPECT_EQ(heard_in_an_interval() == payment, is_of_nodes());
+    network.says(*peer, GetData{.payments = payment, .blocks = {}});
+    EXPECT_EQ(peer->heard<PaymentMessage>().size(), is_of_nodes() ? 1U : 0U);
 }
 
 TEST_P(RepeatedAnnouncement, AnOrphanThatThePoolDroppedIsFetchedAgain) {
