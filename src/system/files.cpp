@@ -1,7 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/files.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <cerrno>
 #include <cstring>
@@ -10,6 +12,16 @@
 namespace bezant::system {
 
 namespace {
+
+/// Otherwise a loss of power could leave the new name with a part of the content. Some file systems
+/// cannot sync, which is no error.
+bool sync_file(const std::filesystem::path& path) {
+    const int file = open(path.c_str(), O_WRONLY | O_CLOEXEC);
+    if (file < 0) return false;
+    const bool is_synced = fsync(file) == 0 || errno == EINVAL;
+    close(file);
+    return is_synced;
+}
 
 Error system_error(const std::filesystem::path& path, std::string_view doing) {
     const int code = errno;
@@ -71,7 +83,7 @@ Result<void> write_file(const std::filesystem::path& path, ByteView bytes) {
     file.write(reinterpret_cast<const char*>(bytes.data()),
                static_cast<std::streamsize>(bytes.size()));
     file.close();
-    if (!file) return unexpected(system_error(fresh, "write"));
+    if (!file || !sync_file(fresh)) return unexpected(system_error(fresh, "write"));
     std::error_code error;
     std::filesystem::rename(fresh, path, error);
     if (error) {
