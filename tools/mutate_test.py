@@ -67,6 +67,8 @@ class Mutants(unittest.TestCase):
             verdicts = {number: trials.try_mutant(number, reaches[1:], 600).caught_by for number in SITES}
             self.assertEqual(verdicts, {1: None, 2: "four", 3: None, 4: "four", 5: "four", 6: "four", 7: "four"})
             self.assertEqual(trials.try_mutant(7, reaches, 0), trials.Verdict(None, 0, 1))
+            broken_since = trials.Reach(tests[2], 0.01, frozenset(SITES))
+            self.assertIsNone(trials.try_mutant(3, [broken_since], 600).caught_by)
 
 
 if __name__ == "__main__":

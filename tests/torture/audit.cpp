@@ -110,8 +110,9 @@ void Audit::check_ban(Node& node) {
 std::optional<Recount> Audit::check(Node& node) {
     check_ban(node);
     const std::uint64_t life = node.lives();
+    const std::uint64_t lost_stores = node.lost_stores();
     const Answer set = node.call("gettxoutsetinfo");
-    if (!set || node.lives() != life) return std::nullopt;
+    if (!set || node.lost_stores() != lost_stores) return std::nullopt;
     node.reported(integer_of(set["height"]));
     const std::string tip = text_in(set.value, "bestblock");
     const NodePlan& other = world_.any_node().plan;

@@ -14,6 +14,7 @@ void add(Recount& recount, const Transaction& transaction) {
     const TransactionId id = transaction_id(transaction);
     const bool is_payment = !transaction.is_coinbase();
     if (is_payment) recount.payments.insert(id);
+    if (transaction.inputs.size() == 1) recount.spent_alone.insert(transaction.inputs[0].previous);
     for (const Input& input : transaction.inputs) {
         if (is_payment && recount.coins.erase(input.previous) == 0)
             broken(Promise::coins, hash_text(id) + " spends a coin that its chain does not have");
@@ -21,6 +22,7 @@ void add(Recount& recount, const Transaction& transaction) {
     for (std::uint32_t i = 0; i < transaction.outputs.size(); ++i) {
         const Output& output = transaction.outputs[i];
         recount.coins[{id, i}] = {output, recount.height, !is_payment && recount.height != 0};
+        recount.outputs[{id, i}] = output;
         recount.paid.emplace(output.owner, OutPoint{id, i});
     }
 }

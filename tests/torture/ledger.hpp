@@ -22,7 +22,9 @@ struct Recount {
     };
 
     std::uint32_t height = 0;
-    std::map<OutPoint, Coin> coins;               ///< unspent
+    std::map<OutPoint, Coin> coins;  ///< unspent
+    std::map<OutPoint, Output> outputs;
+    std::set<OutPoint> spent_alone;               ///< by payments with one input
     std::multimap<PublicKeyHash, OutPoint> paid;  ///< all outputs, by owner
     std::set<TransactionId> payments;
 };

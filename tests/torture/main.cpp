@@ -124,6 +124,16 @@ struct Totals {
         digests[seed] = outcome.digest;
     }
 
+    /// Nodes that refuse every payment would keep every promise.
+    [[nodiscard]] bool has_checked_all() const {
+        constexpr std::uint64_t enough_seeds = 40;
+        const auto none = std::find(sum.counts.begin() + fault_kinds, sum.counts.end(), 0);
+        if (passed < enough_seeds || none == sum.counts.end()) return true;
+        fmt::print("FAILED: no seed had {}\n",
+                   counted_names[static_cast<std::size_t>(none - sum.counts.begin())]);
+        return false;
+    }
+
     void print(double real_seconds) const {
         std::uint64_t faults = 0;
         for (std::size_t i = 0; i < sum.counts.size(); ++i) {
@@ -174,7 +184,7 @@ int run_seeds(const Flags& flags) {
         }
     }
     if (totals.failed == 0 || flags.keeps_going) totals.print(taken());
-    return totals.failed == 0 ? 0 : 1;
+    return totals.failed == 0 && totals.has_checked_all() ? 0 : 1;
 }
 
 }  // namespace

@@ -104,7 +104,8 @@ std::vector<std::string> Node::words() {
     if (plan.wallet) add({"--wallet", disk.folder() / "wallet/my.bzw"});
     if (plan.finds_peers) add({"--advertise", address_of_node(number_)});
     // An index that was off for a while must catch up, perhaps from another branch.
-    if (plan.has_index && (world_.is_healed || luck().chance(4, 5))) add({"--index"});
+    is_indexing_ = plan.has_index && (world_.is_healed || luck().chance(4, 5));
+    if (is_indexing_) add({"--index"});
     if (plan.has_mining_thread && !world_.is_healed) add({"--mine", "1", "--hash-rate", "0.15"});
     return all;
 }
@@ -239,7 +240,7 @@ void Node::read_line(std::string_view line) {
             broken(Promise::blame, fmt::format("{} disconnects an honest peer: {}", name, *why));
     }
     if (behind(line, "the pool begins empty"))
-        broken(Promise::loss, name + " has lost its saved pool");
+        broken(Promise::loss, name + " cannot read its saved pool");
     if (behind(line, "see the ledger in a browser")) {
         cookie_ = text_of(disk.folder() / "data/.cookie");
         has_started_ = true;

@@ -40,6 +40,7 @@ public:
 
     [[nodiscard]] std::uint64_t lives() const { return lives_; }
     [[nodiscard]] std::uint64_t lost_stores() const { return lost_stores_; }
+    [[nodiscard]] bool is_indexing() const { return is_indexing_; }
     [[nodiscard]] bool is_up() const { return !cookie_.empty(); }
 
     const NodePlan& plan;
@@ -67,6 +68,7 @@ private:
     std::uint64_t lives_ = 0;
     std::uint64_t lost_stores_ = 0;
     bool has_started_ = false;  ///< in this life
+    bool is_indexing_ = false;
     bool lacks_file_ = false;
     bool is_retired_ = false;
     bool is_verified_ = false;

@@ -33,6 +33,7 @@ enum class Counted : std::uint8_t {
 
     block,
     payment,
+    invoice,
     deposit,
     deep_reorganisation,
     recount,
@@ -60,6 +61,7 @@ inline constexpr auto counted_names =
                                      "visits of a bad peer",
                                      "blocks",
                                      "payments",
+                                     "paid invoices",
                                      "deposits",
                                      "reorganisations beyond maturity",
                                      "recounts"});

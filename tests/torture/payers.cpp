@@ -130,11 +130,11 @@ void Payers::check(Invoice& invoice, const Recount& recount) {
     const std::size_t times = recount.paid.count(invoice.payee);
     if (times > (invoice.may_be_paid ? 1 : 0))
         broken(Promise::invoice, fmt::format("{} is paid {} times", about, times));
-    if (invoice.id.empty()) return;
+    if (invoice.id.empty() && times == 0) return;
+    if (!pay(invoice)) broken(Promise::invoice, about + " gets an error when it is ordered again");
     const Answer known = invoice.payer.call("gettransaction", json::array{invoice.id});
     if (!known || known["comment"] != invoice.arguments.at("comment"))
         broken(Promise::loss, about + " is forgotten");
-    if (!pay(invoice)) broken(Promise::invoice, about + " gets an error when it is ordered again");
     const Transaction payment =
         transaction_from_bytes(from_hex(text_in(known.value, "hex")).value()).value();
     const bool is_confirmed = recount.payments.contains(transaction_id(payment));
@@ -142,6 +142,11 @@ void Payers::check(Invoice& invoice, const Recount& recount) {
         payment.inputs, [&](const Input& input) { return recount.coins.contains(input.previous); });
     if (is_possible || times != (is_confirmed ? 1 : 0))
         broken(Promise::invoice, about + " is not paid by that payment, although it could be");
+    // A wallet may use a coin again only if its first payment has lost another one.
+    if (!is_confirmed && payment.inputs.size() == 1 &&
+        recount.spent_alone.contains(payment.inputs[0].previous))
+        broken(Promise::invoice, about + " has lost its coin to another payment of its wallet");
+    world_.count(Counted::invoice, times);
     if (text_in(known.value, "status") != (is_confirmed ? "confirmed" : "lost"))
         broken(Promise::wallet, about + " has the status " + text_in(known.value, "status"));
 }

@@ -33,7 +33,7 @@ private:
     void use_wallet(Node& node);
     Invoice& draw_invoice(Node& payer);
     static Answer pay(Invoice& invoice);
-    static void check(Invoice& invoice, const Recount& recount);
+    void check(Invoice& invoice, const Recount& recount);
     void pay_raw();
     void submit(Node& node, const Transaction& payment);
 

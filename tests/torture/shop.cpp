@@ -7,6 +7,14 @@
 
 namespace bezant::torture {
 
+namespace {
+
+PublicKeyHash owner_of(std::string_view address) {
+    return owner_of_address(address, "tbzt").value();
+}
+
+}  // namespace
+
 Shops::Shops(World& world) : world_(world) {
     for (Node& node : world.nodes) {
         if (!node.plan.wallet) continue;
@@ -20,8 +28,7 @@ std::optional<PublicKeyHash> Shops::new_address() {
     const std::string label = fmt::format("order {}", ++orders_);
     const Answer address = shop.node.call("getnewaddress", json::array{label});
     if (!address) return std::nullopt;
-    const auto owner =
-        owner_of_address(address.text(), world_.plan.parameters.address_prefix).value();
+    const PublicKeyHash owner = owner_of(address.text());
     if (!shop.labels.emplace(owner, label).second)
         broken(Promise::loss, fmt::format("{} hands out {} again", shop.node.name, address.text()));
     return owner;
@@ -46,7 +53,9 @@ void Shops::poll(Shop& shop) {
                 fixed_from_hex_reversed<TransactionId>(text_in(entry, "txid")).value(),
                 static_cast<std::uint32_t>(integer_of(member_of(entry, "vout")))};
             shop.deposits.erase(deposit);
-            if (integer_of(member_of(entry, "confirmations")) > 0) shop.deposits.insert(deposit);
+            if (integer_of(member_of(entry, "confirmations")) <= 0) continue;
+            shop.deposits[deposit] = {amount_from_json(member_of(entry, "amount")).value(),
+                                      owner_of(text_in(entry, "address"))};
         }
     }
     shop.last_block = text_in(news.value, "lastblock");
@@ -54,10 +63,12 @@ void Shops::poll(Shop& shop) {
 
 void Shops::check(Shop& shop, const Recount& recount) {
     const std::string& name = shop.node.name;
-    for (const OutPoint& deposit : shop.deposits) {
-        if (!recount.payments.contains(deposit.transaction))
+    for (const auto& [deposit, output] : shop.deposits) {
+        const auto real = recount.outputs.find(deposit);
+        if (real == recount.outputs.end() || real->second != output ||
+            !shop.node.plan.wallet->owners.contains(output.owner))
             broken(Promise::poller,
-                   fmt::format("{} never took back {}", name, hash_text(deposit.transaction)));
+                   fmt::format("{} told wrongly of {}", name, hash_text(deposit.transaction)));
     }
     for (const auto& [owner, label] : shop.labels) {
         for (auto [paid, end] = recount.paid.equal_range(owner); paid != end; ++paid) {

@@ -3,7 +3,6 @@
 
 #include <deque>
 #include <map>
-#include <set>
 #include <string>
 
 #include "tests/torture/world.hpp"
@@ -27,7 +26,7 @@ private:
         std::uint64_t confirmations = 0;
         std::string last_block{};
         std::map<PublicKeyHash, std::string> labels{};  ///< of the addresses handed out
-        std::set<OutPoint> deposits{};                  ///< that it believes confirmed
+        std::map<OutPoint, Output> deposits{};          ///< that it believes confirmed
     };
 
     static void poll(Shop& shop);

@@ -30,12 +30,17 @@ std::string write_network(const Parameters& parameters, const std::filesystem::p
 
 /// Says what keeps a node from agreeing on this tip; nothing if it does.
 std::optional<std::string> disagreement(Node& node, const Answer& tip) {
+    if (node.plan.has_mining_thread && !node.call("setmining", json::array{0}))
+        return node.name + " is down";
     const Answer own = node.call("getbestblockhash");
     if (!own || !tip || own.value != tip.value) return node.name + " has another tip, or none";
     const Answer pool = node.call("getrawmempool");
     if (!pool || !items_of(pool.value).empty())
         return fmt::format("{} has in its pool {}", node.name,
                            json_text(pool.value).substr(0, 200));
+    if (node.is_indexing() &&
+        member_of(node.call("getindexinfo")["addressindex"], "synced") != true)
+        return "the index of " + node.name + " is not complete";
     if (!node.plan.wallet) return std::nullopt;
     const Answer wallet = node.call("getwalletinfo");
     const Answer newest = node.call("listtransactions", json::object{{"count", 1}});
@@ -51,7 +56,6 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
 
 /// Only one node mines, so every payment must reach it.
 void await_agreement(World& world, Time healed_at) {
-    for (Node& node : world.nodes) node.call("setmining", json::array{0});
     Node& miner = world.any_node();
     for (Duration gap = seconds(2);; gap = std::min(gap + seconds(1), seconds(20))) {
         world.mine(miner, 1);
@@ -59,7 +63,7 @@ void await_agreement(World& world, Time healed_at) {
         const Answer tip = miner.call("getbestblockhash");
         std::optional<std::string> why;
         for (Node& node : world.nodes)
-            if (!why) why = disagreement(node, tip);
+            if (auto own = disagreement(node, tip)) why = std::move(own);
         if (!why) break;
         if (now() - healed_at > agreement_time_max) broken(Promise::agreement, *why);
     }

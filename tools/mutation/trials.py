@@ -73,7 +73,7 @@ def tests_of(build: Path) -> list[Test]:
         elif listed["name"].startswith("functional."):
             python, script = listed["command"]
             environment = tuple(next(each["value"] for each in listed["properties"] if each["name"] == "ENVIRONMENT"))
-            environment += (f"PYTHONPATH={build.parent.parent / 'tests/functional'}",)
+            environment += (f"PYTHONPATH={build.parent.parent / 'tests/functional'}", "SEED=1")
             version = digest_of(build / "bezant") + digest_of(Path(script))
             tests += [Test(f"{Path(script).name} {method}", (python, script, method), version, environment)
                       for method in output_of([python, "-c", LIST_METHODS, script], environment).split()]
@@ -89,8 +89,8 @@ def confinement() -> list[str]:
             "prlimit", f"--data={MEMORY_BYTES_MAX}", "--core=0", "sh", "-c", 'ip link set lo up && "$@"; exit $?', "sh"]
 
 
-def passes(test: Test, setting: str, seconds_max: float) -> bool | None:
-    """Runs a test with one more variable. Returns None if the time is up."""
+def passes(test: Test, setting: str, seconds_max: float) -> bool:
+    """Runs a test with one more variable."""
     memory = "/dev/shm" if "TMPDIR" not in os.environ and os.access("/dev/shm", os.W_OK) else None
     with tempfile.TemporaryDirectory(dir=memory, ignore_cleanup_errors=True) as folder:
         os.chmod(folder, 0o755)
@@ -99,7 +99,7 @@ def passes(test: Test, setting: str, seconds_max: float) -> bool | None:
             return subprocess.run(command, cwd=folder, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL,
                                   stderr=subprocess.DEVNULL, timeout=seconds_max).returncode == 0
         except subprocess.TimeoutExpired:
-            return None
+            return False
 
 
 def reach_of(test: Test, mutant_count: int, kept: Path) -> Reach | None:
@@ -127,7 +127,7 @@ def survey(tests: list[Test], mutant_count: int, kept: Path, pool: Executor) -> 
 def try_mutant(number: int, reaches: list[Reach], seconds_max: float) -> Verdict:
     """Runs the tests that reach a mutant, as long as the time allows. Quick tests of little code come first.
 
-    A test must fail twice, or take ten times as long as usual.
+    A test catches the mutant if it fails or hangs twice with it, and then passes without it.
     """
     reaching = sorted((each for each in reaches if number in each.mutants), key=lambda each: each.seconds * len(each.mutants))
     tried = 0
@@ -136,8 +136,8 @@ def try_mutant(number: int, reaches: list[Reach], seconds_max: float) -> Verdict
             continue
         seconds_max -= reach.seconds
         tried += 1
-        trial = (reach.test, f"BEZANT_MUTANT={number}", 20 + 10 * reach.seconds)
-        first = passes(*trial)
-        if first is None or (not first and not passes(*trial)):
-            return Verdict(reach.test.name + (" (it does not end)" if first is None else ""), tried, len(reaching))
+        limit = 10 + 5 * reach.seconds
+        if not any(passes(reach.test, f"BEZANT_MUTANT={number}", limit) for _ in range(2)):
+            if passes(reach.test, "BEZANT_MUTANT=0", limit):
+                return Verdict(reach.test.name, tried, len(reaching))
     return Verdict(None, tried, len(reaching))
