@@ -34,7 +34,7 @@ std::optional<PublicKeyHash> Shops::new_address() {
     return owner;
 }
 
-void Shops::poll(Shop& shop) {
+bool Shops::poll(Shop& shop) {
     constexpr int unknown_block = -5;
     const Answer news =
         shop.node.call("listsinceblock", json::array{shop.last_block, shop.confirmations});
@@ -45,7 +45,7 @@ void Shops::poll(Shop& shop) {
         shop.deposits.clear();
         return poll(shop);
     }
-    if (!news) return;
+    if (!news) return false;
     for (const char* list : {"removed", "transactions"}) {
         for (const json::value& entry : items_of(news[list])) {
             if (text_in(entry, "category") != "receive") continue;
@@ -59,7 +59,10 @@ void Shops::poll(Shop& shop) {
         }
     }
     shop.last_block = text_in(news.value, "lastblock");
+    return true;
 }
+
+bool Shops::poll_all() { return std::ranges::all_of(shops_, poll); }
 
 void Shops::check(Shop& shop, const Recount& recount) {
     const std::string& name = shop.node.name;
@@ -85,10 +88,7 @@ void Shops::check(Shop& shop, const Recount& recount) {
 }
 
 void Shops::check(const Recount& recount) {
-    for (Shop& shop : shops_) {
-        poll(shop);
-        check(shop, recount);
-    }
+    for (Shop& shop : shops_) check(shop, recount);
 }
 
 }  // namespace bezant::torture

@@ -17,7 +17,9 @@ public:
 
     /// Asks some shop for a new address. Returns nothing if its node gives none.
     [[nodiscard]] std::optional<PublicKeyHash> new_address();
-    /// Polls once more, and compares the books with the chain.
+    /// Returns whether all shops have got an answer.
+    [[nodiscard]] bool poll_all();
+    /// Compares the books with the chain.
     void check(const Recount& recount);
 
 private:
@@ -29,7 +31,7 @@ private:
         std::map<OutPoint, Output> deposits{};          ///< that it believes confirmed
     };
 
-    static void poll(Shop& shop);
+    static bool poll(Shop& shop);
     void check(Shop& shop, const Recount& recount);
 
     World& world_;

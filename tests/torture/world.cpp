@@ -44,8 +44,7 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
     if (!node.plan.wallet) return std::nullopt;
     const Answer wallet = node.call("getwalletinfo");
     const Answer newest = node.call("listtransactions", json::object{{"count", 1}});
-    if (!wallet || !newest || wallet["scanning"] == true ||
-        !node.call("listsinceblock", json::array{tip.value}))
+    if (!wallet || !newest || wallet["scanning"] == true)
         return "the wallet of " + node.name + " is not complete";
     for (const json::value& payment : items_of(newest.value)) {
         if (text_in(payment, "status") == "waiting")
@@ -55,15 +54,17 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
 }
 
 /// Only one node mines, so every payment must reach it.
-void await_agreement(World& world, Time healed_at) {
+void await_agreement(World& world, Shops& shops, Time healed_at) {
     Node& miner = world.any_node();
     for (Duration gap = seconds(2);; gap = std::min(gap + seconds(1), seconds(20))) {
-        world.mine(miner, 1);
+        // If all stores were lost, wallets wait until the chain is as long as it was.
+        world.mine(miner, now() - healed_at < seconds(300) ? 1 : 10);
         sleep_for(gap);
         const Answer tip = miner.call("getbestblockhash");
         std::optional<std::string> why;
         for (Node& node : world.nodes)
             if (auto own = disagreement(node, tip)) why = std::move(own);
+        if (!why && !shops.poll_all()) why = "listsinceblock gets an error";
         if (!why) break;
         if (now() - healed_at > agreement_time_max) broken(Promise::agreement, *why);
     }
@@ -111,7 +112,7 @@ void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_v
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)
         while (world.users[i]->is_alive()) wait_on(world.users[i]);
-    await_agreement(world, healed_at);
+    await_agreement(world, shops, healed_at);
     const Recount recount = audit.check_all();
     shops.check(recount);
     payers.check(recount);

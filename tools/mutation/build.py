@@ -35,6 +35,13 @@ def all_sites(root: Path, folders: list[str]) -> dict[int, Site]:
     return dict(enumerate(found, start=1))
 
 
+def layer_options(paths: list[str]) -> str:
+    """Mutants cause warnings. All other targets keep their options, so the compiler cache has their objects."""
+    folders = {folder for path in paths for folder in Path(path).parents[:-2]}
+    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w"
+                   f"{' -O1' if folder.is_relative_to('src/node') else ''})\nendif()\n" for folder in sorted(folders))
+
+
 def write_copy(root: Path, copy: Path, sites: dict[int, Site]) -> None:
     by_path: dict[str, dict[int, Site]] = defaultdict(dict)
     for number, site in sites.items():
@@ -42,7 +49,11 @@ def write_copy(root: Path, copy: Path, sites: dict[int, Site]) -> None:
     names = project_files(root)
     for name in names:
         content = (root / name).read_bytes()
-        write_if_changed(copy / name, with_switches(content.decode(), by_path[name]).encode() if name in by_path else content)
+        if name in by_path:
+            content = with_switches(content.decode(), by_path[name]).encode()
+        elif name == "CMakeLists.txt":
+            content += layer_options(list(by_path)).encode()
+        write_if_changed(copy / name, content)
         shutil.copymode(root / name, copy / name)
     for path in [*copy.glob("src/**/*.cpp"), *copy.glob("tests/**/*.cpp"), *copy.glob("tests/**/*.py")]:
         if not (root / path.relative_to(copy)).exists():
@@ -61,8 +72,9 @@ def build(root: Path, copy: Path, sites: dict[int, Site]) -> dict[int, Site]:
                         ["ninja", "-C", "build/release", "-k", "0", *TARGETS])
             if all(subprocess.run(each, cwd=copy, stdout=output, stderr=output).returncode == 0 for each in commands):
                 return sites
-        lines = {(path, int(line)) for path, line in ERROR.findall(log.read_text(errors="replace"))}
-        wrong = {str(site) for site in sites.values() if (site.path, site.line) in lines}
+        # Later errors of a file may follow from its first.
+        first = dict(reversed(ERROR.findall(log.read_text(errors="replace"))))
+        wrong = {str(site) for site in sites.values() if first.get(site.path) == str(site.line)}
         if not wrong:
             raise Failure(f"the copy with mutants does not build; see {log}, and try './check release' first")
         refused |= wrong

@@ -18,15 +18,13 @@ ASSIGNMENTS = {"=", "+=", "-=", "*=", "/=", "%=", "&=", "|=", "^=", "<<=", ">>="
 OPERAND_ENDS = {"&&", "||", "?", ":", ",", ";", "return", "co_return", "else", "==", "!=", *ASSIGNMENTS}
 JUMPS = {"return", "co_return", "continue", "break"}
 NO_EFFECT = {"if", "for", "while", "switch", "else", "do", "try", "catch", "operator", "requires", "auto", "const", "void",
-             "using", "case", "default", "noexcept", *JUMPS}
+             "bool", "int", "double", "using", "case", "default", "noexcept", *JUMPS}
 # Mutants of a check would be caught by the check itself, or not be wrong.
 CHECKS = {"CHECK", "static_assert"}
 PAIRS = {"(": ")", "[": "]", "{": "}"}
 
 # BEZANT_MUTANT is the number of the active mutant. BEZANT_REACHED names a file with a byte for each mutant.
-PRELUDE = "".join(f'#pragma GCC diagnostic ignored "-W{name}"\n' for name in """
-    bool-compare conversion dangling-else duplicated-branches implicit-fallthrough logical-op misleading-indentation narrowing
-    parentheses return-type sign-compare sign-conversion type-limits array-bounds stringop-overflow restrict""".split()) + """\
+PRELUDE = """\
 #ifndef BEZANT_HAS_MUTANTS
 #define BEZANT_HAS_MUTANTS
 #include <fcntl.h>
