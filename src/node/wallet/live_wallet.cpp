@@ -283,7 +283,11 @@ void LiveWallet::save(const Deeds* deeds) {
     database_.begin(deeds != nullptr || was_seen);
     if (deeds != nullptr || has_moved) database_.put(keyring_.keys());
     if (has_moved) database_.put(saved_progress_ = content_.progress);
-    for (const PaymentFacts* payment : std::exchange(unsaved_, {})) database_.put(*payment);
+    // The order of the set is that of addresses in memory, which no two runs share.
+    std::vector<const PaymentFacts*> payments{unsaved_.begin(), unsaved_.end()};
+    unsaved_.clear();
+    std::ranges::sort(payments, {}, &PaymentFacts::id);
+    for (const PaymentFacts* payment : payments) database_.put(*payment);
     for (const TransactionId& id : std::exchange(unsaved_reports_, {}))
         database_.put(id, content_.reported.at(id));
     if (deeds != nullptr) {

@@ -74,6 +74,7 @@ std::vector<UnspentCoin> WalletBooks::waiting_coins() const {
                              .is_change = verdict.is_trusted});
         }
     }
+    std::ranges::sort(coins, {}, &UnspentCoin::outpoint);
     return coins;
 }
 
