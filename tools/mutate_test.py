@@ -30,6 +30,7 @@ int sum_below(int end) {
     if (end == 99) return *text;
     for (int i = 0; i < end; ++i) numbers.push_back(i);
     int sum = 0;
+    for (; numbers.empty();) return 0;
     for (const int each : numbers)
         sum += each;
     CHECK(sum >= 0);
@@ -51,7 +52,7 @@ class Mutants(unittest.TestCase):
             "a.cpp:15: comparison: i >= end, for <",
             "a.cpp:15: bound: i <= end, for <",
             "a.cpp:15: dropped statement: numbers.push_back(i);",
-            "a.cpp:18: dropped statement: sum += each;"])
+            "a.cpp:19: dropped statement: sum += each;"])
 
     def test_one_build_has_all_mutants_and_tests_catch_those_that_they_notice(self):
         if not trials.passes(trials.Test("true", ("true",)), "A=1", 60):

@@ -5,6 +5,7 @@
 #include <sched.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -23,9 +24,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// Of a processor. A seed needs less than one; one that needs so many has a thread that never
-/// waits.
-constexpr unsigned seed_seconds_max = 300;
+/// A seed needs about a second of a processor. One that needs this much has an endless loop.
+constexpr rlimit processor_seconds_max{.rlim_cur = 60, .rlim_max = 70};
+/// Ends a seed whose real threads wait for each other.
+constexpr unsigned real_seconds_max = 1'200;
 constexpr std::size_t lines_shown = 25;
 
 struct Flags {
@@ -72,7 +74,8 @@ std::vector<Job> jobs_for(const Flags& flags) {
     sched_setscheduler(0, SCHED_BATCH, &no_priority);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
 
-    alarm(seed_seconds_max);
+    setrlimit(RLIMIT_CPU, &processor_seconds_max);
+    alarm(real_seconds_max);
     if (!is_verbose) dup2(creat((job.folder / "log").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
     run_seed(job.seed, job.folder, is_verbose, *job.outcome);
     _exit(0);

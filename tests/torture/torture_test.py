@@ -17,14 +17,19 @@ def torture(*words, **options):
 
 
 class Torture(unittest.TestCase):
-    def digest(self, *words):
-        done = torture(*words)
+    def digest(self, *words, **options):
+        done = torture(*words, **options)
         self.assertEqual(done.returncode, 0, done.stdout)
         return re.search(r"^digest (\w+)$", done.stdout, re.MULTILINE)[1]
 
     def test_seeds_repeat_whatever_runs_beside_them_and_whatever_is_printed(self):
         self.assertEqual(self.digest("--seeds", 4), self.digest("--seeds", 4, "--verbose"))
         self.assertNotEqual(self.digest("--seed", 1), self.digest("--seed", 2))
+
+    def test_seeds_repeat_wherever_files_and_objects_lie(self):
+        with tempfile.TemporaryDirectory(suffix="-with-a-long-name" * 5) as folder:
+            self.assertEqual(self.digest("--seed", 30, "--seeds", 6),
+                             self.digest("--seed", 30, "--seeds", 6, env=os.environ | {"TMPDIR": folder}))
 
     def test_a_failure_prints_the_command_that_repeats_it(self):
         with tempfile.TemporaryDirectory() as folder:

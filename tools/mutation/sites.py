@@ -73,8 +73,11 @@ class Source:
         self.matches = [match for match in TOKEN.finditer(text) if not match["skipped"]]
         self.words = [match.group() for match in self.matches]
         self.partner: dict[int, int] = {}
-        opened = []
+        self.in_parentheses: set[int] = set()
+        opened: list[int] = []
         for at, word in enumerate(self.words):
+            if opened and self.words[opened[-1]] == "(":
+                self.in_parentheses.add(at)
             if word in PAIRS:
                 opened.append(at)
             elif word in PAIRS.values() and opened:
@@ -155,7 +158,7 @@ class Source:
 
     def dropped(self, at: int) -> Iterator[Site]:
         """Drops a statement with an effect, or the jump that a condition guards."""
-        if not (self.words[at - 1] in (";", "{", "}", "else") or self.is_head(at - 1)):
+        if at in self.in_parentheses or not (self.words[at - 1] in (";", "{", "}", "else") or self.is_head(at - 1)):
             return
         last = self.statement_end(at)
         if last is None:
