@@ -46,11 +46,11 @@ SITES = dict(enumerate(sites_of("a.cpp", PROGRAM), start=1))
 class Mutants(unittest.TestCase):
     def test_each_rule_finds_its_places_and_no_others(self):
         self.assertEqual([str(site) for site in SITES.values()], [
-            "a.cpp:4: bound: number + 0, for 1",
-            "a.cpp:14: comparison: end != 99, for ==",
+            "a.cpp:4: bound: number + 1  becomes  number + 0",
+            "a.cpp:14: comparison: end == 99  becomes  end != 99",
             "a.cpp:14: dropped statement: return *text;",
-            "a.cpp:15: comparison: i >= end, for <",
-            "a.cpp:15: bound: i <= end, for <",
+            "a.cpp:15: comparison: i < end  becomes  i >= end",
+            "a.cpp:15: bound: i < end  becomes  i <= end",
             "a.cpp:15: dropped statement: numbers.push_back(i);",
             "a.cpp:19: dropped statement: sum += each;"])
 

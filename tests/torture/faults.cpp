@@ -61,7 +61,7 @@ void cut_link(World& world, Node& node) {
 
 void partition(World& world, Node& node) {
     const int side = static_cast<int>(luck().between(1, 1'000'000));
-    const Time end = lasting(world, node, Counted::partition, "is on a side of its own");
+    const Time end = lasting(world, node, Counted::partition, "is cut off by a partition");
     for (Node& each : world.nodes)
         if (&each == &node || luck().chance(1, 4)) each.host.side = side;
     after(end - now(), [&world, side] {

@@ -30,6 +30,9 @@ constexpr rlimit processor_seconds_max{.rlim_cur = 60, .rlim_max = 70};
 constexpr unsigned real_seconds_max = 1'200;
 constexpr std::size_t lines_shown = 25;
 
+/// Seeds that have begun still end.
+volatile std::sig_atomic_t is_interrupted = 0;
+
 struct Flags {
     std::uint64_t first = 1;
     std::optional<std::uint64_t> seeds;
@@ -81,15 +84,18 @@ std::vector<Job> jobs_for(const Flags& flags) {
     _exit(0);
 }
 
+fs::path new_folder() {
+    const char* const chosen = std::getenv("TMPDIR");
+    const char* const usual = access("/dev/shm", W_OK) == 0 ? "/dev/shm" : "/tmp";
+    const fs::path parent = chosen != nullptr && *chosen != 0 ? chosen : usual;
+    std::string folder = parent / "bezant-torture-XXXXXX";
+    if (mkdtemp(folder.data()) != nullptr) return fs::canonical(folder);
+    throw std::runtime_error{fmt::format("cannot make a folder in {}: {}; name another in TMPDIR",
+                                         parent.native(), std::strerror(errno))};
+}
+
 void begin(Job& job, std::uint64_t seed, bool is_verbose) {
-    const fs::path memory = "/dev/shm";
-    const bool uses_memory = std::getenv("TMPDIR") == nullptr && access(memory.c_str(), W_OK) == 0;
-    std::string folder =
-        fs::canonical(uses_memory ? memory : fs::temp_directory_path()) / "bezant-torture-XXXXXX";
-    if (mkdtemp(folder.data()) == nullptr)
-        throw std::runtime_error{
-            fmt::format("cannot make {}: {}; set TMPDIR", folder, std::strerror(errno))};
-    job.folder = folder;
+    job.folder = new_folder();
     job.seed = seed;
     *job.outcome = {};
     std::fflush(stdout);
@@ -147,7 +153,7 @@ struct Totals {
         Mixer digest;
         for (const auto& [seed, each] : digests) digest.bytes(each);
         fmt::print(
-            "\n{} faults in {:.1f} simulated hours took {:.0f} s. Nodes agreed within {} s, and "
+            "\n{} faults in {:.2f} simulated hours took {:.0f} s. Nodes agreed within {} s, and "
             "held at most {} MB.\n"
             "digest {}\nseeds: {} passed, {} failed\n",
             faults, static_cast<double>(sum.simulated.microseconds) / 3.6e9, real_seconds,
@@ -166,9 +172,11 @@ int run_seeds(const Flags& flags) {
     };
     std::vector<Job> jobs = jobs_for(flags);
     Totals totals;
-    for (std::uint64_t begun = 0;;) {
+    for (const int each : {SIGINT, SIGTERM}) std::signal(each, [](int) { is_interrupted = 1; });
+    std::uint64_t begun = 0;
+    for (;;) {
         for (Job& job : jobs) {
-            const bool is_over = begun == flags.seeds ||
+            const bool is_over = is_interrupted != 0 || begun == flags.seeds ||
                                  (flags.seconds && taken() >= *flags.seconds) ||
                                  (totals.failed != 0 && !flags.keeps_going);
             if (job.child == 0 && !is_over) begin(job, flags.first + begun++, flags.is_verbose);
@@ -187,7 +195,18 @@ int run_seeds(const Flags& flags) {
         }
     }
     if (totals.failed == 0 || flags.keeps_going) totals.print(taken());
-    return totals.failed == 0 && totals.has_checked_all() ? 0 : 1;
+    if (totals.failed != 0 || !totals.has_checked_all()) return 1;
+    if (is_interrupted == 0) return 0;
+    fmt::print("Interrupted; the next seed is {}.\n", flags.first + begun);
+    return 130;
+}
+
+/// Takes only decimal digits; CLI11 would read 010 as 8.
+std::string as_whole_number(std::string& text) {
+    text.erase(0, text.find_first_not_of('0'));
+    const bool is_whole = !text.empty() && text.size() <= 18 &&
+                          text.find_first_not_of("0123456789") == std::string::npos;
+    return is_whole ? "" : "expected a whole number from 1";
 }
 
 }  // namespace
@@ -197,17 +216,20 @@ int torture_main(int count, char** words) __asm__("__wrap_main");
 int torture_main(int count, char** words) {
     CLI::App app{"Runs whole nodes with faults that a seed draws; see docs/safety.md",
                  "tools/torture"};
+    app.footer(
+        "Exit codes: 1 a promise is broken, 2 a flag is wrong, 4 no folder can be made, 130 "
+        "interrupted");
     Flags flags;
-    const auto whole = CLI::Range(std::int64_t{1}, std::int64_t{1} << 62U).description("");
+    const auto whole = CLI::Validator{as_whole_number, ""};
     const auto* seed =
         app.add_option("--seed", flags.first, "The first seed; alone, the only one (default: 1)")
-            ->check(whole);
-    app.add_option("--seeds", flags.seeds, "Run so many seeds")->check(whole);
+            ->transform(whole);
+    app.add_option("--seeds", flags.seeds, "Run so many seeds")->transform(whole);
     app.add_option("--seconds", flags.seconds,
                    "Begin seeds for so long (default without other flags: 60)")
-        ->check(whole);
+        ->transform(whole);
     app.add_option("--jobs", flags.jobs, "Use at most so many processors (default: all)")
-        ->check(whole);
+        ->transform(whole);
     app.add_flag("--keep-going", flags.keeps_going, "Go on after a seed has failed");
     app.add_flag("--verbose", flags.is_verbose,
                  "Print all logs and calls to standard error; the run stays the same");

@@ -47,6 +47,12 @@ std::int64_t number_at(std::string_view text) {
     return number;
 }
 
+std::string shortened(const json::value& value) {
+    constexpr std::size_t bytes_shown = 600;
+    const std::string text = json_text(value);
+    return text.size() <= bytes_shown ? text : text.substr(0, bytes_shown) + "…";
+}
+
 /// Silence and a lack of room happen to honest peers, too.
 bool is_blame(std::string_view why) {
     using enum Misconduct;
@@ -88,6 +94,7 @@ void Node::install() {
     }
     const json::value expected = json_or_null(text_of(*plan.sample / "expected.json"));
     height_ = number_at(text_in(member_of(expected, "calls"), "getblockcount"));
+    say(name, "FAULT starts on the data of " + plan.sample->filename().native());
     world_.count(Counted::released_data);
 }
 
@@ -112,6 +119,7 @@ std::vector<std::string> Node::words() {
 
 Process& Node::run(std::vector<std::string> words) {
     words.insert(words.begin(), "bezant");
+    say(name, fmt::format("runs {}", fmt::join(words, " ")));
     std::vector<char*> pointers;
     for (std::string& word : words) pointers.push_back(word.data());
     process_ = &start_process(
@@ -146,14 +154,18 @@ void Node::operate() {
 
 void Node::clear_up(const Process& process) {
     const bool loses_power = !world_.is_healed && luck().chance(2, 3);
-    say(name, process.exit_code ? fmt::format("ends with code {}", *process.exit_code) : "crashes");
-    const Counted crash = loses_power ? Counted::power_loss : Counted::kill;
-    if (!process.exit_code) world_.count(has_started_ ? crash : Counted::crash_in_recovery);
+    if (process.exit_code) {
+        say(name, fmt::format("ends with code {}{}", *process.exit_code,
+                              loses_power ? ", and loses power" : ""));
+    } else {
+        say(name, fmt::format("FAULT {}{}", loses_power ? "loses power" : "is killed",
+                              has_started_ ? "" : " in recovery"));
+        const Counted crash = loses_power ? Counted::power_loss : Counted::kill;
+        world_.count(has_started_ ? crash : Counted::crash_in_recovery);
+    }
     close_descriptors(process, loses_power);
     disk.unmount();
-    if (!loses_power) return;
-    say(name, "loses power");
-    disk.lose_power();
+    if (loses_power) disk.lose_power();
 }
 
 void Node::retire() {
@@ -188,7 +200,7 @@ void Node::lose_data() {
     const auto store = disk.find("data/store");
     if (loss == Loss::nothing || !store) return;
     if (loss == Loss::store) {
-        say(name, "loses its store");
+        say(name, "FAULT loses its store");
         disk.put("data/store", std::nullopt);
         height_ = 0;
         lacks_file_ = false;
@@ -204,7 +216,7 @@ void Node::lose_data() {
     const auto log =
         std::ranges::find_if(files, [](const auto& file) { return file.ends_with(".log"); });
     const std::string& file = wants_log && log != files.end() ? *log : files.front();
-    say(name, "loses the file " + file);
+    say(name, "FAULT loses the file " + file);
     disk.put("data/store/" + file, std::nullopt);
     world_.count(Counted::lost_file);
 }
@@ -249,13 +261,12 @@ void Node::read_line(std::string_view line) {
 
 Answer Node::call(std::string_view method, json::value arguments) {
     if (!is_up()) return {};
-    const std::string asked = world_.is_verbose ? json_text(arguments).substr(0, 300) : "";
+    const std::string asked = world_.is_verbose ? shortened(arguments) : "";
     Answer answer = call_node(host, cookie_, method, std::move(arguments));
     if (answer && method.starts_with("send")) wake(&host);
     if (world_.is_verbose) {
-        say(name,
-            fmt::format("call {} {}: {}", method, asked,
-                        answer.has_come ? json_text(answer.value).substr(0, 600) : "no answer"));
+        say(name, fmt::format("call {} {}: {}", method, asked,
+                              answer.has_come ? shortened(answer.value) : "no answer"));
     }
     return answer;
 }

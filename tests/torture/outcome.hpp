@@ -46,7 +46,7 @@ inline constexpr auto counted_names =
                                      "partitions",
                                      "pauses",
                                      "clock steps",
-                                     "spells of late work",
+                                     "times with late threads",
                                      "slow disks",
                                      "full disks",
                                      "failed syncs",
@@ -63,8 +63,8 @@ inline constexpr auto counted_names =
                                      "payments",
                                      "paid invoices",
                                      "deposits",
-                                     "reorganisations beyond maturity",
-                                     "recounts"});
+                                     "reorganisations deeper than maturity",
+                                     "checks of a node against a recount"});
 static_assert(counted_names.size() == static_cast<std::size_t>(Counted::recount) + 1);
 
 /// The result of a seed that has kept all promises.

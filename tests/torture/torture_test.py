@@ -39,8 +39,18 @@ class Torture(unittest.TestCase):
             self.assertTrue(done.stdout.endswith("To repeat it:\n  tools/torture --seed 7\n"), done.stdout)
             self.assertEqual(len(os.listdir(folder)), 1, "its files are kept")
 
+    def test_an_interruption_leaves_no_files_and_names_the_next_seed(self):
+        with tempfile.TemporaryDirectory() as folder:
+            with subprocess.Popen([PROGRAM, "--seed", "010", "--seeds", "1000", "--verbose"], text=True, stdout=subprocess.PIPE,
+                                  stderr=subprocess.STDOUT, env=os.environ | {"TMPDIR": folder}) as process:
+                self.assertIn("seed 10:", process.stdout.readline())
+                process.terminate()
+                self.assertRegex(process.stdout.read(), r"the next seed is \d+.\n$")
+            self.assertEqual((process.returncode, os.listdir(folder)), (130, []))
+
     def test_wrong_flags_are_refused(self):
-        for words in ("--seed", "x"), ("--seed", "-1"), ("--seconds", "0"), ("--jobs", "0"), ("--sed", "1"):
+        for words in (("--seed", "x"), ("--seed", "-1"), ("--seconds", "0"), ("--seconds", "1.5"), ("--jobs", "0"),
+                      ("--sed", "1")):
             with self.subTest(words):
                 done = torture(*words)
                 self.assertEqual(done.returncode, 2)

@@ -96,6 +96,12 @@ void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_v
     begin_simulation(random.stream("machine"), start_of_runs, *new Host);
     // Threads that never end refer to all of this.
     World& world = *new World{draw_plan(random.stream("plan")), folder, is_verbose, outcome};
+    const Parameters& rules = world.plan.parameters;
+    say("all",
+        fmt::format("seed {}: {} nodes, {} s of faults, blocks of at most {} bytes, rewards mature "
+                    "after {} blocks",
+                    seed, world.plan.nodes.size(), world.plan.length.microseconds / 1'000'000,
+                    rules.block_bytes_max, rules.coinbase_maturity));
     world.network = write_network(world.plan.parameters, folder);
     for (std::size_t i = 0; i < world.plan.nodes.size(); ++i) world.nodes.emplace_back(world, i);
     start_faults(world);

@@ -129,11 +129,12 @@ class Source:
         for rule, others in ("comparison", OPPOSITE), ("bound", OTHER_BOUND):
             if word in others:
                 wrong = f"{left} {others[word]} {right}"
-                yield self.site(first, last, rule, f"{wrong}, for {word}", f"(@@ ? bool({wrong}) : bool(", "))")
+                yield self.site(first, last, rule, f"{self.one_line(first, last)}  becomes  {wrong}", f"(@@ ? bool({wrong}) : bool(", "))")
 
     def bounds_by_one(self, at: int) -> Iterator[Site]:
         if self.words[at] == "1" and self.words[at - 1] in ("+", "-") and self.is_operator(at - 1):
-            change = f"{self.one_line(self.operand_end(at - 1, -1), at - 1)} 0, for 1"
+            start = self.one_line(self.operand_end(at - 1, -1), at - 1)
+            change = f"{start} 1  becomes  {start} 0"
             yield self.site(at, at, "bound", change, "(@@ ? 0 : ", ")")
 
     def statement_end(self, at: int) -> int | None:

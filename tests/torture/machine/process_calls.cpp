@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <csignal>
+#include <cstdarg>
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
@@ -80,6 +81,19 @@ BEZANT_REPLACE(std::size_t, fwrite,
     if (!is_printed) return BEZANT_REAL(fwrite)(items, size, count, file);
     const InMachine in_machine;
     running->process->prints({static_cast<const char*>(items), size * count});
+    return count;
+}
+
+[[gnu::format(printf, 2, 3)]] BEZANT_REPLACE(int, fprintf,
+                                             (std::FILE * file, const char* format, ...)) {
+    std::va_list values;
+    va_start(values, format);
+    char* text = nullptr;
+    const int count = vasprintf(&text, format, values);
+    va_end(values);
+    if (count < 0) return count;
+    replaced_fwrite(text, 1, static_cast<std::size_t>(count), file);
+    std::free(text);
     return count;
 }
 
