@@ -129,7 +129,8 @@ class Source:
         for rule, others in ("comparison", OPPOSITE), ("bound", OTHER_BOUND):
             if word in others:
                 wrong = f"{left} {others[word]} {right}"
-                yield self.site(first, last, rule, f"{self.one_line(first, last)}  becomes  {wrong}", f"(@@ ? bool({wrong}) : bool(", "))")
+                change = f"{self.one_line(first, last)}  becomes  {wrong}"
+                yield self.site(first, last, rule, change, f"(@@ ? bool({wrong}) : bool(", "))")
 
     def bounds_by_one(self, at: int) -> Iterator[Site]:
         if self.words[at] == "1" and self.words[at - 1] in ("+", "-") and self.is_operator(at - 1):
