@@ -118,6 +118,9 @@ rocksdb::DBOptions database_options(const DatabaseOptions& chosen) {
     options.max_open_files = chosen.open_files_max;
     options.db_write_buffer_size = chosen.write_buffer_bytes;
     options.max_total_wal_size = 2 * chosen.write_buffer_bytes;
+    // Each change writes a new manifest, which is used only once it is on the disk. RocksDB refuses
+    // a manifest with half an appended record, as a loss of power can leave it.
+    options.max_manifest_file_size = 1;
     options.info_log = std::make_shared<NoLog>();
     options.stats_dump_period_sec = 0;
     options.stats_persist_period_sec = 0;

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "node/store/database.hpp"
+#include "node/store/store_marks.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/node/store/crashed_copy.hpp"
 #include "tests/unit/node/store/is_damage.hpp"
@@ -181,6 +182,19 @@ TEST_F(Recovery, AManifestThatIsCutOffAfterAStopIsNamed) {
     const std::string manifest = store + "/" + name;
     std::filesystem::resize_file(manifest, std::filesystem::file_size(manifest) - 3);
     expect_refused(store, name);
+}
+
+// A loss of power left half a record at the end of the manifest, and RocksDB refused the store.
+TEST_F(Recovery, NothingIsAppendedToTheManifestInUse) {
+    std::filesystem::path before;
+    {
+        auto database = Database::open(store).value();
+        write_next(database);
+        before = manifest_of(store);
+    }
+    ASSERT_FALSE(names_in(store, ".sst").empty());
+    EXPECT_NE(manifest_of(store), before);
+    expect_whole(store);
 }
 
 // A recovery begins a new log, with an empty write, before it gives up the torn one.
