@@ -102,6 +102,7 @@ Result<void> NodeWallet::open_database() {
     auto database = WalletDatabase::open(database_path_, is_beside ? path_ : options_.spare_folder);
     if (!database) return unexpected{database.error()};
     database_ = *std::move(database);
+    if (auto durable = database_->make_durable(); !durable) return durable;
     if (auto merged = database_->merge_keys_into(keyring_); !merged) return merged;
     auto content = database_->read();
     if (!content) return unexpected{content.error()};

@@ -144,6 +144,15 @@ unexpected<Error> WalletDatabase::failure() const {
                                   "but labels, idempotency keys and waiting payments are lost")};
 }
 
+Result<void> WalletDatabase::make_durable() {
+    database_.run("PRAGMA synchronous = FULL");
+    const bool is_busy = first_integer(database_, "PRAGMA wal_checkpoint(TRUNCATE)") != 0;
+    if (database_.failed()) return failure();
+    if (!is_busy) return {};
+    return unexpected{environment_error(
+        "another program uses the wallet's database " + path_.string(), "end it, and start again")};
+}
+
 Result<WalletContent> WalletDatabase::read() {
     WalletContent content;
     const bool is_valid =

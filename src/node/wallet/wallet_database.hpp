@@ -70,6 +70,9 @@ public:
     [[nodiscard]] static Result<WalletDatabase> open(const std::filesystem::path& path,
                                                      const std::filesystem::path& wallet_file);
 
+    /// Puts all that can be read on the disk. A process that ended between its write and its sync
+    /// leaves a payment that a loss of power would still take away.
+    [[nodiscard]] Result<void> make_durable();
     [[nodiscard]] Result<WalletContent> read();
     /// Adds the keys, the counts and the gap limit of the database to a keyring. Fails if it is
     /// another wallet's.

@@ -238,6 +238,18 @@ TEST(NodeWallet, KeepsOnlySoManyWaitingPaymentsOfOthers) {
               PaymentStatus::waiting);
 }
 
+// A node answered with a payment that only SQLite's unsynced log had. It then lost power, and paid
+// the invoice again.
+TEST_F(NodeWalletOnAChain, AStartPutsWhatTheLastProcessWroteOnTheDisk) {
+    const auto path = database_beside(host.path());
+    const auto keeps_the_log = WalletDatabase::open(path, host.path()).value();
+    const TransactionId payment = host.pay(bezants(1)).value();
+    host.restart();
+    const std::string without_log = host.path() + ".copy";
+    std::filesystem::copy(path, without_log);
+    EXPECT_TRUE(WalletDatabase::open(without_log, host.path())->read()->graph.find(payment));
+}
+
 TEST(PaymentGraph, DoesNotDependOnTheOrderOrRepetitionOfFacts) {
     Random random{1};
     std::vector<PaymentFacts> all;
