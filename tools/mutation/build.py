@@ -36,9 +36,12 @@ def all_sites(root: Path, folders: list[str]) -> dict[int, Site]:
 
 
 def layer_options(paths: list[str]) -> str:
-    """Mutants cause warnings. All other targets keep their options, so the compiler cache has their objects."""
+    """Mutants cause warnings, and the library checks its bounds, as in the step address of ./check.
+
+    All other targets keep their options, so the compiler cache has their objects.
+    """
     folders = {folder for path in paths for folder in Path(path).parents[:-2]}
-    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w"
+    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w -D_GLIBCXX_ASSERTIONS"
                    f"{' -O1' if folder.is_relative_to('src/node') else ''})\nendif()\n" for folder in sorted(folders))
 
 

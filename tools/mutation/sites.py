@@ -21,6 +21,8 @@ NO_EFFECT = {"if", "for", "while", "switch", "else", "do", "try", "catch", "oper
              "bool", "int", "double", "using", "case", "default", "noexcept", *JUMPS}
 # Mutants of a check would be caught by the check itself, or not be wrong.
 CHECKS = {"CHECK", "static_assert"}
+# To drop these calls changes only the speed.
+HINTS = re.compile(r"reserve|prefetch\w*")
 PAIRS = {"(": ")", "[": "]", "{": "}"}
 
 # BEZANT_MUTANT is the number of the active mutant. BEZANT_REACHED names a file with a byte for each mutant.
@@ -85,14 +87,26 @@ class Source:
                 self.partner[self.partner[at]] = at
 
     def sites(self) -> Iterator[Site]:
-        at = 1
+        at = 0
         while at < len(self.words) - 1:
             if self.words[at] in CHECKS:
                 at = self.partner.get(at + 1, at)
+            elif self.words[at] == "constexpr":
+                at = self.constant_end(at)
             yield from self.comparisons(at)
             yield from self.bounds_by_one(at)
             yield from self.dropped(at)
             at += 1
+
+    def constant_end(self, at: int) -> int:
+        """The last token of what the compiler computes, where no switch can act: a condition, a value or a function."""
+        if self.words[at - 1] == "if":
+            return self.partner[at + 1]
+        is_value = False
+        while self.words[at] != ";" and (is_value or self.words[at] != "}"):
+            at = self.partner.get(at + 1, at + 1)
+            is_value = is_value or self.words[at] == "="
+        return min(at, len(self.words) - 2)
 
     def is_operator(self, at: int) -> bool:
         return self.text[self.matches[at].start() - 1].isspace() and self.text[self.matches[at].end()].isspace()
@@ -156,7 +170,9 @@ class Source:
         at += 1
         while words[at] in (".", "->", "::", "(", "["):
             at = self.partner[at] + 1 if words[at] in PAIRS else at + 2
-        return words[at] in ASSIGNMENTS or (words[at] == ";" and words[at - 1] == ")")
+        if words[at] == ";" and words[at - 1] == ")":
+            return not HINTS.fullmatch(words[self.partner[at - 1] - 1])
+        return words[at] in ASSIGNMENTS
 
     def dropped(self, at: int) -> Iterator[Site]:
         """Drops a statement with an effect, or the jump that a condition guards."""

@@ -13,6 +13,7 @@ from functools import cache
 from pathlib import Path
 
 TORTURE_SEEDS = 40
+NEIGHBOURS = 25  # mutants on each side of one, mostly of its file
 SURVEY_SECONDS_MAX = 900
 MEMORY_BYTES_MAX = 8 << 30
 LIST_METHODS = """import importlib, os, sys, unittest
@@ -125,11 +126,13 @@ def survey(tests: list[Test], mutant_count: int, kept: Path, pool: Executor) -> 
 
 
 def try_mutant(number: int, reaches: list[Reach], seconds_max: float) -> Verdict:
-    """Runs the tests that reach a mutant, as long as the time allows. Quick tests of little code come first.
+    """Runs the tests that reach a mutant, as long as the time allows. Quick tests of its neighbours come first.
 
     A test catches the mutant if it fails or hangs twice with it, and then passes without it.
     """
-    reaching = sorted((each for each in reaches if number in each.mutants), key=lambda each: each.seconds * len(each.mutants))
+    neighbours = frozenset(range(number - NEIGHBOURS, number + NEIGHBOURS))
+    reaching = sorted((each for each in reaches if number in each.mutants),
+                      key=lambda each: each.seconds * len(each.mutants) / len(each.mutants & neighbours) ** 3)
     tried = 0
     for reach in reaching:
         if reach.seconds > seconds_max:
