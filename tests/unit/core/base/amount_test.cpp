@@ -47,5 +47,10 @@ TEST(Amount, OtherTextIsRefused) {
     }
 }
 
+TEST(Amount, TheLargestIsRead) {
+    EXPECT_EQ(amount_from_text("184467440737.09551615"), Amount{UINT64_MAX});
+    EXPECT_EQ(amount_from_text("184467440738"), std::nullopt);
+}
+
 }  // namespace
 }  // namespace bezant

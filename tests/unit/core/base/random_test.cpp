@@ -41,5 +41,17 @@ TEST(Random, BelowStaysBelowAndReachesEverything) {
     for (const int count : counts) ASSERT_NEAR(count, 1000, 200);
 }
 
+// Without a second draw, half of the numbers below 3 * 2^62 would be multiples of three.
+TEST(Random, BelowHasNoBiasUnderALargeBound) {
+    Random random{4};
+    int multiples = 0;
+    for (int i = 0; i < 3'000; ++i) multiples += random.below(std::uint64_t{3} << 62U) % 3 == 0;
+    EXPECT_NEAR(multiples, 1'000, 130);
+}
+
+TEST(Random, BetweenTakesTheWidestRange) {
+    EXPECT_EQ(Random{5}.between(INT64_MIN, INT64_MAX), static_cast<std::int64_t>(Random{5}.next()));
+}
+
 }  // namespace
 }  // namespace bezant

@@ -46,5 +46,31 @@ TEST(Suggestion, TakesTheFirstOfEquals) {
     EXPECT_EQ(nearest("rat", both), "cat");
 }
 
+TEST(Suggestion, IgnoresTheCaseOfEveryLetter) {
+    EXPECT_EQ(edit_distance("AZ", "az"), 0U);
+    EXPECT_EQ(edit_distance("@[", "`{"), 2U);
+}
+
+TEST(Suggestion, ASwapCostsOneEditAnywhere) {
+    EXPECT_EQ(edit_distance("abcdefgh", "abcdefhg"), 1U);
+    EXPECT_EQ(edit_distance("xyzabcd", "uvwabdc"), 4U);
+}
+
+TEST(Suggestion, NeedsTwoLettersOfABeginningAndPrefersASimilarWord) {
+    EXPECT_EQ(nearest("e", names), std::nullopt);
+    EXPECT_EQ(nearest("er", names), "erdos-renyi");
+    EXPECT_EQ(nearest("x", std::array{"y"sv}), std::nullopt);
+    EXPECT_EQ(nearest("seed", std::array{"seed-file"sv, "seeds"sv}), "seeds");
+}
+
+TEST(Suggestion, ComparesWordsOnlyUpToTheirLongest) {
+    const std::string longest(suggestion_word_max, 'a');
+    const std::string other = 'b' + longest.substr(1);
+    const std::string longer = 'b' + longest;
+    EXPECT_EQ(nearest(longest, std::array<std::string_view, 1>{other}), other);
+    EXPECT_EQ(nearest(longest, std::array<std::string_view, 1>{longer}), std::nullopt);
+    EXPECT_EQ(nearest(longer, std::array<std::string_view, 1>{longest}), std::nullopt);
+}
+
 }  // namespace
 }  // namespace bezant

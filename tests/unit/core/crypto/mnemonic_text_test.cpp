@@ -87,5 +87,15 @@ TEST(MnemonicText, PartOfAPhraseIsNoPhrase) {
     EXPECT_GT(mnemonic_words_in(sentences).size(), 24U) << "there is nothing else";
 }
 
+TEST(MnemonicText, EveryLetterAndDigitBelongsToItsWord) {
+    EXPECT_EQ(mnemonic_words_in("09Az aZ09 a\x80z"), (Words{"Az", "aZ09", "a\x80z"}));
+    EXPECT_EQ(mnemonic_word_index("AMAZING"), mnemonic_word_index("amazing").value());
+}
+
+TEST(MnemonicText, AParagraphWithAThirdOfWrongWordsIsNoProse) {
+    EXPECT_EQ(mnemonic_words_in("zoo zoo qqqq\n\nzoo").size(), 4U);
+    EXPECT_EQ(mnemonic_words_in("zoo qqqq\n\nzoo").size(), 1U);
+}
+
 }  // namespace
 }  // namespace bezant

@@ -168,5 +168,48 @@ TEST(Keyring, EachErrorHasASentence) {
     }
 }
 
+/// A locked copy that knows only the first ten keys of each branch.
+Keyring short_copy_of(const Keyring& keyring) {
+    AccountKeys keys = keyring.keys();
+    for (BranchKeys& branch : keys)
+        branch = {.keys = {branch.keys.begin(), branch.keys.begin() + 10}};
+    return Keyring{test_account, 1, keys};
+}
+
+TEST(Keyring, LearnsAllThatAnotherCopyKnows) {
+    Keyring ahead = keyring_of(1, 5);
+    ahead.derive_keys(150);
+    EXPECT_EQ(ahead.key_count(), 300U);
+    ahead.mark_used(owner_at(ahead, change(120)));
+    ahead.note_issued(7);
+    EXPECT_EQ(ahead.keys()[0].issued, 7U);
+    for (Keyring behind : {short_copy_of(ahead), keyring_of(1, 1)}) {
+        ASSERT_TRUE(behind.merge(ahead.keys(), ahead.gap_limit()));
+        EXPECT_EQ(behind.keys(), ahead.keys());
+        EXPECT_EQ(behind.gap_limit(), 5U);
+        EXPECT_EQ(behind.path_of(owner_at(ahead, receiving(149))), receiving(149));
+    }
+    const AccountKeys before = ahead.keys();
+    ASSERT_TRUE(ahead.merge(short_copy_of(ahead).keys(), 1));
+    EXPECT_EQ(ahead.keys(), before);
+}
+
+TEST(Keyring, DerivesAheadOfWhatAnotherCopyHasUsed) {
+    Keyring keyring = keyring_of(1, 1);
+    AccountKeys other = keyring.keys();
+    other[0].used = 50;
+    ASSERT_TRUE(keyring.merge(other, 1));
+    EXPECT_EQ(keyring.keys()[0].keys.size(), 51 + reserve_keys);
+}
+
+TEST(Keyring, TakesNoForeignKeyFromAnotherCopy) {
+    const Keyring foreign = keyring_of(2, 1);
+    Keyring keyring = keyring_of(1, 1);
+    EXPECT_FALSE(short_copy_of(keyring).merge(foreign.keys(), 1));
+    AccountKeys longer = keyring.keys();
+    longer[0].keys.push_back(foreign.public_key(receiving(0)));
+    EXPECT_FALSE(keyring.merge(longer, 1));
+}
+
 }  // namespace
 }  // namespace bezant::keys

@@ -199,5 +199,28 @@ TEST(LedgerFileDeathTest, MistakesOfTheProgramAreCaught) {
     EXPECT_DEATH((void)reader.next_block(), "is left to be read");
 }
 
+TEST(LedgerFile, RefusesALengthThatNoGenesisBlockHasWithoutReadingOn) {
+    Bytes file = file_of(some_blocks(100));
+    const std::size_t length_at = file_of({}).size() - 32 - 4 - encoded_size(network().genesis) - 4;
+    std::size_t taken = 0;
+    file[length_at + 3] = 0x7f;
+    EXPECT_EQ(LedgerReader::open(endless_after(file, taken)).error().reason,
+              DecodeReason::too_many);
+    EXPECT_LE(taken, 4'096U);
+
+    file[length_at + 3] = 1;
+    ByteSource of_known_size = endless_after(file, taken);
+    of_known_size.size = file.size();
+    EXPECT_EQ(LedgerReader::open(of_known_size).error().reason, DecodeReason::truncated);
+    EXPECT_LE(taken, 2 * 4'096U);
+}
+
+TEST(LedgerFile, AFileThatEndsInABlockNamesItsBeginning) {
+    const Bytes file = file_of(some_blocks(1));
+    const DecodeError error = read_all(ByteView{file}.first(file.size() - 33)).error();
+    EXPECT_EQ(error.field, "block");
+    EXPECT_EQ(error.offset, LedgerReader::open(file)->next_block()->offset);
+}
+
 }  // namespace
 }  // namespace bezant

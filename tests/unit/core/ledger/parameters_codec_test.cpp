@@ -126,5 +126,31 @@ TEST(ParametersCodec, RefusesAGenesisBlockShorterThanItsLength) {
     EXPECT_EQ(read.error().offset, length_offset + 4);
 }
 
+TEST(ParametersCodec, SizesMayReachTheirLimits) {
+    Parameters parameters = local();
+    parameters.block_bytes_max = block_bytes_most;
+    parameters.transaction_bytes_max = transaction_bytes_min;
+    EXPECT_EQ(invalid_field(parameters), std::nullopt);
+    parameters.block_bytes_max = parameters.transaction_bytes_max = block_bytes_least;
+    EXPECT_EQ(invalid_field(parameters), std::nullopt);
+}
+
+TEST(ParametersCodec, NetworksWithOtherRulesHaveAnotherGenesisBlock) {
+    const auto genesis_of = [](Parameters parameters, CompactTarget first) {
+        set_genesis(parameters, 1'000, first, {});
+        return parameters.genesis;
+    };
+    const CompactTarget hard{0x1c00ffff};
+    for (const char* name : {"local", "test"}) {
+        Parameters parameters = built_in_parameters(name).value();
+        if (parameters.schedule == TargetSchedule::fixed) parameters.target_limit = hard;
+        EXPECT_EQ(genesis_of(parameters, hard), make_genesis(name, 1'000, hard, {}));
+        ++parameters.coinbase_maturity;
+        EXPECT_NE(genesis_of(parameters, hard), make_genesis(name, 1'000, hard, {}));
+        parameters.name = "own";
+        EXPECT_NE(genesis_of(parameters, hard), make_genesis("own", 1'000, hard, {}));
+    }
+}
+
 }  // namespace
 }  // namespace bezant

@@ -239,5 +239,17 @@ TEST(BlockTemplate, TimeIsAboveTheMedianWhenTheClockIsNot) {
     EXPECT_EQ(block.header.time, world.archive.parameters().genesis.header.time + 1);
 }
 
+TEST(Selection, MayFillItsRoomToTheByteAndTakesTheOldestOfEquals) {
+    PoolWorld world{{}, 4};
+    std::vector<TransactionIndex> all;
+    for (std::uint32_t i = 0; i < 4; ++i) {
+        all.push_back(world.archived(world.payment({world.coin(i)}, 10, bob)));
+        ASSERT_TRUE(world.pool.add(all.back(), world.chain.tip()));
+    }
+    EXPECT_EQ(world.pool.select(world.pool.bytes()).payments, all);
+    all.pop_back();
+    EXPECT_EQ(world.pool.select(world.pool.bytes() - 1).payments, all);
+}
+
 }  // namespace
 }  // namespace bezant

@@ -55,6 +55,7 @@ protected:
 
     TestNetwork network{1, settings()};
     std::size_t next_coin = 0;
+    const Duration soon{network.options().fee_floor_interval.microseconds / 2};
 };
 
 TEST_F(FeeFloors, SendsNoFloorWhileThePoolAcceptsEverything) {
@@ -202,6 +203,41 @@ TEST_F(FeeFloors, ChangingTheFloorTooOftenIsFlooding) {
     EXPECT_TRUE(stranger->connected) << "the ping timer fired in between";
     network.says(*stranger, FeeFloor{.fee_per_kilobyte = Amount{1}});
     EXPECT_EQ(dropped_for(), "flooding");
+}
+
+TEST_F(FeeFloors, SendsThatThereIsRoomAfterPaymentsExpired) {
+    const auto stranger = network.stranger(0);
+    fill(1'000);
+    network.run_for(soon);
+    ASSERT_EQ(told(*stranger).size(), 1U);
+    for (const TransactionIndex payment : network[0].mempool().payments())
+        network.happen(0, PaymentExpired{payment});
+    network.run_for(soon);
+    EXPECT_EQ(told(*stranger).back(), Amount{});
+}
+
+TEST_F(FeeFloors, RisesWhenTheNewPaymentItselfIsEvicted) {
+    const auto stranger = network.stranger(0);
+    for (int i = 0; i < 11; ++i) pay(1'000);
+    network.run_for(soon);
+    EXPECT_EQ(told(*stranger).size(), 1U);
+}
+
+// A change that is sent soon always comes within half of the interval; others come later, too.
+TEST_F(FeeFloors, OnlyALargeChangeIsSentSoonToEveryPeer) {
+    std::vector<std::shared_ptr<Stranger>> strangers;
+    for (int i = 0; i < 20; ++i) strangers.push_back(network.stranger(0));
+    const auto told_soon_of = [&](std::uint64_t fee) {
+        network.run_for(seconds(10'000));
+        for (const auto& stranger : strangers) stranger->inbox.clear();
+        fill(fee);
+        network.run_for(soon);
+        return std::ranges::count_if(strangers,
+                                     [](const auto& each) { return !told(*each).empty(); });
+    };
+    EXPECT_EQ(told_soon_of(1'000), 20);
+    EXPECT_LT(told_soon_of(1'200), 20);
+    EXPECT_EQ(told_soon_of(3'000), 20);
 }
 
 }  // namespace

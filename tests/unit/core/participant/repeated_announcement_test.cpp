@@ -61,6 +61,24 @@ TEST_P(RepeatedAnnouncement, ALongQueueIsRepeatedInTurnsOfOneMessage) {
     EXPECT_EQ(heard_in_an_interval(), std::vector(all.begin(), middle));
 }
 
+TEST_P(RepeatedAnnouncement, LargePaymentsAreRepeatedInTurnsOfFewerBytes) {
+    const std::vector outputs(2'000, Output{Amount{1'000}, network.person(9).owner});
+    std::vector<TransactionIndex> all;
+    for (std::size_t coin = 0; coin < 8; ++coin) {
+        all.push_back(network.archive().add_transaction(make_payment(
+            std::array{network.coin(0, coin)}, outputs, network.archive().parameters())));
+        network.happen(0, PaymentSubmitted{all.back()});
+    }
+    EXPECT_EQ(heard_in_an_interval(), all);
+    const std::size_t fitting = 500'000 / encoded_size_of_transaction(1, outputs.size());
+    EXPECT_EQ(heard_in_an_interval().size(), is_of_nodes() ? fitting + 1 : 0);
+}
+
+TEST_P(RepeatedAnnouncement, AnEmptyPoolSendsNoInventory) {
+    heard_in_an_interval();
+    EXPECT_TRUE(peer->heard<Inventory>().empty());
+}
+
 TEST_P(RepeatedAnnouncement, NewPaymentsDoNotPutOffTheNextRound) {
     std::size_t coin = 0;
     const TransactionIndex oldest = submit(coin++);

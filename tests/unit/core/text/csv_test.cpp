@@ -11,5 +11,11 @@ TEST(Csv, QuotesOnlyFieldsThatNeedIt) {
     EXPECT_EQ(csv_line_of("a,b", "a\"b", "a\nb", "a\rb"), "\"a,b\",\"a\"\"b\",\"a\nb\",\"a\rb\"\n");
 }
 
+TEST(Csv, TextThatASpreadsheetWouldComputeGetsAnApostrophe) {
+    for (const std::string text : {"=1+1", "@a", "-1", "1e5", "'a", "\t=1"})
+        EXPECT_EQ(spreadsheet_text(text), "'" + text);
+    for (const std::string text : {"", "a", "a=1"}) EXPECT_EQ(spreadsheet_text(text), text);
+}
+
 }  // namespace
 }  // namespace bezant

@@ -138,5 +138,22 @@ TEST(JsonText, AnyPartOfAListIsAnArray) {
     EXPECT_EQ(json_text(list.slice(3, 3)), "[]");
 }
 
+TEST(JsonText, NoTimeHasNoSign) { EXPECT_EQ(json_text(seconds_in_json({})), "0.000000"); }
+
+TEST(JsonText, AnExponentMayHaveASignAndAnyLength) {
+    EXPECT_EQ(amount_from_json(json_or_null("9007199.254740993e+1")),
+              Amount{9'007'199'254'740'993});
+    EXPECT_EQ(amount_from_json(json_or_null("1e-2200000000")), std::nullopt);
+}
+
+TEST(JsonText, OnlyAShortNameIsQuotedInAnError) {
+    const auto advice = [](std::size_t letters) {
+        const std::string member = '"' + std::string(letters, 'a') + "\":1";
+        return json_from_text("{" + member + "," + member + "}").error().advice;
+    };
+    EXPECT_TRUE(advice(80).contains("aaa"));
+    EXPECT_EQ(advice(81), "an object has one name twice");
+}
+
 }  // namespace
 }  // namespace bezant

@@ -6,6 +6,7 @@
 
 #include <set>
 
+#include "core/participant/addresses/address_book_codec.hpp"
 #include "tests/seeds.hpp"
 #include "tests/support/network_addresses.hpp"
 #include "tests/unit/core/participant/addresses/naive_address_book.hpp"
@@ -292,6 +293,39 @@ TEST_F(Book, SamplesExcludeTerribleAddresses) {
     for (const HeardAddress& heard : sample) different.insert(heard.address);
     EXPECT_EQ(different.size(), 23U);
     EXPECT_TRUE(book.sample(1'000, now + seconds(40 * 86'400), random).empty());
+}
+
+TEST(KnownAddress, BecomesTerribleAndLikelyAgainAtTheSecond) {
+    constexpr auto now = static_cast<std::uint32_t>(start_seconds);
+    constexpr std::uint32_t day = 86'400;
+    for (const std::uint32_t more : {0U, 1U}) {
+        KnownAddress known;
+        known.heard_at = now + 600 + more;
+        EXPECT_EQ(is_terrible(known, now), more == 1);
+        known.heard_at = now - 30 * day - more;
+        EXPECT_EQ(is_terrible(known, now), more == 1);
+        known.heard_at = now;
+        known.failures = 10;
+        known.succeeded_at = now - 7 * day - more;
+        EXPECT_EQ(is_terrible(known, now), more == 1);
+        known.failures = 0;
+        known.tried_at = now - 599 - more;
+        EXPECT_EQ(chance_of(known, now) == std::uint64_t{1} << chance_bits, more == 1);
+    }
+}
+
+TEST(AddressRecords, ThatClaimATakenSlotAreRefused) {
+    AddressBookLimits one_slot = small;
+    one_slot.tried_buckets = one_slot.tried_buckets_per_group = one_slot.bucket_places = 1;
+    AddressBook book{secret_of(1), one_slot, AddressRealm::internet};
+    std::uint32_t group = 0;
+    for (const auto& buckets : {std::vector<std::uint32_t>{}, {0, 1, 2, 3, 4, 5, 6, 7}}) {
+        EXPECT_TRUE(book.restore({address_in(++group, 1), address_in(9, 1), 1, 0, 0, buckets}));
+        EXPECT_FALSE(book.restore({address_in(++group, 1), address_in(9, 1), 1, 0, 0, buckets}));
+    }
+    const auto again =
+        decode_address_book(encode_address_book(book, {}), one_slot, AddressRealm::internet);
+    EXPECT_EQ(again.value().book.records(), book.records());
 }
 
 }  // namespace

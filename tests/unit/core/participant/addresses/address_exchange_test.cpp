@@ -212,5 +212,51 @@ TEST_F(Exchange, SendsNothingWhereNoPeerHasAnAddress) {
     EXPECT_EQ(fixed.effects(0).transcript.find("send 1 0f"), std::string::npos);
 }
 
+TEST_F(Exchange, PassesOnTheMostNewsInOneMessage) {
+    const auto source = inbound_peer(1);
+    const auto listener = inbound_peer(2);
+    network.says(*source, Addresses{{heard(3, 1, address_fresh)}});
+    network.run_for(seconds(1'000));
+    std::vector<HeardAddress> news;
+    for (std::uint32_t i = 0; i < addresses_passed_on_max; ++i) news.push_back(heard(10 + i));
+    network.says(*source, Addresses{news});
+    network.run_for(seconds(1'000));
+    EXPECT_EQ(listener->heard<Addresses>().size(), 1U);
+    EXPECT_EQ(told(*listener), addresses_passed_on_max);
+}
+
+TEST_F(Exchange, PassesAnAddressOnAgainAfterADayAndPerhapsToOthers) {
+    const auto source = inbound_peer(1);
+    std::vector<std::shared_ptr<Stranger>> listeners;
+    for (std::uint32_t i = 0; i < 4; ++i) listeners.push_back(inbound_peer(10 + i));
+    constexpr std::size_t days = 4;
+    for (std::size_t day = 0; day < days; ++day) {
+        network.says(*source, Addresses{{heard(3)}});
+        network.run_for(seconds(86'400));
+    }
+    std::size_t all = 0;
+    for (const auto& listener : listeners) all += told(*listener);
+    EXPECT_EQ(all, days * address_relay_fanout);
+    EXPECT_GT(std::ranges::count_if(listeners, [](const auto& each) { return told(*each) != 0; }),
+              2);
+}
+
+TEST_F(Exchange, TakesRandomOnesOfMoreAddressesThanThePeerMaySend) {
+    const auto all = many(500);
+    network.says(*inbound_peer(1), Addresses{all});
+    EXPECT_EQ(book().size(), 1U);
+    EXPECT_EQ(book().find(all.front().address), nullptr);
+}
+
+TEST_F(Exchange, BelievesATimeThatIsAtMostTenMinutesAhead) {
+    network.says(*inbound_peer(1), Addresses{{heard(3, 1, Duration{} - address_fresh)}});
+    EXPECT_GT(book().find(address_in(3, 1))->heard_at, seconds_of(network.now() - seconds(86'400)));
+}
+
+TEST(ExchangeSecret, DiffersBetweenParticipants) {
+    TestNetwork network{2};
+    EXPECT_NE(network[0].addresses().secret(), network[1].addresses().secret());
+}
+
 }  // namespace
 }  // namespace bezant::test

@@ -106,5 +106,14 @@ TEST(NetworkAddress, WhatIsEncodedIsDecoded) {
     }
 }
 
+TEST(NetworkAddress, EachPrivatePortIsAGroup) {
+    const Host host = ipv4_host(10, 0, 0, 1);
+    EXPECT_NE(group_of({host, 0x100}), group_of({host, 0x200}));
+}
+
+TEST(NetworkAddress, AGroupOfIpv6HasAtMostFourDigits) {
+    EXPECT_FALSE(network_address_from_text("[00001::1]:7333"));
+}
+
 }  // namespace
 }  // namespace bezant::test
