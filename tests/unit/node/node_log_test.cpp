@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "core/base/hex.hpp"
+#include "core/chain/parent_violations.hpp"
 #include "tests/support/fake_node.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -114,6 +115,77 @@ TEST_F(NodeLogTest, LogsPaymentsAtLevelDebugOnly) {
     EXPECT_THAT(
         lines(),
         ElementsAre(HasSubstr(to_hex_reversed(node_.archive().transactions()[payment].id.view()))));
+}
+
+TEST_F(NodeLogTest, NamesEachRefusalWithItsSenderAndLeavesOutTheRoutineOnes) {
+    const Rejection rejection = unknown_parent({});
+    const Refusal invalid = Invalid{rejection};
+    const Refusal too_long = TooLongChain{};
+    const TransactionIndex payment =
+        node_.add_transaction(node_.payment(node_.coin(0), node_.miner));
+    Rejection forgery = rejection;
+    forgery.reason = Reason::bad_signature;
+    const Refusal forged = Invalid{forgery};
+    const BlockHash hash;
+    const std::string what = "header 7";
+    const PeerId peer{4};
+    for (const Notice& notice : std::initializer_list<Notice>{
+             BlockRefused{peer, genesis_index, rejection}, SubmissionRefused{hash, &rejection},
+             SubmissionRefused{hash, nullptr}, PaymentRefused{peer, payment, forged},
+             PaymentRefused{{}, payment, too_long}, PaymentRefused{peer, payment, too_long},
+             DataRefused{peer, what, invalid, false}, DataRefused{peer, what, invalid, true},
+             BlockMined{genesis_index}})
+        written_.noticed(notice, node_.now());
+    const auto line = [](const std::string& pattern) {
+        return testing::ContainsRegex("^" + pattern);
+    };
+    EXPECT_THAT(lines(),
+                ElementsAre(line("warning chain   block .* refused: unknown_parent"),
+                            line("warning mining  submitted block 0+ refused: unknown_parent"),
+                            line("warning mining  submitted block 0+ refused: it is already known"),
+                            line("warning pool    payment .* of peer 4 refused: bad_signature"),
+                            line("info    pool    payment [0-9a-f]+ refused: too_long"),
+                            line("warning network header 7 of peer 4 refused: unknown_parent"),
+                            line("info    mining  mined block " + name_of(genesis_index))));
+}
+
+TEST_F(NodeLogTest, WarnsOnceOfANamedPeerUntilItHasAcceptedThisNode) {
+    PeerReport peer = node_.neighbour(1, {});
+    peer.dialled_as = "ada";
+    for (int round = 0; round < 2; ++round) {
+        for (int attempt = 0; attempt < 2; ++attempt) {
+            written_.peer_connected(peer);
+            written_.turned_away(peer, round == 0 ? "closed" : to_text(Misconduct::wrong_network));
+        }
+        written_.accepted(peer);
+        written_.accepted(peer);
+    }
+    written_.turned_away(peer, "closed");
+    const auto connected = HasSubstr("peer 1 connected");
+    const auto gone = HasSubstr("peer 1 disconnected");
+    const auto at_once = HasSubstr("cannot connect to ada: it ends the connection at once");
+    EXPECT_THAT(lines(),
+                ElementsAre(connected, gone, at_once, connected, connected, gone,
+                            HasSubstr("is a node of another network"), connected, gone, at_once));
+}
+
+TEST_F(NodeLogTest, NamesEachOfTheFirstHundredRefusedKeysOnce) {
+    for (int i = 0; i < 300; ++i) written_.not_allowed({{static_cast<Byte>(i / 2)}});
+    EXPECT_THAT(lines(), SizeIs(100));
+    EXPECT_THAT(lines().back(), HasSubstr("not in --allow-peer: 6300"));
+}
+
+TEST_F(NodeLogTest, SaysWhatBecameOfThePoolTheStoreAndABannedHost) {
+    written_.pool_restored(0);
+    written_.pool_restored(1);
+    written_.pool_restored(unexpected{input_error("torn")});
+    written_.pool_not_saved(input_error("full"));
+    written_.lost_last_write();
+    written_.banned(node_.neighbour(1, {ipv4_host(11, 0, 0, 1), 5}), Misconduct::flooding);
+    EXPECT_THAT(lines(), ElementsAre(HasSubstr("1 payments of the last run"),
+                                     HasSubstr("begins empty: torn"), HasSubstr("not saved: full"),
+                                     HasSubstr("last write to the store"),
+                                     HasSubstr("banned the host of 11.0.0.1:5: flooding")));
 }
 
 }  // namespace

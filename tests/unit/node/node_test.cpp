@@ -313,5 +313,35 @@ TEST_F(NodeTest, RefusesAPathThatIsNoFolder) {
     EXPECT_THAT(error_of(options_in(file)).what, HasSubstr("file"));
 }
 
+TEST_F(NodeTest, RefusesAKeyFileWithOtherContent) {
+    for (const char* name : {"identity.key", "miner.key"}) {
+        start(name);
+        std::ofstream{folder_.path() / name / name} << "no key";
+        EXPECT_THAT(error_of(options_in(folder_.path() / name)).what,
+                    HasSubstr(std::string{name} + "/" + name));
+    }
+}
+
+TEST_F(NodeTest, SavesWhatItKnowsOfPeersWhenItEnds) {
+    const NetworkAddress known{.host = ipv4_host(127, 0, 0, 1), .port = 1};
+    NodeOptions options = options_in(folder_.path());
+    options.participant.outbound_slots = 0;
+    start(options)->handle(AddressesGiven{{known}});
+    EXPECT_NE(start(options)->participant().addresses().find(known), nullptr);
+    EXPECT_NE(start(options)->participant().addresses().secret(),
+              start("other")->participant().addresses().secret());
+}
+
+TEST(NodeOptions, AreThoseOfTheRealWorld) {
+    const ParticipantOptions options = default_participant_options(*built_in_parameters("main"));
+    EXPECT_EQ(options.version, protocol_version);
+    EXPECT_EQ(options.block_relay, BlockRelay::compact);
+    EXPECT_GT(options.outbound_slots, 0U);
+    EXPECT_LT(options.inbound_slots, 1'000U);
+    EXPECT_EQ(options.address_realm, AddressRealm::internet);
+    EXPECT_EQ(default_participant_options(*built_in_parameters("local")).address_realm,
+              AddressRealm::private_network);
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -377,5 +377,21 @@ TEST_F(NetworkTest, ListensAtIpv6) {
     EXPECT_EQ(bob.connections.front().address->host, loopback);
 }
 
+TEST_F(NetworkTest, SaysWhyAConnectionEndedAndWhyNoneWasMade) {
+    Side alice{loop_, "alice"};
+    Side bob{loop_, "bob"};
+    ASSERT_TRUE(greet(alice, bob));
+    const PeerReport peer = alice.network->peers().front();
+    EXPECT_GE(peer.last_received_at, peer.connected_at);
+    EXPECT_GE(peer.last_sent_at, peer.connected_at);
+    bob.network->close();
+    ASSERT_TRUE(until([&] { return !alice.reasons.empty(); }));
+    EXPECT_EQ(alice.reasons.front(), "closed by the peer");
+    alice.network->dial(peer.address);
+    ASSERT_TRUE(until([&] { return !alice.refusals.empty(); }));
+    EXPECT_TRUE(alice.refusals.front().starts_with("nothing listens there"))
+        << alice.refusals.front();
+}
+
 }  // namespace
 }  // namespace bezant::node

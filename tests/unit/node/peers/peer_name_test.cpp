@@ -22,5 +22,11 @@ TEST(PeerName, TakesNoMistypedAddressForAName) {
     EXPECT_FALSE(PeerName::from_text(std::string(254, 'a') + ":1"));
 }
 
+TEST(PeerName, MayHaveTheLongestHostNameInAnyCase) {
+    EXPECT_EQ(PeerName::from_text("AZ:1").value().host(), "az");
+    EXPECT_TRUE(PeerName::from_text(std::string(253, 'a') + ":1"));
+    EXPECT_FALSE(PeerName::from_text(std::string(254, 'a') + ":1"));
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -315,6 +315,59 @@ TEST_F(ReplayOfARecord, RefusesImpossibleEvents) {
     EXPECT_THAT(replay_of(frames)->damage->what, HasSubstr("is not allowed here"));
 }
 
+TEST_F(ReplayOfARecord, NamesWhatIsWrongWithItsBeginning) {
+    write_bytes(other_file(), ByteView{bytes_of_record()}.first(10));
+    EXPECT_THAT(replayed(other_file()).error().what, HasSubstr("within its first bytes"));
+    EXPECT_THAT(replay_of({}).error().what, HasSubstr("ends before its first event"));
+    Frame start = frames_of(node.record()).front();
+    start.content.back() ^= 1U;
+    EXPECT_THAT(replay_of({start}).error().what, HasSubstr("address book"));
+}
+
+TEST_F(ReplayOfARecord, NamesThePlaceOfAFrameThatIsDamagedOrOutOfPlace) {
+    std::vector<Frame> frames = frames_of(node.record());
+    const std::string end = std::to_string(bytes_of_frames(frames).size());
+    frames.push_back({.kind = FrameKind::block_loaded, .content = Bytes(32)});
+    EXPECT_THAT(replay_of(frames)->damage.value().what, HasSubstr("block"));
+
+    Bytes bytes = bytes_of_frames(frames);
+    bytes.back() ^= 1U;
+    write_bytes(other_file(), bytes);
+    EXPECT_THAT(replayed(other_file())->damage.value().what, HasSubstr("damaged at byte " + end));
+
+    frames.back() = {.kind = FrameKind::end, .content = {}};
+    const auto unfinished = replay_of(frames);
+    EXPECT_TRUE(unfinished->damage && !unfinished->divergence);
+
+    frames.back() =
+        frames[events_where(frames, [](const Frame& frame) { return frame.content.front() == 3; })
+                   .back()
+                   .second];
+    frames.push_back({.kind = FrameKind::stored, .content = {}});
+    const std::string place = std::to_string(bytes_of_frames(frames).size() - Mix::size_bytes - 1);
+    EXPECT_THAT(replay_of(frames)->damage.value().what, HasSubstr("frame at byte " + place));
+}
+
+TEST_F(ReplayOfARecord, ShowsItsWatcherEachEventAndEffect) {
+    struct Counter : ReplayWatcher {
+        void begins(std::uint64_t number, const TimedEvent& event, const Archive&,
+                    double) override {
+            last = {number, event.at};
+        }
+        void store(BlockIndex) override { ++stored; }
+        void disconnect(PeerId, Misconduct) override { ++dropped; }
+        std::pair<std::uint64_t, Time> last;
+        int stored = 0;
+        int dropped = 0;
+    } watcher;
+    network.says(*network.stranger(0), Malformed{.fault = "kind"});
+    const auto report = replay({.file = node.record()}, watcher).value();
+    EXPECT_EQ(watcher.last, std::pair(report.events, network.now()));
+    EXPECT_EQ(report.last_at, network.now());
+    EXPECT_EQ(std::pair(watcher.stored, watcher.dropped), std::pair(3, 1));
+    EXPECT_EQ(replayed(node.record(), 0)->last_at, report.start.at);
+}
+
 TEST_F(ReplayOfARecord, TheInitialStoreIsCopiedBesideTheRecord) {
     const std::filesystem::path first = node.record();
     EXPECT_FALSE(std::filesystem::exists(recorded_store(first))) << "nothing was stored yet";

@@ -170,5 +170,19 @@ TEST_F(Events, EndWithTheServer) {
     EXPECT_EQ(client->hear_all(), "\x88\x02\x03\xe9") << "a close frame with code 1001";
 }
 
+TEST_F(Events, ReportMinedAndRefusedBlocks) {
+    start();
+    const auto client = subscriber();
+    const BlockIndex greedy = node.extend({}, Amount{1});
+    const json::object refused = event(*client);
+    EXPECT_EQ(refused.at("event"), "block_refused");
+    EXPECT_EQ(refused.at("hash").as_string(), hash_of(greedy));
+    EXPECT_TRUE(refused.contains("reason"));
+    Block block = node.participant().next_block(node.now());
+    mine(block.header);
+    node.handle(BlockSubmitted{Boxed{block}});
+    EXPECT_EQ(event(*client).at("event"), "block_mined");
+}
+
 }  // namespace
 }  // namespace bezant::test

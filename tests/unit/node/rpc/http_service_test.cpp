@@ -365,5 +365,28 @@ TEST_F(Service, MetricsHaveTheFormatOfPrometheus) {
     EXPECT_EQ(get("/metrics").content_type, "text/plain; version=0.0.4; charset=utf-8");
 }
 
+TEST_F(Service, RestTakesTheCountOfHeadersInThePathOrAfterIt) {
+    for (int i = 0; i < 7; ++i) node.extend();
+    const std::string file = hash_of(genesis_index) + ".json";
+    EXPECT_EQ(read("/rest/headers/" + file).as_array().size(), 5U);
+    EXPECT_EQ(read("/rest/headers/" + file + "?count=2").as_array().size(), 2U);
+    EXPECT_EQ(read("/rest/headers/2000/" + file).as_array().size(), 8U);
+    EXPECT_EQ(get("/rest/headers/2/" + file + "?count=2").status, 400U);
+    EXPECT_EQ(get("/rest/addresshistory/2/wrong.json").status, 400U);
+}
+
+TEST_F(Service, MetricsShowTheWorkOfTheNodeAndCountMalformedCalls) {
+    node.neighbour(1, {}).bytes_received = 7;
+    node.mine(2);
+    node.handle(PaymentSubmitted{node.add_transaction(node.payment(node.coin(0), node.miner))});
+    for (const char* wrong : {"[]", "[1]", R"({"jsonrpc":2,"id":1})", R"({"id":1})"})
+        (void)answer(call(), wrong);
+    const std::string text = get("/metrics").body;
+    for (const char* line : {"\nbezant_peers_received_bytes 7\n", "\nbezant_mempool_bytes 182\n",
+                             "\nbezant_mining_threads 2\n", "\nbezant_hashes_per_second 2000\n",
+                             "\nbezant_difficulty 4.65", ",outcome=\"refused\"} 4\n"})
+        EXPECT_TRUE(text.contains(line)) << line << text;
+}
+
 }  // namespace
 }  // namespace bezant::test

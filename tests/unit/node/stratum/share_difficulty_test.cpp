@@ -124,5 +124,21 @@ TEST_F(Control, SurvivesAClockThatIsSetBack) {
     EXPECT_EQ(control.current().exponent(), 0);
 }
 
+TEST_F(Control, ChangesByExactlyTheFactorOnceThereAreEnoughSharesOrTime) {
+    const auto exponent_after = [&](std::int64_t shares, Duration passed) {
+        control = DifficultyControl{now, ShareDifficulty::of_exponent(0)};
+        for (; shares > 0; --shares) control.count_share();
+        const bool is_flooded = control.is_flooded(now + passed);
+        control.adjust(now + passed, highest);
+        return std::pair{control.current().exponent(), is_flooded};
+    };
+    EXPECT_EQ(exponent_after(39, seconds(10)), std::pair(0, false));
+    EXPECT_EQ(exponent_after(40, seconds(10)), std::pair(4, true));
+    EXPECT_EQ(exponent_after(40, seconds(100)), std::pair(1, false));
+    EXPECT_EQ(exponent_after(40, {}), std::pair(27, true));
+    EXPECT_EQ(exponent_after(1, seconds(19)), std::pair(0, false));
+    EXPECT_EQ(exponent_after(1, seconds(20)), std::pair(-2, false));
+}
+
 }  // namespace
 }  // namespace bezant::test

@@ -387,5 +387,25 @@ TEST_F(Session, AFloodChangesNothingIfEveryHashIsAShare) {
         << "no other difficulty";
 }
 
+TEST_F(Session, TakesEveryPrintableLetterInAName) {
+    EXPECT_EQ(error_in(ask("mining.authorize", R"(["!~","x"])")), 0);
+}
+
+TEST_F(Session, ForgetsAWorkOfWhichItHasTooManyJobsWithItsShares) {
+    const TestJob first = first_job();
+    const auto share = [&](const TestJob& job) {
+        return submit(job, 1, nonce_for(job, 1, block_target(), false));
+    };
+    EXPECT_EQ(share(first), 0);
+    const TestJob second = next_job();
+    EXPECT_EQ(share(second), 0);
+    for (std::size_t i = 2; i < stratum::jobs_per_client_max; ++i)
+        (void)session.job(context.works.current(), false);
+    EXPECT_EQ(share(first), 22);
+    (void)session.job(context.works.current(), false);
+    EXPECT_EQ(share(first), 21);
+    EXPECT_EQ(share(second), 22);
+}
+
 }  // namespace
 }  // namespace bezant::test

@@ -150,6 +150,9 @@ TEST_F(WalletFiles, ADamagedOrLaterDatabaseIsRefused) {
     for (const auto& [change, error] : std::map<std::string, std::string>{
              {"UPDATE transactions SET bytes = substr(bytes, 2)", "is damaged"},
              {"UPDATE transactions SET id = zeroblob(32)", "is damaged"},
+             {"UPDATE transactions SET spent = x'01'", "is damaged"},
+             {"UPDATE sightings SET block = x'01'", "is damaged"},
+             {"UPDATE public_keys SET keys = x'01'", "is damaged"},
              {"UPDATE sightings SET height = -1", "is damaged"},
              {"UPDATE key_counts SET issued = 5000", "is damaged"},
              {"UPDATE reported SET status = 9", "is damaged"},

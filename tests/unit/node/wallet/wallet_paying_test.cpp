@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <set>
 #include "node/kept_pool.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
@@ -254,6 +255,97 @@ TEST(WalletPayingIntoAFullPool, ARefusedPaymentIsNeverSent) {
     host.restart();
     EXPECT_EQ(host.pool().size(), 0U);
     EXPECT_EQ(host.books().balance().spendable, bezants(10));
+}
+
+TEST_F(WalletPaying, AnIdempotencyKeyFitsOneOrderInAnyOrderOfItsPayees) {
+    SendOrder order = host.order_of(bezants(1));
+    order.outputs.push_back({bezants(2), {}});
+    order.idempotency_key = "one";
+    const TransactionId paid = host.wallet().pay(order).value().payment;
+    std::ranges::reverse(order.outputs);
+    EXPECT_EQ(host.wallet().pay(order).value().payment, paid);
+    order.outputs.pop_back();
+    EXPECT_EQ(error(order), SendError::key_of_another);
+    order.idempotency_key = "two";
+    EXPECT_NE(host.wallet().pay(order).value().payment, paid);
+    order.meaning = keys::AmountMeaning::spent;
+    EXPECT_EQ(error(order), SendError::key_of_another);
+}
+
+TEST_F(WalletPaying, PutsChangeAtAnyPosition) {
+    std::set<bool> is_first;
+    for (int i = 0; i < 12; ++i) {
+        const auto payment = host.wallet().prepare(host.order_of(bezants(1))).value();
+        is_first.insert(payment.transaction.outputs.front().owner != host.stranger().owner);
+    }
+    EXPECT_EQ(is_first.size(), 2U);
+    EXPECT_EQ(error_of(host.wallet().prepare(host.order_of(bezants(31)))),
+              SendError::insufficient_funds);
+}
+
+TEST_F(WalletPaying, SaysWhyAPaymentCannotBeGivenUp) {
+    const auto why = [&](const TransactionId& id) {
+        return error_of(host.wallet().give_up(id)).value_or(Error{}).what;
+    };
+    EXPECT_TRUE(why({}).contains("no payment of this id"));
+    const TransactionId confirmed = host.pay(bezants(1)).value();
+    host.mine();
+    EXPECT_TRUE(why(confirmed).contains("is confirmed"));
+    const TransactionId old = host.pay(bezants(1)).value();
+    EXPECT_TRUE(why(old).contains("waits for a block"));
+    host.now = host.now + pool_time_max;
+    EXPECT_EQ(why(old), "");
+    EXPECT_FALSE(host.pool().find(old));
+    EXPECT_TRUE(why(old).contains("given up already"));
+}
+
+TEST_F(WalletPaying, PaysItselfUpToTheMaximumFee) {
+    const FeeOrder absurd{.units_per_byte = UINT64_MAX / 2};
+    const TransactionId slow = host.hand_in(host.strangers_payment(0, WalletHost::address(1), 0));
+    EXPECT_EQ(error(host.wallet().bump(slow, absurd)), SendError::fee_too_high);
+    EXPECT_EQ(error(host.wallet().merge(bezants(10), absurd)), SendError::fee_too_high);
+    EXPECT_EQ(error(host.wallet().bump(slow, {keys::units_per_byte_max, Amount{UINT64_MAX}})),
+              SendError::insufficient_funds);
+    const Amount fee{2 * encoded_size_of_transaction(1, 1)};
+    EXPECT_EQ(error(host.wallet().bump(slow, {1, Amount{fee.value - 1}})), SendError::fee_too_high);
+    EXPECT_EQ(host.wallet().bump(slow, {1, fee}).value().fee, fee);
+}
+
+TEST_F(WalletPaying, MergesTwoCoinsUnlessTheFeeLeavesDust) {
+    for (const std::uint32_t coin : {0U, 1U})
+        host.hand_in(
+            host.strangers_payment(coin, WalletHost::address(1), bezants(1).value - 1'400));
+    host.mine();
+    EXPECT_EQ(error(host.wallet().merge(bezants(1), {10})), SendError::fee_above_amount);
+    EXPECT_TRUE(host.wallet().merge(bezants(1), {1}));
+}
+
+TEST_F(WalletPaying, SpeedsUpWithTheLargestOwnCoinOfAPayment) {
+    SendOrder order = host.order_of({});
+    order.outputs = {{bezants(1), WalletHost::address(1)},
+                     {bezants(7), WalletHost::address(2)},
+                     {bezants(1), WalletHost::address(3)}};
+    const TransactionId slow = host.wallet().pay(order).value().payment;
+    const TransactionId child = host.wallet().bump(slow, {20}).value().payment;
+    EXPECT_EQ(host.item_of(child)->payment.sent, bezants(7));
+}
+
+TEST_F(WalletPaying, RefusesAWalletWithoutKeysAndSaysThatAWatchingOneHasNoSecret) {
+    keys::WalletFile file = host.words();
+    file.secret.reset();
+    EXPECT_TRUE(error_of(unsealed_seed(file, "")).value().what.contains("only watches"));
+    file.keys = {};
+    EXPECT_TRUE(error_of(host.try_restart(file)).value().what.contains("no key to receive with"));
+    EXPECT_TRUE(
+        error_of(read_wallet_file(host.path() + "x")).value().advice.contains("wallet create"));
+}
+
+TEST_F(WalletPaying, ForgetsItsSecretWithoutAnotherCall) {
+    const NodeWallet& wallet = host.wallet();
+    host.unlock(microseconds(1'000));
+    const auto end = std::chrono::steady_clock::now() + test::patience;
+    while (wallet.keyring().is_unlocked() && std::chrono::steady_clock::now() < end) host.run();
+    EXPECT_FALSE(wallet.locks_at());
 }
 
 }  // namespace
