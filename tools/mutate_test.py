@@ -46,6 +46,7 @@ SITES = dict(enumerate(sites_of("a.cpp", PROGRAM), start=1))
 class Mutants(unittest.TestCase):
     def test_each_rule_finds_its_places_and_no_others(self):
         self.assertEqual([str(site) for site in SITES.values()], [
+            "a.cpp:4: bound: number + 1  becomes  number + 0",
             "a.cpp:14: comparison: end == 99  becomes  end != 99",
             "a.cpp:14: dropped statement: return *text;",
             "a.cpp:15: comparison: i < end  becomes  i >= end",
@@ -63,12 +64,12 @@ class Mutants(unittest.TestCase):
             tests = [trials.Test(name, (program, *words)) for name, *words in
                      (("none", "0", "0"), ("four", "4", "6"), ("broken", "4", "7"))]
             reaches = trials.survey(tests, len(SITES), Path(folder, "kept"), pool)
-            self.assertEqual({each.test.name: each.mutants for each in reaches}, {"none": {1, 3, 4}, "four": {1, 3, 4, 5, 6}})
+            self.assertEqual({each.test.name: each.mutants for each in reaches}, {"none": {2, 4, 5}, "four": {2, 4, 5, 6, 7}})
             verdicts = {number: trials.try_mutant(number, reaches[1:], 600).caught_by for number in SITES}
-            self.assertEqual(verdicts, {1: "four", 2: None, 3: "four", 4: "four", 5: "four", 6: "four"})
-            self.assertEqual(trials.try_mutant(6, reaches, 0), trials.Verdict(None, 0, 1))
+            self.assertEqual(verdicts, {1: None, 2: "four", 3: None, 4: "four", 5: "four", 6: "four", 7: "four"})
+            self.assertEqual(trials.try_mutant(7, reaches, 0), trials.Verdict(None, 0, 1))
             broken_since = trials.Reach(tests[2], 0.01, frozenset(SITES))
-            self.assertIsNone(trials.try_mutant(2, [broken_since], 600).caught_by)
+            self.assertIsNone(trials.try_mutant(3, [broken_since], 600).caught_by)
 
 
 if __name__ == "__main__":

@@ -41,8 +41,9 @@ def layer_options(paths: list[str]) -> str:
     All other targets keep their options, so the compiler cache has their objects.
     """
     folders = {folder for path in paths for folder in Path(path).parents[:-2]}
-    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w -D_GLIBCXX_ASSERTIONS"
-                   f"{' -O1' if folder.is_relative_to('src/node') else ''})\nendif()\n" for folder in sorted(folders))
+    return "".join(f"if(TARGET bezant_{folder.name})\n  target_compile_options(bezant_{folder.name} PRIVATE -w"
+                   f" -D_GLIBCXX_ASSERTIONS{' -O1' if folder.is_relative_to('src/node') else ''})\nendif()\n"
+                   for folder in sorted(folders))
 
 
 def write_copy(root: Path, copy: Path, sites: dict[int, Site]) -> None:

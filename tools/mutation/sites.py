@@ -87,7 +87,7 @@ class Source:
                 self.partner[self.partner[at]] = at
 
     def sites(self) -> Iterator[Site]:
-        at = 0
+        at = 1
         while at < len(self.words) - 1:
             if self.words[at] in CHECKS:
                 at = self.partner.get(at + 1, at)
@@ -99,14 +99,11 @@ class Source:
             at += 1
 
     def constant_end(self, at: int) -> int:
-        """The last token of what the compiler computes, where no switch can act: a condition, a value or a function."""
+        """The last token of a condition or a value that only the compiler computes. A function may also run later."""
         if self.words[at - 1] == "if":
             return self.partner[at + 1]
-        is_value = False
-        while self.words[at] != ";" and (is_value or self.words[at] != "}"):
-            at = self.partner.get(at + 1, at + 1)
-            is_value = is_value or self.words[at] == "="
-        return min(at, len(self.words) - 2)
+        last = self.statement_end(at)
+        return at if last is None or "return" in self.words[at:last] else min(last, len(self.words) - 2)
 
     def is_operator(self, at: int) -> bool:
         return self.text[self.matches[at].start() - 1].isspace() and self.text[self.matches[at].end()].isspace()
