@@ -47,6 +47,15 @@ void pin_format(rocksdb::DBOptions& store) {
     store.write_dbid_to_manifest = false;
 }
 
+/// Lets each change write a new manifest, which is used only once it is on the disk. RocksDB
+/// refuses a manifest with half an appended record, as a loss of power can leave it.
+void never_append_to_manifest(auto& store) {
+    store.max_manifest_file_size = 1;
+    // Later versions of RocksDB also let a manifest grow by this share.
+    if constexpr (requires { store.max_manifest_space_amp_pct; })
+        store.max_manifest_space_amp_pct = 0;
+}
+
 /// Filters and indices are loaded in parts and share the cache, so memory stays bounded no matter
 /// how many coins there are.
 rocksdb::BlockBasedTableOptions table_options(std::shared_ptr<rocksdb::Cache> cache) {
@@ -118,9 +127,7 @@ rocksdb::DBOptions database_options(const DatabaseOptions& chosen) {
     options.max_open_files = chosen.open_files_max;
     options.db_write_buffer_size = chosen.write_buffer_bytes;
     options.max_total_wal_size = 2 * chosen.write_buffer_bytes;
-    // Each change writes a new manifest, which is used only once it is on the disk. RocksDB refuses
-    // a manifest with half an appended record, as a loss of power can leave it.
-    options.max_manifest_file_size = 1;
+    never_append_to_manifest(options);
     options.info_log = std::make_shared<NoLog>();
     options.stats_dump_period_sec = 0;
     options.stats_persist_period_sec = 0;

@@ -146,7 +146,7 @@ unexpected<Error> WalletDatabase::failure() const {
 
 Result<void> WalletDatabase::make_durable() {
     database_.run("PRAGMA synchronous = FULL");
-    const bool is_busy = first_integer(database_, "PRAGMA wal_checkpoint(TRUNCATE)") != 0;
+    const bool is_busy = first_integer(database_, "PRAGMA wal_checkpoint(FULL)") != 0;
     if (database_.failed()) return failure();
     if (!is_busy) return {};
     return unexpected{environment_error(
