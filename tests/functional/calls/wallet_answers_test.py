@@ -103,7 +103,7 @@ class WalletAnswers(WalletNodesTest):
         self.assertEqual(self.get("listreceivedbyaddress", 11), [mined])
 
     def test_an_address_has_its_key_path_and_label(self):
-        change = next(coin["address"] for coin in self.get("listunspent") if coin["address"] != self.own)
+        change = next(coin["address"] for coin in self.get("listunspent", 0) if coin["address"] != self.own)
         for address, expected in (self.own, (False, "m/44'/1'/0'/0'/1'", ["club"])), (change, (True, "m/44'/1'/0'/1'/0'", [])):
             told = self.get("getaddressinfo", address)
             self.assertEqual((told["ischange"], told["hdkeypath"], told["labels"]), expected)
