@@ -62,8 +62,8 @@ inline constexpr std::size_t replaced_blocks_max = 3;
 inline constexpr std::size_t wanted_payments_max = 100'000;
 /// Payments that one peer has announced and that are not yet requested from any. The first number
 /// is for a new peer (Bitcoin Core's MAX_PEER_TX_ANNOUNCEMENTS). It grows by one for each payment
-/// of the peer that enters the pool, up to the second number, because a peer announces each payment
-/// only once. 4 bytes each.
+/// of the peer that enters the pool, up to the second number, because a peer repeats announcements
+/// late or never. 4 bytes each.
 inline constexpr std::size_t waiting_payments_of_stranger_max = 5'000;
 inline constexpr std::size_t waiting_payments_per_peer_max = 50'000;
 
