@@ -124,6 +124,8 @@ TEST(RecordedOptions, ThatNoParticipantCanHaveAreRefused) {
         return whole(ByteView{bytes}, decode_participant_options).has_value();
     };
     EXPECT_TRUE(is_accepted([](auto& options) { options.ping_interval = {}; }));
+    EXPECT_TRUE(is_accepted([](auto& options) { options.ping_interval = seconds(1'000'000'000); }));
+    EXPECT_TRUE(is_accepted([](auto& options) { options.address_book.new_buckets = 2'048; }));
     EXPECT_FALSE(is_accepted([](auto& options) { options.ping_interval = Duration{INT64_MAX}; }));
     EXPECT_FALSE(is_accepted([](auto& options) { options.dial_interval = {}; }));
     EXPECT_FALSE(is_accepted([](auto& options) { options.address_book.new_buckets = 0; }));
