@@ -328,5 +328,126 @@ TEST(AddressRecords, ThatClaimATakenSlotAreRefused) {
     EXPECT_EQ(again.value().book.records(), book.records());
 }
 
+TEST_F(Book, UpdatesATimeByMoreThanAnHourOrIfTheNewsIsADayOldByMoreThanADay) {
+    std::uint32_t group = 0;
+    const auto updates = [&](std::uint32_t age, std::uint32_t newer_by) {
+        const NetworkAddress address = address_in(++group, 1);
+        const std::uint32_t news = seconds_of(now) - age;
+        for (const std::uint32_t heard_at : {news - newer_by, news})
+            book.add({.address = address, .heard_at = heard_at}, address, {}, now, random);
+        return book.find(address)->heard_at == news;
+    };
+    EXPECT_FALSE(updates(86'399, 3'600));
+    EXPECT_TRUE(updates(86'399, 3'601));
+    EXPECT_FALSE(updates(86'400, 86'400));
+    EXPECT_TRUE(updates(86'400, 86'401));
+}
+
+TEST_F(Book, GivesNoFurtherSlotForATimeThatItKnows) {
+    for (std::uint32_t group = 2; group < 50; ++group) add(address_in(1, 1), address_in(group, 1));
+    EXPECT_EQ(book.new_table().size(), 1U);
+}
+
+TEST_F(Book, IgnoresDialsAndConnectionsToUnknownAddresses) {
+    book.called(address_in(1, 1), true, now);
+    book.seen(address_in(1, 1), now);
+    EXPECT_EQ(book.size(), 0U);
+}
+
+TEST_F(Book, CountsOneFailureInTheSecondOfASuccess) {
+    add(address_in(1, 1), address_in(1, 1));
+    make_tried(address_in(2, 1));
+    for (int i = 0; i < 2; ++i) book.called(address_in(1, 1), true, now);
+    EXPECT_EQ(book.find(address_in(1, 1))->failures, 1U);
+}
+
+TEST_F(Book, UpdatesTheTimeOfAConnectedPeerAfterTwentyMinutes) {
+    const NetworkAddress address = address_in(1, 1);
+    add(address, address);
+    book.seen(address, now + seconds(1'200));
+    EXPECT_EQ(book.find(address)->heard_at, seconds_of(now));
+    book.seen(address, now + seconds(1'201));
+    EXPECT_EQ(book.find(address)->heard_at, seconds_of(now) + 1'201);
+}
+
+TEST_F(Book, SamplesDiffer) {
+    for (std::uint32_t group = 0; group < 100; ++group)
+        add(address_in(group, 1), address_in(group, 1));
+    const auto first = book.sample(10, now, random);
+    EXPECT_NE(book.sample(10, now, random), first);
+}
+
+// The least chance is 0.66^8 / 100. It grows by a fifth in each round, and is 1 after 44 rounds.
+TEST_F(Book, ADrawEndsSoonEvenIfAllAddressesAreUnlikely) {
+    const NetworkAddress address = address_in(1, 1);
+    ASSERT_TRUE(book.restore({address, address, seconds_of(now), 1, 8, {}}));
+    book.called(address, false, now);
+    for (int i = 0; i < 10; ++i) {
+        Random before = random;
+        ASSERT_EQ(book.draw(AddressBook::Among::all, now, random), address);
+        const std::uint64_t next = random.next();
+        int numbers_used = 0;
+        while (before.next() != next) ++numbers_used;
+        EXPECT_LT(numbers_used, 500);
+    }
+}
+
+/// Each table has one slot. `old` is tried, and `rival` is new.
+class ContestedSlot : public Book {
+protected:
+    ContestedSlot() {
+        book = AddressBook{secret_of(5), {1, 1, 1, 1, 1}, AddressRealm::internet};
+        make_tried(old);
+        add(rival, rival);
+    }
+    /// Whether the rival has the slot, if these things happened so many seconds ago.
+    [[nodiscard]] bool rival_wins(int old_answered, int old_dialled, int rival_answered) const {
+        AddressBook copy = book;
+        const Time end = now + seconds(86'400);
+        copy.succeeded(old, end - seconds(old_answered));
+        copy.called(old, true, end - seconds(old_dialled));
+        copy.succeeded(rival, end - seconds(rival_answered));
+        copy.resolve_collisions(end);
+        copy.check_invariants();
+        return copy.find(rival)->tried;
+    }
+
+    const NetworkAddress old = address_in(1, 1);
+    const NetworkAddress rival = address_in(2, 1);
+};
+
+TEST_F(ContestedSlot, IsDecidedAtTheSecond) {
+    EXPECT_FALSE(rival_wins(14'399, 100, 0)) << "an answer protects for four hours";
+    EXPECT_TRUE(rival_wins(14'400, 100, 0));
+    EXPECT_FALSE(rival_wins(20'000, 60, 0)) << "a dial may take a minute";
+    EXPECT_TRUE(rival_wins(20'000, 61, 0));
+    EXPECT_TRUE(rival_wins(20'000, 14'399, 0)) << "a failed dial counts for four hours";
+    EXPECT_FALSE(rival_wins(20'000, 14'400, 0));
+    EXPECT_FALSE(rival_wins(20'000, 20'000, 2'400)) << "a test is awaited for 40 minutes";
+    EXPECT_TRUE(rival_wins(20'000, 20'000, 2'401));
+}
+
+TEST_F(ContestedSlot, IsNoLongerContestedWhenTheRivalIsForgotten) {
+    book.succeeded(rival, now);
+    now = now + seconds(31 * 86'400);
+    ASSERT_TRUE(add(address_in(3, 1), address_in(3, 1)));
+    ASSERT_EQ(book.find(rival), nullptr);
+    book.resolve_collisions(now);
+    EXPECT_EQ(book.draw_contested(random), std::nullopt);
+    EXPECT_TRUE(book.find(old)->tried);
+}
+
+TEST(AddressRecords, OfTheSameAddressAreRefusedAsOutOfOrder) {
+    AddressBook book{secret_of(1), {}, AddressRealm::internet};
+    for (const std::uint32_t group : {1U, 2U})
+        ASSERT_TRUE(book.restore({address_in(group, 1), address_in(9, 1), 1, 0, 0, {}}));
+    Bytes file = encode_address_book(book, {});
+    constexpr std::size_t second_record = (8 + 4 + 32 + 1) + (18 + 18 + 12 + 1);
+    file[second_record + 13] = 1;  // 11.2.0.1 becomes 11.1.0.1
+    const auto read = decode_address_book(file, {}, AddressRealm::internet);
+    ASSERT_FALSE(read);
+    EXPECT_EQ(read.error().field, "port");
+}
+
 }  // namespace
 }  // namespace bezant::test

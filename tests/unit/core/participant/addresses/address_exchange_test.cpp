@@ -258,5 +258,88 @@ TEST(ExchangeSecret, DiffersBetweenParticipants) {
     EXPECT_NE(network[0].addresses().secret(), network[1].addresses().secret());
 }
 
+TEST_F(Exchange, BelievesNoTimeFromBeforeMarch1973) {
+    for (const std::uint32_t more : {0U, 1U}) {
+        const HeardAddress early{.address = address_in(50 + more, 1),
+                                 .heard_at = 100'000'000 + more};
+        network.says(*inbound_peer(more), Addresses{{early}});
+        const std::uint32_t believed =
+            more == 1 ? early.heard_at : seconds_of(network.now() - seconds(5 * 86'400));
+        EXPECT_EQ(book().find(early.address)->heard_at, believed - 7'200);
+    }
+}
+
+TEST_F(Exchange, DrawsANewAnswerWhenExactlyTwiceAsManyAddressesAreKnown) {
+    const auto told_of = [&](std::size_t known) {
+        give(known);
+        EXPECT_EQ(book().size(), known);
+        const auto stranger = inbound_peer(1);
+        network.says(*stranger, GetAddresses{});
+        return told(*stranger);
+    };
+    EXPECT_EQ(told_of(4), 1U);
+    EXPECT_EQ(told_of(7), 1U);
+    EXPECT_EQ(told_of(8), 2U);
+}
+
+/// With a dialled peer that was asked for addresses.
+class ExchangeAfterADial : public Exchange {
+protected:
+    ExchangeAfterADial() {
+        dialling.happen(0, AddressesGiven{{address_in(1, 1)}});
+        dialling.run_for(seconds(1));
+        dialling.says(*asked, dialling.hello());
+    }
+
+    TestNetwork dialling{1, {.options = {.outbound_slots = 1}}};
+    const std::shared_ptr<Stranger> asked = dialling.listener(address_in(1, 1));
+};
+
+TEST_F(ExchangeAfterADial, DoesNotPassOnTheAnswerButLaterNews) {
+    const auto other = dialling.stranger(0, true, {}, address_in(2, 1));
+    for (const std::uint32_t group : {50U, 51U}) dialling.says(*asked, Addresses{{heard(group)}});
+    dialling.run_for(seconds(600));
+    EXPECT_EQ(other->heard<Addresses>(), std::vector{Addresses{{heard(51)}}});
+}
+
+TEST_F(ExchangeAfterADial, AddsAFullMessageToTheCreditOfANewPeer) {
+    dialling.says(*asked, Addresses{});
+    dialling.says(*asked, Addresses{std::vector(addresses_per_message_max, heard(50))});
+    for (const std::uint32_t group : {51U, 52U}) dialling.says(*asked, Addresses{{heard(group)}});
+    EXPECT_NE(dialling[0].addresses().find(address_in(51, 1)), nullptr);
+    EXPECT_EQ(dialling[0].addresses().find(address_in(52, 1)), nullptr);
+}
+
+/// News from one peer is gathered for another, whose timer fires only when the test says so.
+class GatheredAddresses : public testing::Test {
+protected:
+    /// The source sends the addresses with these numbers, as fast as its credit allows.
+    void tell(std::size_t first, std::size_t count) {
+        for (auto number = static_cast<std::uint32_t>(first); number < first + count; ++number) {
+            network.run_for(address_credit_each);
+            network.says(*source, Addresses{{{.address = address_in(50, number),
+                                              .heard_at = seconds_of(network.now())}}});
+        }
+    }
+    std::size_t passed_on() {
+        network.happen(0, TimerFired{{TimerKind::send_addresses, listener->seen_as}});
+        return std::get<Addresses>(listener->inbox.back()).addresses.size();
+    }
+
+    TestNetwork network{1, {.options = {.address_interval = seconds(1'000'000'000)}}};
+    const std::shared_ptr<Stranger> source = network.stranger(0, true, {}, address_in(1, 1));
+    const std::shared_ptr<Stranger> listener = network.stranger(0, true, {}, address_in(2, 1));
+};
+
+TEST_F(GatheredAddresses, FitInOneMessageAndAreRememberedUpToALimit) {
+    tell(0, passed_on_addresses_max - 1);
+    EXPECT_EQ(passed_on(), addresses_per_message_max);
+    tell(0, 1);
+    EXPECT_EQ(passed_on(), 0U);
+    tell(passed_on_addresses_max, 1);
+    tell(0, 1);
+    EXPECT_EQ(passed_on(), 2U) << "all were forgotten";
+}
+
 }  // namespace
 }  // namespace bezant::test
