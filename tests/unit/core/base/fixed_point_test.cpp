@@ -64,5 +64,10 @@ TEST(FixedPointDeathTest, ZeroHasNoLogarithm) {
     EXPECT_DEATH(static_cast<void>(logarithm_q32(0)), "positive number");
 }
 
+// 32 ln 2 is 22.18.
+TEST(FixedPoint, ExponentialSaturatesFromTheThirtySecondDoublingOn) {
+    EXPECT_EQ(exponential_q32(std::uint64_t{89} << 30U), UINT64_MAX);  // 22.25
+}
+
 }  // namespace
 }  // namespace bezant

@@ -120,5 +120,35 @@ TEST_F(ArchiveIntake, ChecksAllButTheSignaturesOfAnOwnPayment) {
     }
 }
 
+TEST_F(ArchiveIntake, DoesNotTrustTheSignaturesOfAnOwnPaymentThatBreaksARule) {
+    Later later;
+    Archive trusting{builder.parameters(), later};
+    Transaction payment = *builder.new_payment(builder[0].coins, Height{1});
+    payment.outputs.front().amount = bezants(100);
+    trusting.vouch_for(trusting.add_transaction(payment));
+    EXPECT_EQ(later.expected, 0U);
+}
+
+TEST_F(ArchiveIntake, KeepsTheFeeThatWasFoundBefore) {
+    const Transaction payment = *builder.new_payment(builder[0].coins, Height{1});
+    const PaymentFindings found{.id = transaction_id(payment), .fee = Amount{7}};
+    const TransactionIndex index =
+        archive.add_transaction(payment, full_transaction_id(payment), &found);
+    EXPECT_EQ(archive.transactions()[index].id, found.id);
+    EXPECT_EQ(archive.transactions()[index].fee, found.fee);
+}
+
+TEST_F(ArchiveIntake, KnowsWhichTransactionCameFirstToItsCoins) {
+    const auto came_first = [&](const Transaction& transaction) {
+        return archive.transactions()[archive.add_transaction(transaction)].came_first;
+    };
+    const Transaction payment = *builder.new_payment(builder[0].coins, Height{1});
+    for (Transaction each : {payment, builder[builder.grow(0, 0)].block.transactions.front()}) {
+        EXPECT_TRUE(came_first(each));
+        each.inputs.front().signature.bytes[0] ^= 1U;
+        EXPECT_FALSE(came_first(each)) << "a copy with another signature creates the same coins";
+    }
+}
+
 }  // namespace
 }  // namespace bezant

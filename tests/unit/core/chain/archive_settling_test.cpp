@@ -112,5 +112,27 @@ TEST(ArchiveSettling, KnowsWhetherAllBlocksWereChecked) {
     EXPECT_TRUE(shared.archive().all_judged());
 }
 
+TEST(ArchiveSettling, ForgetsSpentCoinsAndTheCoinbaseOfAStaleBlock) {
+    test::ChainBuilder builder{2};
+    const std::size_t stale = builder.grow(0, 0);
+    std::size_t tip = 0;
+    for (int i = 0; i < 12; ++i) tip = builder.grow(tip);
+    const std::size_t settled = builder.grow(tip, 0);
+    test::SharedArchive shared{builder};
+    Archive& archive = shared.archive();
+    for (const std::size_t block : {stale, settled})
+        ASSERT_EQ(archive.block_violation(shared.index(block)), nullptr);
+    const TransactionIndex coinbase = archive.body(shared.index(stale)).front();
+    archive.forget_settled(shared.index(settled), {});
+    EXPECT_FALSE(archive.transactions().is_known(coinbase));
+    std::size_t spent = 0;
+    for (const auto& [outpoint, found] : builder[settled].coins.all()) {
+        if (found.coin.height == Height{0}) continue;  // the genesis block stays
+        EXPECT_EQ(archive.coins().find(outpoint).has_value(), found.state == CoinState::unspent);
+        if (found.state == CoinState::spent) ++spent;
+    }
+    EXPECT_GT(spent, 0U);
+}
+
 }  // namespace
 }  // namespace bezant

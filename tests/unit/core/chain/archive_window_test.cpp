@@ -7,8 +7,10 @@
 #include <set>
 
 #include "core/chain/archive.hpp"
+#include "core/chain/local_chain.hpp"
 #include "core/chain/tip_coins.hpp"
 #include "tests/seeds.hpp"
+#include "tests/unit/core/chain/late.hpp"
 #include "tests/unit/core/chain/shared_archive.hpp"
 
 namespace bezant {
@@ -239,7 +241,7 @@ TEST(ArchiveWindow, DoesNotLookUpWhatUnconfirmedPaymentsCreate) {
     test::Spend coin{hers->first, hers->second.coin.output, &alice};
     node.hear_of(test::make_payment(std::span{&coin, 1}, {coin.coin}, builder.parameters()));
     const int sought = node.coins_sought();
-    for (int i = 0; i < 3; ++i) {
+    for (int i = 0; i < 25; ++i) {  // as long a chain as a pool accepts
         const Transaction& parent = node.archive().transactions()[node.held().back()].transaction;
         coin = test::coin_of(parent, 0, alice);
         node.hear_of(test::make_payment(std::span{&coin, 1}, {coin.coin}, builder.parameters()));
@@ -392,6 +394,74 @@ TEST(ArchiveWindow, ChecksAReorganisationBelowTheWindow) {
         EXPECT_EQ(node.archive().window_edge(), node.index(fork));
         expect_coins_after_tip(builder, node);
     }
+}
+
+TEST(ArchiveWindow, StartsWithNoBodyInMemoryAndTrustsWhatItRecalls) {
+    ChainBuilder builder{3};
+    const std::size_t tip = builder.grow(builder.grow(0));
+    Deployed node{builder};
+    for (std::size_t block = 1; block <= tip; ++block) node.take(block);
+    node.restart();
+    Archive& archive = node.archive();
+    EXPECT_EQ(archive.window_edge(), node.index(tip));
+    EXPECT_EQ(archive.blocks().trunk_tip(), node.index(tip));
+    EXPECT_EQ(archive.sums(node.index(tip)).supply, builder[tip].coins.unspent_sum());
+    EXPECT_TRUE(archive.has_body(genesis_index));
+    EXPECT_FALSE(archive.is_loaded(genesis_index));
+    const BlockIndex early = archive.recall(builder[builder.grow_too_early(tip)].block.header, {});
+    EXPECT_EQ(archive.header_violation(early), nullptr) << "it is not checked again";
+}
+
+TEST(ArchiveWindow, ForgetsBodiesUpToTheHeightAndNoFurther) {
+    ChainBuilder builder{3};
+    Deployed node{builder};
+    for (std::size_t parent = 0; parent < 4; ++parent) node.take(builder.grow(parent));
+    node.forget(Height{2});
+    for (std::size_t block = 0; block <= 4; ++block)
+        EXPECT_EQ(node.archive().is_loaded(node.index(block)), block > 2) << block;
+    node.forget(Height{1});
+    EXPECT_EQ(node.archive().window_edge(), node.index(2));
+}
+
+TEST(ArchiveWindow, GivesTheCoinsOfAForgottenBranchWhenTheBestOneIsSetAside) {
+    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(5); ++seed) {
+        ChainBuilder builder{seed};
+        for (const std::size_t parent : {0U, 1U, 2U, 3U, 4U, 2U, 6U}) builder.grow(parent);
+        Deployed node{builder};
+        LocalChain chain{node.archive()};
+        for (std::size_t block = 1; block <= 7; ++block) {
+            node.take(block);
+            ASSERT_TRUE(chain.accept_header(node.index(block), test::late));
+            ASSERT_TRUE(chain.accept_body(node.index(block)));
+        }
+        node.forget(Height{5});
+        for (const Transaction& payment : builder.payments()) node.hear_of(payment);
+        ASSERT_EQ(chain.set_aside(node.index(3)).to, node.index(7));
+        for (const auto& [outpoint, expected] : builder[7].coins.all()) {
+            const auto coin = node.archive().find_coin(outpoint);
+            ASSERT_EQ(coin && chain.coin(*coin).state == CoinState::unspent,
+                      expected.state == CoinState::unspent);
+        }
+        (void)chain.set_aside(node.index(6));
+        EXPECT_TRUE(node.archive().is_loaded(node.index(2))) << "a new tip is announced";
+    }
+}
+
+TEST(ArchiveWindow, FindsTheCoinsOfAStoredPaymentThatABetterBranchLacks) {
+    ChainBuilder builder{4};
+    std::size_t stored = builder.grow(0);
+    while (builder[stored].block.transactions.size() != 2) stored = builder.grow(0);
+    const Transaction& payment = builder[stored].block.transactions.back();
+    Deployed node{builder};
+    node.take(stored);
+    const std::size_t rival = builder.grow(0, 0);
+    ASSERT_EQ(node.judge(rival), nullptr);
+    ASSERT_EQ(node.judge(builder.grow(rival, 0)), nullptr);
+    HeldFacts held;
+    held.hold(node.archive().find_coin(payment.inputs.front().previous).value());
+    node.archive().forget_buried(Height{1}, held);
+    node.hear_of(payment);
+    expect_coins_after_tip(builder, node);
 }
 
 }  // namespace

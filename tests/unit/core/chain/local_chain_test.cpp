@@ -316,5 +316,19 @@ TEST_F(LocalChainTest, TakesLittleMemoryForALongChain) {
     EXPECT_LT(chain_.memory_bytes(), 1500U);
 }
 
+TEST_F(LocalChainTest, CountsOnlyTheBodiesThatStillWait) {
+    grow_branch(0, 4);
+    for (std::size_t i = 1; i <= 4; ++i) ASSERT_TRUE(header(i));
+    ASSERT_TRUE(body(2) && body(4) && body(1));
+    EXPECT_EQ(chain_.waiting_count(), 1U);
+    EXPECT_EQ(chain_.waiting_bytes(), shared_.archive().body_bytes(index(4)));
+}
+
+TEST_F(LocalChainTest, RemembersInvalidBlocksInWhateverOrderTheyArrive) {
+    for (int i = 0; i < 4; ++i) builder_.grow_overclaiming(0);
+    for (std::size_t i = 4; i > 0; --i) ASSERT_TRUE(header(i) && !body(i));
+    for (std::size_t i = 1; i <= 4; ++i) EXPECT_TRUE(chain_.violation(index(i))) << i;
+}
+
 }  // namespace
 }  // namespace bezant

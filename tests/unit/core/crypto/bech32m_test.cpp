@@ -173,5 +173,11 @@ TEST(Bech32m, InsertedLettersAreDetected) {
     }
 }
 
+TEST(Bech32m, TheFirstAndLastLettersAndCharactersCount) {
+    for (const char* text : {"a1QQQQQQ", "z1QQQQQQ"})
+        EXPECT_EQ(bech32m_decode_groups(text).error(), Bech32mError::mixed_case) << text;
+    EXPECT_EQ(bech32m_decode_groups(bech32m_encode_groups("!~", {})).value().prefix, "!~");
+}
+
 }  // namespace
 }  // namespace bezant

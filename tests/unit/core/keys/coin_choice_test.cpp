@@ -353,5 +353,18 @@ TEST(BranchAndBound, DoesNotTryEqualValuesTwice) {
     EXPECT_EQ(positions->size(), 13U);
 }
 
+TEST(BranchAndBound, KeepsTheFirstOfEqualSums) {
+    const std::vector<std::uint64_t> values{10, 8, 6, 4};
+    EXPECT_EQ(least_sum_within(values, {13, 14, 4}), (std::vector<std::size_t>{0, 3}));
+}
+
+// No set with the largest value has the sum, and there are 2^30 such sets.
+TEST(BranchAndBound, TurnsBackWhenTheRestCannotReachTheWindow) {
+    std::vector<std::uint64_t> values{1'500};
+    for (std::uint64_t value = 1'030; value > 1'000; --value) values.push_back(value);
+    const std::uint64_t rest = std::accumulate(values.begin() + 1, values.end(), std::uint64_t{0});
+    EXPECT_EQ(least_sum_within(values, {rest, rest, 31}).value().size(), 30U);
+}
+
 }  // namespace
 }  // namespace bezant::keys

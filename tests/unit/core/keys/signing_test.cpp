@@ -199,5 +199,10 @@ TEST_F(SignedMessage, IsNeverASignatureOfAPayment) {
     EXPECT_EQ(message_hash(text, genesis), tagged_hash("bezant/message", bytes));
 }
 
+TEST(UnsignedPayment, MayBeIndentedWithTabs) {
+    const UnsignedPayment payment = payment_of(keyring_of(1));
+    EXPECT_EQ(unsigned_payment_from_text('\t' + to_hex_text(payment)).value(), payment);
+}
+
 }  // namespace
 }  // namespace bezant::keys

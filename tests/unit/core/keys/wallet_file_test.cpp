@@ -223,5 +223,11 @@ TEST(WalletSecret, EachErrorHasASentence) {
     }
 }
 
+TEST(WalletFile, MayHaveTheGreatestGapLimit) {
+    WalletFile wallet = watch_only(small_file());
+    wallet.gap_limit = gap_limit_max;
+    EXPECT_EQ(wallet_file_from_bytes(encoded(wallet)).value().gap_limit, gap_limit_max);
+}
+
 }  // namespace
 }  // namespace bezant::keys

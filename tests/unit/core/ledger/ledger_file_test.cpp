@@ -222,5 +222,31 @@ TEST(LedgerFile, AFileThatEndsInABlockNamesItsBeginning) {
     EXPECT_EQ(error.offset, LedgerReader::open(file)->next_block()->offset);
 }
 
+TEST(LedgerFile, AFileThatEndsBetweenTwoPartsNamesTheMissingOne) {
+    const std::vector<Output> gifts(200, Output{bezants(1), PublicKeyHash{}});
+    const Bytes file = file_of({Block{}}, built_in_parameters("classroom", gifts).value());
+    const std::size_t block_at = LedgerReader::open(file)->next_block()->offset;
+    EXPECT_EQ(read_all(ByteView{file}.first(block_at - 8)).error().field, "block count");
+    EXPECT_EQ(read_all(ByteView{file}.first(file.size() - 32)).error().field, "checksum");
+}
+
+TEST(LedgerFile, TheGreatestLengthsAreNotRefusedAsTooLong) {
+    const Bytes file = file_of(some_blocks(100));
+    const auto refusal_with = [&](std::size_t length_at, std::size_t length) {
+        Bytes altered = file;
+        for (std::size_t i = 0; i < 4; ++i)
+            altered[length_at + i] = static_cast<Byte>(length >> (8 * i));
+        auto reader = LedgerReader::open({.read = memory_source(altered).read, .size = {}});
+        return (reader ? reader->next_block().error() : reader.error()).reason;
+    };
+    const std::size_t block_at = LedgerReader::open(file)->next_block()->offset;
+    EXPECT_NE(refusal_with(block_at - 4, block_bytes_most), DecodeReason::too_many);
+    EXPECT_EQ(refusal_with(block_at - 4, block_bytes_most + 1), DecodeReason::too_many);
+    const std::size_t genesis_at = block_at - 8 - encoded_size(network().genesis);
+    const std::size_t genesis_max = (std::size_t{1} << 30U) - genesis_at;
+    EXPECT_EQ(refusal_with(genesis_at - 4, genesis_max), DecodeReason::truncated);
+    EXPECT_EQ(refusal_with(genesis_at - 4, genesis_max + 1), DecodeReason::too_many);
+}
+
 }  // namespace
 }  // namespace bezant

@@ -144,5 +144,17 @@ TEST(Supply, OverflowIsDetected) {
     EXPECT_DEATH((void)subsidy_at(Height{1}, parameters), "halving interval is not zero");
 }
 
+TEST(Subsidy, IsZeroForGenesisEvenIfItNeverHalves) {
+    Parameters parameters = named("main");
+    parameters.halving_interval = UINT32_MAX;
+    EXPECT_EQ(subsidy_at(Height{0}, parameters), Amount{0});
+}
+
+TEST(Supply, MayReachTheLargestAmount) {
+    Parameters parameters = named("main");
+    parameters.initial_subsidy = Amount{UINT64_MAX / 3};
+    EXPECT_EQ(scheduled_supply(Height{3}, parameters), Amount{UINT64_MAX});
+}
+
 }  // namespace
 }  // namespace bezant

@@ -251,5 +251,35 @@ TEST(Selection, MayFillItsRoomToTheByteAndTakesTheOldestOfEquals) {
     EXPECT_EQ(world.pool.select(world.pool.bytes() - 1).payments, all);
 }
 
+TEST(Selection, EndsAfterAThousandPaymentsInARowThatDoNotFit) {
+    test::PoolWorld world{{}, 1'002};
+    std::uint32_t coin = 0;
+    const auto hold = [&](std::uint64_t per_byte, std::uint64_t outputs) {
+        const std::uint64_t fee = per_byte * encoded_size_of_transaction(1, outputs);
+        const TransactionIndex payment =
+            world.archived(world.payment({world.coin(coin++)}, fee, test::bob, outputs));
+        EXPECT_TRUE(world.pool.add(payment, genesis_index));
+        return payment;
+    };
+    for (int i = 0; i < 1'000; ++i) hold(i < 600 ? 100 : 20, 8);
+    const std::vector small{hold(50, 1), hold(1, 1)};
+    const std::size_t room = 2 * encoded_size_of_transaction(1, 1);
+    EXPECT_EQ(world.pool.select(room).payments, small);
+    world.pool.remove(small.front());
+    EXPECT_TRUE(world.pool.select(room).payments.empty());
+    world.pool.remove(world.pool.payments().front());
+    EXPECT_EQ(world.pool.select(room).payments, std::vector{small.back()});
+}
+
+TEST(Selection, TheLastPaymentOfTheLongestChainPaysForItsAncestors) {
+    test::PoolWorld world{{.ancestors_max = 2}, 2};
+    const auto parent = world.payment({world.coin(0)}, 0, test::bob);
+    const auto child = world.payment({test::coin_of(parent, 0, test::bob)}, 9'000, test::bob);
+    const auto other = world.payment({world.coin(1)}, 1'000, test::bob);
+    ASSERT_TRUE(world.offer(other) && world.offer(parent) && world.offer(child));
+    EXPECT_EQ(world.pool.select(10'000).payments,
+              (std::vector{world.archived(parent), world.archived(child), world.archived(other)}));
+}
+
 }  // namespace
 }  // namespace bezant

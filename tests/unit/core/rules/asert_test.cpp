@@ -165,5 +165,20 @@ TEST(AsertDeathTest, NeedsAHalfLife) {
     EXPECT_DEATH((void)asert_target(rule, behind(0)), "half life");
 }
 
+TEST(Asert, DoublingsBeyondSixtyFourBitsDoNotWrapAround) {
+    AsertRule rule = anchored_at(0x1804dafe);
+    rule.half_life_seconds = 1;
+    rule.ideal_seconds = 0;
+    EXPECT_EQ(asert_target(rule, {INT64_MAX, 0}), rule.limit);
+    rule.ideal_seconds = UINT32_MAX;
+    EXPECT_EQ(asert_target(rule, {0, UINT32_MAX}), CompactTarget{0x01010000});
+}
+
+TEST(Asert, KeepsAndHalvesTheHardestTargets) {
+    const AsertRule rule{CompactTarget{0x01100000}, CompactTarget{0x207fffff}, 600, 300};
+    EXPECT_EQ(asert_target(rule, {600, 0}), rule.anchor);
+    EXPECT_EQ(asert_target(rule, {300, 0}), CompactTarget{0x01080000});
+}
+
 }  // namespace
 }  // namespace bezant

@@ -69,5 +69,16 @@ TEST(PaymentBatch, LeavesOutAPaymentOfAnOutputThatItsParentInTheBlockLacks) {
     EXPECT_EQ(scene.check().error().reason, Reason::unknown_coin);
 }
 
+TEST(DeferringVerifierDeathTest, VerifiesEachFullBatchAndNotOnlyTheFirst) {
+    const test::Person alice{"alice"};
+    const auto expect_batch = [&](DeferringVerifier& verifier, const Signature& signature) {
+        for (std::size_t i = 0; i < signatures_together; ++i)
+            verifier.expect_valid(alice.public_key, {}, signature);
+    };
+    DeferringVerifier verifier;
+    expect_batch(verifier, alice.key.sign(Hash256{}.view()));
+    EXPECT_DEATH(expect_batch(verifier, {}), "own signatures are valid");
+}
+
 }  // namespace
 }  // namespace bezant
