@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -14,12 +15,12 @@
 namespace bezant::test {
 
 /// A node without network, disk and clock: one participant on an archive in memory, with coins of 1
-/// BZT in the genesis block of the network `local`. Requests to connect, ban and so on are only
-/// recorded.
+/// BZT in the genesis block of the network `local`, or of another built-in one. Requests to
+/// connect, ban and so on are only recorded.
 class FakeNode final : public node::RunningNode {
 public:
-    explicit FakeNode(std::size_t coins = 10)
-        : archive_(parameters_with(coins), verifier_),
+    explicit FakeNode(std::size_t coins = 10, std::string_view network = "local")
+        : archive_(parameters_with(coins, network), verifier_),
           participant_(archive_, owner.key, ParticipantOptions{}, Random{1}),
           effects_(*this) {
         about_ = {.version = "1.2.3",
@@ -158,9 +159,9 @@ private:
         FakeNode& node_;
     };
 
-    Parameters parameters_with(std::size_t coins) const {
+    Parameters parameters_with(std::size_t coins, std::string_view network) const {
         const std::vector<Output> allocation(coins, Output{bezants(1), owner.owner});
-        return built_in_parameters("local", allocation).value();
+        return built_in_parameters(network, allocation).value();
     }
 
     /// Lets a message arrive from a peer, which is connected first if necessary.

@@ -105,5 +105,17 @@ TEST(ABan, ThatCannotBeWrittenEndsTheProgram) {
     EXPECT_THROW(bans.lift(banned), Stopped);
 }
 
+TEST(ABan, WhoseRecordIsDamagedEndsTheProgram) {
+    struct Stopped {};
+    const test::TemporaryFolder folder;
+    auto database = store::Database::open(folder.file("store"),
+                                          {.failed = [](const std::string&) { throw Stopped{}; }})
+                        .value();
+    store::Database::Batch batch{database};
+    batch.put(store::Family::bans, first.view(), Bytes(15));
+    ASSERT_TRUE(database.write(std::move(batch)));
+    EXPECT_THROW(BanList{database}, Stopped);
+}
+
 }  // namespace
 }  // namespace bezant::node

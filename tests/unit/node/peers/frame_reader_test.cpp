@@ -84,5 +84,38 @@ TEST(FrameReader, AllocatesOnlyForReceivedBytes) {
     EXPECT_LT(reader.room().size(), 40'000U);
 }
 
+TEST(FrameReader, KnowsNoLengthBeforeItsLastByte) {
+    FrameReader reader{longest};
+    feed(reader, Bytes{9, 0, 0});
+    EXPECT_EQ(reader.announced(), 0U);
+    feed(reader, Bytes{0});
+    EXPECT_EQ(reader.announced(), 9U);
+}
+
+TEST(FrameReader, ReleasesTheMemoryOfALongMessage) {
+    FrameReader reader{longest};
+    Bytes stream;
+    append_frame(stream, Bytes(10));
+    append_frame(stream, Bytes(longest));
+    for (ByteView rest{stream}; !rest.empty();) {
+        rest = rest.subspan(feed(reader, rest));
+        while (reader.next().value()) continue;
+    }
+    EXPECT_LT(reader.room().size(), 40'000U);
+}
+
+TEST(FrameReader, DoesNotGrowIfEveryReadEndsWithinAMessage) {
+    FrameReader reader{longest};
+    Bytes frame;
+    append_frame(frame, Bytes(1'000));
+    feed(reader, ByteView{frame}.first(1));
+    std::ranges::rotate(frame, frame.begin() + 1);
+    for (int i = 0; i < 200; ++i) {
+        feed(reader, frame);
+        ASSERT_TRUE(reader.next().value());
+        ASSERT_LT(reader.room().size(), 40'000U);
+    }
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -200,5 +200,49 @@ TEST_F(HandshakeTest, FailsOnInvalidData) {
     EXPECT_FALSE(*served_);
 }
 
+TEST_F(HandshakeTest, SendsWithoutDelayAndKeepsTheConnectionAlive) {
+    TlsContext alice{seed_of("alice"), std::nullopt};
+    TlsContext bob{seed_of("bob"), std::nullopt};
+    serve(alice);
+    dial_with(bob);
+    ASSERT_TRUE(both_end());
+    for (auto* side : {&served_, &dialled_}) {
+        tcp::no_delay no_delay;
+        tcp::socket::keep_alive keep_alive;
+        (**side)->stream.next_layer().get_option(no_delay);
+        (**side)->stream.next_layer().get_option(keep_alive);
+        EXPECT_TRUE(no_delay.value());
+        EXPECT_TRUE(keep_alive.value());
+    }
+}
+
+TEST_F(HandshakeTest, NamesARefusedKeyAndTheOptionThatLacksIt) {
+    std::vector<PublicKey> refused;
+    TlsContext alice{seed_of("alice"), std::nullopt};
+    TlsContext bob{seed_of("bob"), std::vector{key_of("carol")},
+                   [&](const PublicKey& key) { refused.push_back(key); }};
+    serve(alice);
+    dial_with(bob);
+    ASSERT_TRUE(both_end());
+    EXPECT_EQ(refused, std::vector{key_of("alice")});
+    ASSERT_FALSE(*dialled_);
+    EXPECT_TRUE(dialled_->error().what.contains("--allow-peer")) << dialled_->error().what;
+}
+
+// The system does not answer while the queue of a listening socket is full.
+TEST_F(HandshakeTest, SaysThatAnAddressDoesNotAnswer) {
+    acceptor_.listen(0);
+    tcp::socket queued{loop_};
+    queued.connect(acceptor_.local_endpoint());
+    acceptor_.wait(tcp::acceptor::wait_read);
+    TlsContext bob{seed_of("bob"), std::nullopt};
+    spawn(loop_.get_executor(), [&]() -> Task<> {
+        dialled_.emplace(co_await dial(bob, acceptor_.local_endpoint(), milliseconds(10), limit));
+    });
+    ASSERT_TRUE(test::run_until(loop_, [&] { return dialled_.has_value(); }));
+    ASSERT_FALSE(*dialled_);
+    EXPECT_TRUE(dialled_->error().what.starts_with("it does not answer")) << dialled_->error().what;
+}
+
 }  // namespace
 }  // namespace bezant::node

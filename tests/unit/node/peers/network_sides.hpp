@@ -61,12 +61,15 @@ public:
 private:
     Network::Hooks hooks() {
         return {.admits = [this](const Host& host) { return host != banned; },
-                .opened = [](const PeerReport&) {},
+                .opened = [this](const PeerReport& peer) { opened.push_back(peer.id); },
                 .closed = [this](const PeerReport&,
                                  std::string_view why) { reasons.emplace_back(why); },
-                .dropped = [](const PeerReport&, Misconduct) {},
+                .dropped = [this](const PeerReport&, Misconduct why) { dropped.push_back(why); },
                 .refused = [this](const NetworkAddress&,
-                                  std::string_view why) { refusals.emplace_back(why); }};
+                                  std::string_view why) { refusals.emplace_back(why); },
+                .unreachable = [this](const PeerName&,
+                                      std::string_view why) { unreachable.emplace_back(why); },
+                .accepted = [this](const PeerReport& peer) { accepted.push_back(peer.id); }};
     }
 
     TlsContext tls_;
@@ -79,6 +82,10 @@ public:
     std::vector<BlockIndex> blocks_asked;
     std::vector<std::string> reasons;
     std::vector<std::string> refusals;
+    std::vector<PeerId> opened;
+    std::vector<PeerId> accepted;
+    std::vector<Misconduct> dropped;
+    std::vector<std::string> unreachable;
     Host banned;
     bool echoes = false;
     std::vector<Bytes> says;  ///< sent when a connection begins
@@ -90,6 +97,17 @@ public:
 class NetworkTest : public testing::Test {
 protected:
     bool until(const std::function<bool()>& is_so) { return test::run_until(loop_, is_so); }
+    /// Runs all handlers that are ready, and those that they make ready.
+    void catch_up() {
+        loop_.restart();
+        loop_.poll();
+    }
+    /// Runs the loop until nothing waits in it. Returns false if it times out.
+    bool runs_out_of_work() {
+        loop_.restart();
+        loop_.run_for(test::patience);
+        return loop_.stopped();
+    }
     bool connect(Side& dialler, Side& dialled) {
         dialler.network->dial(dialled.listen());
         return until([&] { return !dialler.connections.empty() && !dialled.connections.empty(); });

@@ -32,6 +32,11 @@ public:
         boost::system::error_code ignored;
         boost::asio::write(*stream_, boost::asio::buffer(bytes), ignored);
     }
+    /// Ends the connection with a reset.
+    void break_off() {
+        stream_->next_layer().set_option(boost::asio::socket_base::linger{true, 0});
+        stream_->next_layer().close();
+    }
 
 private:
     TlsContext tls_{seed_of("stranger"), std::nullopt};
@@ -171,6 +176,85 @@ TEST_F(StrangeFramesTest, IncompleteEndTheConnection) {
     stranger_.say({9, 0, 0, 0, 1, 2});
     ASSERT_TRUE(until([&] { return bob_.lost.size() == 1; }));
     EXPECT_THAT(bob_.reasons, ElementsAre("it took too long to send a message"));
+}
+
+TEST_F(StrangeFramesTest, AResetIsNotCalledAnOrderlyEnd) {
+    ASSERT_TRUE(greet());
+    stranger_.break_off();
+    ASSERT_TRUE(until([&] { return bob_.lost.size() == 1; }));
+    const boost::system::error_code reset{boost::asio::error::connection_reset};
+    EXPECT_THAT(bob_.reasons, ElementsAre(reset.message()));
+}
+
+TEST_F(LingererTest, MaySendExactlyAsManyBytesAsTheLimit) {
+    NetworkLimits limits = room_for_one();
+    limits.connection.leave_time_max = seconds(3'600);
+    limits.connection.leave_bytes_max = 3'000;
+    bob_ = std::make_unique<Side>(loop_, "bob", limits);
+    at_bob_ = bob_->listen();
+    stranger_ = std::make_unique<Stranger>(loop_, at_bob_);
+    ASSERT_TRUE(until([&] { return stranger_->is_there() && bob_->connections.size() == 1; }));
+    catch_up();
+    bob_->network->disconnect(bob_->only_peer(), Misconduct::no_room);
+    stranger_->say(Bytes(1));  // ends the read that began before the eviction, which does not count
+    stranger_->say(Bytes(3'000));
+    catch_up();
+    EXPECT_FALSE(takes_alice());
+    stranger_->say(Bytes(1));
+    EXPECT_TRUE(until([&] { return takes_alice(); }));
+}
+
+TEST_F(LingererTest, IsDisconnectedWhenTheNetworkCloses) {
+    NetworkLimits limits = default_limits();
+    limits.connection.leave_time_max = seconds(3'600);
+    ASSERT_TRUE(evict(limits));
+    catch_up();
+    bob_->network->close();
+    EXPECT_TRUE(runs_out_of_work());
+}
+
+TEST_F(NetworkTest, KeepsAPeerWhileAWriteIsWithinItsTimeAndCountsItsBytesAsWaiting) {
+    NetworkLimits limits = default_limits();
+    limits.connection.write_time_max = seconds(3'600);
+    limits.connection.leave_time_max = milliseconds(1);  // the limits are checked this often
+    Side bob{loop_, "bob", limits};
+    const Stranger stranger{loop_, bob.listen()};
+    ASSERT_TRUE(until([&] { return stranger.is_there() && bob.connections.size() == 1; }));
+    for (std::uint32_t i = 0; i < 50; ++i) bob.network->send_block(bob.only_peer(), BlockIndex{i});
+    ASSERT_TRUE(until([&] { return !bob.blocks_asked.empty(); }));
+    loop_.run_for(std::chrono::milliseconds(20));
+    ASSERT_THAT(bob.lost, IsEmpty());
+    EXPECT_GT(bob.network->peers().front().bytes_waiting, 4'000'000U);
+}
+
+TEST_F(NetworkTest, KeepsASilentPeerAfterAWriteIsComplete) {
+    NetworkLimits limits = default_limits();
+    limits.connection.write_time_max = milliseconds(10);
+    Side bob{loop_, "bob", limits};
+    bob.says = {Bytes(1)};  // written before the first check of the limits is due
+    const Stranger stranger{loop_, bob.listen()};
+    ASSERT_TRUE(until([&] { return stranger.is_there() && bob.connections.size() == 1; }));
+    loop_.run_for(std::chrono::milliseconds(50));
+    EXPECT_THAT(bob.reasons, IsEmpty());
+}
+
+TEST_F(NetworkTest, GivesEachMessageItsOwnTime) {
+    NetworkLimits limits = default_limits();
+    limits.connection.message_time_max = milliseconds(50);
+    limits.connection.slowest_bytes = 1;                 // allows 1,000 seconds for 1,000 bytes
+    limits.connection.leave_time_max = milliseconds(1);  // the limits are checked this often
+    Side bob{loop_, "bob", limits};
+    Stranger stranger{loop_, bob.listen()};
+    ASSERT_TRUE(until([&] { return stranger.is_there() && bob.connections.size() == 1; }));
+    Bytes frames;
+    append_frame(frames, Bytes(1'000));
+    frames.push_back(1);  // the first byte of the next frame
+    stranger.say({frames.begin(), frames.begin() + 500});
+    loop_.run_for(std::chrono::milliseconds(50));
+    const auto began = std::chrono::steady_clock::now();
+    stranger.say({frames.begin() + 500, frames.end()});
+    ASSERT_TRUE(until([&] { return !bob.lost.empty(); }));
+    EXPECT_GE(passed(std::chrono::steady_clock::now() - began), milliseconds(50));
 }
 
 }  // namespace

@@ -152,5 +152,19 @@ TEST_F(SendQueueTest, DropsBlocksPaymentsAndPongs) {
     EXPECT_EQ(queue_.bytes(), 0U);
 }
 
+TEST_F(SendQueueTest, EndsAWriteThatHasExactlyEnoughBytes) {
+    message(1);
+    message(2);
+    EXPECT_THAT(write(frame_head_bytes + 2), ElementsAre("m1"));
+}
+
+TEST_F(SendQueueTest, SendsAPaymentThatExactlyTheLimitHasOvertaken) {
+    block_bytes_ = overtaking_bytes_max - frame_head_bytes;
+    payment(1);
+    block(2);
+    message(3);
+    EXPECT_THAT(write_all(), ElementsAre("b2", "p1", "m3"));
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -68,5 +68,17 @@ TEST_F(Cookies, RefuseAFileWithOtherContent) {
     EXPECT_FALSE(rpc::read_cookie(folder.path()));
 }
 
+TEST_F(Cookies, RefuseOtherContentInAPrivateFileToo) {
+    for (const std::string& content : {std::string{"__cookie__:12"}, std::string(75, 'x')}) {
+        std::ofstream{path} << content;
+        std::filesystem::permissions(
+            path, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write);
+        const auto read = rpc::read_cookie(folder.path());
+        ASSERT_FALSE(read) << content;
+        EXPECT_TRUE(read.error().what.ends_with("is not the cookie of a node"))
+            << read.error().what;
+    }
+}
+
 }  // namespace
 }  // namespace bezant::test

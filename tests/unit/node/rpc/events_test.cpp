@@ -1,11 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // Live events over a WebSocket, whose frames (RFC 6455, section 5.2) are looked at byte by byte.
 #include <gtest/gtest.h>
+#include <sys/socket.h>
 
 #include <boost/json.hpp>
 #include <string>
 
+#include "node/rpc/http/event_session.hpp"
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/wallet/wallet_meaning.hpp"
 #include "system/http/access.hpp"
 #include "tests/unit/node/rpc/server_test.hpp"
 
@@ -182,6 +185,143 @@ TEST_F(Events, ReportMinedAndRefusedBlocks) {
     mine(block.header);
     node.handle(BlockSubmitted{Boxed{block}});
     EXPECT_EQ(event(*client).at("event"), "block_mined");
+}
+
+TEST_F(Events, ReportOnlyChangesOfTheWalletsPayments) {
+    using Kind = node::WalletNotice::Kind;
+    start();
+    const auto client = subscriber();
+    const auto tell = [&](const node::WalletNotice& notice) {
+        for (node::NodeListener* each : node.listeners) each->wallet_noticed(notice);
+    };
+    node::WalletNotice notice;
+    notice.kind = Kind::expired;
+    notice.item.status = node::PaymentStatus::lost;
+    tell(notice);
+    notice.kind = Kind::changed;
+    notice.item.status = node::PaymentStatus::confirmed;
+    notice.before = node::PaymentStatus::waiting;
+    notice.item.block = {.height = Height{7}, .block = node.archive().parameters().genesis_hash};
+    tell(notice);
+    node.extend();
+    const json::object told = event(*client);
+    EXPECT_EQ(told.at("event"), "wallet_payment");
+    EXPECT_EQ(told.at("status"), "confirmed");
+    EXPECT_EQ(told.at("before"), "waiting");
+    EXPECT_EQ(told.at("hash").as_string(), hash_of(genesis_index));
+    EXPECT_EQ(told.at("height"), 7);
+}
+
+TEST_F(Events, EndWithTheServerAfterAnEventToo) {
+    start();
+    const auto client = subscriber();
+    node.extend();
+    (void)event(*client);
+    loop.poll();
+    server.reset();
+    EXPECT_EQ(client->hear_all(), "\x88\x02\x03\xe9") << "a close frame with code 1001";
+}
+
+TEST_F(Events, EndAfterAMessageThatIsTooLong) {
+    start();
+    const auto client = subscriber();
+    // The head of a masked text frame of 4,097 bytes.
+    client->say_at_last(std::string{"\x81\xfe\x10\x01mask"});
+    EXPECT_EQ(client->hear_all(), "\x88\x02\x03\xf1") << "a close frame with code 1009";
+}
+
+TEST(AnEventFeed, StopsListeningWhenItIsDestroyed) {
+    FakeNode node;
+    {
+        const rpc::EventFeed feed{node};
+        EXPECT_EQ(node.listeners.size(), 1U);
+    }
+    EXPECT_TRUE(node.listeners.empty());
+}
+
+TEST(AnEventFeed, LeavesTheNodeAloneOnceItIsDetached) {
+    FakeNode node;
+    rpc::EventFeed feed{node};
+    feed.detach();
+    node.add_listener(feed);
+    feed.detach();
+    EXPECT_EQ(node.listeners.size(), 1U);
+}
+
+/// One subscriber without a server, whose socket the test can fill.
+class EventBacklog : public testing::Test {
+protected:
+    void subscribe(std::size_t waiting_max, Duration behind_max, int buffer_bytes = 4'096) {
+        tcp::socket socket = acceptor.accept();
+        socket.set_option(tcp::socket::send_buffer_size{buffer_bytes});
+        handle = socket.native_handle();
+        boost::beast::tcp_stream stream{std::move(socket)};
+        stream.expires_after(std::chrono::seconds{0});  // the time for the request is over
+        system::UpgradeRequest request{boost::beast::http::verb::get, "/events", 11};
+        request.set("Host", "localhost");
+        request.set("Connection", "Upgrade");
+        request.set("Upgrade", "websocket");
+        request.set("Sec-WebSocket-Version", "13");
+        request.set("Sec-WebSocket-Key", "dGhlIHNhbXBsZSBub25jZQ==");
+        asio::co_spawn(loop,
+                       rpc::serve_events(std::move(stream), std::move(request),
+                                         {feed, connections, waiting_max, behind_max}),
+                       asio::detached);
+        ASSERT_TRUE(client.hear_until("\r\n\r\n").starts_with("HTTP/1.1 101"));
+        loop.poll();
+    }
+    void fill_socket() const {
+        const std::string filling(1'000, ' ');
+        while (::send(handle, filling.data(), filling.size(), MSG_DONTWAIT) > 0) continue;
+    }
+    /// Lets this many events happen at once, and returns whether the last one arrives.
+    bool gets_all_of(int events) {
+        for (int i = 1; i < events; ++i) feed->peer_connected({});
+        feed->peer_gone({});
+        return client.hear_until("peer_gone").ends_with("peer_gone");
+    }
+    void TearDown() override {
+        connections->close_all();
+        loop.poll();
+    }
+
+    FakeNode node;
+    asio::io_context loop;
+    const std::shared_ptr<rpc::EventFeed> feed = std::make_shared<rpc::EventFeed>(node);
+    const std::shared_ptr<system::Connections> connections =
+        std::make_shared<system::Connections>();
+    tcp::acceptor acceptor{loop, {asio::ip::address_v4::loopback(), 0}};
+    Line client{loop, acceptor.local_endpoint().port()};
+    int handle = -1;
+};
+
+TEST_F(EventBacklog, IsSentIfItIsNoLongerThanTheLimit) {
+    ASSERT_NO_FATAL_FAILURE(subscribe(3, Duration{}));
+    fill_socket();
+    EXPECT_TRUE(gets_all_of(3));
+}
+
+TEST_F(EventBacklog, IsSentIfItHasNotWaitedForLong) {
+    ASSERT_NO_FATAL_FAILURE(subscribe(3, seconds(3'600)));
+    fill_socket();
+    EXPECT_TRUE(gets_all_of(20));
+}
+
+TEST_F(EventBacklog, IsSentIfTheSocketHasRoom) {
+    ASSERT_NO_FATAL_FAILURE(subscribe(3, Duration{}, 65'536));
+    EXPECT_TRUE(gets_all_of(20));
+}
+
+TEST_F(EventBacklog, ThatEndsTheConnectionIsFollowedByOneCloseFrameOnly) {
+    ASSERT_NO_FATAL_FAILURE(subscribe(3, Duration{}));
+    for (int i = 0; i < 20; ++i) {
+        fill_socket();
+        feed->peer_connected({});
+    }
+    const std::string reason = "events are not read as fast as they happen";
+    ASSERT_TRUE(client.hear_until(reason).ends_with("\x03\xf5" + reason));
+    connections->close_all();
+    EXPECT_EQ(client.hear_all(), "");
 }
 
 }  // namespace

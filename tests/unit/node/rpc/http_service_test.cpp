@@ -8,6 +8,7 @@
 
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "node/rpc/http/metrics.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "system/http/access.hpp"
 #include "system/http/page_file.hpp"
@@ -386,6 +387,40 @@ TEST_F(Service, MetricsShowTheWorkOfTheNodeAndCountMalformedCalls) {
                              "\nbezant_mining_threads 2\n", "\nbezant_hashes_per_second 2000\n",
                              "\nbezant_difficulty 4.65", ",outcome=\"refused\"} 4\n"})
         EXPECT_TRUE(text.contains(line)) << line << text;
+}
+
+TEST_F(Service, MetricsShowMiningProgramsAndTheirRates) {
+    stratum::WorkerBook book;
+    book.clients = 3;
+    // 75 times 2^32 hashes, averaged over 300 seconds, are 2^30 a second.
+    for (int i = 0; i < 75; ++i) book.count_accepted("ada", {}, node.now());
+    const std::string text = rpc::metrics_text(node, rpc::Statistics{}, &book);
+    EXPECT_TRUE(text.contains("\nbezant_stratum_clients 3\n")) << text;
+    const std::string rate = "gauge\nbezant_stratum_hashes_per_second{worker=\"ada\"} ";
+    ASSERT_TRUE(text.contains(rate)) << text;
+    EXPECT_NEAR(std::stod(text.substr(text.find(rate) + rate.size())), 0x1p30, 1);
+}
+
+TEST_F(Service, RestTellsOfAsManyCoinsAsTheLimit) {
+    std::string path = "/rest/getutxos";
+    for (std::size_t i = 0; i < rpc::asked_coins_max; ++i)
+        path += "/" + std::string(64, '0') + "-0";
+    EXPECT_EQ(get(path + ".json").status, 200U);
+}
+
+TEST_F(Service, AWaitingLongPollIsRefusedWhenTheNodeStops) {
+    RequestHead head = call();
+    head.target = rpc::long_poll_path;
+    boost::asio::io_context loop;
+    std::optional<rpc::HttpResponse> heard;
+    const std::string_view body = R"({"id":1,"method":"getwork","params":{}})";
+    boost::asio::co_spawn(loop, service.answer(head, body),
+                          [&](const std::exception_ptr&, auto got) { heard = std::move(got); });
+    loop.poll();
+    EXPECT_FALSE(heard);
+    service.close();
+    loop.poll();
+    EXPECT_EQ(heard.value().status, 503U);
 }
 
 }  // namespace

@@ -73,5 +73,14 @@ TEST_F(Getwork, HasThePaddingOfSha256) {
     EXPECT_EQ(padding, "00000080" + std::string(80, '0') + "80020000");
 }
 
+TEST_F(Getwork, ForgetsOneHeaderForEachNewOne) {
+    (void)source.issue();
+    const BlockHeader second = source.issue().header;
+    const BlockHeader third = source.issue().header;
+    for (std::size_t i = 1; i < stratum::getworks_max; ++i) (void)source.issue();
+    EXPECT_FALSE(source.find(second));
+    EXPECT_TRUE(source.find(third));
+}
+
 }  // namespace
 }  // namespace bezant::test

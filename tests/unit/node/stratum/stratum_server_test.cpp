@@ -3,10 +3,13 @@
 #include "node/stratum/stratum_server.hpp"
 
 #include <gtest/gtest.h>
+#include <netinet/tcp.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 #include <boost/json.hpp>
 
+#include "node/stratum/stratum_client.hpp"
 #include "tests/support/fake_node.hpp"
 #include "tests/support/line.hpp"
 
@@ -222,6 +225,143 @@ TEST_F(Stratum, ErrorsNameAnAddressInUse) {
     ASSERT_FALSE(taken);
     EXPECT_NE(taken.error().what.find("cannot listen at 127.0.0.1:"), std::string::npos);
     EXPECT_EQ(node.listeners.size(), 1U);
+}
+
+TEST_F(Stratum, SendsNoJobForAPayment) {
+    start({.job_interval = seconds(3'600)});
+    Line program = line();
+    introduce(program);
+    node.handle(PaymentSubmitted{node.add_transaction(node.payment(node.coin(0), node.miner))});
+    for (int i = 0; i < 10; ++i) {
+        program.say(ping);
+        EXPECT_TRUE(next(program).contains("result"));
+    }
+}
+
+TEST_F(Stratum, LeavesNothingInTheLoopWhenItEnds) {
+    start({.job_interval = seconds(3'600)});
+    Line program = line();
+    introduce(program);
+    server.reset();
+    loop.run_for(std::chrono::seconds{20});
+    EXPECT_TRUE(loop.stopped());
+}
+
+/// A server on a network whose blocks are harder than the easiest shares.
+class HardStratum : public Stratum {
+protected:
+    void start_hard(StratumServerOptions options = {}) {
+        options.addresses = {free_port};
+        options.job_interval = seconds(3'600);
+        server = StratumServer::start(loop, hard, options).value();
+    }
+    void TearDown() override { server.reset(); }
+
+    FakeNode hard{1, "main"};
+};
+
+TEST_F(HardStratum, SendsTheDifficultyThatTheOperatorChose) {
+    start_hard({.difficulty = stratum::ShareDifficulty::of_exponent(-2)});
+    Line program = line();
+    program.say(subscribe + authorize);
+    for (int i = 0; i < 2; ++i) (void)next(program);
+    EXPECT_EQ(next(program).at("params").at(0), 0.25);
+}
+
+TEST_F(HardStratum, RaisesTheDifficultyAtOnceInAFloodOfShares) {
+    start_hard();
+    Line program = line();
+    program.say(subscribe);
+    (void)next(program);
+    hard.wait(seconds(100'000'000));  // so long without a share that every hash becomes one
+    program.say(authorize);
+    (void)next(program);
+    const double easiest = next(program).at("params").at(0).as_double();
+    const std::string time{next(program).at("params").at(7).as_string()};
+    for (int nonce = 0; nonce < stratum::DifficultyControl::shares_enough; ++nonce) {
+        program.say(R"({"id":4,"method":"mining.submit","params":["a","1","0000000000000000",")" +
+                    time + R"(",")" + std::to_string(nonce) + "\"]}\n");
+        ASSERT_EQ(next(program).at("result"), true);
+    }
+    program.say(ping);
+    const json::object notice = next(program);
+    ASSERT_EQ(notice.at("method"), "mining.set_difficulty");
+    EXPECT_GT(notice.at("params").at(0).as_double(), easiest);
+}
+
+/// One connection without a server, whose socket takes little at a time.
+class StratumConnection : public Stratum {
+protected:
+    StratumConnection() {
+        tcp::socket socket = acceptor.accept();
+        socket.set_option(tcp::socket::send_buffer_size{4'096});
+        handle = socket.native_handle();
+        client = std::make_shared<stratum::StratumClient>(
+            std::move(socket), context, 1U,
+            stratum::StratumClient::Timeouts{.setup = seconds(3'600), .idle = seconds(3'600)});
+        asio::co_spawn(loop, client->run(), [this](const std::exception_ptr&) { is_over = true; });
+        introduce(*program);
+        client->send_job(context.works.current(), false);
+        job_bytes = program->hear_until("\n").size();
+    }
+    /// Queues jobs of about this length, while the loop does not run.
+    void queue_jobs(std::size_t bytes) {
+        for (std::size_t i = 0; i < bytes / job_bytes; ++i)
+            client->send_job(context.works.current(), false);
+    }
+    /// Brings the connection to where it reads no more until the program does.
+    void clog() {
+        for (int i = 0; i < 2; ++i) {
+            queue_jobs(stratum::unsent_bytes_max * 9 / 10);
+            loop.poll();
+        }
+        program->say(ping);
+        loop.poll();
+        EXPECT_FALSE(is_over);
+    }
+    bool ends() {
+        while (!is_over && goes_on(loop)) continue;
+        return is_over;
+    }
+    void TearDown() override {
+        client->disconnect();
+        loop.poll();
+    }
+
+    stratum::StratumContext context{node};
+    tcp::acceptor acceptor{loop, {asio::ip::address_v4::loopback(), 0}};
+    std::optional<Line> program{std::in_place, loop, acceptor.local_endpoint().port()};
+    std::shared_ptr<stratum::StratumClient> client;
+    int handle = -1;
+    std::size_t job_bytes = 0;
+    bool is_over = false;
+};
+
+TEST_F(StratumConnection, SendsWithoutDelayAndIsKeptAlive) {
+    for (const auto& [level, option] :
+         {std::pair<int, int>{IPPROTO_TCP, TCP_NODELAY}, {SOL_SOCKET, SO_KEEPALIVE}}) {
+        int value = 0;
+        socklen_t size = sizeof(value);
+        ASSERT_EQ(::getsockopt(handle, level, option, &value, &size), 0);
+        EXPECT_NE(value, 0) << option;
+    }
+}
+
+TEST_F(StratumConnection, EndsWhenTooMuchIsQueued) {
+    queue_jobs(2 * stratum::unsent_bytes_max);
+    EXPECT_TRUE(ends());
+}
+
+TEST_F(StratumConnection, CanBeEndedWhileItWaitsForTheProgramToRead) {
+    clog();
+    client->disconnect();
+    EXPECT_TRUE(ends());
+}
+
+TEST_F(StratumConnection, EndsWhenAProgramLeavesThatDidNotRead) {
+    clog();
+    program.reset();
+    EXPECT_TRUE(ends());
 }
 
 }  // namespace

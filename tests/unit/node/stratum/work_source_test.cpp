@@ -149,5 +149,67 @@ TEST_F(Work, ASearchEndsAfterTheGivenTries) {
     EXPECT_FALSE(search.step());
 }
 
+TEST_F(Work, IsReplacedOnceWhenTheTimeIsSetOrTheTipChanges) {
+    const std::uint64_t first = source.current().number;
+    node.handle(LedgerTimeSet{node.now() + seconds(100)});
+    for (int i = 0; i < 2; ++i) EXPECT_EQ(source.current().number, first + 1);
+    node.extend();
+    for (int i = 0; i < 2; ++i) EXPECT_EQ(source.current().number, first + 2);
+}
+
+TEST_F(Work, ASearchTriesTheNoncesOfEachBlockInTurn) {
+    stratum::BlockSearch search{node, node.miner.owner, 0};
+    for (int blocks = 0; blocks < 10; ++blocks) {
+        node.wait(seconds(1));
+        std::optional<Block> found;
+        std::uint32_t tries = 0;
+        for (; !found && tries < 100; ++tries) {
+            search.renew_tries(1);
+            found = search.step();
+        }
+        ASSERT_TRUE(found);
+        EXPECT_EQ(found->header.nonce, tries - 1);
+        EXPECT_EQ(found->transactions.size(), 1U);
+    }
+}
+
+/// A search that has tried one nonce in vain: a block takes ten thousand.
+class BegunSearch : public testing::Test {
+protected:
+    void begin() {
+        search.renew_tries(1);
+        ASSERT_FALSE(search.step());
+    }
+    Block finish() {
+        search.renew_tries(1'000'000);
+        std::optional<Block> found;
+        while (!found && !search.is_exhausted()) found = search.step();
+        return found.value();
+    }
+
+    FakeNode node{10, "classroom"};
+    stratum::BlockSearch search{node, node.miner.owner, 0};
+};
+
+TEST_F(BegunSearch, TakesNewPaymentsWhenItsBlockIsOldOrTheClockIsSetBack) {
+    std::uint32_t coin = 0;
+    for (const auto& [wait, is_renewed] : {std::pair{Duration{}, false},
+                                           {stratum::work_age_max - Duration{1}, false},
+                                           {stratum::work_age_max, true},
+                                           {Duration{-1}, true}}) {
+        begin();
+        const Transaction payment = node.payment(node.coin(coin++), node.miner);
+        node.handle(PaymentSubmitted{node.add_transaction(payment)});
+        node.wait(wait);
+        EXPECT_EQ(finish().transactions.size(), is_renewed ? coin + 1 : coin) << wait.microseconds;
+    }
+}
+
+TEST_F(BegunSearch, MovesToANewTip) {
+    begin();
+    const BlockIndex tip = node.extend();
+    EXPECT_EQ(finish().header.previous, node.archive().blocks()[tip].hash);
+}
+
 }  // namespace
 }  // namespace bezant::test
