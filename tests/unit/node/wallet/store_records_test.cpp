@@ -117,5 +117,73 @@ TEST_F(ReleasedRecords, KeepTheHistoryOfABranchThatLeftWhileTheWalletWasAway) {
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 
+TEST_F(ReleasedRecords, GiveThePayersOfIncomeButNotThePayeesAsItsCoins) {
+    const Output counterpart{bezants(1), host.stranger().owner};
+    const auto put_pending = [&](const Transaction& pending, std::uint64_t sent) {
+        Bytes record;
+        Encoder out{record};
+        out.fields(transaction_id(pending), std::uint32_t{0}, Byte{0}, std::uint64_t{0}, sent,
+                   std::uint64_t{0}, std::uint32_t{1});
+        out.size(1);
+        encode(out, counterpart);
+        encode(out, pending);
+        out.size(0);
+        put(key_of(3, transaction_id(pending).view()), record);
+    };
+    const Transaction income = host.strangers_payment(0, WalletHost::address(1));
+    put_pending(income, 0);
+    put_pending(payment, 1);
+    put(key_of(3), Bytes(1));  // without an id it is no record of a payment
+    Bytes position = shown("wallet_position");
+    const BlockHash tip = host.mine();
+    std::ranges::copy(tip.bytes, position.begin());
+    put(key_of(0), position);
+
+    WalletDatabase database = WalletDatabase::open(host.path() + ".new", host.path()).value();
+    const auto take_over = [&](const WalletContent& content) {
+        return import_released_records(host.driver(), WalletHost::address(0), content, database,
+                                       host.now);
+    };
+    ASSERT_TRUE(take_over({}).value());
+    const WalletContent content = database.read().value();
+    PaymentFacts expected = facts_of(income, {counterpart}, Height{2}, {});
+    expected.offered_at = host.now;
+    EXPECT_EQ(*content.graph.find(expected.id), expected);
+    EXPECT_EQ(content.graph.find(id)->spent.front().amount, Amount{});
+    EXPECT_EQ(content.progress, (WalletProgress{.tip = tip, .reach = Height{1}}));
+
+    host.lose_store();
+    host.restart_without_wallet();
+    put(key_of(0), position);
+    EXPECT_FALSE(take_over(content).value());
+    EXPECT_EQ(counts_in_store(host.driver().database(), WalletHost::address(0)), (WalletCounts{2}))
+        << "a kill may have come between the database and the store";
+}
+
+TEST_F(ReleasedRecords, KeepTheWalletFromOpeningIfTheyCannotBeImported) {
+    put(key_of(0), shown("wallet_position"));
+    sqlite::Database::open_existing(database_beside(host.path()))
+        .run("CREATE TRIGGER t BEFORE INSERT ON imports BEGIN SELECT RAISE(FAIL, 'no room'); END");
+    const Result<void> opened = host.try_restart(host.file());
+    ASSERT_FALSE(opened);
+    EXPECT_TRUE(opened.error().what.contains("no room"));
+    EXPECT_FALSE(counts_in_store(host.driver().database(), WalletHost::address(0)));
+}
+
+TEST_F(ReleasedRecords, StandBesideTheCountsOfEachWallet) {
+    store::Database& records = host.driver().database();
+    const PublicKeyHash wallet = WalletHost::address(0);
+    store_counts(records, wallet, {5, 6});
+    store_counts(records, wallet, {4, 3});
+    EXPECT_EQ(counts_in_store(records, wallet), (WalletCounts{5, 3}));
+    EXPECT_FALSE(counts_in_store(records, WalletHost::address(1)));
+    Bytes key;
+    Encoder{key}.raw(as_bytes("counts"));
+    Encoder{key}.raw(wallet.view());
+    EXPECT_TRUE(records.get(store::Family::wallet, key));
+    put(key, Bytes(1));
+    EXPECT_EXIT((void)counts_in_store(records, wallet), testing::ExitedWithCode(3), "damaged");
+}
+
 }  // namespace
 }  // namespace bezant::node
