@@ -184,6 +184,33 @@ TEST(LedgerIndex, RestoresAGenesisCoinWithoutMaturity) {
     ASSERT_NO_FATAL_FAILURE(expect_complete(builder, node));
 }
 
+TEST(LedgerIndex, ScansUntilItHasReadEnoughAndWritesOnlyIfItIsBehind) {
+    ChainBuilder builder{1};
+    builder.grow(builder.grow(0, 0), 0);
+    const TemporaryFolder folder;
+    const auto scan_without_writing = [&] {
+        test::Deployed node{builder, StoredLedger::open_to_read(folder.file("store")).value()};
+        return LedgerIndex{node.ledger(), node.archive()}.scan();
+    };
+    {
+        IndexedNode node{builder, folder.file("store"), true};
+        for (std::size_t block = 1; block < builder.size(); ++block) node.take(block);
+        ASSERT_TRUE(node.sync());
+        EXPECT_EQ(node.index()->scan(2), false);
+        EXPECT_EQ(node.index()->height(), Height{1}) << "each block has one transaction";
+    }
+    EXPECT_FALSE(scan_without_writing().has_value());
+    ASSERT_EQ(IndexedNode(builder, folder.file("store"), true).index()->scan(), true);
+    EXPECT_EQ(scan_without_writing(), true);
+}
+
+TEST(LedgerIndex, DoesNotTakeAKeyOfOneKindForTheOther) {
+    Bytes key = history_key({}, {Height{1}, 2});
+    ASSERT_TRUE(location_from_key(key));
+    std::ranges::copy(coins_prefix({}), key.begin());
+    EXPECT_FALSE(location_from_key(key));
+}
+
 /// A chain with some history, and its index.
 class LedgerIndexPages : public testing::Test {
 protected:
@@ -247,6 +274,12 @@ TEST_F(LedgerIndexPages, CoinsOfTheHighestBlockComeFirst) {
                   some.coin.output.amount);
         EXPECT_FALSE(reader.coin(owner, Height{99}, some.outpoint));
     }
+}
+
+TEST_F(LedgerIndexPages, HaveNoMoreCoinsThanWereAskedFor) {
+    for (const auto& [owner, coins] : naive.coins)
+        for (std::size_t count = 0; count <= coins.size(); ++count)
+            EXPECT_EQ(reader.coins(owner, count).size(), count);
 }
 
 TEST_F(LedgerIndexPages, UnknownAddressesHaveNothing) {

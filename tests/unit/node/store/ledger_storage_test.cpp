@@ -171,5 +171,35 @@ TEST(LedgerStorage, LosesWhatWasNotSynced) {
     EXPECT_FALSE(node.ledger().block(builder[second].hash));
 }
 
+TEST(LedgerStorage, WritesOnlyIfSomethingHasChangedAndTriesAgainAfterAFailure) {
+    ChainBuilder builder{4};
+    const std::size_t block = builder.grow(0);
+    const TemporaryFolder folder;
+    (void)StoredLedger::open(folder.file("store"), builder.parameters()).value();
+    Deployed node{builder, StoredLedger::open_to_read(folder.file("store")).value()};
+    EXPECT_TRUE(node.storage().sync(genesis_index));
+    node.storage().begin_sync(genesis_index);
+    EXPECT_FALSE(node.storage().sync(genesis_index)) << "the write that was begun has failed";
+    node.take(block);
+    EXPECT_FALSE(node.storage().sync(genesis_index));
+    EXPECT_FALSE(node.storage().sync(genesis_index)) << "the block still has to be written";
+}
+
+TEST(LedgerStorage, RemembersTheBlocksThatWereSetAsideInALaterFormat) {
+    ChainBuilder builder{4};
+    builder.grow(builder.grow(0));
+    const TemporaryFolder folder;
+    Deployed node{builder, folder.file("store")};
+    for (std::size_t block = 1; block < builder.size(); ++block) node.take(block);
+    ASSERT_TRUE(node.sync());
+    EXPECT_FALSE(node.storage().load_set_aside());
+    const std::vector aside{node.next_tip(), node.archive().blocks()[node.next_tip()].parent};
+    node.storage().replace_set_aside(aside);
+    ASSERT_TRUE(node.sync());
+    EXPECT_FALSE(node.storage().has_new_set_aside());
+    EXPECT_EQ(node.storage().load_set_aside(), aside);
+    EXPECT_EQ(node.ledger().database().get(Family::meta, meta_format()), (Bytes{2, 0, 0, 0}));
+}
+
 }  // namespace
 }  // namespace bezant::store

@@ -103,6 +103,21 @@ TEST_F(StoreVerification, FindsAnAlteredCoin) {
     EXPECT_EQ(failed_check(), "coins");
 }
 
+TEST_F(StoreVerification, CountsItsProgressAndNamesALastCoinThatIsAltered) {
+    make_store(1);
+    auto [key, value] = record_of(Family::coins, SIZE_MAX);
+    value[5] ^= 1;
+    put(Family::coins, key, value);
+    Height reached;
+    const auto account = verify_store(*ledger_, signatures_, [&](Height height, std::uint32_t all) {
+        reached = next(reached);
+        EXPECT_EQ(height, reached);
+        EXPECT_EQ(all, height_.value);
+    });
+    ASSERT_FALSE(account);
+    EXPECT_TRUE(account.error().detail.contains("does not match the chain"));
+}
+
 TEST_F(StoreVerification, FindsAMissingCoin) {
     make_store(1);
     remove(Family::coins, record_of(Family::coins).first);
