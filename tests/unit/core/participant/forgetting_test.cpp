@@ -241,6 +241,117 @@ TEST(Forgetting, KeepsAnOrphanWhileItsSenderIsRemembered) {
     EXPECT_TRUE(facts_held(self).holds(orphan));
 }
 
+/// The state of a participant that has stored nothing but the genesis block.
+class ForgettingState : public testing::Test {
+protected:
+    /// Stores this many empty blocks on the tip.
+    void grow(std::size_t count) {
+        for (const BlockIndex made : network.chain_on(made_tip, count)) {
+            made_tip = made;
+            const BlockIndex block = take(made);
+            ASSERT_TRUE(self.chain.accept_body(block));
+            ASSERT_TRUE(storage.append(block));
+        }
+        ASSERT_TRUE(storage.sync(self.chain.tip()));
+    }
+    /// Copies a block of the network to the archive, and accepts its header.
+    BlockIndex take(BlockIndex made) {
+        const BlockIndex block = archive.add_block(network.archive().assemble(made)).value();
+        EXPECT_TRUE(self.chain.accept_header(block, network.now()));
+        return block;
+    }
+    /// Adds a payment that nothing refers to.
+    TransactionIndex add_payment() {
+        Transaction payment = model;
+        payment.inputs.front().previous.index = ++serial;
+        return archive.add_transaction(std::move(payment));
+    }
+    TransactionIndex add_name() {
+        return archive.name_transaction(FullTransactionId{sha256(encoded_serial()).bytes});
+    }
+    Bytes encoded_serial() {
+        ++serial;
+        return {static_cast<Byte>(serial), static_cast<Byte>(serial >> 8U),
+                static_cast<Byte>(serial >> 16U)};
+    }
+
+    TestNetwork network{1};
+    TemporaryFolder folder;
+    DirectVerifier verifier;
+    std::unique_ptr<store::StoredLedger> ledger =
+        store::StoredLedger::open(folder.file("store"), network.archive().parameters()).value();
+    Archive archive{network.archive().parameters(), verifier, {.stored = ledger.get()}};
+    store::LedgerStorage storage{*ledger, archive};
+    const std::vector<BlockIndex> stored = storage.load().value();
+    ParticipantState self{
+        archive, std::make_unique<SigningKey>(TestNetwork::person(0).key), {}, Random{1}, {}};
+    const TransactionTable& transactions = archive.transactions();
+    const Transaction model = network.payment(0, 0, TestNetwork::person(1).owner);
+    BlockIndex made_tip = genesis_index;
+    std::uint32_t serial = 100;
+};
+
+TEST_F(ForgettingState, KeepsBlocksThatAreRequestedIncompleteOrWaiting) {
+    const auto made = network.chain_on(genesis_index, 4);
+    const BlockIndex unused = take(made[0]);
+    const BlockIndex requested = take(made[1]);
+    const BlockIndex incomplete = take(made[2]);
+    const BlockIndex waiting = take(made[3]);
+    Peer& peer = self.peers.add(PeerId{1});
+    peer.blocks_asked.add(requested, {});
+    peer.partial = std::make_unique<PartialBlock>(archive.blocks()[incomplete].header,
+                                                  make_compact_block(archive, incomplete, 1));
+    ASSERT_TRUE(self.chain.accept_body(waiting));
+    const HeldFacts held = facts_held(self);
+    EXPECT_FALSE(held.holds(unused));
+    for (const BlockIndex block : {requested, incomplete, waiting})
+        EXPECT_TRUE(held.holds(block)) << block.value;
+}
+
+TEST_F(ForgettingState, DropsAWaitingBodyOfAStaleBranchOnceItIsBuried) {
+    const auto branch = network.chain_on(genesis_index, 2);
+    take(branch[0]);
+    ASSERT_TRUE(self.chain.accept_body(take(branch[1])));
+    grow(blocks_in_memory_min + 1);
+    forget_unused(self);
+    EXPECT_EQ(self.chain.waiting_count(), 1U);
+    grow(1);
+    forget_unused(self);
+    EXPECT_EQ(self.chain.waiting_count(), 0U);
+}
+
+TEST_F(ForgettingState, IsDueAtTwiceTheTransactionsThatRemained) {
+    self.options.transactions_in_memory_min = 1;
+    grow(5);
+    forget_unused(self);
+    for (std::size_t left = transactions.known_count(); left > 0; --left) {
+        EXPECT_FALSE(is_forgetting_due(self)) << left;
+        add_payment();
+    }
+    EXPECT_TRUE(is_forgetting_due(self));
+}
+
+TEST_F(ForgettingState, CountsBytesFromThoseThatRemained) {
+    grow(1);
+    forget_unused(self);
+    ASSERT_GT(transactions.known_memory_bytes(), 0U);
+    EXPECT_EQ(self.forget_at.bytes, transactions.known_memory_bytes() + forgetting_bytes_min);
+}
+
+TEST_F(ForgettingState, ForgetsIdsAgainAtTwiceThoseThatWereNeeded) {
+    const std::size_t needed = unknown_payments_min / 2 + 10;
+    Peer& peer = self.peers.add(PeerId{1});
+    while (peer.payments_waiting.size() < needed) peer.payments_waiting.push_back(add_name());
+    const auto left_of = [&](std::size_t count) {
+        while (transactions.unknown_count() < count) add_name();
+        forget_buried(self);
+        return transactions.unknown_count();
+    };
+    EXPECT_EQ(left_of(unknown_payments_min), needed);
+    EXPECT_EQ(left_of(2 * needed - 1), 2 * needed - 1);
+    EXPECT_EQ(left_of(2 * needed), needed);
+}
+
 TEST(Forgetting, DoesNotChangeBehaviour) {
     for (std::uint64_t seed = 1; seed <= seeds_to_try(4); ++seed) {
         SCOPED_TRACE(seed);

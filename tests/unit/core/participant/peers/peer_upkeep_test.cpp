@@ -145,6 +145,41 @@ TEST_F(PeerUpkeep, SendsOneFeelerAtATime) {
     EXPECT_EQ(dialled, (std::vector{first, second, third}));
 }
 
+TEST_F(PeerUpkeep, SetsNoTimerForAFeelerThatHasAnswered) {
+    begin_with_feelers();
+    give(second);
+    const PeerId feeler = connect(second);
+    timers.clear();
+    says(feeler, facts.hello());
+    EXPECT_FALSE(is_connected(feeler));
+    EXPECT_TRUE(timers.empty());
+}
+
+TEST_F(PeerUpkeep, SetsNoTimerForAPeerThatItRefuses) {
+    begin({.inbound_slots = 1});
+    EXPECT_TRUE(is_connected(connect()));
+    timers.clear();
+    EXPECT_FALSE(is_connected(connect()));
+    EXPECT_TRUE(timers.empty());
+}
+
+TEST_F(PeerUpkeep, AsksForUnrequestedCompactBlocksOnlyIfBothSidesReadThem) {
+    for (const BlockRelay relay : {BlockRelay::headers, BlockRelay::compact}) {
+        for (const bool reads : {false, true}) {
+            begin({.block_relay = relay});
+            const PeerId peer = greet();
+            if (reads) says(peer, SendCompact{.unasked = false});
+            const BlockIndex block = facts.block_on(genesis_index);
+            says(peer, Headers{.headers = {block}});
+            sent.inbox.clear();
+            says(peer, BlockMessage{.block = block});
+            ASSERT_EQ(self->chain.tip(), block);
+            EXPECT_EQ(sent.heard<SendCompact>().size(),
+                      relay == BlockRelay::compact && reads ? 1U : 0U);
+        }
+    }
+}
+
 TEST_F(PeerUpkeep, WaitsAMinuteForTheHelloOfDialledPeersOnly) {
     begin_with_feelers();
     give(second);
