@@ -53,5 +53,26 @@ TEST_F(SavedPool, IsRefusedWholeIfItsFileIsDamaged) {
     EXPECT_TRUE(error_of(restore()).value().what.contains("cannot read"));
 }
 
+TEST_F(SavedPool, CountsTheAgeOfANewPaymentFromWhenItIsFirstSeen) {
+    KeptPool kept{host.driver(), file};
+    host.hand_in(host.strangers_payment(1, {}));
+    kept.expire(saved_at);
+    kept.expire(saved_at + pool_time_max - microseconds(1));
+    EXPECT_EQ(host.pool().size(), 1U);
+    kept.expire(saved_at + pool_time_max);
+    EXPECT_EQ(host.pool().size(), 0U);
+}
+
+TEST_F(SavedPool, HasParentsBeforeTheirChildren) {
+    Transaction payment = host.strangers_payment(1, host.stranger().owner);
+    for (int i = 0; i < 8; ++i) {
+        host.hand_in(payment);
+        payment = host.passed_on(payment, 0, host.stranger().owner);
+    }
+    ASSERT_TRUE(KeptPool(host.driver(), file).save(saved_at));
+    host.restart_without_wallet();
+    EXPECT_EQ(restore(), 8U);
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -9,6 +9,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/chain/parent_violations.hpp"
+#include "node/wallet/node_wallet.hpp"
 #include "tests/support/fake_node.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -186,6 +187,21 @@ TEST_F(NodeLogTest, SaysWhatBecameOfThePoolTheStoreAndABannedHost) {
                                      HasSubstr("begins empty: torn"), HasSubstr("not saved: full"),
                                      HasSubstr("last write to the store"),
                                      HasSubstr("banned the host of 11.0.0.1:5: flooding")));
+}
+
+TEST_F(NodeLogTest, WarnsOfMoneyAtRiskAndOfAWrongPassword) {
+    written_.wallet_noticed({.kind = WalletNotice::Kind::expired, .item = {}});
+    written_.wallet_password_refused();
+    EXPECT_THAT(lines(), ElementsAre(StartsWith("warning wallet  PAYMENT EXPIRED"),
+                                     StartsWith("warning wallet  a call had a wrong password")));
+}
+
+TEST_F(NodeLogTest, ClosesItsFileAfterRotation) {
+    std::filesystem::rename(folder_.path() / "log", folder_.path() / "old");
+    log_->reopen();
+    std::error_code gone;
+    for (const auto& open : std::filesystem::directory_iterator{"/proc/self/fd"})
+        EXPECT_FALSE(std::filesystem::equivalent(open, folder_.path() / "old", gone));
 }
 
 }  // namespace

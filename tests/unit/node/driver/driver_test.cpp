@@ -4,13 +4,19 @@
 
 #include <gmock/gmock.h>
 
+#include <thread>
+
 #include "core/ledger/codec.hpp"
+#include "core/participant/limits.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "core/participant/messages/message_kind.hpp"
+#include "node/node_index.hpp"
 #include "node/record/replay.hpp"
+#include "system/wall_clock.hpp"
 #include "tests/support/chain_builder.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/node/loop.hpp"
+#include "tests/unit/node/record/recorded_node.hpp"
 
 namespace bezant::node {
 namespace {
@@ -34,7 +40,7 @@ public:
     }
     void send_pong(PeerId, ByteView) override { said.push_back(MessageKind::pong); }
     void disconnect(PeerId, Misconduct) override { dropped = true; }
-    void dial(const NetworkAddress&) override {}
+    void dial(const NetworkAddress& address) override { dialled.push_back(address); }
 
     [[nodiscard]] bool has_told() const {
         return std::ranges::any_of(said, [](MessageKind kind) {
@@ -45,6 +51,7 @@ public:
 
     std::vector<MessageKind> said;
     std::vector<FullTransactionId> payments;
+    std::vector<NetworkAddress> dialled;
     bool dropped = false;
 };
 
@@ -55,18 +62,17 @@ protected:
         while (path_.size() < chain_length) path_.push_back(parent = builder_.grow(parent));
         for (const std::size_t number : path_)
             headers_.push_back(*theirs_.add_header(builder_[number].block.header));
+        // Each timer of the participant causes a write, which would hide a missing one.
+        chosen_.request_timeout = seconds(3'600);
         open();
     }
     void TearDown() override { driver_.reset(); }
 
     void open() {
-        // Each timer of the participant causes a write, which would hide a missing one.
-        ParticipantOptions options;
-        options.request_timeout = seconds(3'600);
         driver_ =
             Driver::open(
                 loop_.get_executor(), builder_.parameters(), miner_.key,
-                {.participant = options, .store_folder = folder_.file("store"), .record = record_})
+                {.participant = chosen_, .store_folder = folder_.file("store"), .record = record_})
                 .value();
         driver_->begin(links_);
     }
@@ -78,6 +84,9 @@ protected:
         driver_.reset();
         std::filesystem::remove_all(folder_.file("store"));
         open();
+    }
+    [[nodiscard]] std::ptrdiff_t recorded(FrameKind kind) const {
+        return std::ranges::count(frames_of(driver_->recorder()->file()), kind, &Frame::kind);
     }
     void expect_same_replay() {
         driver_->end_record();
@@ -137,6 +146,7 @@ protected:
     test::TemporaryFolder folder_;
     boost::asio::io_context loop_;
     Links links_;
+    ParticipantOptions chosen_;
     std::optional<RecordOptions> record_;
     std::unique_ptr<Driver> driver_;
 };
@@ -292,6 +302,145 @@ TEST_F(DriverTest, JudgesAndReplaysPaymentsThatWereVerifiedTogether) {
     EXPECT_TRUE(pool.contains(driver_->add_transaction(sound)));
     EXPECT_TRUE(pool.contains(driver_->add_transaction(also_submitted)));
     expect_same_replay();
+}
+
+TEST_F(DriverTest, QueuesTheBlocksAndPongsThatAPeerAsksFor) {
+    meet_and_hear_of_the_chain();
+    for (std::size_t i = 0; i < chain_length; ++i) hear_block(i);
+    hear(GetData{.payments = {}, .blocks = {headers_.back()}});
+    EXPECT_THAT(links_.said, testing::Contains(MessageKind::block));
+    hear(Ping{.nonce = 1});
+    EXPECT_THAT(links_.said, testing::Contains(MessageKind::pong));
+}
+
+TEST_F(DriverTest, DialsForTheParticipantAndTellsItOfAFailure) {
+    chosen_.outbound_slots = 1;
+    begin_anew_with_a_record();
+    const NetworkAddress known{.host = ipv4_host(1, 2, 3, 4), .port = 7'333};
+    driver_->handle(AddressesGiven{{known}});
+    driver_->handle(TimerFired{{.kind = TimerKind::tend_peers, .peer = {}}});
+    EXPECT_THAT(links_.dialled, testing::ElementsAre(known));
+    const auto events = driver_->recorder()->events();
+    driver_->dial_failed(known);
+    EXPECT_EQ(driver_->recorder()->events(), events + 1);
+}
+
+TEST_F(DriverTest, ForgetsAPeerAndItsTimersWhoeverEndsTheConnection) {
+    chosen_.request_timeout = chosen_.ping_interval = microseconds(1);
+    for (const bool is_dropped : {false, true}) {
+        begin_anew_with_a_record();
+        driver_->connected({.peer = peer, .outbound = true, .address = {}});
+        driver_->handle(MessageArrived{
+            peer, Hello{.genesis = builder_.parameters().genesis_hash, .nonce = 5, .height = {}}});
+        ASSERT_NE(driver_->participant().version_of(peer), 0U);
+        if (is_dropped)
+            driver_->arrived(peer, Bytes{static_cast<Byte>(MessageKind::ping)});
+        else
+            driver_->disconnected(peer);
+        EXPECT_EQ(links_.dropped, is_dropped);
+        EXPECT_EQ(driver_->participant().version_of(peer), 0U);
+        const auto events = driver_->recorder()->events();
+        loop_.restart();
+        loop_.poll();
+        EXPECT_EQ(driver_->recorder()->events(), events);
+    }
+}
+
+TEST_F(DriverTest, TellsListenersWhenAMessageHasArrived) {
+    struct Stopwatch final : NodeListener {
+        void noticed(const Notice&, Time now) override { last = now; }
+        void peer_connected(const PeerReport&) override {}
+        void peer_gone(const PeerReport&) override {}
+        Time last;
+    } listener;
+    driver_->connected({.peer = peer, .outbound = true, .address = {}});
+    driver_->add_listener(listener);
+    const Time before = system::time_of_day();
+    driver_->arrived(peer, Bytes{static_cast<Byte>(MessageKind::ping)});
+    EXPECT_GE(listener.last, before);
+    driver_->remove_listener(listener);
+}
+
+TEST_F(DriverTest, RecordsAWriteBetweenEventsOnlyIfThereIsOne) {
+    begin_anew_with_a_record();
+    meet_and_hear_of_the_chain();
+    driver_->flush();
+    EXPECT_EQ(recorded(FrameKind::stored), 0);
+    hear_block(0);
+    driver_->flush();
+    driver_->flush();
+    EXPECT_EQ(recorded(FrameKind::stored), 1);
+}
+
+TEST_F(DriverTest, NeitherRecordsNorCountsCoinsThatAreInMemory) {
+    begin_anew_with_a_record();
+    const Transaction payment = payment_of(0, Amount{5});
+    // More often than there is room for coins, at 120 bytes each.
+    for (std::size_t i = 0; i < forgetting_bytes_min / 4 / 100; ++i)
+        ASSERT_TRUE(driver_->find_coin(payment.inputs.front().previous));
+    driver_->verify_together(std::span{&payment, 1});
+    EXPECT_EQ(recorded(FrameKind::forgotten), 0);
+    const auto sought = recorded(FrameKind::coin_sought);
+    driver_->verify_together(std::span{&payment, 1});
+    EXPECT_EQ(recorded(FrameKind::coin_sought), sought);
+}
+
+// The loop does not run, so the driver never hears of a nonce, and the job stays the same.
+TEST_F(DriverTest, MinesOnlyWhileItIsSwitchedOnAndNoPeerIsAskedForManyBlocks) {
+    const auto begins_to_hash = [&] {
+        const auto end = std::chrono::steady_clock::now() + test::patience;
+        while (driver_->mining().hashes_per_second == 0 && std::chrono::steady_clock::now() < end)
+            std::this_thread::yield();
+        return driver_->mining().hashes_per_second > 0;
+    };
+    driver_->connected({.peer = peer, .outbound = true, .address = {}});
+    hear(Hello{.genesis = builder_.parameters().genesis_hash, .nonce = 5, .height = {}});
+    driver_->mine(1);
+    ASSERT_TRUE(begins_to_hash());
+    EXPECT_FALSE(driver_->withholds_work());
+
+    MiningPause pause{builder_.parameters().block_interval_seconds};
+    pause.note(chain_length, system::time_of_day());
+    driver_->arrived(peer, encode_message(Headers{.headers = headers_}, theirs_));
+    const bool is_paused = driver_->withholds_work() && driver_->mining().hashes_per_second == 0;
+    EXPECT_TRUE(is_paused || system::time_of_day() >= pause.end());
+
+    driver_->disconnected(peer);
+    EXPECT_FALSE(driver_->withholds_work());
+    ASSERT_TRUE(begins_to_hash());
+    driver_->handle(MiningSwitched{.on = false});
+    EXPECT_EQ(driver_->mining().hashes_per_second, 0);
+}
+
+TEST_F(DriverTest, RefusesAStoreThatLacksABlock) {
+    for (std::size_t i = 0; i < 3; ++i)
+        driver_->handle(BlockSubmitted{Boxed<Block>{builder_[path_[i]].block}});
+    {
+        store::Database::Batch batch{driver_->database()};
+        batch.remove(store::Family::block_index, store::sequence_key(2));
+        ASSERT_TRUE(driver_->database().write(std::move(batch)));
+    }
+    driver_.reset();
+    const auto opened = Driver::open(loop_.get_executor(), builder_.parameters(), miner_.key,
+                                     {.store_folder = folder_.file("store")});
+    ASSERT_FALSE(opened);
+    EXPECT_TRUE(opened.error().what.contains("lacks a block"));
+}
+
+TEST_F(DriverTest, AFailureToWriteTheAddressesOrTheIndexEndsTheProgram) {
+    struct Stopped {};
+    driver_.reset();
+    driver_ = Driver::open(loop_.get_executor(), builder_.parameters(), miner_.key,
+                           {.store_folder = folder_.file("store"),
+                            .database = {.access = store::Access::read,
+                                         .failed = [](const std::string&) { throw Stopped{}; }}})
+                  .value();
+    EXPECT_THROW(driver_->save_addresses(), Stopped);
+    const auto build_index = [&] {
+        const NodeIndex index{loop_.get_executor(), *driver_, [] {}};
+        loop_.poll();
+    };
+    EXPECT_THROW(build_index(), Stopped);
 }
 
 }  // namespace

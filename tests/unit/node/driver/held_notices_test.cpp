@@ -66,5 +66,17 @@ TEST_F(HeldNoticesTest, WaitForTheWriteThatContainsThem) {
     EXPECT_THAT(tell(), ElementsAre("2 peer_dropped silent", "3 peer_dropped silent"));
 }
 
+TEST_F(HeldNoticesTest, IncludeRefusedData) {
+    {
+        const auto what = std::make_unique<std::string>("header 7");
+        const auto rejection = std::make_unique<Rejection>(Reason::bad_signature);
+        const auto refusal = std::make_unique<Refusal>(Invalid{*rejection});
+        held_.keep(DataRefused{.from = {}, .what = *what, .refusal = *refusal, .is_routine = false},
+                   Time{1});
+    }
+    held_.write_begins();
+    EXPECT_THAT(tell(), ElementsAre("1 data_refused bad_signature"));
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -2,6 +2,8 @@
 #include "node/driver/mining_threads.hpp"
 
 #include <gtest/gtest.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include <future>
 #include <map>
@@ -110,6 +112,40 @@ TEST(MiningThreads, ObeyARateLimit) {
     // Attempt i is made no earlier than i / rate after the job began.
     const std::chrono::duration<double> taken = std::chrono::steady_clock::now() - began;
     EXPECT_GE(taken.count(), static_cast<double>(attempts) / 100'000.0);
+}
+
+TEST_F(MiningThreadsTest, ReportTheirRateSinceTheLastPause) {
+    using Watch = std::chrono::steady_clock;
+    const auto seconds_in = [](Watch::duration span) {
+        return std::chrono::duration<double>{span}.count();
+    };
+    miner_.set_threads(1);
+    for (std::uint64_t number = 1; number <= 10; ++number) {
+        const MiningJob job = job_on("local", number);
+        const auto before_start = Watch::now();
+        miner_.work_on(job);
+        const auto after_start = Watch::now();
+        const double attempts = findings_.wait_for(number).value() + 1.0;
+        const auto before_report = Watch::now();
+        const double rate = miner_.hashes_per_second();
+        EXPECT_GE(rate, attempts / seconds_in(Watch::now() - before_start));
+        EXPECT_LE(rate * seconds_in(before_report - after_start), attempts);
+        miner_.pause();
+        EXPECT_EQ(miner_.hashes_per_second(), 0);
+    }
+}
+
+TEST(MiningThreads, RunAtLowPriority) {
+    Findings findings;
+    std::atomic<int> niceness = 0;
+    MiningThreads miner{[&](std::uint64_t job, std::uint32_t nonce) {
+        niceness = getpriority(PRIO_PROCESS, static_cast<id_t>(gettid()));
+        findings.add(job, nonce);
+    }};
+    miner.set_threads(1);
+    miner.work_on(job_on("local", 1));
+    ASSERT_TRUE(findings.wait_for(1));
+    EXPECT_GE(niceness.load(), 15);
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <latch>
 #include <map>
 
 #include "core/ledger/codec.hpp"
@@ -59,6 +60,17 @@ protected:
         return encode_message(NewPayment{.payment = Boxed{payment}, .full_id = {}}, archive_);
     }
     std::vector<Transaction> payments_to_come();
+    /// Returns payments of which each spends the coin of the one before.
+    std::vector<Transaction> relay(std::size_t count) const {
+        std::vector<Transaction> payments;
+        test::Spend coin = ChainBuilder::spend_of(builder_[0].block.transactions.front(), 0);
+        while (payments.size() < count) {
+            payments.push_back(
+                test::make_payment(std::span{&coin, 1}, {coin.coin}, builder_.parameters()));
+            coin = ChainBuilder::spend_of(payments.back(), 0);
+        }
+        return payments;
+    }
     Bytes ping(std::uint64_t nonce) { return encode_message(Ping{.nonce = nonce}, archive_); }
 
     void take(PeerId peer, const Message& message) {
@@ -104,6 +116,7 @@ protected:
     std::vector<BlockIndex> indices_;
     std::size_t next_ = 0;  ///< position of the block that payments_to_come() returned
     std::size_t payments_ = 0;
+    std::size_t coins_sought_ = 0;
     std::vector<std::string> taken_;
     std::vector<PeerId> from_;
     std::map<PeerId, std::vector<Bytes>> heard_;
@@ -137,7 +150,11 @@ protected:
              },
          .is_payment_awaited = [this](PeerId peer,
                                       const FullTransactionId&) { return peer != stranger_; },
-         .find_coin = [this](const OutPoint& outpoint) { return archive_.find_coin(outpoint); }}};
+         .find_coin =
+             [this](const OutPoint& outpoint) {
+                 ++coins_sought_;
+                 return archive_.find_coin(outpoint);
+             }}};
 
     void TearDown() override { pool_.reset(); }
 };
@@ -350,6 +367,101 @@ TEST_F(ReadAheadTest, LimitsTheWaitingBytes) {
     const Bytes long_message(read_ahead_bytes_max, Byte{255});
     ahead_.arrived(bob, long_message);
     EXPECT_EQ(taken_.size(), 2U) << "it waited for the oldest";
+}
+
+TEST_F(ReadAheadTest, PassesAMalformedPaymentOnAtOnce) {
+    Bytes message = message_of(relay(1).front());
+    message.pop_back();
+    ahead_.arrived(alice, message);
+    EXPECT_THAT(taken_, ElementsAre("malformed"));
+}
+
+TEST_F(ReadAheadTest, LetsASinglePaymentWaitAFewMillisecondsForOthers) {
+    const Bytes message = message_of(relay(1).front());
+    const auto began = std::chrono::steady_clock::now();
+    ahead_.arrived(alice, message);
+    ASSERT_TRUE(until_taken(1));
+    EXPECT_GE(std::chrono::steady_clock::now() - began, std::chrono::milliseconds{4});
+}
+
+TEST_F(ReadAheadTest, VerifiesAChainOfPaymentsAsSoonAsItHas32Signatures) {
+    for (const Transaction& payment : relay(32)) {
+        EXPECT_THAT(taken_, testing::IsEmpty());
+        ahead_.arrived(alice, message_of(payment));
+    }
+    EXPECT_THAT(together_, ElementsAre(32));
+    EXPECT_THAT(verified_payments_, testing::SizeIs(32));
+}
+
+TEST_F(ReadAheadTest, VerifiesNoOffspringOfAPaymentWhoseCoinIsUnknown) {
+    const std::vector<Transaction> payments = relay(4);
+    ahead_.verify_together(std::span{payments}.subspan(1));
+    EXPECT_EQ(archive_.signatures_verified(), 0U);
+}
+
+TEST_F(ReadAheadTest, KeepsNothingOfPaymentsThatItHasVerifiedOnRequest) {
+    const std::vector<Transaction> payments = relay(2);
+    ahead_.verify_together(std::span{payments}.first(1));
+    ahead_.arrived(alice, message_of(payments.back()));
+    EXPECT_THAT(taken_, ElementsAre("payment 0")) << "the coin that it spends is unknown";
+}
+
+TEST_F(ReadAheadTest, DoesNotVerifyAgainWhatWasValidInARivalBlock) {
+    (void)payments_to_come();
+    Block rival = builder_[path_[next_]].block;
+    ahead_.arrived(alice, message_of(rival));
+    ahead_.finish(alice);
+    ASSERT_EQ(archive_.block_violation(indices_[next_]), nullptr);
+    do {
+        ++rival.header.nonce;
+    } while (!archive_.add_header(rival.header));
+    coins_sought_ = 0;
+    ahead_.arrived(alice, message_of(rival));
+    ASSERT_THAT(found_, testing::SizeIs(2)) << "passed on at once";
+    ASSERT_NE(found_.back(), nullptr);
+    EXPECT_EQ(found_.back()->fees, found_.front()->fees);
+    EXPECT_EQ(coins_sought_, 0U);
+}
+
+/// Keeps both threads of the pool from their work.
+class ReadAheadWithBusyThreads : public ReadAheadTest {
+protected:
+    ReadAheadWithBusyThreads() {
+        const Output coin = builder_.output_of(payment_.inputs.front().previous);
+        for (int i = 0; i < 2; ++i) {
+            (void)pool_->begin({{.payment = &payment_, .spent = {coin}}}, [this] {
+                busy_.count_down();
+                released_.wait();
+            });
+        }
+        busy_.wait();
+    }
+    void TearDown() override {
+        released_.count_down();
+        ReadAheadTest::TearDown();
+    }
+
+    const Transaction payment_ = relay(1).front();
+    std::latch busy_{2};
+    std::latch released_{1};
+};
+
+TEST_F(ReadAheadWithBusyThreads, LetsTheLoopVerifyEverything) {
+    for (std::size_t i = 0; i < path_.size(); ++i) ahead_.arrived(alice, message_of(i));
+    ASSERT_LT(taken_.size(), path_.size());
+    loop_.poll();
+    EXPECT_EQ(taken_.size(), path_.size());
+    EXPECT_EQ(sound(), payments_);
+}
+
+TEST_F(ReadAheadWithBusyThreads, LetsMessagesWaitUpToTheLimitAndNoFurther) {
+    (void)payments_to_come();
+    const Bytes block = message_of(next_);
+    ahead_.arrived(alice, block);
+    ahead_.arrived(bob, Bytes(read_ahead_bytes_max - block.size(), Byte{255}));
+    EXPECT_EQ(taken_.size(), 0U);
+    ahead_.arrived(bob, Bytes(1, Byte{255}));
+    EXPECT_EQ(taken_.size(), 3U);
 }
 
 }  // namespace

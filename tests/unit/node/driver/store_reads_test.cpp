@@ -9,6 +9,7 @@
 #include "node/record/replay.hpp"
 #include "tests/support/block_builder.hpp"
 #include "tests/support/temporary_folder.hpp"
+#include "tests/unit/node/record/recorded_node.hpp"
 
 namespace bezant::node {
 namespace {
@@ -165,6 +166,10 @@ TEST_F(StoreReads, RequestsWithoutEventsDoNotPullBlocksIntoMemory) {
         ASSERT_EQ(archive.assemble(block), chain[height]);
         ASSERT_LT(archive.transactions().known_memory_bytes(), forgetting_bytes_min / 2);
     }
+    const auto forgettings = std::ranges::count(frames_of(driver->recorder()->file()),
+                                                FrameKind::forgotten, &Frame::kind);
+    EXPECT_GT(forgettings, 0);
+    EXPECT_LT(forgettings, 50) << "many blocks are read between two";
     grow(1, 1);
     driver->end_record();
     ReplayWatcher nobody;

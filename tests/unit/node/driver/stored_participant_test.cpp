@@ -7,6 +7,7 @@
 
 #include <deque>
 
+#include "core/ledger/codec.hpp"
 #include "core/participant/messages/message_codec.hpp"
 #include "node/store/store_verification.hpp"
 #include "tests/support/block_builder.hpp"
@@ -272,6 +273,97 @@ TEST_F(Rivalry, WaitingBodiesOfALosingBranchAreForgottenAndFetchedAgainIfItWins)
     answer(second);
     EXPECT_EQ(tip(), block_hash(second.back().header));
     expect_intact_store();
+}
+
+TEST_F(Rivalry, ABlockStaysSetAsideOverARestartUntilItIsAllowedAgain) {
+    const std::vector<Block> chain = empty_chain(one, 8);
+    greet();
+    tell_headers(std::span{chain}.subspan(1));
+    deliver(std::span{chain}.subspan(1, 5));
+    ASSERT_TRUE(node->is_unsynced());
+    handle(BlockSetAside{.block = index(chain[3])});
+    start();
+    EXPECT_EQ(tip(), block_hash(chain[2].header));
+    handle(BlockSetAside{.block = index(chain[3]), .is_aside = false});
+    start();
+    EXPECT_EQ(tip(), block_hash(chain[5].header));
+    EXPECT_THAT(node->participant().chain().blocks_set_aside(), testing::IsEmpty());
+    expect_intact_store();
+}
+
+TEST_F(Rivalry, AStaleBlockIsStoredOnceThoughItWinsLater) {
+    const auto second = branch(two, 3);
+    submit(branch(one, 2));
+    submit(std::span{second}.first(1));
+    start();
+    submit(std::span{second}.subspan(1));
+    std::size_t stored = 0;
+    node->ledger().each_block([&](std::uint64_t, const store::BlockRecord&) { ++stored; });
+    EXPECT_EQ(stored, 5U);
+}
+
+TEST_F(Rivalry, EverythingIsWrittenBeforeUnusedFactsAreForgotten) {
+    const auto blocks = branch(one, 4);
+    greet();
+    tell_headers(blocks);
+    deliver(std::span{blocks}.first(2));
+    ASSERT_TRUE(node->is_unsynced());
+    node->facts().add_transaction(blocks.back().transactions.back());
+    const std::size_t known = node->archive().transactions().known_count();
+    node->forget_unused();
+    EXPECT_EQ(node->ledger().tip(), block_hash(blocks[1].header));
+    EXPECT_LT(node->archive().transactions().known_count(), known);
+}
+
+// Listeners must hear of a payment before it can be forgotten.
+TEST_F(Rivalry, ADownloadWritesEveryEightMegabytesAndWaitsOnlyIfPaymentsOfThePoolAreInThem) {
+    const Transaction& given = parameters.genesis.transactions.front();
+    std::vector<Block> chain{parameters.genesis};
+    std::vector<std::size_t> last_of_write;
+    std::uint32_t spent = 0;
+    for (std::size_t bytes = 0; last_of_write.size() < 2;) {
+        std::vector<Transaction> payments;
+        for (std::uint32_t i = 0; i < payments_per_block; ++i) {
+            const test::Spend coin = test::coin_of(given, spent++, payer);
+            const std::vector<Output> outputs(spent == 1 ? 1 : 1'000, Output{Amount{1}, {}});
+            payments.push_back(test::make_payment(std::span{&coin, 1}, outputs, parameters));
+        }
+        const auto height = static_cast<std::uint32_t>(chain.size());
+        chain.push_back(test::make_block({.previous = block_hash(chain.back().header),
+                                          .height = Height{height},
+                                          .time = parameters.genesis.header.time + height * 10,
+                                          .target = parameters.target_limit},
+                                         one, std::move(payments), {}, parameters));
+        for (const Transaction& each : chain.back().transactions) bytes += encoded_size(each);
+        if (bytes < 8'000'000) continue;
+        last_of_write.push_back(height);
+        bytes = 0;
+    }
+    chain.push_back(block_on(chain.back(), static_cast<std::uint32_t>(chain.size()), one));
+    handle(PaymentSubmitted{node->facts().add_transaction(chain[1].transactions[1])});
+    ASSERT_EQ(node->participant().mempool().size(), 1U);
+    greet();
+    tell_headers(std::span{chain}.subspan(1));
+    std::vector<std::size_t> begun;
+    std::vector<std::size_t> done;
+    const auto height = [&] { return node->participant().chain().height().value; };
+    node->watch_writes([&] { begun.push_back(height()); }, [&] { done.push_back(height()); });
+    deliver(std::span{chain}.subspan(1, last_of_write.back()));
+    EXPECT_EQ(begun, last_of_write);
+    EXPECT_THAT(done, testing::ElementsAre(last_of_write.front()));
+    node->flush();
+}
+
+TEST_F(Rivalry, AFailureOfTheWritingThreadEndsTheProgram) {
+    struct Stopped {};
+    node.reset();
+    start_on(store::StoredLedger::open_to_read(
+                 folder.file("store"), {.failed = [](const std::string&) { throw Stopped{}; }})
+                 .value());
+    const std::vector<Block> chain = empty_chain(one, 2 * blocks_per_write + 1);
+    greet();
+    tell_headers(std::span{chain}.subspan(1));
+    EXPECT_THROW(deliver(std::span{chain}.subspan(1, 2 * blocks_per_write)), Stopped);
 }
 
 }  // namespace

@@ -64,5 +64,12 @@ TEST_F(TimerQueueTest, CancelsTheTimersOfOnePeer) {
     EXPECT_EQ(fired_, (std::vector{refresh, tend, ping(second_peer)}));
 }
 
+TEST_F(TimerQueueTest, FiresNothingIfItsOnlyTimerWasCancelled) {
+    queue_.set(ping(first_peer), milliseconds(0));
+    queue_.forget(first_peer);
+    loop_.run();
+    EXPECT_TRUE(fired_.empty());
+}
+
 }  // namespace
 }  // namespace bezant::node
