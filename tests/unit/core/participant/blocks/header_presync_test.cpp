@@ -81,6 +81,16 @@ TEST_F(UnprovenChain, CostsMoreCreditThanHeadersThatAreKeptAlready) {
     EXPECT_EQ(credit_after(NewHeaders{.headers = {kept}}), whole_credit - 1);
 }
 
+TEST_F(UnprovenChain, CostsCreditForEachOfItsMessages) {
+    peer = network.stranger(0);
+    std::vector<BlockHeader> chain = headers_on(genesis_index, headers_per_message_max + 1);
+    chain.back().time = early_block(1).header.time;
+    says(NewHeaders{.headers = {chain.begin(), chain.end() - 1}});
+    says(NewHeaders{.headers = {chain.back()}});
+    while (peer->connected) says(Ping{});
+    EXPECT_EQ(peer->heard<Pong>().size(), whole_credit - 2 * useless_per_weak_headers);
+}
+
 TEST_F(UnprovenChain, AheadOfTheClockIsReportedAndCostsCredit) {
     EXPECT_EQ(credit_after(NewHeaders{.headers = {early_block(1).header}}),
               whole_credit - useless_per_weak_headers);
