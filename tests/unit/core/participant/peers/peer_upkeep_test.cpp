@@ -180,6 +180,16 @@ TEST_F(PeerUpkeep, AsksForUnrequestedCompactBlocksOnlyIfBothSidesReadThem) {
     }
 }
 
+TEST_F(PeerUpkeep, SendsNoEmptyInventoryToAPeerThatWantsNoneOfThePayments) {
+    begin({.announce_interval = {}});
+    says(greet(), FeeFloor{.fee_per_kilobyte = bezants(1)});
+    const TransactionIndex payment =
+        facts.archive().add_transaction(facts.payment(0, 0, TestNetwork::person(1).owner));
+    happen(PaymentSubmitted{payment});
+    ASSERT_TRUE(self->pool.contains(payment));
+    EXPECT_TRUE(sent.heard<Inventory>().empty());
+}
+
 TEST_F(PeerUpkeep, WaitsAMinuteForTheHelloOfDialledPeersOnly) {
     begin_with_feelers();
     give(second);
