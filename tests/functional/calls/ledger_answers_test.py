@@ -32,6 +32,15 @@ class LedgerAnswers(WalletNodesTest):
         node = self.bare()
         self.assertEqual([self.ask(node, *call) for call in calls], before)
 
+    def test_rest_gives_the_bytes_of_a_block_that_is_only_on_the_disk(self):
+        node = self.bare()
+        block = self.ask(node, "generatetoaddress", 30, STRANGER)[0]
+        digits = self.ask(node, "getblock", block, 0)
+        self.assertEqual(node.stop(), 0)
+        host = (self.bare().folder / "data/rpc.address").read_text().strip()
+        with build_opener(ProxyHandler({})).open(f"http://{host}/rest/block/{block}.hex", timeout=PATIENCE_SECONDS) as answer:
+            self.assertEqual(answer.read().decode().strip(), digits)
+
     def test_confirmed_payments_show_their_coins_and_fees_and_are_counted(self):
         node = self.rich("ada", "--index")
         fees = {self.ask(node, "sendtoaddress", STRANGER, 9, rate): Decimal(222 * rate) / 10**8 for rate in (3, 5)}

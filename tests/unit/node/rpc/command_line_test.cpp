@@ -77,5 +77,10 @@ TEST(CommandLine, AnswersBecomeTextForPeople) {
         EXPECT_FALSE(readable(text)) << text;
 }
 
+TEST(CommandLine, WordsBeyondTheLastParameterArePassedOnAsJson) {
+    EXPECT_EQ(params_of("help", {"1", "2", "3"}), R"(["1",2,3])");
+    EXPECT_EQ(params_of("decoderawtransaction", {"12", "true", "3"}), R"(["12",true,3])");
+}
+
 }  // namespace
 }  // namespace bezant::rpc

@@ -163,5 +163,29 @@ TEST(Parameters, ListsOfStringsContainOnlyStrings) {
     EXPECT_FALSE(bind_arguments(list, json_or_null(R"(["a"])")));
 }
 
+TEST(Parameters, AnArgumentIsFoundByItsNameUnlessItIsNull) {
+    const auto bound = bind("[7]");
+    ASSERT_TRUE(bound);
+    EXPECT_EQ(bound->find("height"), 0U);
+    EXPECT_EQ(bound->find("verbose"), 1U);
+    EXPECT_FALSE(bound->find("name"));
+    EXPECT_FALSE(bound->find("nosuch"));
+}
+
+TEST(Parameters, OneObjectIsTakenAsAListOfOne) {
+    const json::object first{{"a", 1}};
+    const json::object second{{"b", 2}};
+    const Arguments given{parameters, {first, json::array{first, second}, nullptr}};
+    ASSERT_EQ(given.objects(0).size(), 1U);
+    EXPECT_EQ(*given.objects(0).front(), first);
+    ASSERT_EQ(given.objects(1).size(), 2U);
+    EXPECT_EQ(*given.objects(1).back(), second);
+}
+
+TEST(Parameters, TheLeastPayableAmountIsOneUnit) {
+    EXPECT_FALSE(payable_amount(json::value(0)));
+    EXPECT_EQ(payable_amount(json_or_null("0.00000001")), Amount{1});
+}
+
 }  // namespace
 }  // namespace bezant::rpc

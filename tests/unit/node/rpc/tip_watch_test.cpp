@@ -40,5 +40,32 @@ TEST(TipWatch, NoBackgroundWorkStartsAfterClosing) {
     EXPECT_FALSE(done);
 }
 
+TEST(TipWatch, ClosingWaitsForBackgroundWorkAndDropsItsResult) {
+    FakeNode node;
+    rpc::TipWatch watch{node};
+    boost::asio::io_context loop;
+    std::promise<void> begins;
+    std::promise<void> is_closed;
+    const std::future<void> begun = begins.get_future();
+    const std::future<void> closed = is_closed.get_future();
+    std::optional<bool> was_overtaken;
+    std::optional<int> done = 0;
+    boost::asio::co_spawn(loop, watch.run_in_background([&] {
+        begins.set_value();
+        was_overtaken = closed.wait_for(std::chrono::milliseconds{50}) == std::future_status::ready;
+        return 7;
+    }),
+                          [&](const std::exception_ptr&, std::optional<int> result) {
+                              done = result;
+                          });
+    while (begun.wait_for(std::chrono::milliseconds{1}) != std::future_status::ready)
+        loop.poll_one();
+    watch.close();
+    EXPECT_EQ(was_overtaken, false);
+    is_closed.set_value();
+    loop.run();
+    EXPECT_EQ(done, std::nullopt);
+}
+
 }  // namespace
 }  // namespace bezant::test

@@ -21,7 +21,9 @@ protected:
 
     /// Submits a new share for this job. Returns whether it is accepted.
     bool accepts(std::uint64_t job) {
-        const auto time = static_cast<std::uint32_t>(unix_seconds(node.now()));
+        return accepts(job, static_cast<std::uint32_t>(unix_seconds(node.now())));
+    }
+    bool accepts(std::uint64_t job, std::uint32_t time) {
         while (true) {
             const auto verdict =
                 judge->judge({.job = job, .rolled = {}, .time = time, .nonce = ++nonce}, "alice");
@@ -44,6 +46,12 @@ TEST_F(EasyShares, AreNotSubmittedToTheNode) {
     node.add_listener(*this);
     EXPECT_TRUE(accepts(1));
     EXPECT_EQ(notices, 0U);
+}
+
+TEST_F(EasyShares, MayHaveTheEarliestTimeOfABlock) {
+    const std::uint32_t earliest = node.archive().parameters().genesis.header.time + 1;
+    EXPECT_TRUE(accepts(1, earliest));
+    EXPECT_FALSE(accepts(1, earliest - 1));
 }
 
 TEST_F(EasyShares, EndTheOldestJobWhenThereAreTooManyToRemember) {
