@@ -200,6 +200,25 @@ TEST_F(Stratum, SharesForOldJobsDelayNoOther) {
     EXPECT_EQ(answered, stale);
 }
 
+TEST_F(Stratum, AnswersEachOfSeveralOldSharesOfDifferentLengths) {
+    start();
+    Line program = line();
+    introduce(program);
+    node.extend();
+    EXPECT_EQ(next(program).at("method"), "mining.notify");
+    std::string shares;
+    for (const int id : {4, 4'000'000, 40})
+        shares += R"({"id":)" + std::to_string(id) +
+                  R"(,"method":"mining.submit","params":["a","1","0000000000000000","0","0"]})"
+                  "\n";
+    program.say(shares);
+    for (const int id : {4, 4'000'000, 40}) {
+        json::object answer = next(program);
+        while (answer.contains("method")) answer = next(program);  // a slow run hears of new jobs
+        ASSERT_EQ(answer.at("id"), id);
+    }
+}
+
 TEST_F(Stratum, EndsWithItsServer) {
     start();
     Line program = line();
