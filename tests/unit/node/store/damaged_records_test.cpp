@@ -94,6 +94,20 @@ TEST_F(DamagedRecord, OfTheIndexIsReportedByEachReader) {
                 HasSubstr("not in the store"));
 }
 
+TEST_F(DamagedRecord, OfABlockThatSpendsOneOutputTooManyIsReported) {
+    Block last = builder[builder.size() - 1].block;
+    OutPoint& spent = last.transactions[1].inputs[0].previous;
+    for (std::size_t block = 0; block < builder.size(); ++block)
+        for (const Transaction& transaction : builder[block].block.transactions)
+            if (transaction_id(transaction) == spent.transaction)
+                spent.index = static_cast<std::uint32_t>(transaction.outputs.size());
+    const auto read = [&] {
+        (void)read_abandoned_block(ledger, node.archive(), node.archive().stored_tip());
+    };
+    EXPECT_THAT(report(Family::blocks, node.tip().view(), encoded(last), read),
+                HasSubstr("does not exist"));
+}
+
 TEST_F(DamagedRecord, OfABlockFailsTheCheckOfTheIndex) {
     const auto detail_of = [&](const std::vector<BlockHash>& chain) {
         return error_of(verify_index(ledger, chain)).value().detail;

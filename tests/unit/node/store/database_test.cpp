@@ -111,6 +111,15 @@ TEST_F(ADatabase, ShowsAWriteOfAnotherThreadOnceItIsFinishedOrClosed) {
     EXPECT_TRUE(opened(Access::read).get(Family::coins, as_bytes("a1")));
 }
 
+TEST_F(ADatabase, IsReadAsItWasUntilAWriteOfAnotherThreadIsFinished) {
+    Database database = opened();
+    database.begin_write(three_records(database, Family::coins));
+    ASSERT_TRUE(database.write(three_records(database, Family::bans)));
+    EXPECT_FALSE(database.get(Family::bans, as_bytes("a1")));
+    ASSERT_TRUE(database.finish_write());
+    EXPECT_TRUE(database.get(Family::bans, as_bytes("a1")));
+}
+
 TEST_F(ADatabase, FindsADamagedBlobAndNamesItIfItIsABlock) {
     for (const Family family : {Family::blocks, Family::undo}) {
         damage_first_value(file_of(family, ".blob"));
@@ -138,6 +147,33 @@ TEST_F(ADatabase, NamesAMissingBlob) {
     EXPECT_TRUE(refused.error().what.contains(blob.filename().string() + " is missing"));
 }
 
+TEST_F(ADatabase, NamesALogThatWasEmptiedAfterACrash) {
+    const std::string crashed = folder.file("crashed");
+    Database database = opened(Access::write, true);
+    ASSERT_TRUE(database.write(three_records(database, Family::bans)));
+    test::copy_as_crashed(store, crashed);
+    const std::string name = test::names_in(crashed, ".log").back();
+    std::filesystem::resize_file(crashed + "/" + name, 0);
+    const auto refused = Database::open(crashed, {.access = Access::read});
+    ASSERT_FALSE(refused);
+    EXPECT_TRUE(refused.error().what.contains("is damaged (the file " + name + " was emptied)"))
+        << refused.error().what;
+}
+
+TEST_F(ADatabase, ReportsThatItsCopyHasABlobThatIsCutOff) {
+    const std::string blob = file_of(Family::blocks, ".blob");
+    const Database database = opened();
+    std::filesystem::resize_file(blob, 100);
+    const auto copied = database.copy_to(folder.file("copy"), {});
+    ASSERT_FALSE(copied);
+    EXPECT_TRUE(copied.error().what.contains(".blob has 100 bytes")) << copied.error().what;
+}
+
+TEST_F(ADatabase, DeletesALogWhoseWritesAreInTables) {
+    (void)file_of(Family::bans, ".sst");
+    EXPECT_TRUE(test::names_in(store, ".log").empty());
+}
+
 TEST_F(ADatabase, BlamesTheSystemForAFileThatCannotBeOpenedAndStaysAsItIs) {
     const std::string crashed = folder.file("crashed");
     {
@@ -152,6 +188,17 @@ TEST_F(ADatabase, BlamesTheSystemForAFileThatCannotBeOpenedAndStaysAsItIs) {
     EXPECT_EQ(refused.error().kind, ErrorKind::environment);
     EXPECT_TRUE(refused.error().what.contains(std::strerror(ELOOP))) << refused.error().what;
     EXPECT_EQ(test::lengths_in(crashed), before);
+}
+
+TEST_F(ADatabase, BlamesTheDiskForAManifestThatOpensButCannotBeRead) {
+    (void)opened();
+    const std::filesystem::path manifest = manifest_of(store);
+    std::filesystem::remove(manifest);
+    std::filesystem::create_directory(manifest);
+    const auto refused = Database::open(store, {.access = Access::read});
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().kind, ErrorKind::environment);
+    EXPECT_TRUE(refused.error().what.contains("check the disk")) << refused.error().what;
 }
 
 TEST_F(ADatabase, BlamesTheDiskForAFailedWriteWithoutAKnownCause) {

@@ -64,6 +64,18 @@ TEST_F(FolderOfAStore, HasADamagedLogOnlyIfValidRecordsRunFromAnErrorToTheEnd) {
     EXPECT_EQ(state_with(noise(32'768 + 9) + empty_write), LogState::torn) << "one search only";
 }
 
+TEST_F(FolderOfAStore, HasADamagedLogIfOnlyTheLengthOfItsLastRecordIsWrong) {
+    std::string record = empty_write;
+    record[4] = '\1';
+    make("2.log", record);
+    EXPECT_EQ(state_of_log(folder.file("2.log")), LogState::damaged);
+}
+
+TEST_F(FolderOfAStore, IsDamagedWithoutTheManifestThatCurrentNames) {
+    make("CURRENT", "MANIFEST-2\n");
+    EXPECT_EQ(state().damage, "the file MANIFEST-2 is missing");
+}
+
 TEST_F(FolderOfAStore, HasAWholeLogIfItEndsWithThePaddingOfABlock) {
     std::string log;
     while (log.size() + empty_write.size() <= 32'768) log += empty_write;

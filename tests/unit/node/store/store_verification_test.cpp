@@ -116,6 +116,7 @@ TEST_F(StoreVerification, CountsItsProgressAndNamesALastCoinThatIsAltered) {
     });
     ASSERT_FALSE(account);
     EXPECT_TRUE(account.error().detail.contains("does not match the chain"));
+    EXPECT_EQ(reached, height_);
 }
 
 TEST_F(StoreVerification, FindsAMissingCoin) {
