@@ -205,6 +205,32 @@ TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived
     EXPECT_EQ(books.received_by(WalletHost::address(1), 1, true), Amount{});
 }
 
+TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
+    start();
+    LiveWallet::Deeds deeds;
+    for (std::uint64_t fee = 0; fee < 12; ++fee)
+        deeds.payments.push_back(facts_of(host.strangers_payment(0, {}, fee), {}, {}, Time{1}));
+    live->add(deeds);
+    auto plain = sqlite::Database::open_existing(database_path);
+    auto rows = plain.prepare("SELECT hex(id) FROM transactions WHERE seen_at = 1 ORDER BY rowid");
+    std::vector<std::string> ids;
+    while (rows.step()) ids.emplace_back(rows.text(0));
+    EXPECT_EQ(ids.size(), 12U);
+    EXPECT_TRUE(std::ranges::is_sorted(ids));
+}
+
+TEST_F(LiveWalletAlone, KeepsTheSignaturesWithTheLowerFullIdAndNoRewardAsASpender) {
+    const Transaction one = deposit(0);
+    Transaction other = one;
+    other.inputs.front().signature = {};
+    const Transaction& reward = host.parameters().genesis.transactions.front();
+    PaymentGraph graph;
+    for (const Transaction& each : {one, other, reward}) graph.add(facts_of(each, {}, {}, now));
+    EXPECT_EQ(full_transaction_id(graph.find(transaction_id(one))->transaction),
+              std::min(full_transaction_id(one), full_transaction_id(other)));
+    EXPECT_TRUE(graph.spenders(reward.inputs.front().previous).empty());
+}
+
 TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     start();
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
@@ -396,6 +422,29 @@ TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
     const std::size_t merged = planner.merge(bezants(10), {1}).value().coins.size();
     EXPECT_LE(encoded_size_of_transaction(merged, 1), host.parameters().transaction_bytes_max);
     EXPECT_GT(encoded_size_of_transaction(merged + 1, 1), host.parameters().transaction_bytes_max);
+}
+
+class PlansWithSmallPayments : public LiveWalletAlone {
+protected:
+    PlansWithSmallPayments()
+        : LiveWalletAlone({.coins = 8, .payment_bytes_max = encoded_size_of_transaction(7, 1)}) {
+        start();
+    }
+};
+
+TEST_F(PlansWithSmallPayments, FillAPaymentToItsLastByte) {
+    PaymentPlanner planner{live->books(), host.driver()};
+    EXPECT_EQ(planner.merge(bezants(10), {1}).value().coins.size(), 7U);
+}
+
+TEST_F(PlansWithSmallPayments, SpeedUpAPaymentWithTheFirstOfEqualCoins) {
+    const test::Spend coin =
+        test::coin_of(host.parameters().genesis.transactions.front(), 8, host.stranger());
+    const Output half{Amount{bezants(1).value / 2 - 500}, WalletHost::address(1)};
+    const TransactionId id =
+        host.hand_in(test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters()));
+    PaymentPlanner planner{live->books(), host.driver()};
+    EXPECT_EQ(planner.bump(id, {50}, keyring).value().coins.front().coin, (OutPoint{id, 0}));
 }
 
 }  // namespace

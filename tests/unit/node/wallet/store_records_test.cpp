@@ -185,5 +185,14 @@ TEST_F(ReleasedRecords, StandBesideTheCountsOfEachWallet) {
     EXPECT_EXIT((void)counts_in_store(records, wallet), testing::ExitedWithCode(3), "damaged");
 }
 
+TEST_F(ReleasedRecords, KeepTheWalletFromOpeningIfItsDatabaseIsDamagedAfterTheImport) {
+    put(key_of(0), shown("wallet_position"));
+    sqlite::Database::open_existing(database_beside(host.path()))
+        .run("CREATE TRIGGER t AFTER INSERT ON imports BEGIN UPDATE imports SET hash = x'01'; END");
+    const Result<void> opened = host.try_restart(host.file());
+    ASSERT_FALSE(opened);
+    EXPECT_TRUE(opened.error().what.contains("is damaged"));
+}
+
 }  // namespace
 }  // namespace bezant::node

@@ -32,6 +32,7 @@ public:
         std::size_t coins = 1;  ///< of 10 BZT, of the wallet's first address in the genesis block
         ParticipantOptions participant{};
         WalletLimits limits{};
+        std::size_t payment_bytes_max = 0;  ///< 0: as on the local network
     };
 
     explicit WalletHost(const Settings& settings)
@@ -265,6 +266,9 @@ private:
                           {bezants(1), test::Person{"stranger"}.owner});
         Parameters parameters = built_in_parameters("local", allocation).value();
         parameters.coinbase_maturity = 2;
+        if (settings.payment_bytes_max > 0)
+            parameters.transaction_bytes_max =
+                static_cast<std::uint32_t>(settings.payment_bytes_max);
         return parameters;
     }
 

@@ -220,5 +220,52 @@ TEST(WalletPayingTooLittle, LearnsThePoolsReasonAndKeepsNoPayment) {
     EXPECT_EQ(host.history().size(), 1U);
 }
 
+TEST_F(WalletUpkeep, ReadsItsFileOnceMoreWhenItStops) {
+    keys::WalletFile file = host.file();
+    file.keys.front().issued = 5;
+    write(file);
+    host.restart_without_wallet();
+    EXPECT_EQ(counts().issued, 5U);
+}
+
+TEST_F(WalletUpkeep, IssuesNoAddressThatTheStoreCountsAsIssued) {
+    store_counts(host.driver().database(), WalletHost::address(0), {5, 0});
+    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(5));
+}
+
+TEST_F(WalletUpkeep, NoLongerListensToTheNodeOnceItIsClosed) {
+    host.restart_without_wallet();
+    const std::size_t before = host.driver().listeners().size();
+    boost::asio::io_context loop;
+    auto wallet =
+        NodeWallet::open(loop.get_executor(), host.driver(),
+                         {.path = host.path(), .file = host.file()},
+                         {.spare_folder = host.store_path(), .clock = [this] { return host.now; }})
+            .value();
+    EXPECT_EQ(host.driver().listeners().size(), before + 1);
+    wallet.reset();
+    EXPECT_EQ(host.driver().listeners().size(), before);
+}
+
+TEST_F(WalletUpkeep, StoresAnIdempotencyKeyAsAHashOfTheWalletsIdAndTheKey) {
+    SendOrder order = host.order_of(bezants(1));
+    order.idempotency_key = "invoice 7";
+    ASSERT_TRUE(host.wallet().pay(order));
+    const PublicKeyHash id = WalletHost::address(0);
+    Bytes named;
+    Encoder{named}.raw(id.view());
+    Encoder{named}.raw(as_bytes(order.idempotency_key));
+    EXPECT_TRUE(host.wallet().live().content().invoices.contains(sha256(named)))
+        << "the keys that earlier releases stored must still be found";
+}
+
+TEST_F(WalletUpkeep, GivesUpThePaymentsThatDependOnOneThatIsGivenUp) {
+    const TransactionId parent = host.pay(bezants(75)).value();
+    const TransactionId child = host.pay(bezants(1)).value();
+    host.evict(parent);
+    ASSERT_TRUE(host.wallet().give_up(parent));
+    EXPECT_EQ(host.status_of(child), PaymentStatus::abandoned);
+}
+
 }  // namespace
 }  // namespace bezant::node
