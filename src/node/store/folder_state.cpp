@@ -83,6 +83,8 @@ std::optional<std::string> loss_of_all_logs(const std::string& folder,
     if (!has_file_named(files, "OPTIONS-") || std::ranges::any_of(files, is_log) ||
         is_marked_closed(folder))
         return std::nullopt;
+    // If CURRENT cannot be read, nobody knows whether the store was closed.
+    if (!is_manifest(manifest_of(folder))) return std::nullopt;
     for (const path& file : files | std::views::reverse)
         if (is_log_mark(file)) return missing_file(log_of_mark(file));
     return missing_file(manifest_of(folder) += ".closed") +

@@ -175,19 +175,22 @@ TEST_F(ADatabase, DeletesALogWhoseWritesAreInTables) {
 }
 
 TEST_F(ADatabase, BlamesTheSystemForAFileThatCannotBeOpenedAndStaysAsItIs) {
+    (void)file_of(Family::bans, ".sst");
     const std::string crashed = folder.file("crashed");
     {
         const Database database = opened();
         test::copy_as_crashed(store, crashed);
     }
-    std::filesystem::remove(crashed + "/CURRENT");
-    std::filesystem::create_symlink("CURRENT", crashed + "/CURRENT");
-    const auto before = test::lengths_in(crashed);
-    const auto refused = Database::open(crashed);
-    ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().kind, ErrorKind::environment);
-    EXPECT_TRUE(refused.error().what.contains(std::strerror(ELOOP))) << refused.error().what;
-    EXPECT_EQ(test::lengths_in(crashed), before);
+    for (const std::string& stopped : {crashed, std::string{store}}) {
+        std::filesystem::remove(stopped + "/CURRENT");
+        std::filesystem::create_symlink("CURRENT", stopped + "/CURRENT");
+        const auto before = test::lengths_in(stopped);
+        const auto refused = Database::open(stopped);
+        ASSERT_FALSE(refused) << stopped;
+        EXPECT_EQ(refused.error().kind, ErrorKind::environment);
+        EXPECT_TRUE(refused.error().what.contains(std::strerror(ELOOP))) << refused.error().what;
+        EXPECT_EQ(test::lengths_in(stopped), before);
+    }
 }
 
 TEST_F(ADatabase, BlamesTheDiskForAManifestThatOpensButCannotBeRead) {
