@@ -37,7 +37,7 @@ class LedgerAnswers(WalletNodesTest):
         block = self.ask(node, "generatetoaddress", 30, STRANGER)[0]
         digits = self.ask(node, "getblock", block, 0)
         self.assertEqual(node.stop(), 0)
-        host = (self.bare().folder / "data/rpc.address").read_text().strip()
+        host = self.bare().wait_for(r"see the ledger in a browser: http://(\S+)/").group(1)
         with build_opener(ProxyHandler({})).open(f"http://{host}/rest/block/{block}.hex", timeout=PATIENCE_SECONDS) as answer:
             self.assertEqual(answer.read().decode().strip(), digits)
 

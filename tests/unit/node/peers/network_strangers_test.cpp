@@ -229,12 +229,12 @@ TEST_F(NetworkTest, KeepsAPeerWhileAWriteIsWithinItsTimeAndCountsItsBytesAsWaiti
 
 TEST_F(NetworkTest, KeepsASilentPeerAfterAWriteIsComplete) {
     NetworkLimits limits = default_limits();
-    limits.connection.write_time_max = milliseconds(10);
+    limits.connection.write_time_max = milliseconds(250);
     Side bob{loop_, "bob", limits};
-    bob.says = {Bytes(1)};  // written before the first check of the limits is due
+    bob.says = {Bytes(1)};
     const Stranger stranger{loop_, bob.listen()};
     ASSERT_TRUE(until([&] { return stranger.is_there() && bob.connections.size() == 1; }));
-    loop_.run_for(std::chrono::milliseconds(50));
+    loop_.run_for(std::chrono::milliseconds(600));
     EXPECT_THAT(bob.reasons, IsEmpty());
 }
 

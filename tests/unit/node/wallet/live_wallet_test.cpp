@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "node/kept_pool.hpp"
+#include "tests/support/death_in_new_process.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
 
@@ -235,6 +236,7 @@ TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     start();
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
     const LiveWallet::Deeds deeds{.labels = {{{}, "rent"}}};
+    const test::DeathInNewProcess death;
     EXPECT_EXIT(live->add(deeds), testing::ExitedWithCode(4),
                 "bezant: error: the wallet's database .* cannot be used");
 }

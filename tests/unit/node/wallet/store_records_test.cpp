@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/support/death_in_new_process.hpp"
 #include "tests/support/document_examples.hpp"
 #include "tests/support/example_ledger.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
@@ -182,6 +183,7 @@ TEST_F(ReleasedRecords, StandBesideTheCountsOfEachWallet) {
     Encoder{key}.raw(wallet.view());
     EXPECT_TRUE(records.get(store::Family::wallet, key));
     put(key, Bytes(1));
+    const test::DeathInNewProcess death;
     EXPECT_EXIT((void)counts_in_store(records, wallet), testing::ExitedWithCode(3), "damaged");
 }
 
