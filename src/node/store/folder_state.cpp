@@ -66,8 +66,6 @@ bool is_manifest(const path& file) {
 std::optional<std::string> manifest_damage(const std::string& folder) {
     if (is_missing(path{folder} / "CURRENT")) return missing_file("CURRENT");
     const path manifest = manifest_of(folder);
-    // If CURRENT cannot be opened, RocksDB fails, and the system's error is reported.
-    if (!std::ifstream{path{folder} / "CURRENT"}) return std::nullopt;
     if (!is_manifest(manifest)) return "the file CURRENT names no manifest";
     if (is_missing(manifest)) return missing_file(manifest);
     const LogState state = state_of_log(manifest.string());
@@ -83,8 +81,6 @@ std::optional<std::string> loss_of_all_logs(const std::string& folder,
     if (!has_file_named(files, "OPTIONS-") || std::ranges::any_of(files, is_log) ||
         is_marked_closed(folder))
         return std::nullopt;
-    // If CURRENT cannot be read, nobody knows whether the store was closed.
-    if (!is_manifest(manifest_of(folder))) return std::nullopt;
     for (const path& file : files | std::views::reverse)
         if (is_log_mark(file)) return missing_file(log_of_mark(file));
     return missing_file(manifest_of(folder) += ".closed") +
@@ -153,8 +149,12 @@ FolderState state_of_folder(const std::string& folder) {
     FolderState state;
     if (!is_database(folder)) return state;
     const std::vector<path> files = files_in(folder);
-    state.damage = manifest_damage(folder);
-    if (!state.damage) state.damage = loss_of_all_logs(folder, files);
+    // If CURRENT is there but cannot be opened, RocksDB fails, and the system's error is reported.
+    if (const path current = path{folder} / "CURRENT";
+        is_missing(current) || std::ifstream{current}.is_open()) {
+        state.damage = manifest_damage(folder);
+        if (!state.damage) state.damage = loss_of_all_logs(folder, files);
+    }
     check_logs(files, state);
     return state;
 }
