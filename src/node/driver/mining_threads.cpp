@@ -2,7 +2,6 @@
 #include "node/driver/mining_threads.hpp"
 
 #include <sys/resource.h>
-#include <unistd.h>
 
 #include <algorithm>
 
@@ -24,7 +23,7 @@ constexpr int low_priority = 15;
 /// Lowers the priority of the calling thread only, as Linux defines it. Mining works without it,
 /// but disturbs other programs.
 void lower_priority() {
-    (void)setpriority(PRIO_PROCESS, static_cast<id_t>(gettid()), low_priority);
+    (void)setpriority(PRIO_PROCESS, 0, low_priority);
 }
 
 }  // namespace

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 #include <sys/resource.h>
-#include <unistd.h>
 
 #include <future>
 #include <map>
@@ -139,7 +138,7 @@ TEST(MiningThreads, RunAtLowPriority) {
     Findings findings;
     std::atomic<int> niceness = 0;
     MiningThreads miner{[&](std::uint64_t job, std::uint32_t nonce) {
-        niceness = getpriority(PRIO_PROCESS, static_cast<id_t>(gettid()));
+        niceness = getpriority(PRIO_PROCESS, 0);
         findings.add(job, nonce);
     }};
     miner.set_threads(1);
