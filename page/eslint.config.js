@@ -1,8 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
+import { dirname } from "node:path";
+import { fileURLToPath } from "node:url";
 import js from "@eslint/js";
 import reactHooks from "eslint-plugin-react-hooks";
 import typescript from "typescript-eslint";
 
+const folder = dirname(fileURLToPath(import.meta.url));
 const numberTypes = /^((Participant|Block|Payment)Number|By(Participant|Block|Payment)|Numbered|Link)$/;
 
 export default typescript.config(
@@ -11,7 +14,7 @@ export default typescript.config(
   typescript.configs.recommendedTypeChecked,
   typescript.configs.stylisticTypeChecked,
   {
-    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: import.meta.dirname } },
+    languageOptions: { parserOptions: { projectService: true, tsconfigRootDir: folder } },
     plugins: { "react-hooks": reactHooks },
     rules: {
       "react-hooks/rules-of-hooks": "error",

@@ -10,6 +10,7 @@ import { test, type TestContext } from "node:test";
 import { createServer } from "node:tls";
 import { scratchFolder } from "../browser/program";
 import { eventually, openBrowser } from "../browser/visit";
+import "../browser_globals";
 import { Firefox } from "../site/firefox";
 import { cableOf, nodePhones } from "./node_phones";
 import { Teacher } from "./teacher";

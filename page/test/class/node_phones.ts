@@ -2,6 +2,7 @@
 // Phones without a browser: the module that the program serves, in Node.js.
 import { Device } from "../../src/class/device";
 import { Simulator } from "../../src/worker/simulator";
+import "../browser_globals";
 import type { Teacher } from "./teacher";
 
 export const cableOf = (address: string): string => `${address.replace(/^http/, "ws")}cable`;

@@ -8,6 +8,7 @@ import { gunzipSync } from "node:zlib";
 import { Simulator } from "../../src/worker/simulator";
 import { nativeDigest } from "../browser/program";
 import { writeSite } from "../browser/site";
+import "../browser_globals";
 
 const folder = "../scenarios";
 
@@ -37,7 +38,7 @@ function shortForm(scenario: string): string[] {
 
 const scenarios = readdirSync(folder).flatMap((file) => /^([^.]+)\.toml$/.exec(file)?.[1] ?? []);
 assert.ok(scenarios.includes("classroom"), "the scenarios were not found");
-const module = new WebAssembly.Module(gunzipSync(readFileSync(join(writeSite(), "bezant.wasm.gz"))));
+const module = new WebAssembly.Module(new Uint8Array(gunzipSync(readFileSync(join(writeSite(), "bezant.wasm.gz")))));
 
 for (const scenario of scenarios) {
   const choice = { scenario, settings: shorter[scenario] ?? shortForm(scenario), actions: [] };

@@ -7,6 +7,7 @@ import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { scratchFolder } from "../browser/program";
+import "../browser_globals";
 
 /**
  * No other machine can be reached, not even by what Firefox does of its own accord: it resolves no name, and sends all
