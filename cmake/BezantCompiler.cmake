@@ -63,19 +63,9 @@ if(BEZANT_SANITIZE)
   string(REPLACE "fuzzer" "fuzzer-no-link" sanitizers "${BEZANT_SANITIZE}")
   add_compile_options(-fsanitize=${sanitizers} -fno-sanitize-recover=all -fno-omit-frame-pointer)
   add_link_options(-fsanitize=${sanitizers})
-  add_compile_definitions(_GLIBCXX_ASSERTIONS)
+  add_compile_options(-D_GLIBCXX_ASSERTIONS)
   # Lines of sources are named in reports: relative to the project's folder, so that objects are the same in each.
   add_compile_options(-ffile-prefix-map=${PROJECT_SOURCE_DIR}=.)
-endif()
-
-# With sanitizers' instructions, optimising takes two thirds of a compiler's time: more than it saves where little
-# time is spent, in tests and in the program around the layers. No fuzzer looks there.
-set(BEZANT_SANITIZED_QUICKLY "")
-if(BEZANT_SANITIZE)
-  list(APPEND BEZANT_SANITIZED_QUICKLY -O0)
-endif()
-if(BEZANT_SANITIZE MATCHES fuzzer)
-  list(APPEND BEZANT_SANITIZED_QUICKLY -fno-sanitize=fuzzer-no-link)
 endif()
 
 # Clang brings the faster linker with it.
@@ -88,9 +78,17 @@ endif()
 
 # A compiler cache, where there is one. It names files relative to the project's folder, and does not ask for the language
 # of messages, so that it knows a source again in another checkout and another shell. A project that fetches Bezant decides
-# for itself.
+# for itself. Its depend mode spares each new object a run of the preprocessor.
 find_program(CCACHE_PROGRAM ccache)
 if(CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL)
-  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_SLOPPINESS=locale
-                                  ${CCACHE_PROGRAM})
+  set(timer ${PROJECT_SOURCE_DIR}/tools/timed_compiler.sh)
+  set(settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_SLOPPINESS=locale)
+  if(BEZANT_QUICK)
+    string(APPEND settings ,pch_defines,time_macros,include_file_mtime,include_file_ctime)
+    list(APPEND settings CCACHE_DEPEND=1)
+  endif()
+  if(NOT timer MATCHES " ")  # ccache would split a path at its spaces
+    list(APPEND settings CCACHE_PREFIX=${timer})
+  endif()
+  set(CMAKE_CXX_COMPILER_LAUNCHER ${CMAKE_COMMAND} -E env ${settings} ${CCACHE_PROGRAM})
 endif()

@@ -25,7 +25,7 @@ function(bezant_layer folder)
     add_library(bezant_${name} STATIC ${units})
     set(scope PUBLIC)
     # The module for Python is a shared library of the same objects as the program.
-    if(NOT is_module AND NOT BEZANT_SANITIZE AND NOT folder MATCHES "^node|^cli/up")
+    if(NOT is_module AND NOT BEZANT_QUICK AND NOT folder MATCHES "^node|^cli/up")
       set_target_properties(bezant_${name} PROPERTIES POSITION_INDEPENDENT_CODE ON)
       target_compile_options(bezant_${name} PRIVATE $<$<PLATFORM_ID:Linux>:-fno-semantic-interposition>)
     endif()
@@ -63,21 +63,11 @@ function(bezant_layers_under result)
   set(${result} ${layers} PARENT_SCOPE)
 endfunction()
 
-# bezant_sanitize_quickly(name...): with sanitizers these layers are not optimised, which would take most of their time to
-# compile.
-function(bezant_sanitize_quickly)
-  foreach(name ${ARGN})
-    if(BEZANT_SANITIZE AND TARGET bezant_${name})
-      target_compile_options(bezant_${name} PRIVATE -O0)
-    endif()
-  endforeach()
-endfunction()
-
 # bezant_take_functions_of_layers(PROGRAM): to be called when it has all its libraries. Of an inline function that
 # several sources compiled, a linker takes the first that it meets: that shall be the lowest layer's, which is optimised
-# where those who use them are not (BEZANT_SANITIZED_QUICKLY). Tests of the simulator take half the time then.
+# where those who use them are not (BezantQuick.cmake). Tests of the simulator take half the time then.
 function(bezant_take_functions_of_layers program)
-  if(BEZANT_SANITIZE)
+  if(BEZANT_QUICK)
     get_target_property(libraries ${program} LINK_LIBRARIES)
     bezant_layers_under(layers ${libraries})
     list(TRANSFORM layers REPLACE "(.+)" "$<TARGET_FILE:\\1>")

@@ -3,7 +3,7 @@
 # bezant_simulate has `simulate` and `site`, and bezant_simulate_view also has the page's server.
 set(cli ${PROJECT_SOURCE_DIR}/src/cli)
 # Nothing in the commands takes a processor long: to optimise them does.
-set(program_options $<$<CONFIG:Release>:-O1> ${BEZANT_SANITIZED_QUICKLY})
+set(program_options $<$<CONFIG:Release>:-O1>)
 
 file(GLOB sources CONFIGURE_DEPENDS ${cli}/common/*.cpp ${cli}/simulate/*.cpp ${cli}/site/*.cpp)
 bezant_units(units simulate ${PROJECT_SOURCE_DIR}/src ${sources})
@@ -12,10 +12,13 @@ target_link_libraries(bezant_simulate_command PUBLIC bezant_report bezant_system
                                                      bezant_allocator)
 target_compile_options(bezant_simulate_command PRIVATE ${program_options})
 
-add_executable(bezant_simulate ${cli}/simulate_main.cpp ${cli}/without_view.cpp)
-target_link_libraries(bezant_simulate PRIVATE bezant_simulate_command)
+bezant_units(units simulate_main ${PROJECT_SOURCE_DIR}/src ${cli}/simulate_main.cpp ${cli}/without_view.cpp)
+add_executable(bezant_simulate ${units})
+target_link_libraries(bezant_simulate PRIVATE bezant_simulate_command bezant_report)
+bezant_take_functions_of_layers(bezant_simulate)
 add_executable(bezant_simulate_view EXCLUDE_FROM_ALL ${cli}/simulate_main.cpp)
 target_link_libraries(bezant_simulate_view PRIVATE bezant_simulate_command bezant_view)
+bezant_take_functions_of_layers(bezant_simulate_view)
 
 if(BEZANT_NODES)
   bezant_sources(sources ${cli} common simulate site view up/fleet up/live)

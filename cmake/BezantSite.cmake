@@ -8,7 +8,7 @@ set(module_folder ${PROJECT_BINARY_DIR}/module)
 add_custom_command(
   OUTPUT ${module_folder}/build.ninja
   COMMAND ${CMAKE_COMMAND} -S ${PROJECT_SOURCE_DIR} -B ${module_folder} -G Ninja --log-level=WARNING
-          --toolchain ${PROJECT_SOURCE_DIR}/cmake/wasm_toolchain.cmake -DBEZANT_UNITY=ON
+          --toolchain ${PROJECT_SOURCE_DIR}/cmake/wasm_toolchain.cmake -DBEZANT_UNITY=ON -DBEZANT_QUICK=${BEZANT_QUICK}
   COMMENT "Configuring the simulator for browsers"
   VERBATIM)
 

@@ -3,20 +3,25 @@
 # them all. Built with the fuzzer it searches by itself; elsewhere a driver of ours replays the seed
 # inputs of fuzz/corpus/NAME and a fixed number of mutations of them, as test fuzz.NAME.
 add_custom_target(fuzz)
+add_library(bezant_fuzz_driver OBJECT EXCLUDE_FROM_ALL standalone_driver.cpp)
+target_link_libraries(bezant_fuzz_driver PRIVATE bezant_base)
 
 function(bezant_fuzz_target source)
   cmake_path(GET source STEM stem)
   string(REGEX REPLACE "_fuzz$" "" name ${stem})
-  add_executable(fuzz_${name} ${source})
+  bezant_compile_alone(${source})
+  bezant_units(units fuzz_${name} ${PROJECT_SOURCE_DIR} ${source})
+  add_executable(fuzz_${name} ${units})
   target_include_directories(fuzz_${name} PRIVATE ${PROJECT_SOURCE_DIR})
   target_link_libraries(fuzz_${name} PRIVATE ${also_of_${name}} bezant_report bezant_rpc)
   # libFuzzer's entry point has no header that could declare it.
   target_compile_options(fuzz_${name} PRIVATE $<$<CXX_COMPILER_ID:Clang>:-Wno-missing-prototypes>)
+  target_compile_options(fuzz_${name} PRIVATE ${program_options})
   add_dependencies(fuzz fuzz_${name})
   if(BEZANT_SANITIZE MATCHES fuzzer)
     target_link_options(fuzz_${name} PRIVATE -fsanitize=fuzzer)
   else()
-    target_sources(fuzz_${name} PRIVATE standalone_driver.cpp)
+    target_link_libraries(fuzz_${name} PRIVATE bezant_fuzz_driver)
     add_test(NAME fuzz.${name} COMMAND fuzz_${name} ${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name})
   endif()
 endfunction()

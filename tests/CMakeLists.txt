@@ -20,8 +20,7 @@ set(test_options $<$<CONFIG:Release>:-O1>
                  -Wno-shadow  # compiled as one, tests see each other's names
                  $<$<CXX_COMPILER_ID:GNU>:-Wno-array-bounds>
                  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>
-                 $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>
-                 ${BEZANT_SANITIZED_QUICKLY})
+                 $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
 
 # Where the project lies is compiled into this file alone: a compiler cache knows all others again in another checkout.
 add_library(bezant_project_file STATIC support/project_file.cpp)
@@ -49,7 +48,8 @@ endfunction()
 # What tests of several layers share beyond headers: the examples of the documents.
 file(GLOB support CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp)
 list(REMOVE_ITEM support ${CMAKE_CURRENT_SOURCE_DIR}/support/project_file.cpp)
-add_library(bezant_test_support STATIC ${support})
+bezant_units(units test_support ${PROJECT_SOURCE_DIR} ${support})
+add_library(bezant_test_support STATIC ${units})
 target_compile_options(bezant_test_support PRIVATE ${test_options})
 target_include_directories(bezant_test_support PRIVATE ${PROJECT_SOURCE_DIR})
 target_link_libraries(bezant_test_support PUBLIC bezant_project_file bezant_ledger GTest::gtest)

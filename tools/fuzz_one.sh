@@ -7,8 +7,8 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 program=$1 seconds=$2 runs=$3 kept=$4
 readonly kept_max=2000
 name=${program#fuzz_}
-own="build/fuzz/$name" log="build/fuzz/$name.log"
-fuzz() { "build/asan/fuzz/$program" -timeout=10 -rss_limit_mb=2048 -artifact_prefix="build/fuzz/$name-" "$@"; }
+own="build/fuzz/inputs/$name" log="build/fuzz/inputs/$name.log"
+fuzz() { "build/fuzz/fuzz/$program" -timeout=10 -rss_limit_mb=2048 -artifact_prefix="build/fuzz/inputs/$name-" "$@"; }
 
 mkdir -p "$kept/$name" "$own"
 exec {lock}>"$kept/$name.lock"

@@ -14,4 +14,5 @@ target_compile_options(torture PRIVATE ${test_options} $<$<CXX_COMPILER_ID:Clang
 target_include_directories(torture PRIVATE ${PROJECT_SOURCE_DIR})
 get_target_property(libraries bezant LINK_LIBRARIES)
 target_link_libraries(torture PRIVATE ${libraries} ${CMAKE_DL_LIBS})
+bezant_take_functions_of_layers(torture)
 target_link_options(torture PRIVATE LINKER:--wrap=main LINKER:--wrap=_ZN6bezant3cli19return_freed_memoryEv)
