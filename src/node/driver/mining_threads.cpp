@@ -22,19 +22,15 @@ constexpr int low_priority = 15;
 
 /// Lowers the priority of the calling thread only, as Linux defines it. Mining works without it,
 /// but disturbs other programs.
-void lower_priority() {
-    (void)setpriority(PRIO_PROCESS, 0, low_priority);
-}
+void lower_priority() { (void)setpriority(PRIO_PROCESS, 0, low_priority); }
 
 }  // namespace
 
 struct MiningThreads::Search {
-    explicit Search(const MiningJob& job)
-        : number(job.job), work(mining_work_of(job.header)), began(Clock::now()) {}
+    explicit Search(const MiningJob& job) : number(job.job), work(mining_work_of(job.header)) {}
 
     std::uint64_t number;
     MiningWork work;
-    Clock::time_point began;
     std::atomic<std::uint64_t> next_nonce = 0;
     std::atomic<bool> is_found = false;
 
@@ -42,7 +38,7 @@ struct MiningThreads::Search {
 };
 
 MiningThreads::MiningThreads(Found found, std::optional<double> hashes_per_second)
-    : found_(std::move(found)), rate_(hashes_per_second) {}
+    : found_(std::move(found)), pace_(hashes_per_second) {}
 
 MiningThreads::~MiningThreads() { set_threads(0); }
 
@@ -51,6 +47,8 @@ void MiningThreads::set_threads(unsigned count) {
     while (workers_.size() > count) workers_.pop_back();
     while (workers_.size() < count)
         workers_.emplace_back([this](const std::stop_token& stop) { work(stop); });
+    const std::scoped_lock lock{mutex_};
+    update_pace();
 }
 
 void MiningThreads::work_on(const MiningJob& job) { replace(std::make_shared<Search>(job)); }
@@ -63,7 +61,18 @@ void MiningThreads::replace(std::shared_ptr<Search> search) {
         hashes_before_ = hashes_;
     }
     search_ = std::move(search);
+    update_pace();
     changed_.notify_all();
+}
+
+/// Lets attempts be earned only while there are a job and threads. The caller holds mutex_.
+void MiningThreads::update_pace() {
+    if (pace_) pace_->set_running(search_ && !workers_.empty(), Clock::now());
+}
+
+void MiningThreads::refund(std::uint64_t attempts) {
+    const std::scoped_lock lock{mutex_};
+    if (pace_) pace_->refund(attempts);
 }
 
 double MiningThreads::hashes_per_second() const {
@@ -79,21 +88,24 @@ std::shared_ptr<MiningThreads::Search> MiningThreads::next_search(const std::sto
     return stop.stop_requested() ? nullptr : search_;
 }
 
-/// Waits until the rate allows this many attempts of the search. Returns false if the search was
-/// replaced or stopped meanwhile.
+/// Waits until the rate allows this many attempts, and takes them. Returns false, and takes none,
+/// if the search has ended or the thread must stop.
 bool MiningThreads::wait_for_turn(const std::stop_token& stop,
                                   const std::shared_ptr<Search>& search, std::uint64_t attempts) {
-    if (!rate_) return true;
-    const auto due = search->began + std::chrono::duration_cast<Clock::duration>(
-                                         Seconds{static_cast<double>(attempts) / *rate_});
+    if (!pace_) return true;
     std::unique_lock lock{mutex_};
-    const bool other = changed_.wait_until(lock, stop, due, [&] { return search_ != search; });
-    return !other && !stop.stop_requested();
+    const auto has_ended = [&] { return search_ != search || search->is_over(); };
+    while (!has_ended() && !stop.stop_requested()) {
+        if (pace_->take(attempts, Clock::now())) return true;
+        changed_.wait_until(lock, stop, pace_->retry_at(attempts), has_ended);
+    }
+    return false;
 }
 
 std::uint64_t MiningThreads::slice(double nonces_per_second) const {
     const double length = Seconds{real(slice_length)}.count();
-    const double wanted = std::min(nonces_per_second, rate_.value_or(nonces_per_second)) * length;
+    if (pace_) nonces_per_second = std::min(nonces_per_second, pace_->rate());
+    const double wanted = nonces_per_second * length;
     return std::clamp(static_cast<std::uint64_t>(wanted), std::uint64_t{1}, longest_slice);
 }
 
@@ -102,14 +114,17 @@ void MiningThreads::work(const std::stop_token& stop) {
     double speed = first_slice / Seconds{real(slice_length)}.count();
     while (const auto search = next_search(stop)) {
         const std::uint64_t count = slice(speed);
+        if (!wait_for_turn(stop, search, count)) continue;
         const std::uint64_t first = search->next_nonce.fetch_add(count);
-        if (first >= nonces_end || !wait_for_turn(stop, search, first + count)) continue;
+        if (first >= nonces_end) continue;
         const auto began = Clock::now();
         const auto nonce = search_nonces(search->work, static_cast<std::uint32_t>(first), count);
         const std::uint64_t tried = nonce ? *nonce - first + 1 : count;
         speed = static_cast<double>(tried) / std::max(Seconds{Clock::now() - began}.count(), 1e-6);
         hashes_ += tried;
-        if (nonce && !search->is_found.exchange(true)) found_(search->number, *nonce);
+        if (!nonce || search->is_found.exchange(true)) continue;
+        refund(count - tried);
+        found_(search->number, *nonce);
     }
 }
 

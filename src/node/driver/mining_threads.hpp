@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "core/participant/effects.hpp"
+#include "node/driver/mining_pace.hpp"
 
 namespace bezant::node {
 
@@ -23,8 +24,7 @@ public:
     static constexpr Duration slice_length = milliseconds(10);
 
     /// `found` is called on a mining thread, at most once for a job. `hashes_per_second`, if given,
-    /// limits all threads together to that rate: attempt i of a job happens i / rate after the job
-    /// began, as in a simulation.
+    /// limits all threads together to that rate, however often the job is replaced.
     using Found = std::function<void(std::uint64_t job, std::uint32_t nonce)>;
     explicit MiningThreads(Found found, std::optional<double> hashes_per_second = std::nullopt);
     MiningThreads(const MiningThreads&) = delete;
@@ -50,12 +50,14 @@ private:
                                      const std::shared_ptr<Search>& search, std::uint64_t attempts);
     [[nodiscard]] std::uint64_t slice(double nonces_per_second) const;
     void replace(std::shared_ptr<Search> search);
+    void update_pace();
+    void refund(std::uint64_t attempts);
 
     Found found_;
-    std::optional<double> rate_;
     mutable std::mutex mutex_;
     std::condition_variable_any changed_;
     std::shared_ptr<Search> search_;
+    std::optional<MiningPace> pace_;  ///< guarded by mutex_, except for its constant rate
     std::atomic<std::uint64_t> hashes_ = 0;
     std::uint64_t hashes_before_ = 0;
     std::chrono::steady_clock::time_point busy_since_;

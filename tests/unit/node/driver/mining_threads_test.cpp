@@ -108,9 +108,22 @@ TEST(MiningThreads, ObeyARateLimit) {
         miner.work_on(job_on("classroom", number));
         attempts += *findings.wait_for(number) + 1;
     }
-    // Attempt i is made no earlier than i / rate after the job began.
+    // Attempt i is made no earlier than i / rate after mining began.
     const std::chrono::duration<double> taken = std::chrono::steady_clock::now() - began;
     EXPECT_GE(taken.count(), static_cast<double>(attempts) / 100'000.0);
+}
+
+TEST(MiningThreads, MineAlthoughEachJobIsReplacedBeforeAnAttemptIsDue) {
+    MiningThreads miner{[](std::uint64_t, std::uint32_t) {}, 4.0};
+    miner.set_threads(3);
+    MiningJob job = job_on("main", 1);
+    const auto end = std::chrono::steady_clock::now() + test::patience;
+    for (; miner.hashes_per_second() == 0; ++job.job) {
+        ASSERT_LT(std::chrono::steady_clock::now(), end);
+        miner.work_on(job);
+        std::this_thread::sleep_for(std::chrono::milliseconds{1});
+    }
+    EXPECT_LE(miner.hashes_per_second(), 4.0);
 }
 
 TEST_F(MiningThreadsTest, ReportTheirRateSinceTheLastPause) {
