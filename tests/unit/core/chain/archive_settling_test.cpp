@@ -38,7 +38,8 @@ void expect_same_coins(const ChainBuilder& builder, SharedArchive& shared, std::
 
 TEST(ArchiveSettling, GivesTheSameVerdictsAfterForgetting) {
     std::uint64_t settled_payments = 0;
-    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(20); ++seed) {
+    const std::uint64_t seeds = test::seeds_to_try(20);
+    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
         SCOPED_TRACE(seed);
         ChainBuilder builder{seed};
         SharedArchive shared{builder};
@@ -59,7 +60,7 @@ TEST(ArchiveSettling, GivesTheSameVerdictsAfterForgetting) {
         }
         settled_payments += shared.archive().payments_settled();
     }
-    EXPECT_GT(settled_payments, 100U);
+    EXPECT_GT(settled_payments, 5 * seeds);
 }
 
 std::size_t payments_in(const ChainBuilder& builder, std::size_t block) {
