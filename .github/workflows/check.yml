@@ -1,7 +1,11 @@
 # SPDX-License-Identifier: Apache-2.0
-# Checks every push and pull request. For a tag vVERSION it then publishes the release and the site; see docs/releases.md.
+# Checks main and pull requests. For a tag vVERSION it checks everything, then publishes release and site; see docs/releases.md.
 name: check
-on: [push, pull_request]
+on:
+  push:
+    branches: [main]
+    tags: ['v*']
+  pull_request:
 permissions: {}
 concurrency:
   group: ${{ github.ref }}
@@ -10,11 +14,11 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 240
+    timeout-minutes: 360
     permissions:
       contents: read
     container:
-      # The oldest glibc on which the archive shall run.
+      # The system of the Debian package.
       image: debian:12
       # Tests make network namespaces, sanitizers trace their process and turn off address randomisation, and orphans need a
       # process that reaps them. Chromium and the tests' files need shared memory.
@@ -26,8 +30,9 @@ jobs:
           apt-get update
           apt-get install -y --no-install-recommends ca-certificates git zstd
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
+          fetch-depth: 0  # .ci/run compares with an earlier commit
           persist-credentials: false
       - name: Compare the tag with the version
         if: startsWith(github.ref, 'refs/tags/v')
@@ -37,23 +42,34 @@ jobs:
             echo "The tag is $GITHUB_REF_NAME, but CMakeLists.txt has the version $version. Change one of them." >&2
             exit 1
           fi
-      - uses: actions/cache@v4
+      - id: cache
+        uses: actions/cache/restore@v5
         with:
           path: ~/.cache
-          key: debian12-${{ github.sha }}
+          key: debian12-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: debian12-
-      # For the wheel and its tests.
-      - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run
+      # For the archive, the wheels and their tests.
+      - uses: mamba-org/setup-micromamba@v3
+      - if: ${{ !startsWith(github.ref, 'refs/tags/v') }}
+        run: .ci/run
+        env:
+          BEZANT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+      - if: startsWith(github.ref, 'refs/tags/v')
+        run: ./check all
+      - if: always() && steps.cache.outcome == 'success'
+        uses: actions/cache/save@v5
+        with:
+          path: ~/.cache
+          key: ${{ steps.cache.outputs.cache-primary-key }}
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: logs
           path: build/check/*.log
       - if: startsWith(github.ref, 'refs/tags/v')
         run: tools/release build/dist
       - if: startsWith(github.ref, 'refs/tags/v')
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: release
           path: build/dist
@@ -66,7 +82,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: sha256sum --check SHA256SUMS
@@ -84,12 +100,12 @@ jobs:
       name: github-pages
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: unzip bezant-*-site.zip && mv bezant-*-site site
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: site
       - id: deploy
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
