@@ -5,9 +5,7 @@ name: bezant
 
 x-participant: &participant
   image: bezant
-  build:
-    context: ../..
-    dockerfile: deploy/container/Containerfile
+  pull_policy: never
   # A node cannot start until the names of its peers can be found.
   restart: on-failure
   stop_grace_period: 2m
@@ -18,6 +16,10 @@ x-participant: &participant
 services:
   alice:
     <<: *participant
+    # Only one service builds the image: several that write the same tag at once can fail.
+    build:
+      context: ../..
+      dockerfile: deploy/container/Containerfile
     command: [node, --config, /etc/bezant/classroom.toml]
     volumes: ['./classroom.toml:/etc/bezant/classroom.toml:ro', 'alice:/var/lib/bezant']
     # To join with a node on this machine: bezant node --network classroom --connect 127.0.0.1:37333

@@ -70,6 +70,6 @@ spec:
     - metadata:
         name: data
       spec:
-        accessModes: [ReadWriteOncePod]
+        accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 20Gi}

@@ -35,6 +35,38 @@ def kubernetes():
     return listed, {(item["kind"], item["metadata"]["name"]): item for item in objects}
 
 
+class ImageTest(ProgramTest):
+    def test_it_builds_the_package_as_a_release_does(self):
+        recipe, release = (DEPLOY / "container/Containerfile").read_text(), (SOURCE / "tools/release").read_text()
+        for step in (r"require_packages ([\w ]+)", r'build_preset release \S+ "(.+?)"'):
+            self.assertEqual(re.search(step, recipe)[1], re.search(step, release)[1])
+        self.assertNotIn("slim", re.search(r"FROM (\S+) AS build", recipe)[1], "the licences need the libraries' documents")
+
+
+class WorkflowTest(ProgramTest):
+    def setUp(self):
+        super().setUp()
+        self.workflow = yaml.load((SOURCE / ".github/workflows/check.yml").read_text(), yaml.BaseLoader)
+        self.steps = {step.get("run") or step["uses"].split("@")[0]: step for step in self.workflow["jobs"]["check"]["steps"]}
+
+    def assert_in_order(self, *names):
+        self.assertEqual(tuple(name for name in self.steps if name in names), names)
+
+    def test_a_pull_request_is_checked_once_and_against_its_base(self):
+        self.assertEqual(self.workflow["on"]["push"]["branches"], ["main"])
+        self.assertIn("pull_request.base.sha", self.steps[".ci/run"]["env"]["BEZANT_BASE"])
+        self.assertEqual(self.steps["actions/checkout"]["with"]["fetch-depth"], "0")
+
+    def test_the_cache_is_saved_after_a_failure(self):
+        self.assert_in_order("actions/cache/restore", ".ci/run", "./check all", "actions/cache/save")
+        self.assertIn("always()", self.steps["actions/cache/save"]["if"])
+
+    def test_everything_is_checked_before_a_release(self):
+        self.assert_in_order("./check all", "tools/release build/dist")
+        release = self.workflow["jobs"]["release"]
+        self.assertEqual((release["needs"], release["if"]), ("check", self.steps["./check all"]["if"]))
+
+
 class ComposeTest(ProgramTest):
     def setUp(self):
         super().setUp()
@@ -53,6 +85,11 @@ class ComposeTest(ProgramTest):
         self.assertEqual(found, edges)
         for name, service in self.services.items():
             self.assertEqual(service.get("depends_on", []), [peer.split(":")[0] for peer in self.peers_of(name)])
+
+    def test_one_builds_the_image_and_none_pulls_it(self):
+        [build] = [service["build"] for service in self.services.values() if "build" in service]
+        self.assertTrue((DEPLOY / "container" / build["context"] / build["dockerfile"]).is_file())
+        self.assertEqual({(service["image"], service["pull_policy"]) for service in self.services.values()}, {("bezant", "never")})
 
     def test_each_has_a_disk_of_its_own(self):
         for name, service in self.services.items():
@@ -99,6 +136,10 @@ class KubernetesTest(ProgramTest):
         self.assertEqual({mount["name"] for mount in self.node["volumeMounts"]}, claims | set(volumes))
         self.assertEqual(volumes["config"]["configMap"]["name"], self.listed["configMapGenerator"][0]["name"])
         self.assertEqual(self.listed["images"][0]["name"], self.node["image"])
+
+    def test_the_disks_need_no_csi_driver(self):
+        for claim in self.set["volumeClaimTemplates"]:
+            self.assertEqual(claim["spec"]["accessModes"], ["ReadWriteOnce"])
 
     def test_users_ports_and_folders_are_those_of_the_image(self):
         image = container_file()
