@@ -57,7 +57,7 @@ class PaymentTest(WalletNodesTest):
         self.assertIn(payment, self.call(alice, "getrawmempool"), "submitted again")
         bob = self.start("bob", "--connect", alice.address)
         self.assertNotEqual(self.call(bob, "getnewaddress"), address, "an address is given out once")
-        self.call(alice, "setmining", 1)
+        self.call(alice, "generatetoaddress", 1, self.call(alice, "getnewaddress"))
         wait_until(lambda: self.call(bob, "getbalance") == Decimal("0.00000001"), "the payment")
 
     def test_keys_that_were_derived_while_unlocked_survive_a_kill(self):

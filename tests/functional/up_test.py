@@ -14,6 +14,8 @@ from support.program import ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest
 
 # A hash rate that gives a block about every second.
 QUICK = ["--set", "mining.hash_rate=10000"]
+# No block is found, so the first round does not end.
+ENDLESS = ["--set", "mining.hash_rate=1", "--set", f"network.hashes_per_block={10**15}"]
 
 
 def nodes_of(folder):
@@ -89,8 +91,8 @@ class UpTest(ProgramTest):
             self.assertIn("intact", self.run_good("verify", self.data / name))
 
     def test_the_summary_has_the_form_of_a_simulation_s(self):
-        real = json.loads(self.run_good("up", "--rounds", 1, "--json"))
-        simulated = json.loads(self.run_good("simulate", "--rounds", 1, "--json"))
+        real = json.loads(self.run_good("up", "--rounds", 1, "--json", *QUICK))
+        simulated = json.loads(self.run_good("simulate", "--rounds", 1, "--json", *QUICK))
         self.assertEqual(list(real), list(simulated))
         self.assertEqual((real["agreement"]["tips"], real["ledger"]["balanced"], real["digest"]), (1, True, ""))
         for counted in ("participants", "seed"):
@@ -100,7 +102,7 @@ class UpTest(ProgramTest):
         self.assert_refused(USAGE, "--keep excludes --json", "up", "--json", "--keep")
 
     def test_an_interrupt_stops_all_nodes(self):
-        process = self.start("--set", "mining.hash_rate=1")  # a round would take hours
+        process = self.start(*ENDLESS)
         wait_until(lambda: len(nodes_of(self.data)) == 10, "ten nodes")
         self.wait_for_output(process, "Round 1")
         process.send_signal(signal.SIGTERM)
@@ -109,14 +111,14 @@ class UpTest(ProgramTest):
         self.assertEqual(nodes_of(self.data), {})
 
     def test_nodes_never_outlive_it(self):
-        process = self.start("--set", "mining.hash_rate=1")
+        process = self.start(*ENDLESS)
         self.wait_for_output(process, "Round 1")
         process.kill()
         process.wait()
         wait_until(lambda: nodes_of(self.data) == {}, "the end of all nodes")
 
     def test_a_node_that_ends_is_named(self):
-        process = self.start("--set", "mining.hash_rate=1")
+        process = self.start(*ENDLESS)
         self.wait_for_output(process, "Round 1")
         os.kill(nodes_of(self.data)["4-erin"], signal.SIGKILL)
         self.assertEqual(process.wait(PATIENCE_SECONDS), ENVIRONMENT)

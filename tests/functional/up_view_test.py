@@ -12,7 +12,7 @@ import urllib.request
 
 from support.nodes import PATIENCE_SECONDS, wait_until
 from support.program import GOOD, USAGE, ProgramTest
-from up_test import QUICK, nodes_of
+from up_test import ENDLESS, QUICK, nodes_of
 
 COIN = 100_000_000
 
@@ -117,7 +117,7 @@ class UpViewTest(ProgramTest):
         self.assertIn("balanced, to the last unit", self.output.read_text())
 
     def test_it_ends_well_in_the_middle_of_a_round(self):
-        visitor = self.start("--set", "mining.hash_rate=1")  # a round would take hours
+        visitor = self.start(*ENDLESS)
         wait_until(lambda: visitor.events("paid"), "a payment")
         with self.assertRaises(urllib.error.HTTPError) as refused:
             visitor.pay(0, 10, COIN)

@@ -5,7 +5,7 @@ import { paymentNumber } from "../../src/numbers";
 import type { Part } from "../../src/protocol";
 import { eventually, visits } from "./visit";
 
-const visit = visits("up", "--rounds", "1");
+const visit = visits("up", "--rounds", "1", "--set", "mining.hash_rate=10000");
 const amount = 123_000_000;
 
 visit("a payment between real nodes is made and confirmed", async (visitor) => {
@@ -16,12 +16,12 @@ visit("a payment between real nodes is made and confirmed", async (visitor) => {
   await page.getByRole("combobox", { name: "pay", exact: true }).selectOption("Frank");
   await page.getByRole("textbox", { name: "BZT", exact: true }).fill("1.23");
   await visitor.press("Pay");
-  const block = await eventually(async () => {
+  await eventually(async () => {
     const { payments, blocks } = await program.ask<Part>("api/run?run=1");
     const payment = payments.findIndex(({ outputs }) => outputs.some((coin) => coin.amount === amount));
-    const found = blocks.find((one) => one.payments.includes(paymentNumber(payment)));
-    assert.ok(found, "the payment is in a block");
-    return found;
+    assert.ok(blocks.some((one) => one.payments.includes(paymentNumber(payment))), "the payment is in a block");
+    // Further blocks may be found before the nodes stop mining.
+    const name = new RegExp(`^All agree on block ${Math.max(...blocks.map(({ height }) => height))}[a-z]?$`);
+    assert.ok(await page.getByRole("heading", { name }).isVisible(), name.source);
   });
-  await page.getByRole("heading", { name: new RegExp(`^All agree on block ${block.height}[a-z]?$`) }).waitFor();
 });
