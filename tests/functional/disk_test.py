@@ -12,7 +12,6 @@ import os
 import random
 import resource
 import shutil
-import subprocess
 import time
 import unittest
 
@@ -240,12 +239,9 @@ class OtherDiskTest(DiskTest):
             self.call("generatetoaddress", 20, PAYEE)
             self.assertEqual(node.stop(), GOOD)
         for count in range(12, 40, max(1, round(3 / SHARE))):
-            try:
-                done = subprocess.run(
-                    [os.environ["BEZANT"], "node", "--network", "local", "--data", self.data, "--no-listen", "--no-rpc"],
-                    stdin=subprocess.DEVNULL, capture_output=True, text=True, timeout=1, check=False,
-                    preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (count, count)))
-            except subprocess.TimeoutExpired:
+            done = bezant("node", "--network", "local", "--data", self.data, "--no-listen", "--no-rpc", "--until-input-ends",
+                          preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (count, count)))
+            if done.returncode == GOOD:
                 break  # that many are enough
             self.assertIn("oo many open files", done.stderr, f"{count} descriptors")
 

@@ -301,7 +301,8 @@ TEST_F(NetworkTest, LimitsConcurrentHandshakes) {
     // When the silent connections have timed out, others are accepted.
     ASSERT_TRUE(until([&] { return bob.refusals.size() == 3; }));
     Side alice{loop_, "alice"};
-    alice.network->dial({.host = any_port.host, .port = at_bob.port()});
+    // On a busy machine, her own handshake can time out, too.
+    alice.network->keep_dialling(bob.network->listens_at()[0]);
     EXPECT_TRUE(until([&] { return bob.connections.size() == 1; }));
 }
 

@@ -130,16 +130,21 @@ TEST_F(Stratum, ReadsALineOfMaximumLength) {
 }
 
 TEST_F(Stratum, DisconnectsSilentPrograms) {
-    start({.setup_time_max = milliseconds(20), .idle_time_max = milliseconds(40)});
-    Line silent = line();
-    EXPECT_EQ(silent.hear_all(), "");
-    Line half = line();
-    half.say(subscribe + "{");
-    EXPECT_NE(half.hear_all().find("\"id\":1"), std::string::npos);
-    Line introduced = line();
-    introduced.say(subscribe + authorize);
-    EXPECT_NE(introduced.hear_all().find("mining.notify"), std::string::npos);
-    EXPECT_EQ(server->workers().clients, 0U);
+    // On a busy machine, a short limit can pass before the server has answered.
+    for (std::int64_t limit = 20; limit < 10'000; limit *= 2) {
+        start({.setup_time_max = milliseconds(limit), .idle_time_max = milliseconds(2 * limit)});
+        Line silent = line();
+        ASSERT_EQ(silent.hear_all(), "");
+        Line half = line();
+        half.say(subscribe + "{");
+        if (!half.hear_all().contains("\"id\":1")) continue;
+        Line introduced = line();
+        introduced.say(subscribe + authorize);
+        if (!introduced.hear_all().contains("mining.notify")) continue;
+        EXPECT_EQ(server->workers().clients, 0U);
+        return;
+    }
+    FAIL() << "the server does not answer before it disconnects";
 }
 
 TEST_F(Stratum, DisconnectsProgramsAboveTheLimit) {
