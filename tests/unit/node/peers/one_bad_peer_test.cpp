@@ -125,7 +125,7 @@ private:
 };
 
 Delays usual_delays() {
-    const Delays usual = Line{}.run({});
+    static const Delays usual = Line{}.run({});
     EXPECT_LT(usual.payment, seconds(10));
     EXPECT_LT(usual.block, seconds(10));
     return usual;
