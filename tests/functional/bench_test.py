@@ -38,6 +38,19 @@ class BenchTest(ProgramTest):
             self.assertIsNone(row["limit"])
             self.assertNotIn("  target", self.run_good("bench", "sim", "--only", "relay-600", flag, 20))
 
+    def test_json_may_come_before_the_subcommand(self):
+        rows = json.loads(self.run_good("bench", "--json", "mine", "--seconds", 0.01))
+        self.assertEqual(rows[0]["kernel"], "scalar")
+
+    def test_a_mistyped_subcommand_measures_nothing(self):
+        result = bezant("bench", "signature")
+        self.assertEqual((result.returncode, result.stdout), (USAGE, ""))
+        self.assertIn("did you mean signatures?", result.stderr)
+
+
+class WholeBenchTest(ProgramTest):
+    """Runs every benchmark at its full size, which takes a minute or more."""
+
     def test_without_a_subcommand_all_speeds_are_measured(self):
         # A build for debugging takes minutes.
         figures = json.loads(self.run_good("bench", "--json", timeout=3 * TIMEOUT_SECONDS))
@@ -47,15 +60,6 @@ class BenchTest(ProgramTest):
             self.assertGreater(row["limit"]["cpu_seconds"], 0, row["name"])
         for row in figures["growth"]:
             self.assertEqual(row["limit"], 11)
-
-    def test_json_may_come_before_the_subcommand(self):
-        rows = json.loads(self.run_good("bench", "--json", "mine", "--seconds", 0.01))
-        self.assertEqual(rows[0]["kernel"], "scalar")
-
-    def test_a_mistyped_subcommand_measures_nothing(self):
-        result = bezant("bench", "signature")
-        self.assertEqual((result.returncode, result.stdout), (USAGE, ""))
-        self.assertIn("did you mean signatures?", result.stderr)
 
 
 if __name__ == "__main__":
