@@ -15,7 +15,8 @@ from support.program import SOURCE, ProgramTest
 from support.wallet_nodes import rpc_result
 
 PORT = 7000
-PARTITION_SECONDS = 60
+# A minute lets the delay between dials reach its maximum. BEZANT_SEEDS below 100 shortens it in proportion.
+PARTITION_SECONDS = 60 * min(1, int(os.environ.get("BEZANT_SEEDS", 100)) / 100)
 LINK_PATIENCE_SECONDS = 240
 SIDES = ({0, 1, 2, 6, 7}, {3, 4, 5, 8, 9})
 # Hashes per second of each node. The ten find a block about every four seconds, which reaches all in half a second.
@@ -97,8 +98,8 @@ class HostsTest(ProgramTest):
     def tips(self, numbers=range(10)):
         return {self.tip(number)[0] for number in numbers}
 
-    def height(self, number):
-        return int(self.tip(number)[1])
+    def heights(self):
+        return {int(self.tip(number)[1]) for number in range(10)}
 
     def wait(self, is_so, what):
         wait_until(is_so, what, patience=LINK_PATIENCE_SECONDS, poll=0.05)
@@ -109,23 +110,28 @@ class HostsTest(ProgramTest):
         return [self.call(payer, "sendtoaddress", self.owner[(payer + choice.randint(1, 9)) % 10], "0.25")
                 for payer in payers]
 
-    def agree_above(self, height):
-        """Mines until all nodes have the same tip above this height, and stops. Repeats that if there was a tie."""
-        while True:
-            self.mine(1)
-            self.wait(lambda: len(self.tips()) == 1 and self.height(0) > height, f"agreement above block {height}")
-            self.mine(0)
-            time.sleep(2)  # for blocks that are still on their way
-            if len(self.tips()) == 1:
-                return
+    def mine_and_agree(self):
+        """Lets all mine until the longest chain has grown, and waits until all have one as long. A block on demand ends a tie."""
+        before = max(self.heights())
+        self.mine(1)
+        self.wait(lambda: max(self.heights()) > before, f"a block above {before}")
+        self.mine(0)
+        longest = max(self.call(number, "getblockcount") for number in range(10))
+        self.wait(lambda: self.heights() == {longest}, f"all reach block {longest}")
+        if len(self.tips()) > 1:
+            self.agree_on_block_of(0)
+
+    def agree_on_block_of(self, number):
+        [block] = self.call(number, "generatetoaddress", 1, self.owner[number])
+        self.wait(lambda: self.tips() == {block}, f"agreement on the block of node {number}")
 
     def pay_and_agree(self, choice):
         """Makes payments, and mines until all of them are in blocks. A broken link can keep a payment from some nodes,
-        so that it must wait until a node that has it finds a block."""
+        so a node that still has one then makes a block on demand."""
         payments = self.pay(choice)
-        before = self.height(0)
-        while self.height(0) == before or any(self.call(number, "getrawmempool") for number in range(10)):
-            self.agree_above(self.height(0))
+        self.mine_and_agree()
+        while holders := [number for number in range(10) if self.call(number, "getrawmempool")]:
+            self.agree_on_block_of(holders[0])
         items = [item for number in range(10) for item in self.call(number, "listtransactions", 1000)]
         for payment in payments:
             self.assertTrue(any(item["txid"] == payment and item["confirmations"] > 0 for item in items), payment)
@@ -145,15 +151,14 @@ class HostsTest(ProgramTest):
     def part_and_heal(self):
         """Splits the network in two halves that both mine, until they have different chains. Then heals it."""
         self.tell_links("part", *SIDES[0])
+        before = max(self.heights())
         self.mine(1)
         begun = time.monotonic()
-        before = [self.height(min(side)) for side in SIDES]
-        self.wait(lambda: time.monotonic() - begun > PARTITION_SECONDS
-                  and all(self.height(min(side)) > height for side, height in zip(SIDES, before)),
+        self.wait(lambda: time.monotonic() - begun > PARTITION_SECONDS and min(self.heights()) > before,
                   "each side finds blocks of its own")
         self.assertTrue(self.tips(SIDES[0]).isdisjoint(self.tips(SIDES[1])), "the two sides have different chains")
         self.tell_links("heal")
-        self.agree_above(self.height(0))
+        self.mine_and_agree()
 
 
 if __name__ == "__main__":
