@@ -7,6 +7,7 @@ import os
 import signal
 import socket
 import sys
+import uuid
 import warnings
 from collections.abc import Callable
 from typing import NoReturn
@@ -15,12 +16,15 @@ from . import _core
 from ._behaviour import Behaviour, Callbacks
 from ._ledger import Roster
 from ._setup import Request
+from ._waiting import is_colab
 from .errors import InputError, ResourceError
 
 Repeats = Callable[[Callable[[float, int], None]], bool]
 """Simulates again, with this function for its progress, and returns whether the run is the same."""
 
 _PAGES_MAX = 8
+_FRAME = 'title="Bezant" style="width:100%;height:48em;border:0"'
+_COLAB_NAME_ENDING = "-user-runtimes.internal"  # Colab's proxy sends the machine's internal name as the Host header
 _open_pages: list[Page] = []
 
 
@@ -37,7 +41,8 @@ class Page:
         other_end.close()
         _open_pages.append(self)
         try:
-            self.url = f"http://127.0.0.1:{self._port()}/"
+            self._port = self._read_port()
+            self.url = f"http://127.0.0.1:{self._port}/"
             """Where a browser on this machine finds the page."""
         except BaseException:
             self.close()
@@ -45,7 +50,7 @@ class Page:
         if len(_open_pages) > _PAGES_MAX:
             _open_pages[0].close()
 
-    def _port(self) -> int:
+    def _read_port(self) -> int:
         with self._lifeline.makefile(encoding="utf-8") as answers:
             kind, _, text = answers.readline().rstrip("\n").partition(" ")
         if kind == "port":
@@ -81,7 +86,11 @@ class Page:
         return f"<Bezant shows the run at {self.url}>"
 
     def _repr_html_(self) -> str:
-        return (f'<iframe src="{self.url}" title="Bezant" style="width:100%;height:48em;border:0"></iframe>'
+        if is_colab():
+            name = f"bezant-{uuid.uuid4().hex}"
+            return (f'<iframe id="{name}" {_FRAME}></iframe><script>google.colab.kernel.proxyPort({self._port}, {{cache: false}})'
+                    f'.then(url => {{ document.getElementById("{name}").src = url; }})</script>')
+        return (f'<iframe src="{self.url}" {_FRAME}></iframe>'
                 f'<p><a href="{self.url}" target="_blank">Open the page in a tab of its own</a></p>')
 
 
@@ -95,7 +104,8 @@ def _serve(request: Request, behaviour: Behaviour, repeats: Repeats, port: int, 
         _leave_parent(parent.fileno())
         if behaviour and not _holds_in_child(repeats):
             raise InputError("the page cannot repeat this run: your functions now behave otherwise; simulate it again")
-        _core.serve_page(request.load(), callbacks_of, port, parent.fileno(), lambda found: parent.sendall(b"port %d\n" % found))
+        _core.serve_page(request.load(), callbacks_of, port, _COLAB_NAME_ENDING if is_colab() else "", parent.fileno(),
+                         lambda found: parent.sendall(b"port %d\n" % found))
     except Exception as error:
         parent.sendall(f"{type(error).__name__} {' '.join(str(error).splitlines())}\n".encode())
     finally:

@@ -15,8 +15,12 @@ _BAR_AFTER_SECONDS = 1.0
 _LOOK_EVERY_SECONDS = 0.05
 
 
+def is_colab() -> bool:
+    return "google.colab" in sys.modules
+
+
 def is_notebook() -> bool:
-    return "ipykernel" in sys.modules and hasattr(sys.stderr, "pub_thread") or "google.colab" in sys.modules
+    return "ipykernel" in sys.modules and hasattr(sys.stderr, "pub_thread") or is_colab()
 
 
 class ProgressBar:

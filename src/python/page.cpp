@@ -55,11 +55,13 @@ std::unique_ptr<cli::SimulationSite> site_of(const Setup& setup, py::object call
 /// Serves the page on this machine until the other end of the socket `parent` is closed. Calls
 /// `started` with the port. The process must have no other thread, because each run is a fork of
 /// it.
-void serve_page(const Setup& setup, py::object callbacks_of, std::uint16_t port, int parent,
-                const py::object& started) {
+void serve_page(const Setup& setup, py::object callbacks_of, std::uint16_t port,
+                std::string proxy_name_ending, int parent, const py::object& started) {
     boost::asio::io_context loop;
+    auto site = site_of(setup, std::move(callbacks_of));
+    site->trust_proxy(std::move(proxy_name_ending));
     const auto server = or_raise(
-        system::HttpServer::start(loop, site_of(setup, std::move(callbacks_of)),
+        system::HttpServer::start(loop, std::move(site),
                                   {.addresses = {{.host = ipv4_host(127, 0, 0, 1), .port = port}},
                                    .body_bytes_max = web::choice_bytes_max}));
     boost::asio::posix::stream_descriptor lifeline{loop, dup(parent)};

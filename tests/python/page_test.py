@@ -3,7 +3,9 @@
 import io
 import json
 import socket
+import sys
 import time
+import urllib.error
 import urllib.request
 from contextlib import redirect_stderr
 from unittest import mock
@@ -18,6 +20,16 @@ def ask(page, path, body=None):
     data = None if body is None else json.dumps(body).encode()
     with OPENER.open(urllib.request.Request(page.url + path, data, {"Content-Type": "application/json"})) as answer:
         return answer.read().decode()
+
+
+def status_through_proxy(page, host):
+    headers = {"Host": host, "Origin": "https://proxy.example"}
+    try:
+        answer = OPENER.open(urllib.request.Request(page.url + "api/start", headers=headers))
+    except urllib.error.HTTPError as refusal:
+        answer = refusal
+    with answer:
+        return answer.status
 
 
 def digest_of(page, choice):
@@ -56,6 +68,17 @@ class Pages(TestCase):
         self.assertIn(f'<iframe src="{page.url}"', page._repr_html_())
         with OPENER.open(page.url) as answer:
             self.assertNotIn("frame-ancestors", answer.headers["Content-Security-Policy"])
+
+    def test_only_in_colab_it_is_shown_through_the_proxy(self):
+        run, name = bezant.simulate(), "machine.c.codatalab-user-runtimes.internal"
+        self.assertEqual(status_through_proxy(self.view(run), name), 403)
+        sys.modules["google.colab"] = mock.Mock()
+        self.addCleanup(sys.modules.pop, "google.colab")
+        page = self.view(run)
+        self.assertIn(f"google.colab.kernel.proxyPort({page.url.split(':')[2].rstrip('/')},", page._repr_html_())
+        self.assertNotIn("127.0.0.1", page._repr_html_())
+        for host, status in ((name, 200), (f"{name}:8007", 200), (f"{name}.example", 403), ("localhost", 403)):
+            self.assertEqual(status_through_proxy(page, host), status, host)
 
     def test_what_cannot_be_shown_is_refused(self):
         with self.refuses("only relay blocks"):

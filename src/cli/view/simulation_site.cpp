@@ -54,6 +54,9 @@ SimulationSite::SimulationSite(web::Choice first, web::Loader loader, std::size_
       order_{.loader = std::move(loader), .memory_bytes_max = memory_bytes_max} {}
 
 std::optional<system::HttpResponse> SimulationSite::refuse(const system::RequestHead& head) const {
+    const std::string_view host = head.host.value_or("");
+    if (!proxy_name_ending_.empty() && host.substr(0, host.find(':')).ends_with(proxy_name_ending_))
+        return refuse_strangers({.method = head.method, .target = {}, .host = "localhost"});
     return refuse_strangers(head);
 }
 

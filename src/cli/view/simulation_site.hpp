@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "cli/view/run_process.hpp"
 #include "core/base/result.hpp"
@@ -37,6 +38,9 @@ public:
 
     /// Lets other pages show this one in a frame.
     void allow_frames() { framing_ = system::Framing::any; }
+    /// Trusts requests for a name with this ending, whatever their origin. They must come from a
+    /// proxy that has identified the user, so the name must not be in the public DNS.
+    void trust_proxy(std::string name_ending) { proxy_name_ending_ = std::move(name_ending); }
 
 private:
     struct Kept {
@@ -61,6 +65,7 @@ private:
     web::Choice first_;
     RunOrder order_;
     system::Framing framing_ = system::Framing::none;
+    std::string proxy_name_ending_;  ///< empty without a proxy
     std::uint64_t last_run_ = 0;
     std::uint64_t requests_ = 0;
     std::map<std::uint64_t, Kept> runs_;  ///< by number
