@@ -3,9 +3,13 @@
 # so this file is installed with it.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
-find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS json)
-find_package(fmt REQUIRED)
-find_package(tomlplusplus REQUIRED)
+if(BEZANT_PORTABLE)
+  include(BezantPortable)
+else()
+  find_package(Boost 1.81 REQUIRED CONFIG COMPONENTS json)
+  find_package(fmt REQUIRED)
+  find_package(tomlplusplus REQUIRED)
+endif()
 find_package(EXPAT REQUIRED)
 find_package(Iconv REQUIRED) # a part of glibc, but a library of its own on macOS and in conda-forge
 find_package(SQLite3 REQUIRED)

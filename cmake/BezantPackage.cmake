@@ -13,6 +13,23 @@ install(SCRIPT cmake/write_debian_texts.cmake COMPONENT debian_only EXCLUDE_FROM
 bezant_install_for_debian(${BEZANT_TEXTS}/debian/bezant.toml /etc/bezant)
 bezant_install_for_debian(${BEZANT_TEXTS}/debian/changelog.gz /usr/share/doc/bezant)
 
+# The component `licences`, of all whose headers the program includes. It is not among the documents, which slim images leave out.
+set(headers CLI boost/version.hpp expat.h fmt openssl rocksdb sodium.h spdlog sqlite3.h stdio.h toml++)
+if(mimalloc_FOUND)
+  list(APPEND headers mimalloc.h)
+endif()
+list(TRANSFORM headers PREPEND /usr/include/)
+foreach(name vector stddef.h)  # the standard library and the compiler
+  find_file(path_of_${name} ${name} PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} NO_DEFAULT_PATH NO_CACHE)
+  list(APPEND headers ${path_of_${name}})
+endforeach()
+install(CODE "
+  set(libraries \"${headers};${page_libraries}\")
+  execute_process(COMMAND \"${PROJECT_SOURCE_DIR}/tools/licences.sh\" \"${PROJECT_BINARY_DIR}/licences.txt\" \${libraries}
+                  COMMAND_ERROR_IS_FATAL ANY)" COMPONENT licences EXCLUDE_FROM_ALL)
+install(FILES ${PROJECT_BINARY_DIR}/licences.txt DESTINATION ${CMAKE_INSTALL_DATADIR}/bezant COMPONENT licences
+        EXCLUDE_FROM_ALL)
+
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_NAME bezant)
 set(CPACK_PACKAGE_VERSION ${PROJECT_VERSION})

@@ -12,7 +12,7 @@ option(BEZANT_MIMALLOC "Allocate memory with mimalloc, if it is found" ON)
 add_library(bezant_allocator INTERFACE)
 if(BEZANT_MIMALLOC AND NOT BEZANT_SANITIZE)
   find_package(mimalloc QUIET) # asked for one version, it would refuse later ones
-  if(mimalloc_FOUND AND mimalloc_VERSION VERSION_GREATER_EQUAL 2.0)
+  if(BEZANT_PORTABLE OR (mimalloc_FOUND AND mimalloc_VERSION VERSION_GREATER_EQUAL 2.0))
     target_link_libraries(bezant_allocator INTERFACE mimalloc)
     target_compile_definitions(bezant_allocator INTERFACE BEZANT_MIMALLOC)
   else()

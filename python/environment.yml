@@ -1,17 +1,15 @@
 # SPDX-License-Identifier: Apache-2.0
-# What makes and tests the wheel, from conda-forge. tools/wheel makes this environment in the user's cache folder.
+# What tests the wheels and `pip install .`, from conda-forge. tools/wheel makes this environment in the user's cache folder.
 name: bezant-python
 channels:
   - conda-forge
   - nodefaults
 dependencies:
   - python=3.11
-  # The wheel
+  # Building from the sources
   - pip
   - pybind11
   - scikit-build-core
-  - auditwheel
-  - patchelf
   # The package, its tests and its notebooks
   - pandas
   - tqdm

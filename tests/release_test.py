@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs tools/release, and uses its files outside the checkout. It takes about a minute once the preset `release` is built."""
+"""Runs tools/release, and uses its files outside the checkout. It takes some minutes once all is compiled."""
 import base64
 import gzip
+import json
 import os
 import re
 import shutil
@@ -13,14 +14,19 @@ import tomllib
 import unittest
 import zipfile
 from pathlib import Path
+from unittest import mock
+
+import portable
 
 SOURCE = Path(__file__).resolve().parents[1]
 BUILD = SOURCE / "build/release"
 os.environ["BEZANT"] = str(BUILD / "bezant")
 sys.path.insert(0, str(SOURCE / "tests/functional"))
 from install_test import OTHERS, TEXTS  # noqa: E402
+from support.nodes import Node, wait_until  # noqa: E402
 
-GLIBC = re.compile(r"(libc|libm|ld-linux.*)\.so\.\d")
+needs_archive = unittest.skipUnless(portable.CAN_BUILD, "needs micromamba, mamba or conda")
+ADDRESS = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
 SITE_LICENCES_BYTES_MAX = 30_000  # compressed, in the single file
 
 
@@ -39,18 +45,30 @@ def files_in(folder):
     return {file.name: file.read_bytes() for file in folder.iterdir()}
 
 
-def system_files_of(build, target):
-    """The headers and libraries under /usr that Ninja knows to be inputs of a target."""
+def system_files_of(build, target, prefix="/usr"):
+    """The headers and libraries under a prefix that Ninja knows to be inputs of a target."""
     commands = run("ninja", "-C", build, "-t", "commands", target)
     objects = re.findall(r" -o (\S+\.o(?:bj)?) ", commands)
     paths = run("ninja", "-C", build, "-t", "deps", *objects).split() + re.findall(r"/usr/\S+\.a\b", commands)
     real = {(build / path).resolve() for path in set(paths)}
-    return {path for path in real if path.is_relative_to("/usr") and not path.is_relative_to(SOURCE) and path.is_file()}
+    return {path for path in real if path.is_relative_to(prefix) and not path.is_relative_to(SOURCE) and path.is_file()}
 
 
 def source_packages_of(files):
     packages = {line.split(":")[0] for line in run("dpkg-query", "-S", *files).splitlines()}
     return set(run("dpkg-query", "-W", "-f", "${source:Package}\n", *packages).split())
+
+
+def conda_packages_of(files):
+    """Their names; where a package has only the headers of a library, that of the library."""
+    libraries = {"expat": "libexpat", "gcc_impl_linux-64": "libgcc", "libstdcxx-devel_linux-64": "libstdcxx"}
+    names = {str(file.resolve().relative_to(portable.PREFIX)) for file in files}
+    records = [json.loads(file.read_text()) for file in portable.PREFIX.glob("conda-meta/*.json")]
+    return {libraries.get(record["name"], record["name"]) for record in records if names & set(record["files"])}
+
+
+def digest_of(*program):
+    return json.loads(run(*program, "simulate", "--seed", 1, "--json", cwd="/"))["digest"]
 
 
 def libraries_in(licences):
@@ -72,18 +90,21 @@ class ReleaseTest(FolderTest):
         (cls.release / "SHA256SUMS").write_text(run("sha256sum", "bezant-0.0.0.html", cwd=cls.release))
         cls.said = run(SOURCE / "tools/release", cls.release.name, cwd=made)
         cls.version = run(BUILD / "bezant", "--version").split()[1].split("+")[0]
-        [cls.deb], [cls.tar], [cls.zip], [cls.page] = (cls.release.glob(f"*.{end}") for end in ("deb", "gz", "zip", "html"))
-        cls.package, cls.archive = made / "package", made / cls.tar.name.removesuffix(".tar.gz")
+        [cls.deb], [cls.zip], [cls.page] = (cls.release.glob(f"*.{end}") for end in ("deb", "zip", "html"))
+        cls.package, cls.archive = made / "package", made / f"bezant-{cls.version}-linux-x86_64"
         run("dpkg-deb", "-R", cls.deb, cls.package)
-        run("tar", "-xf", cls.tar, "-C", made)
         with zipfile.ZipFile(cls.zip) as site:
             site.extractall(made)
         cls.site = made / cls.zip.stem
-        cls.programs = [cls.package / "usr/bin/bezant", cls.archive / "bin/bezant"]
+        cls.programs = [cls.package / "usr/bin/bezant"]
+        if portable.CAN_BUILD:
+            run("tar", "-xf", cls.release / f"{cls.archive.name}.tar.gz", "-C", made)
+            cls.programs.append(cls.archive / "bin/bezant")
 
     def test_its_files_with_checksums_replace_the_earlier_release(self):
-        names = sorted(file.name for file in (self.deb, self.tar, self.zip, self.page, *self.release.glob("*.whl")))
-        self.assertEqual(len(names), 4 if "no wheel" in self.said else 5)
+        files = (self.deb, self.zip, self.page, *self.release.glob("*.tar.gz"), *self.release.glob("*.whl"))
+        names = sorted(file.name for file in files)
+        self.assertEqual((len(names), "no archive and no wheels" in self.said), (9, False) if portable.CAN_BUILD else (3, True))
         self.assertEqual(sorted(os.listdir(self.release)), ["SHA256SUMS", *names])
         checked = run("sha256sum", "--check", "--strict", "SHA256SUMS", cwd=self.release)
         self.assertEqual(sorted(line.split(":")[0] for line in checked.splitlines()), names)
@@ -108,15 +129,39 @@ class ReleaseTest(FolderTest):
     def test_lintian_finds_nothing(self):
         self.assertEqual(run("lintian", "--allow-root", "--fail-on", "error,warning", self.deb), "")
 
+    @needs_archive
     def test_the_archive_is_whole(self):
         for name in TEXTS + OTHERS:
             self.assertEqual((self.archive / name).is_file(), not name.startswith("lib/systemd"), name)
 
-    def test_the_archive_needs_only_glibc(self):
-        needed = re.findall(r"NEEDED +(\S+)", run("objdump", "-p", self.archive / "bin/bezant"))
-        self.assertIn("libc.so.6", needed)
-        self.assertEqual([name for name in needed if not GLIBC.fullmatch(name)], [])
+    @needs_archive
+    def test_the_archive_has_the_site_and_the_class_of_the_package(self):
+        self.assertTrue((self.archive / "share/bezant/site/class/phone.wasm.gz").is_file())
+        run("diff", "-r", self.package / "usr/share/bezant/site", self.archive / "share/bezant/site")
 
+    @needs_archive
+    def test_the_archive_needs_only_glibc_2_28(self):
+        libraries, versions = portable.needs_of(self.archive)
+        self.assertIn("libc.so.6", libraries)
+        self.assertIn("GLIBC_2.2.5", versions)
+        self.assertEqual([name for name in libraries if not portable.GLIBC.fullmatch(name)], [])
+        self.assertEqual(list(filter(portable.is_too_new, versions)), [])
+
+    @needs_archive
+    def test_the_archive_prefers_its_own_libraries(self):
+        loaded = run("ldd", self.archive / "bin/bezant", env=os.environ | {"LD_LIBRARY_PATH": str(portable.PREFIX / "lib")})
+        folders = {Path(path).resolve().parent for name, path in re.findall(r"(\S+) => (\S+)", loaded)
+                   if not portable.GLIBC.fullmatch(name)}
+        self.assertEqual(folders, {self.archive.resolve() / "lib/bezant"})
+
+    @needs_archive
+    def test_the_archive_simulates_with_glibc_2_28(self):
+        program = (*portable.WITH_OLD_GLIBC, self.archive / "bin/bezant")
+        self.assertIn("version 2.28", run(portable.OLD_LOADER, portable.OLD_LIBRARIES / "libc.so.6"))
+        self.assertIn("balanced", run(*program, "simulate", cwd=self.folder))
+        self.assertEqual(digest_of(*program), digest_of(BUILD / "bezant"))
+
+    @needs_archive
     def test_the_archive_allocates_with_mimalloc(self):
         program = self.archive / "bin/bezant"
         self.assertIn("mimalloc", attempt(program, "--version", env={"MIMALLOC_VERBOSE": "1"}).stderr)
@@ -125,12 +170,29 @@ class ReleaseTest(FolderTest):
     def test_both_programs_simulate_the_same(self):
         for program in self.programs:
             self.assertIn("balanced", run(program, "simulate", cwd=self.folder))
-        outputs = [run(program, "simulate", "--seed", 1, "--json", cwd=self.folder) for program in self.programs]
-        first, second = (re.search(r'"digest": *"(\w+)"', output).group(1) for output in outputs)
-        self.assertEqual(first, second)
+            self.assertEqual(digest_of(program), digest_of(BUILD / "bezant"))
 
-    def test_the_archive_runs_real_nodes(self):
-        run(self.archive / "bin/bezant", "up", "--rounds", 1, cwd=self.folder, timeout=600)
+    @needs_archive
+    def test_the_archive_runs_real_nodes_with_glibc_2_28(self):
+        # The program starts itself for each node, so a copy of it names the old loader.
+        program = shutil.copytree(self.archive, self.folder / "old") / "bin/bezant"
+        run(portable.PREFIX / "bin/patchelf", "--set-interpreter", portable.OLD_LOADER, program)
+        run(program, "up", "--rounds", 1, cwd=self.folder, timeout=600,
+            env=os.environ | {"LD_LIBRARY_PATH": str(portable.OLD_LIBRARIES)})
+
+    @needs_archive
+    def test_the_archive_and_the_package_continue_each_others_ledger(self):
+        """They have different versions of RocksDB."""
+        height = 0
+        for program in self.programs * 2:
+            with mock.patch.dict(os.environ, BEZANT=str(program)):
+                node = Node(self.folder, "--network", "local")
+            self.addCleanup(node.kill)
+            node.wait_for(f"network local, {height} blocks")
+            wait_until((self.folder / "data/rpc.address").exists, "the node answers calls")
+            run(program, "rpc", "--data", self.folder / "data", "generatetoaddress", 2, ADDRESS)
+            height += 2
+            self.assertEqual(node.stop(), 0)
 
     def test_both_programs_write_the_site_of_the_release(self):
         for number, program in enumerate(self.programs):
@@ -140,12 +202,21 @@ class ReleaseTest(FolderTest):
             self.assertTrue(files_in(site) == files_in(self.site), program)
             self.assertTrue(page.read_bytes() == self.page.read_bytes(), program)
 
-    def test_the_programs_have_the_licence_of_every_library(self):
+    def test_the_package_has_the_licence_of_every_library(self):
         # The kernel's headers only declare its calls.
-        used = source_packages_of(system_files_of(BUILD, "bezant_standalone")) - {"linux"} | {"node-react"}
+        used = source_packages_of(system_files_of(BUILD, "bezant")) - {"linux"} | {"node-react"}
         self.assertIn("rocksdb", used)
-        for prefix in (self.package / "usr", self.archive):
-            self.assertEqual(used - libraries_in(prefix / "share/bezant/licences.txt"), set())
+        self.assertEqual(used - libraries_in(self.package / "usr/share/bezant/licences.txt"), set())
+
+    @needs_archive
+    def test_the_archive_has_the_licence_of_every_library(self):
+        build = SOURCE / "build/portable"
+        self.assertEqual(system_files_of(build, "bezant"), set(), "nothing is taken from the system")
+        bundled = {portable.PREFIX / "lib" / name for name in os.listdir(self.archive / "lib/bezant")}
+        used = conda_packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
+        self.assertLessEqual({"cli11", "rocksdb", "snappy"}, used)
+        used |= {"mimalloc", "node-react", "node-qrcode-generator"}
+        self.assertEqual(used - libraries_in(self.archive / "share/bezant/licences.txt"), set())
 
     def test_the_site_has_the_licence_of_every_library(self):
         fetched = {file.parents[1].name for file in BUILD.glob("module/libraries/*/debian/copyright")}
@@ -203,6 +274,18 @@ class LicencesTest(FolderTest):
         self.assertIn(f"no licence is known for {self.folder}/unknown", result.stderr)
         self.assertNotEqual(result.returncode, 0)
         self.assertFalse((self.folder / "licences.txt").exists())
+
+    def test_a_library_of_conda_needs_the_licence_of_its_unpacked_package(self):
+        record = {"name": "one", "version": "1", "license": "MIT", "files": ["one.so"], "extracted_package_dir": str(self.folder)}
+        (self.folder / "conda-meta").mkdir()
+        (self.folder / "conda-meta/one.json").write_text(json.dumps(record, indent=2))
+        (self.folder / "one.so").touch()
+        self.assertIn("the licence of one is missing", self.collect(self.folder / "one.so").stderr)
+        self.assertFalse((self.folder / "licences.txt").exists())
+        (self.folder / "info/licenses").mkdir(parents=True)
+        (self.folder / "info/licenses/COPYING").write_text("Terms of one.")
+        self.assertEqual(self.collect(self.folder / "one.so").returncode, 0)
+        self.assertIn("======== one 1\n\nLicense: MIT\nTerms of one.", (self.folder / "licences.txt").read_text())
 
     def test_only_the_terms_of_compiled_files_are_taken(self):
         (self.folder / "one/debian").mkdir(parents=True)

@@ -7,13 +7,16 @@ import re
 import subprocess
 import tempfile
 import unittest
+import zipfile
 from pathlib import Path
 
+import portable
 from project_copy import ROOT, copy_project
 
 PROGRAM = ROOT / "build/release/bezant"
 ENVIRONMENT = {name: value for name, value in os.environ.items() if name != "PYTHONPATH"} | {"BEZANT": str(PROGRAM)}
-OF_EVERY_LINUX = re.compile(r"(libc|libm|libgcc_s|libstdc\+\+|libexpat|ld-linux.*)\.so\.\d")
+OF_EVERY_LINUX = re.compile(portable.GLIBC.pattern + r"|(libgcc_s|libexpat|libz)\.so\.1")
+PYTHONS = ("3.10", "3.11", "3.12", "3.13", "3.14")
 
 
 def run(*words, **options):
@@ -23,11 +26,11 @@ def run(*words, **options):
     return result
 
 
-class Installations(unittest.TestCase):
-    def setUp(self):
+class Installation(unittest.TestCase):
+    def make_environment(self, *version):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        tools = run(ROOT / "tools/wheel", "--python").stdout.strip()
-        run(tools, "-m", "venv", "--system-site-packages", "--without-pip", self.folder / "new")
+        base = run(ROOT / "tools/wheel", "--python", *version).stdout.strip()
+        run(base, "-m", "venv", "--system-site-packages", "--without-pip", self.folder / "new")
         self.python = self.folder / "new/bin/python"
 
     def install(self, *words, **options):
@@ -37,29 +40,70 @@ class Installations(unittest.TestCase):
         self.assertEqual(digest, json.loads(run(PROGRAM, "simulate", "--seed", 7, "--json").stdout)["digest"])
         self.assertTrue(Path(file).is_relative_to(self.folder))
         self.assertTrue(Path(file).with_name("py.typed").exists())
-        return Path(file).parent
 
-    def test_the_wheel_has_its_libraries_and_passes_all_tests(self):
-        run(ROOT / "tools/wheel", self.folder)
-        package = self.install(*self.folder.glob("*.whl"))
-        needed = re.findall(r"NEEDED +(\S+)", run("objdump", "-p", *package.glob("_core*.so")).stdout)
-        outside = [name for name in needed if not (package.parent / "bezant.libs" / name).exists()]
-        self.assertEqual([name for name in outside if not OF_EVERY_LINUX.fullmatch(name)], [])
-        licences = " ".join(re.findall(r"^======== (\S+)", (package / "licences.txt").read_text(), re.MULTILINE))
-        for library in {re.sub(r"^lib|[-_\d].*", "", name) for name in set(needed) - set(outside)} - {"crypto"} | {"pybind11"}:
-            self.assertIn(library, licences)
+
+class Wheels(Installation):
+    @classmethod
+    def setUpClass(cls):
+        cls.wheels = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
+        run(ROOT / "tools/wheel", cls.wheels)
+
+    def test_each_has_its_libraries_and_their_licences(self):
+        for tag in (f"cp{version.replace('.', '')}" for version in PYTHONS):
+            [wheel] = self.wheels.glob(f"bezant-*-{tag}-{tag}-manylinux_2_28_x86_64.whl")
+            folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+            self.enterContext(zipfile.ZipFile(wheel)).extractall(folder)
+            libraries, versions = portable.needs_of(folder)
+            self.assertIn("GLIBC_2.2.5", versions)
+            self.assertEqual([name for name in libraries if not OF_EVERY_LINUX.fullmatch(name)], [])
+            self.assertEqual(list(filter(portable.is_too_new, versions)), [])
+            licences = " ".join(re.findall(r"^======== (\S+)", (folder / "bezant/licences.txt").read_text(), re.MULTILINE))
+            bundled = {re.sub(r"^lib|[-_\d].*", "", name) for name in os.listdir(folder / "bezant.libs")}
+            for library in bundled - {"crypto"} | {"openssl", "pybind11", "boost", "fmt", "toml", "libstdcxx", "react"}:
+                self.assertIn(library, licences)
+
+    def test_each_gives_the_digest_of_the_program(self):
+        for version in PYTHONS:
+            with self.subTest(version):
+                self.make_environment(version)
+                has_pandas = version in (PYTHONS[0], PYTHONS[-1])
+                self.install("--find-links", self.wheels, "bezant", *([] if has_pandas else ["--no-deps"]))
+                if has_pandas:
+                    run(self.python, "-c", "import bezant; assert len(bezant.simulate().blocks)", cwd=self.folder)
+
+    def test_one_passes_all_tests(self):
+        self.make_environment()
+        self.install("--find-links", self.wheels, "bezant")
         tests = run(self.python, "-m", "unittest", "discover", "--start-directory", ROOT / "tests/python", "--pattern", "*_test.py",
                     cwd=self.folder)
         self.assertTrue(tests.stderr.endswith("\nOK\n"), "none is skipped")
 
+
+class Sources(Installation):
+    def setUp(self):
+        self.make_environment()
+        self.sources = self.folder / "sources"
+        self.sources.mkdir()
+        copy_project(self.sources)
+
     def test_pip_builds_it_from_an_address_of_git(self):
-        sources = self.folder / "sources"
-        sources.mkdir()
-        copy_project(sources)
         for words in (["init"], ["add", "."], ["-c", "user.name=test", "-c", "user.email=test@localhost", "commit", "-m", "all"]):
-            run("git", *words, cwd=sources)
-        # With this name of the compiler, its cache has the objects of the wheel.
-        self.install("--no-build-isolation", f"git+file://{sources}", env=ENVIRONMENT | {"CXX": "c++"})
+            run("git", *words, cwd=self.sources)
+        # With the program's compiler, the cache has the objects of the layers.
+        compiler = json.loads(PROGRAM.with_name("compile_commands.json").read_text())[0]["command"].split()[0]
+        self.install("--no-build-isolation", f"git+file://{self.sources}", env=ENVIRONMENT | {"CXX": compiler})
+
+    def test_without_a_library_the_last_lines_say_what_to_install(self):
+        words = [self.python, "-m", "pip", "install", "--no-index", "--no-build-isolation", ".",
+                 "-Ccmake.define.PKG_CONFIG_USE_CMAKE_PREFIX_PATH=OFF"]
+        without_sodium = ENVIRONMENT | {"PKG_CONFIG_LIBDIR": str(self.folder), "PKG_CONFIG_PATH": ""}
+        result = subprocess.run(words, cwd=self.sources, env=without_sodium, text=True, capture_output=True)
+        self.assertNotEqual(result.returncode, 0)
+        last_line = result.stderr.partition("[end of output]")[0].strip().splitlines()[-1]  # pip adds its own after it
+        named = set(re.search(r"apt-get satisfy '(.*)'", last_line)[1].split(", "))
+        libraries = {name for name in portable.ask_tools("packages_of run").split() if name.startswith("lib")}
+        self.assertIn("libsodium-dev", named)
+        self.assertLessEqual(libraries - named, {"librocksdb-dev", "libspdlog-dev", "libmimalloc-dev"}, "only the program's")
 
 
 if __name__ == "__main__":

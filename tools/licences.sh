@@ -2,7 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # Usage: licences.sh OUTPUT PATH...
 # Writes the licences of Bezant and of the libraries that the paths belong to. A path is a file or folder of a Debian package,
-# an unpacked source package, or a folder with a file LICENSE, as npm installs it. Fails if it finds no licence for a path.
+# a file of a conda environment, an unpacked source package, or a folder with a file LICENSE, as npm installs it.
+# Fails if it finds no licence for a path.
 set -euo pipefail
 export LC_ALL=C
 root=$(dirname "${BASH_SOURCE[0]}")/..
@@ -20,11 +21,44 @@ package_of() {
     { dpkg-query -S "$path" || dpkg-query -S "${path#/usr}"; } 2>/dev/null | sed -n '1s/[:,].*//p'
 }
 
-# library_of PATH: prints the library's name, a tab, and its copyright file.
+# conda_record_of PATH: prints the record of the conda package that has the file.
+conda_record_of() {
+    local path prefix
+    path=$(realpath -e "$1") || return
+    prefix=$path
+    until [[ -d $prefix/conda-meta ]]; do
+        [[ $prefix ]] || return
+        prefix=${prefix%/*}
+    done
+    grep -lF "\"${path#"$prefix"/}\"" "$prefix"/conda-meta/*.json | sed -n 1p
+}
+
+# field_of RECORD NAME
+field_of() { sed -n "s/^ *\"$2\": \"\(.*\)\",\?$/\1/p" "$1"; }
+
+# conda_terms_of RECORD: prints the licence files of the unpacked package. GCC and SQLite come without any.
+conda_terms_of() {
+    local licence folder
+    licence=$(field_of "$1" license) folder=$(field_of "$1" extracted_package_dir)/info/licenses
+    echo "License: $licence"
+    if [[ -d $folder ]]; then
+        find "$folder" -type f -print0 | sort -z | xargs -0 cat
+    elif [[ $licence == *GCC-exception* ]]; then
+        echo "See $common/GPL-3." && cat "${1%/*}/../share/licenses/gcc-libs/RUNTIME.LIBRARY.EXCEPTION"
+    elif [[ $licence == blessing ]]; then
+        echo "It is in the public domain."
+    else
+        fail "the licence of $(field_of "$1" name) is missing: $folder; remove ${1%/*/*}, so that it is made again"
+    fi
+}
+
+# library_of PATH: prints the library's name, a tab, and its copyright file or conda's record.
 library_of() {
-    local package
+    local package record
     if [[ -f $1/debian/copyright ]]; then
         printf '%s\t%s\n' "${1##*/}" "$1/debian/copyright"
+    elif record=$(conda_record_of "$1"); then
+        printf '%s %s\t%s\n' "$(field_of "$record" name)" "$(field_of "$record" version)" "$record"
     elif package=$(package_of "$1"); then
         dpkg-query -W -f "\${source:Package} \${source:Upstream-Version}\t/usr/share/doc/$package/copyright\n" "$package"
     elif [[ -f $1/LICENSE ]]; then
@@ -37,7 +71,10 @@ library_of() {
 # terms_of FILE: prints a copyright file. Of one in Debian's machine-readable format it leaves out the lists of files, and what
 # concerns only files that are in no program. The Boost licence asks for no notices in a program, so it is named once.
 terms_of() {
-    if [[ $(head -n 1 "$1") != Format:* ]]; then
+    if [[ $1 == */conda-meta/*.json ]]; then
+        conda_terms_of "$1"
+        return
+    elif [[ $(head -n 1 "$1") != Format:* ]]; then
         cat "$1"
         return
     fi
