@@ -98,7 +98,6 @@ if(NOT PROJECT_IS_TOP_LEVEL OR NOT BEZANT_NODES)
   return()
 endif()
 
-include(BezantStandalone)
 include(BezantPackage)
 if(BUILD_TESTING)
   enable_testing()
