@@ -26,6 +26,10 @@ def run(*words, **options):
     return result
 
 
+def digest_of_program():
+    return json.loads(run(PROGRAM, "simulate", "--seed", 7, "--json").stdout)["digest"]
+
+
 class Installation(unittest.TestCase):
     def make_environment(self, *version):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -37,7 +41,7 @@ class Installation(unittest.TestCase):
         run(self.python, "-m", "pip", "install", "--no-index", *words, **options)
         printed = run(self.python, "-c", "import bezant; print(bezant.simulate(seed=7).digest, bezant.__file__)", cwd=self.folder)
         digest, file = printed.stdout.split()
-        self.assertEqual(digest, json.loads(run(PROGRAM, "simulate", "--seed", 7, "--json").stdout)["digest"])
+        self.assertEqual(digest, digest_of_program())
         self.assertTrue(Path(file).is_relative_to(self.folder))
         self.assertTrue(Path(file).with_name("py.typed").exists())
 
@@ -62,12 +66,19 @@ class Wheels(Installation):
             for library in bundled - {"crypto"} | {"openssl", "pybind11", "boost", "fmt", "toml", "libstdcxx", "react"}:
                 self.assertIn(library, licences)
 
+    def assert_runs_with_glibc_2_28(self):
+        [packages] = {folder.resolve() for folder in self.folder.glob("new/lib/python*/site-packages")}
+        code = "import bezant, os; print(os.confstr('CS_GNU_LIBC_VERSION'), bezant.simulate(seed=7).digest)"
+        printed = run(*portable.WITH_OLD_GLIBC, self.python.resolve(), "-c", code, cwd=packages)
+        self.assertEqual(printed.stdout, f"glibc 2.28 {digest_of_program()}\n")
+
     def test_each_gives_the_digest_of_the_program(self):
         for version in PYTHONS:
             with self.subTest(version):
                 self.make_environment(version)
                 has_pandas = version in (PYTHONS[0], PYTHONS[-1])
                 self.install("--find-links", self.wheels, "bezant", *([] if has_pandas else ["--no-deps"]))
+                self.assert_runs_with_glibc_2_28()
                 if has_pandas:
                     run(self.python, "-c", "import bezant; assert len(bezant.simulate().blocks)", cwd=self.folder)
 
