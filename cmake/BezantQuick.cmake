@@ -17,10 +17,10 @@ if(NOT is_module)
   add_compile_options(-fPIC -fno-semantic-interposition)  # a precompiled header serves only one kind of code
 endif()
 
-# bezant_precompile(KIND OPTIMISATION header...): the target bezant_headers_KIND, and the options for sources of that kind.
+# bezant_precompile(KIND OPTIONS header...): the target bezant_headers_KIND, and the options for sources of that kind.
 # CMake's own precompiled headers contain the path of the checkout, so the compiler cache would serve no other checkout. These
 # contain only files of the system.
-function(bezant_precompile kind optimisation)
+function(bezant_precompile kind own_options)
   set(output ${PROJECT_BINARY_DIR}/${kind}.pch)
   list(TRANSFORM ARGN PREPEND --include=)
   separate_arguments(flags UNIX_COMMAND "${CMAKE_CXX_FLAGS}")
@@ -34,7 +34,7 @@ function(bezant_precompile kind optimisation)
   file(GLOB packages /var/lib/dpkg/status)  # the headers of a new package may have old dates
   add_custom_command(
     OUTPUT ${output}
-    COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${flags} ${options} ${optimisation} -w -fpch-instantiate-templates
+    COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${flags} ${options} ${own_options} -w -fpch-instantiate-templates
             -Xclang -fno-pch-timestamp ${ARGN} -x c++-header ${main_file} -o ${output}.new -MD -MT ${output} -MF ${output}.d
     COMMAND ${CMAKE_COMMAND} -E copy_if_different ${output}.new ${output}
     DEPENDS ${packages}
@@ -43,7 +43,7 @@ function(bezant_precompile kind optimisation)
     COMMENT "Precompiling headers for ${kind} sources"
     VERBATIM)
   add_custom_target(bezant_headers_${kind} DEPENDS ${output})
-  set(BEZANT_OPTIONS_${kind} ${optimisation} -Xclang -include-pch -Xclang ${output} PARENT_SCOPE)
+  set(BEZANT_OPTIONS_${kind} ${own_options} -Xclang -include-pch -Xclang ${output} PARENT_SCOPE)
 endfunction()
 
 set(headers algorithm array bit charconv chrono cmath cstring deque expected functional map memory numeric optional ranges set
@@ -55,4 +55,5 @@ if(NOT is_module)  # its other libraries lie in its build folder
 endif()
 bezant_precompile(hot -O1 ${headers})
 bezant_precompile(cold -O0 ${cold_headers})
-bezant_precompile(test -O0 ${cold_headers} gmock/gmock.h gtest/gtest.h)
+# GoogleTest's target defines this macro, and its header must not define it differently.
+bezant_precompile(test "-O0;-DGTEST_HAS_PTHREAD=1" ${cold_headers} gmock/gmock.h gtest/gtest.h)

@@ -31,7 +31,7 @@ constexpr std::uint64_t longest_insertion_bytes = 64;
 // Global, because the handler of a fatal signal prints it and cannot get arguments.
 Bytes current_input;
 
-extern "C" void show_input(int signal) {
+void show_input(int signal) {
     std::cerr << "input (" << current_input.size() << " bytes): " << bezant::to_hex(current_input)
               << '\n';
     std::signal(signal, SIG_DFL);

@@ -23,3 +23,11 @@ void boost::throw_exception(const std::exception& /*error*/) { std::abort(); }
 void boost::throw_exception(const std::exception& /*error*/, const source_location& /*where*/) {
     std::abort();
 }
+
+// Debian's remainder of 128 bits guards its stack, and its wasi-libc lacks what that needs.
+// Optimised code may do without that function.
+extern "C" {
+[[gnu::weak]] unsigned long stack_guard asm("__stack_chk_guard") = 0xff0a0000;
+[[gnu::weak]] void on_smashed_stack() asm("__stack_chk_fail");
+void on_smashed_stack() { std::abort(); }
+}
