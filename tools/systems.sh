@@ -3,6 +3,9 @@
 # Tries Bezant on other systems than this one. Needs root, Debian on x86-64, and the network.
 #
 #   tools/systems.sh [SYSTEM...]    all, or only these:
+#     debian12   a minimal Debian 12: a clone of HEAD, ./run, ./check, the other commands of README.md
+#     image      the Containerfile builds on a minimal Debian 12, and its program has site and class
+#     files      package and archive of tools/release work in a minimal Debian 12; needs micromamba
 #     debian13   a new Debian 13: a clone of HEAD, ./run, real nodes, the release tests
 #     conda      the same as a user without root and without Debian's libraries; needs micromamba
 #     arm        the simulator for 64-bit Arm, under qemu, gives the same digests
@@ -13,8 +16,11 @@ set -euo pipefail
 # shellcheck source=tools/environment.sh
 source "$(dirname "${BASH_SOURCE[0]}")/environment.sh"
 
-readonly all_systems=(debian13 conda arm libcxx)
+readonly all_systems=(debian12 image files debian13 conda arm libcxx)
 readonly first_steps='./run && bin/bezant up --rounds 2 && ./check release'
+# What an installed program must be able to do. A class runs until it is stopped.
+readonly first_uses='cd /tmp && bezant simulate | grep "10 of 10 agree" && bezant up --rounds 1 && bezant site bezant.html &&
+    { timeout 5 bezant class; test $? = 124; }'
 readonly compared_runs=(classroom hundred compact selfish partition race stormy)
 
 # isolated FUNCTION ARGUMENT...: calls a function of this file with mounts and processes of its own, which end with it.
@@ -26,20 +32,56 @@ isolated() {
 # clone_into FOLDER: clones the commit that is checked out here.
 clone_into() { git clone --quiet --no-hardlinks "$root" "$1"; }
 
-try_debian13() {
-    debootstrap --variant=minbase --include=ca-certificates,git trixie "$1/root"
-    clone_into "$1/root/bezant"
-    isolated in_debian "$1/root" "$first_steps"
+# new_debian RELEASE ROOT: installs a minimal Debian. Of this machine it gets only the certificates that a proxy may need.
+new_debian() {
+    debootstrap --variant=minbase --include=ca-certificates "$1" "$2"
+    cp -r /usr/local/share/ca-certificates "$2/usr/local/share"
+    isolated in_debian "$2" update-ca-certificates
 }
 
-# in_debian ROOT COMMANDS: runs commands in the clone of that system.
+# in_new_clone RELEASE ROOT COMMANDS: runs commands in a clone in a new Debian.
+in_new_clone() {
+    new_debian "$1" "$2"
+    clone_into "$2/bezant"
+    isolated in_debian "$2" "cd /bezant && $3"
+}
+
+try_debian12() { in_new_clone bookworm "$1/root" './run | grep "10 of 10 agree" && ./check && ./check readme'; }
+try_debian13() { in_new_clone trixie "$1/root" "$first_steps"; }
+
+try_files() {
+    new_debian bookworm "$1/root"
+    "$root/tools/release" "$1/root/release"
+    isolated in_debian "$1/root" "tar -xf /release/*.tar.gz -C /opt --strip-components 1 && PATH+=:/opt/bin && $first_uses"
+    isolated in_debian "$1/root" "rm -r /opt/* /tmp/* && apt-get update && apt-get install -y /release/*.deb && $first_uses"
+}
+
+try_image() {
+    new_debian bookworm "$1/root"
+    clone_into "$1/bezant"
+    isolated build_and_use_image "$1"
+}
+
+# The new Debian stands in for each image that the Containerfile begins with, so no registry is needed.
+build_and_use_image() {
+    local base name recipe=$1/bezant/deploy/container/Containerfile
+    local buildah=(buildah --root "$1/images" --runroot "$1/running" --storage-driver vfs)
+    export BUILDAH_ISOLATION=chroot BUILDAH_FORMAT=docker
+    base=$("${buildah[@]}" from scratch)
+    "${buildah[@]}" copy "$base" "$1/root" /
+    awk '$1 == "FROM" { print $2 }' "$recipe" | while read -r name; do "${buildah[@]}" commit "$base" "$name"; done
+    "${buildah[@]}" build --pull-never -f "$recipe" -t bezant "$1/bezant"
+    "${buildah[@]}" run "$("${buildah[@]}" from --pull-never bezant)" bash -c "$first_uses"
+}
+
+# in_debian ROOT COMMANDS: runs commands in that system, with none of this shell's variables but those of a proxy.
 in_debian() {
     mount --bind "$1" "$1"  # tests that mount need the root to be a mount point
     mount -t proc proc "$1/proc"
     mount --rbind /sys "$1/sys"
     mount --rbind /dev "$1/dev"
-    chroot "$1" env -u TMPDIR -u XDG_CACHE_HOME -u CCACHE_DIR HOME=/root LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin \
-        bash -c "cd /bezant && $2"
+    chroot "$1" /usr/bin/env -i HOME=/root LC_ALL=C.UTF-8 PATH=/usr/sbin:/usr/bin \
+        ${http_proxy:+"http_proxy=$http_proxy"} ${https_proxy:+"https_proxy=$https_proxy"} bash -o pipefail -c "$2"
 }
 
 try_conda() {
