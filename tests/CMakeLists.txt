@@ -5,7 +5,7 @@ find_package(GTest QUIET)
 find_package(Python3 QUIET COMPONENTS Interpreter)
 find_library(RAPIDCHECK_LIBRARY rapidcheck)
 if(NOT (GTest_FOUND AND Python3_FOUND AND RAPIDCHECK_LIBRARY))
-  set(missing "Tests need GoogleTest, RapidCheck and Python: the packages `check` of tools/packages.txt")
+  set(missing "Tests need GoogleTest, RapidCheck and Python: the packages `tests` of tools/packages.txt")
   if(BEZANT_REQUIRE_TESTS)
     message(FATAL_ERROR "${missing}")
   endif()
@@ -89,19 +89,6 @@ endif()
 # It replaces functions of glibc, as sanitizers do.
 if(NOT BEZANT_SANITIZE)
   add_subdirectory(torture)
-  add_test(NAME tools.torture COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/torture/torture_test.py $<TARGET_FILE:torture>)
-endif()
-
-# Checks of the sources and of the tools themselves.
-add_test(NAME tools.check_layers COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers.py)
-add_test(NAME tools.check_layers_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/check_layers_test.py)
-add_test(NAME tools.tidy_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/tidy_test.py)
-add_test(NAME tools.mutate_test COMMAND Python3::Interpreter ${PROJECT_SOURCE_DIR}/tools/mutate_test.py ${CMAKE_CXX_COMPILER})
-add_test(NAME tools.environment COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/environment_test.py)
-add_test(NAME tools.version COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/version_test.py)
-if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|aarch64")
-  add_test(NAME tools.prefetch COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/prefetch_test.py
-                                       ${CMAKE_CXX_COMPILER})
 endif()
 
 # These go into the program under test, which may be built with sanitizers: they have none of their own.
@@ -115,23 +102,12 @@ foreach(library bezant_power_cut bezant_failing_disk)
   endif()
 endforeach()
 
-function(bezant_program_test name script)
-  add_test(NAME ${name} COMMAND Python3::Interpreter ${script})
-  set(environment BEZANT=$<TARGET_FILE:bezant> BEZANT_MPI=$<IF:$<TARGET_EXISTS:bezant_mpi>,ON,OFF>
-                  BEZANT_POWER_CUT=$<TARGET_FILE:bezant_power_cut>
-                  BEZANT_FAILING_DISK=$<TARGET_FILE:bezant_failing_disk> BEZANT_SOURCE_DIR=${PROJECT_SOURCE_DIR} PYTHONDONTWRITEBYTECODE=1)
-  set_tests_properties(${name} PROPERTIES ENVIRONMENT "${environment}")
-endfunction()
-
-if(TARGET bezant)
-  bezant_program_test(docs ${CMAKE_CURRENT_SOURCE_DIR}/docs_test.py)
-  bezant_program_test(library ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py)
-  file(GLOB_RECURSE scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/functional/*_test.py)
-  foreach(script ${scripts})
-    cmake_path(GET script STEM stem)
-    string(REGEX REPLACE "_test$" "" name ${stem})
-    bezant_program_test(functional.${name} ${script})
-  endforeach()
-  # Takes minutes, in which it mostly waits: begun first, it has all the others beside it.
-  set_tests_properties(functional.hosts PROPERTIES COST 1000)
+# What the tests of the program need beside it.
+add_custom_target(test_libraries)
+add_dependencies(test_libraries bezant_power_cut bezant_failing_disk)
+if(TARGET bezant_mpi)
+  add_dependencies(test_libraries bezant_mpi)
 endif()
+
+include(Scripts.cmake)
+include(MainPaths.cmake)

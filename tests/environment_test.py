@@ -14,7 +14,7 @@ ROOT = Path(__file__).resolve().parent.parent
 BASH = os.environ.get("BEZANT_BASH") or shutil.which("bash")
 POSIX_TOOLS = "cat cmp cp date dirname env grep mkdir paste perl rm rmdir sh sleep tail".split()
 PACKAGES = "run compiler a compiler\nrun boost-new|boost-default headers\ncheck linter a linter\n"
-RUN = "require_packages run; build_program program 'first build'"
+RUN = "require_packages run; build_program release program 'first build'"
 MOCKS = {
     "id": 'if [ "$1" = -u ]; then echo "$USER_ID"; else echo "$USER_GROUPS"; fi',
     "dpkg-query": 'for name in $INSTALLED; do printf "|installed %s|" "$name"; done',
@@ -177,7 +177,7 @@ class WithoutRoot(System):
 
     def test_does_not_mix_the_builds_of_conda_and_the_system(self):
         self.add("micromamba")
-        self.shell("build_program program 'first build'")
+        self.shell("build_program release program 'first build'")
         self.assertIn("built anew", self.shell())
         self.assertEqual(self.configured_with(), self.in_conda)
         shutil.rmtree(self.project / "build/conda")
@@ -211,6 +211,41 @@ class WithoutApt(System):
 
     def test_says_in_three_lines_what_to_do(self):
         self.assertEqual(len(self.shell(status=4).splitlines()), 3)
+
+
+class Progress(System):
+    def test_is_shown_without_a_terminal_but_not_for_every_line(self):
+        (self.project / "lines").write_text("[1/4] a\n[2/4] b\nwarning 1/2\n 3/4 Test  #9: c\n")
+        self.assertEqual(self.shell("unset SECONDS; SECONDS=0; show_progress() { SECONDS=$((SECONDS + 6)); }\n"
+                                    "log_with_progress log building <lines; cmp log lines"), "   building: 2 of 4\n")
+
+
+class FirstRun(System):
+    """Which build bin/bezant takes."""
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(ROOT / "bin", self.project / "bin")
+
+    def preset_for(self, words):
+        self.shell(f"{BASH} bin/bezant {words}", status=127)  # the mocks make no program
+        return self.calls("ninja")[0].split("/")[-1].split()[0]
+
+    def test_only_the_classroom_takes_the_quick_build(self):
+        self.add("clang++-19", mock="ninja")
+        for words in ("", "classroom", "--verbose --seed 7", "--view", "--attack forge --out out"):
+            self.assertEqual(self.preset_for(f"simulate {words}"), "check", words)
+        for words in ("simulate hundred", "simulate --json mine.toml", "simulate --participants 900", "simulate --set=a=1", "node"):
+            self.assertEqual(self.preset_for(words), "release", words)
+
+    def test_an_optimised_program_is_not_built_again_quickly(self):
+        self.add("clang++-19", mock="ninja")
+        (self.project / "build/release").mkdir(parents=True)
+        (self.project / "build/release/bezant").touch()
+        self.assertEqual(self.preset_for("simulate"), "release")
+
+    def test_a_system_without_clang_takes_its_own_compiler(self):
+        self.assertEqual(self.preset_for("simulate"), "release")
 
 
 class Lock(System):

@@ -3,7 +3,7 @@
 """Follows README.md like a new user: pastes its commands in order into a new shell, in a new copy of the project.
 tests/documents.py explains how their output is compared.
 
-Two commands are replaced, because `./check` runs this test: `./check` itself does nothing, and `ctest --preset release`
+Two commands are replaced, because `./check all` runs this test: `./check` itself does nothing, and `ctest --preset release`
 runs only one test.
 """
 import os

@@ -30,6 +30,20 @@ show_progress() {
     if [[ -t 2 ]]; then printf '\r\033[K%s' "${1:-}" >&2; fi
 }
 
+# log_with_progress LOG WORD: appends the output of Ninja or CTest to the log, and shows how far they are. Without a terminal it
+# prints a line when they have advanced, at most every ten seconds, so that a build with nothing to do is silent.
+log_with_progress() {
+    local line count='^[[ ]*([0-9]+)/([0-9]+)(\]| +Test) ' shown=$SECONDS text
+    while IFS= read -r line; do
+        printf '%s\n' "$line" >>"$1"
+        [[ $line =~ $count ]] || continue
+        text="   $2: ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
+        show_progress "$text"
+        if [[ ! -t 2 ]] && ((SECONDS - shown >= 10)); then echo "$text" >&2 && shown=$SECONDS; fi
+    done
+    show_progress
+}
+
 # lock_descriptor [-n]: locks descriptor 9; with -n it fails instead of waiting. macOS has no command flock.
 lock_descriptor() {
     if has_command flock; then flock ${1+"$1"} 9; else perl -e 'flock STDIN, @ARGV ? 6 : 2 or exit 1' -- ${1+"$1"} <&9; fi
@@ -131,6 +145,9 @@ how_to_install() {
         echo "Install what tools/packages.txt lists for: $*"
     fi
 }
+
+# has_clang: whether the preset `check` can be built.
+has_clang() { has_command clang++-19 && [[ ! -e $conda_folder/recipe ]]; }
 
 has_react() { [[ ${BEZANT_NODE_PATH:-} || -d $system_react/react-dom ]]; }
 
@@ -263,28 +280,24 @@ build_locked_preset() {
         rm -f "$folder/build.ninja"
     fi
     if [[ ! -e $folder/build.ninja || $# -gt 0 ]]; then
-        show_progress "configuring ($preset)"
+        show_progress "   configuring"
         (cd_root && cmake --preset "$preset" ${1+"$@"}) >>"$log" 2>&1 || status=$?
     fi
     if ((status == 0)); then
-        local step='^\[([0-9]+/[0-9]+)\]'
         # shellcheck disable=SC2086  # one word per target
-        NINJA_STATUS='[%f/%t] ' ninja -C "$folder" $targets 2>&1 | while IFS= read -r line; do
-            echo "$line" >>"$log"
-            if [[ $line =~ $step ]]; then show_progress "building ($preset) ${BASH_REMATCH[1]}"; fi
-        done
+        NINJA_STATUS='[%f/%t] ' ninja -C "$folder" $targets 2>&1 | log_with_progress "$log" building
         status=${PIPESTATUS[0]}
     fi
     show_progress
     return "$status"
 }
 
-# build_program TARGET MESSAGE [FILE]: builds a program, or a target that makes this file, with the preset `release`. Prints
+# build_program PRESET TARGET MESSAGE [FILE]: builds a program, or a target that makes this file. Prints
 # the message before the first build, and the first error if the build fails.
 build_program() {
-    local log="$root/build/$1.log"
-    if [[ ! -e $root/build/release/${3:-$1} ]]; then echo "$2" >&2; fi
-    build_preset release "$log" "$1" || {
+    local log="$root/build/$2.log"
+    if [[ ! -e $root/build/$1/${4:-$2} ]]; then echo "$3" >&2; fi
+    build_preset "$1" "$log" "$2" || {
         grep -A 20 -m 1 -E 'FAILED|rror' "$log" >&2 || tail -n 20 "$log" >&2
         fail "The build failed. The whole output is in $log"
     }

@@ -1,31 +1,35 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Runs clang-tidy on src/, and skips files that it has found good before.
+"""Runs clang-tidy on src/ and on new tests, benchmarks, fuzz targets and examples. Skips units that it has found good before.
 
-Usage: tidy.py BUILD [--changed] [--cache FOLDER]
+Usage: tidy.py BUILD [--changed] [--cache FOLDER] [--list-verdicts FILE]
 
 BUILD contains the compile_commands.json of a build with Clang. Its units should include many sources each (BEZANT_UNITY),
 because clang-tidy spends most of its time on headers. With --changed only sources and headers are checked that differ from
 the last commit or, if there are none, those that the last commit changed.
 
-FOLDER has an empty file for each unit without findings. The file's name is a hash of everything that the result depends on:
-the version of clang-tidy, .clang-tidy, the compiler's options, and all files that the unit includes, also from the system.
+FOLDER has a verdict for each unit without findings. That file's name is a hash of everything that the result depends on: the
+version of clang-tidy, .clang-tidy, the compiler's options, and all files that the unit includes, also from the system. It is a
+cost file (checking/costs.py), and FILE gets the paths of those of this run.
 """
 import argparse
 import hashlib
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
+import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-CLANG_TIDY = "clang-tidy-19"
-CHECKED_FOLDERS = ("src",)
+CLANG_TIDY = "clang-tidy-22"
+# Of these folders, only the files that the commit lacks are checked.
+LATER_FOLDERS, UNCHECKED_COMMIT = ("bench", "examples", "fuzz", "tests"), "becb13ae"
 # Results that were not used for this long are deleted.
 KEPT_SECONDS = 30 * 24 * 3600
 
@@ -36,11 +40,10 @@ class Unit:
     path: Path
     compiler: str
     options: tuple[str, ...]
-    text: str | None = None  # the content to write to the file, if it does not exist yet
 
 
 def units_of(build: Path) -> list[Unit]:
-    """The units of a build that belong to the checked folders, without generated files and without warning options."""
+    """The units of a build that have sources of the project, without warning options."""
     units = []
     for entry in json.loads((build / "compile_commands.json").read_text()):
         path = Path(entry["directory"], entry["file"]).resolve()
@@ -62,36 +65,48 @@ def sources_of(unit: Path) -> list[Path]:
     """The sources of a unit: the file itself or, if it was generated, the sources that it includes."""
     if unit.is_relative_to(ROOT / "build"):
         names = [line.split('"')[1] for line in unit.read_text().splitlines() if line.startswith('#include "')]
-        return [path for name in names if (path := ROOT / "src" / name).suffix == ".cpp" and path.is_file()]
-    return [unit] if is_checked(unit) else []
+        return [path for name in names for path in (ROOT / "src" / name, ROOT / name) if path.suffix == ".cpp" and path.is_file()]
+    return [unit]
 
 
-def is_checked(path: Path) -> bool:
-    return path.relative_to(ROOT).parts[0] in CHECKED_FOLDERS
+def git_files(*command: str) -> set[Path]:
+    done = subprocess.run(["git", *command], cwd=ROOT, text=True, stdout=subprocess.PIPE, check=False)
+    if done.returncode != 0:
+        sys.exit("tidy.py needs the project's history. Run it in a clone; in a shallow one, run `git fetch --unshallow` first.")
+    return {ROOT / name for name in done.stdout.splitlines() if name.endswith((".cpp", ".hpp"))}
+
+
+def files_in(*folders: str) -> set[Path]:
+    return {path for folder in folders for path in (ROOT / folder).rglob("*.[ch]pp") if "node_modules" not in path.parts}
+
+
+def later_files() -> set[Path]:
+    """The sources and headers outside src/ that are checked."""
+    return files_in(*LATER_FOLDERS) - git_files("ls-tree", "-r", "--name-only", UNCHECKED_COMMIT)
 
 
 def changed_files() -> set[Path]:
     """The sources and headers that differ from the last commit or, if there are none, those that it changed."""
-    def names(*command: str) -> list[str]:
-        return subprocess.run(["git", *command, "--", *CHECKED_FOLDERS], cwd=ROOT, text=True, check=True,
-                              stdout=subprocess.PIPE).stdout.splitlines()
-    found = names("diff", "--name-only", "HEAD") + names("ls-files", "--others", "--exclude-standard")
-    found = found or names("diff", "--name-only", "HEAD~", "HEAD")
-    return {ROOT / name for name in found if name.endswith((".cpp", ".hpp")) and (ROOT / name).is_file()}
+    return (git_files("diff", "--name-only", "HEAD") | git_files("ls-files", "--others", "--exclude-standard")
+            or git_files("diff", "--name-only", "HEAD~", "HEAD"))
 
 
-def units_of_changes(units: list[Unit], build: Path) -> list[Unit]:
-    """For each unit with changed sources or headers, a smaller one that includes only these."""
-    changed, found = changed_files(), []
+def units_reading(files: set[Path], units: list[Unit], folder: Path) -> list[Unit]:
+    """Units that read these files and no other sources; smaller ones are written to the folder. A header is read with the
+    unit whose sources lie nearest to it."""
+    sources = {unit: sources_of(unit.path) for unit in units}
+    read = {unit: [source for source in sources[unit] if source in files] for unit in units}
+    for header in sorted(file for file in files if file.suffix == ".hpp"):
+        read[max(units, key=lambda unit: max(len(os.path.commonpath([header, each])) for each in sources[unit]))].append(header)
+    found = []
     for unit in units:
-        sources = sources_of(unit.path)
-        folders = {source.relative_to(ROOT).parts[:2] for source in sources}
-        beside = {path for path in changed if path.suffix == ".hpp" and path.relative_to(ROOT).parts[:2] in folders}
-        read = sorted(changed.intersection(sources) | beside)
-        changed -= beside
-        if read:
-            text = "".join(f'#include "{path}"\n' for path in read)
-            found.append(Unit(build / "changed" / unit.path.name, unit.compiler, unit.options, text))
+        if read[unit] == sources[unit]:
+            found.append(unit)
+        elif read[unit]:
+            path = folder / unit.path.relative_to(ROOT)
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_text("".join(f'#include "{file.relative_to(ROOT)}"\n' for file in read[unit]))
+            found.append(Unit(path, unit.compiler, (*unit.options, f"-I{ROOT}")))
     return found
 
 
@@ -112,26 +127,27 @@ def key_of(unit: Unit, tool: str) -> str:
     return hashlib.sha256("\n".join(parts).encode()).hexdigest()
 
 
-def findings_of(unit: Unit, tool: str, verdicts: Path | None) -> tuple[str, bool]:
-    """The findings of clang-tidy in a unit, and whether the result was known before."""
-    verdict = verdicts / key_of(unit, tool) if verdicts else None
+def findings_of(unit: Unit, verdict: Path | None, later: set[Path]) -> tuple[str, bool]:
+    """The findings of clang-tidy in a unit's files of src/ and of `later`, and whether the result was known before."""
     if verdict and verdict.exists():
-        verdict.touch()
+        os.utime(verdict, (time.time(), verdict.stat().st_mtime))
         return "", True
-    result = subprocess.run([CLANG_TIDY, "--quiet", str(unit.path), "--", *unit.options], cwd=ROOT, text=True,
-                            stdout=subprocess.PIPE, stderr=subprocess.PIPE, check=False)
+    began = time.monotonic()
+    shown = "|".join(re.escape(str(path)) for path in (f"{ROOT}/src/", *later))
+    result = subprocess.run([CLANG_TIDY, "--quiet", f"--header-filter=^({shown})", str(unit.path), "--", *unit.options],
+                            cwd=ROOT, text=True, capture_output=True, check=False)
     if result.returncode != 0:
         return result.stdout or result.stderr, False
     if verdict:
-        verdict.touch()
+        verdict.write_text(f"0m{time.monotonic() - began:.1f}s\n")
     return "", False
 
 
 def prepare(verdicts: Path) -> None:
     verdicts.mkdir(parents=True, exist_ok=True)
-    newest = max((path.stat().st_mtime for path in verdicts.iterdir()), default=0)
+    newest = max((path.stat().st_atime for path in verdicts.iterdir()), default=0)
     for path in verdicts.iterdir():
-        if path.stat().st_mtime < newest - KEPT_SECONDS:
+        if path.stat().st_atime < newest - KEPT_SECONDS:
             path.unlink(missing_ok=True)
 
 
@@ -140,21 +156,23 @@ def main() -> int:
     parser.add_argument("build", type=Path)
     parser.add_argument("--changed", action="store_true")
     parser.add_argument("--cache", type=Path)
+    parser.add_argument("--list-verdicts", type=argparse.FileType("a"))
     arguments = parser.parse_args()
     if arguments.cache:
         prepare(arguments.cache)
     version = subprocess.run([CLANG_TIDY, "--version"], text=True, stdout=subprocess.PIPE, check=True).stdout
     tool = version + (ROOT / ".clang-tidy").read_text()
-    units = units_of(arguments.build.resolve())
-    if arguments.changed:
-        units = units_of_changes(units, arguments.build.resolve())
-        for unit in units:
-            unit.path.parent.mkdir(exist_ok=True)
-            unit.path.write_text(unit.text or "")
+    build, later = arguments.build.resolve(), later_files()
+    # The headers of src/ are read with its sources.
+    files = {path for path in files_in("src") if arguments.changed or path.suffix == ".cpp"} | later
+    units = units_reading(files & changed_files() if arguments.changed else files, units_of(build), build / "read")
     # Check the largest units first, so that all processors end at about the same time.
     units.sort(key=lambda unit: -sum(source.stat().st_size for source in sources_of(unit.path)))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        answers = list(pool.map(lambda unit: findings_of(unit, tool, arguments.cache), units))
+        verdicts = list(pool.map(lambda unit: arguments.cache and arguments.cache / key_of(unit, tool), units))
+        answers = list(pool.map(lambda unit, verdict: findings_of(unit, verdict, later), units, verdicts))
+    if arguments.list_verdicts:
+        print(*verdicts, sep="\n", file=arguments.list_verdicts, flush=True)
     findings = [text for text, _ in answers if text]
     print("\n".join(findings))
     print(f"clang-tidy: {len(units)} units, {sum(known for _, known in answers)} of them known to be good, "

@@ -1,6 +1,8 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Checks that tidy.py remembers units without findings, and no others."""
+"""Checks that tidy.py remembers units without findings, and no others, and which files it reads."""
+import os
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
@@ -32,7 +34,7 @@ class Verdicts(unittest.TestCase):
         tidy.digest_of.cache_clear()
         with mock.patch.object(tidy, "ROOT", project):
             unit = tidy.Unit(project / "src/unit.cpp", "clang++-19", (f"-I{project}/src", *options))
-            text, known = tidy.findings_of(unit, tool, self.verdicts)
+            text, known = tidy.findings_of(unit, self.verdicts / tidy.key_of(unit, tool), set())
         return text != "", known
 
     def test_a_good_unit_is_recognised_in_another_folder(self) -> None:
@@ -50,6 +52,32 @@ class Verdicts(unittest.TestCase):
     def test_findings_are_reported_every_time(self) -> None:
         self.assertEqual(self.read(source=BAD), (True, False))
         self.assertEqual(self.read(source=BAD), (True, False))
+
+
+class FilesRead(unittest.TestCase):
+    def test_new_tests_and_their_headers_are_read_and_old_ones_are_not(self):
+        root = Path(self.enterContext(tempfile.TemporaryDirectory())).resolve() / "src/c++ project"
+        self.enterContext(mock.patch.multiple(tidy, ROOT=root, UNCHECKED_COMMIT="HEAD"))
+        (root / "tests").mkdir(parents=True)
+        (root / "build").mkdir()
+        (root / ".clang-tidy").write_text("Checks: '-*,modernize-use-nullptr'\nWarningsAsErrors: '*'\n")
+        (root / "tests/old.cpp").write_text(BAD.replace("none", "old_source"))
+        (root / "tests/old.hpp").write_text(BAD.replace("none", "old_header"))
+        subprocess.run("git init -q && git add . && git -c user.name=test -c user.email=test@bezant.example commit -qm Old",
+                       shell=True, cwd=root, check=True)
+        (root / "tests/new.cpp").write_text('#include "tests/old.hpp"\n' + BAD.replace("none", "new_source"))
+        (root / "tests/new.hpp").write_text(BAD.replace("none", "new_header"))
+        (root / "build/unit.cpp").write_text('#include "tests/new.cpp"\n#include "tests/old.cpp"\n')
+        later = tidy.later_files()
+        [unit] = tidy.units_reading(later, [tidy.Unit(root / "build/unit.cpp", "clang++-19", ())], root / "build/read")
+        findings, _ = tidy.findings_of(unit, None, later)
+        self.assertEqual([name in findings for name in ("new_source", "new_header", "old_")], [True, True, False], findings)
+
+    def test_every_source_is_in_a_unit_also_those_of_the_module(self):
+        read = {source for unit in tidy.units_of(Path(os.environ["BEZANT"]).parent) for source in tidy.sources_of(unit.path)}
+        sources = {file for file in tidy.files_in("src") | tidy.later_files() if file.suffix == ".cpp"}
+        # This one only instantiates libraries, and compiles only with the standard library for WebAssembly.
+        self.assertEqual(sources - read, {tidy.ROOT / "src/web/module/libraries/compiled_parts.cpp"})
 
 
 if __name__ == "__main__":

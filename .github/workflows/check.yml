@@ -65,7 +65,7 @@ jobs:
         uses: actions/upload-artifact@v7
         with:
           name: logs
-          path: build/check/*.log
+          path: build/logs/*.log
       - if: startsWith(github.ref, 'refs/tags/v')
         run: tools/release build/dist
       - if: startsWith(github.ref, 'refs/tags/v')

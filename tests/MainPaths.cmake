@@ -1,0 +1,33 @@
+# SPDX-License-Identifier: Apache-2.0
+# The tests main.NAME of a plain ./check: the main path of each command, and of page, site, class and Python. Each is a file of
+# Scripts.cmake, or some of its cases. levels_test.py fails if a command has none.
+
+# bezant_main_path(NAME FILE [case...]): cases of tests/functional/FILE_test.py.
+function(bezant_main_path name file)
+  bezant_script_test(main.${name} ${python} ${here}/functional/${file}_test.py ${ARGN} ${in_steps})
+endfunction()
+
+bezant_main_path(bench bench BenchTest.test_a_run_of_another_size_has_no_target)
+bezant_main_path(completions_help_man texts)
+bezant_main_path(config_node node)
+bezant_main_path(mining mining MiningTest.test_a_stratum_program_mines_a_block)
+bezant_main_path(network network/own_network OwnNetworkTest.test_a_first_owner_can_pay_but_no_dust_and_not_without_a_fee)
+bezant_main_path(payment payment PaymentTest.test_a_person_can_pay_by_commands_alone)
+bezant_main_path(replay replay ReplayTest.test_a_replay_prints_a_summary_and_a_trace)
+bezant_main_path(rpc rpc)
+bezant_main_path(samples samples)
+bezant_main_path(show show)
+bezant_main_path(simulate simulate SimulateTest.test_ten_agree_and_the_supply_balances)
+bezant_main_path(story visible_run)
+bezant_main_path(sweep sweep SweepTest.test_each_run_equals_one_of_simulate)
+bezant_main_path(up up UpTest.test_ten_nodes_agree_in_every_round)
+bezant_main_path(verify verify)
+bezant_main_path(wallet wallet WalletTest.test_words_restore_what_was_created)
+
+bezant_script_test(main.links ${python} ${here}/docs_test.py Documents.test_links_lead_to_files_and_headings ${in_steps})
+bezant_script_test(main.python ${package_python} run_test WORKING_DIRECTORY ${here}/python ${in_steps})
+bezant_script_test(main.page ${page}/run ${page}/browser/run.test.ts ${in_steps})
+bezant_script_test(main.site env BEZANT_SITE=1 ${page}/run ${page}/browser/actions.test.ts "a payment is made" ${in_steps})
+bezant_script_test(main.class ${page}/run ${page}/class/doors.test.ts "joins, pays, mines and cheats" ${in_steps})
+set_tests_properties(main.site main.class PROPERTIES FAIL_REGULAR_EXPRESSION "# pass 0")  # no case has that name
+set_tests_properties(main.page main.site main.class PROPERTIES PROCESSORS 2)

@@ -1,0 +1,174 @@
+#!/usr/bin/env bash
+# SPDX-License-Identifier: Apache-2.0
+# What each step of steps.toml does. run.py starts this script for one step.
+# shellcheck disable=SC2317  # the steps are called by their names
+set -uo pipefail
+# shellcheck source=tools/environment.sh
+source "$(dirname "${BASH_SOURCE[0]}")/../environment.sh"
+cd_root
+
+# The step writes its output to $log, CTest's results to $junit, and the names of its cost files (costs.py) to $needed.
+step=$1 log=$2 junit=$3 needed=$4 cache=$5 groups=$6 tests=$7
+jobs=$(nproc)
+readonly with_python=(-DBEZANT_PYTHON=ON -DPython_EXECUTABLE=/usr/bin/python3)  # Debian's packages are for this one
+
+logged() { "$@" >>"$log" 2>&1; }
+
+# install_for_step: installs the step's packages. Its cost file keeps the longest time that this has taken, for two cores.
+install_for_step() {
+    local cost=$cache/costs/packages/$step longest=0
+    if [[ ! $groups ]]; then return; fi
+    # shellcheck disable=SC2086  # one word per group
+    require_packages $groups
+    if [[ -e $cost ]]; then longest=$(tr -d 'ms' <"$cost"); fi
+    if ((2 * SECONDS > 10#${longest:-0})); then mkdir -p "${cost%/*}" && echo "0m$((2 * SECONDS))s" >"$cost"; fi
+    echo "$cost" >>"$needed"
+}
+
+# install_npm_packages FOLDER: installs what the folder's package-lock.json lists, unless that has been done. Once it is in
+# npm's cache, this needs no network.
+install_npm_packages() {
+    local installed=$1/node_modules/.installed
+    if cmp -s "$1/package-lock.json" "$installed"; then return; fi
+    has_command npm || require_packages page
+    (cd "$1" && logged npm ci --prefer-offline --ignore-scripts --no-audit --no-fund) && cp "$1/package-lock.json" "$installed"
+}
+install_clients() { install_npm_packages tests/clients || echo "   a client of bitcoind cannot be installed; its test is skipped"; }
+
+# list_costs FOLDER [TARGET...]: lists the cost files of the objects that the targets of build/FOLDER need.
+list_costs() {
+    local object
+    ninja -C "build/$1" -t commands "${@:2}" | sed -n 's/.* -o \([^ ]*\) -c .*/\1/p' | while read -r object; do
+        echo "$cache/costs/$1/$object"
+    done >>"$needed"
+}
+
+# build PRESET TARGETS [CMAKE_OPTION...]: configures the preset again and builds it. Then the units are the same as in a new
+# checkout, so that the compiler cache has them.
+build() {
+    build_preset "$1" "$log" "$2" -DBEZANT_REQUIRE_TESTS=ON "${@:3}" || return
+    # shellcheck disable=SC2086  # one word per target
+    list_costs "$1" $2
+    if [[ $2 == *site ]]; then list_costs "$1/module"; fi
+}
+
+# run_tests PRESET [CTEST_OPTION...]: runs the step's tests; if it names none, those of a plain `ctest`. Tests that start
+# programs wait half of their time, so it runs two for each processor. They sync their files so often that they would mostly wait
+# for a disk, so these are in memory if there is room.
+run_tests() {
+    local folder=${TMPDIR:-/tmp} free_kb
+    free_kb=$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)
+    if [[ ! ${TMPDIR:-} ]] && ((${free_kb:-0} >= 4000000)); then folder=/dev/shm; fi
+    TMPDIR=$folder ctest --preset "$1" ${tests:+-C steps -R "^($tests)\$"} -j "$((2 * jobs))" --output-junit "$junit" \
+        --test-output-truncation head --test-output-size-passed 8192 "${@:2}" 2>&1 </dev/null | log_with_progress "$log" testing
+}
+
+# with_seeds PERCENT COMMAND...: tests over seeds and properties try this share of their usual inputs.
+with_seeds() { BEZANT_SEEDS=$1 RC_PARAMS="max_success=$1" "${@:2}"; }
+
+step_build() {
+    has_clang || fail "./check needs Clang 19 and the system's own libraries. Without them, run ./check release."
+    install_npm_packages page && build check all "${with_python[@]}" && build check site
+}
+step_tests() { step_build && with_seeds 20 run_tests check; }
+
+step_format() {
+    find . -path ./build -prune -o -name '*.[ch]pp' -print0 | logged xargs -0 -n 32 -P "$jobs" clang-format-19 --dry-run -Werror
+}
+step_layers() { logged python3 tools/check_layers.py; }
+step_scripts() {
+    grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
+        logged flake8 tools tools/mutate tests python bench &&
+        MYPYPATH=python logged mypy --strict --package bezant &&
+        MYPYPATH=python logged mypy --strict bench/python_bench.py &&
+        (cd tools && logged mypy --strict tidy.py mutate mutation checking) &&
+        (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py version_test.py) &&
+        install_npm_packages page && (cd page && logged npm run check)
+}
+tidy() {
+    logged cmake --preset tidy "${with_python[@]}" &&
+        logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" --list-verdicts "$needed" "$@" && tail -n 1 "$log"
+}
+step_tidy() { tidy && run_tests tidy; }
+step_address() { build asan "unit_tests bezant" && with_seeds 20 run_tests asan -E '^unit\.fidelity$'; }
+
+step_functional() { install_clients && build release "bezant test_libraries" && run_tests release; }
+step_library() { build release bezant && run_tests release; }
+step_units() { build release all && run_tests release; }
+step_release() { install_clients && build release all && run_tests release; }
+step_torture() {
+    build release torture && logged build/release/tests/torture/torture --seconds 60 && tail -n 3 "$log" && run_tests release
+}
+step_python() { build release "bezant python" "${with_python[@]}" && run_tests release; }
+step_page() { install_npm_packages page && build release bezant && run_tests release; }
+step_site() {
+    install_npm_packages page && build release "bezant site" && run_tests release || return
+    export BEZANT=$root/build/release/bezant
+    (cd page && npm run --silent measure && npm run --silent measure:class) | tee -a "$log"
+}
+step_package() { build release "bezant site" && run_tests release -j 1; }
+step_readme() { build release all && run_tests release; }
+step_thread() {
+    build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" && with_seeds 5 run_tests tsan
+}
+
+# same_digest PRESET...: checks that the same simulation has the same digest, which covers all events, in each build.
+same_digest() {
+    local preset digest digests=()
+    for preset in "$@"; do
+        build "$preset" bezant || return
+        digest=$("build/$preset/bezant" simulate --seed 1 --json 2>>"$log" |
+            python3 -c 'import json, sys; print(json.load(sys.stdin)["digest"])') || return
+        echo "   $digest $preset"
+        digests+=("$digest")
+    done
+    [[ $(printf '%s\n' "${digests[@]}" | sort -u | wc -l) == 1 ]]
+}
+step_digest() { same_digest release check asan tsan; }
+
+# fuzz_all SECONDS RUNS: runs every fuzz target, as many at a time as there are processors.
+fuzz_all() {
+    build fuzz fuzz || return
+    find build/fuzz/fuzz -maxdepth 1 -name 'fuzz_*' -type f -executable -printf '%f\n' | sort |
+        xargs -P "$jobs" -I '{}' tools/fuzz_one.sh '{}' "$1" "$2" "$cache/fuzz" 2>&1 | tee -a "$log"
+}
+step_fuzz() { fuzz_all 10 20000; }
+
+# Runs only the test programs that differ from those that passed last.
+step_quick() {
+    local passed=build/check/passed program
+    step_format && step_layers && tidy --changed && install_npm_packages page && build check unit_tests || return
+    if [[ $(git status --porcelain page) ]]; then (cd page && logged npm run check) || return; fi
+    for program in build/check/tests/test_*; do
+        if ! grep -qsxF "$(sha256sum "$program")" $passed; then tests+="|unit.${program##*/test_}"; fi
+    done
+    with_seeds 20 run_tests check && sha256sum build/check/tests/test_* >$passed
+}
+step_clang() { build dev-clang all && run_tests dev-clang; }
+step_coverage() {
+    build coverage all || return
+    find build/coverage -name '*.gcda' -delete
+    run_tests coverage || return
+    gcovr --root . --object-directory build/coverage --gcov-executable gcov-12 \
+        --filter 'src/core/(rules|ledger|chain|mempool)/' --exclude-throw-branches \
+        --fail-under-line 95 --print-summary 2>&1 | tee -a "$log"
+}
+step_campaign() {
+    build release all && BEZANT_SEEDS=1000 BEZANT_KILLS=200 run_tests release --timeout 36000 &&
+        same_digest release debug && fuzz_all "${BEZANT_FUZZ_SECONDS:-600}" -1
+}
+step_releases() {
+    local commit=402c79f folder
+    folder=$cache/released/$commit
+    if [[ ! -x $folder/build/bezant ]]; then
+        mkdir -p "$folder" && git archive "$commit" | tar -x -C "$folder" &&
+            logged cmake -S "$folder" -B "$folder/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_TESTING=OFF \
+                -DBEZANT_UNITY=ON -DCMAKE_CXX_FLAGS_RELEASE=-O1 -DBEZANT_WARNINGS_ARE_ERRORS=OFF &&
+            logged ninja -C "$folder/build" -j "$jobs" bezant || return
+    fi
+    build release bezant && BEZANT_RELEASED=$folder/build/bezant run_tests release
+}
+step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
+
+# On one line, so that a change of this file during a step does not confuse Bash.
+install_for_step && "step_$step"; exit
