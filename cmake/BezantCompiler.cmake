@@ -84,7 +84,7 @@ if(CCACHE_PROGRAM AND PROJECT_IS_TOP_LEVEL)
   set(timer ${PROJECT_SOURCE_DIR}/tools/timed_compiler.sh)
   set(settings CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_SLOPPINESS=locale)
   if(BEZANT_QUICK)
-    string(APPEND settings ,pch_defines,time_macros,include_file_mtime,include_file_ctime)
+    string(APPEND settings ,pch_defines,time_macros)
     list(APPEND settings CCACHE_DEPEND=1)
   endif()
   if(NOT timer MATCHES " ")  # ccache would split a path at its spaces

@@ -37,6 +37,7 @@ function(bezant_precompile kind own_options)
     COMMAND ${CMAKE_CXX_COMPILER} -std=c++23 ${flags} ${options} ${own_options} -w -fpch-instantiate-templates
             -Xclang -fno-pch-timestamp ${ARGN} -x c++-header ${main_file} -o ${output}.new -MD -MT ${output} -MF ${output}.d
     COMMAND ${CMAKE_COMMAND} -E copy_if_different ${output}.new ${output}
+    COMMAND ${CMAKE_COMMAND} -E sleep 1  # ccache trusts no file that was written in this second
     DEPENDS ${packages}
     DEPFILE ${output}.d
     WORKING_DIRECTORY /

@@ -111,3 +111,5 @@ endif()
 
 include(Scripts.cmake)
 include(MainPaths.cmake)
+# These take minutes: begun first, they have all the others beside them.
+set_tests_properties(functional.bench functional.hosts unit.fidelity unit.node unit.sim PROPERTIES COST 1000)

@@ -94,6 +94,11 @@ class WithApt(System):
         self.assertIn("does not offer the package linter", self.shell("require_packages run check", OFFERED="compiler boost-new"))
         self.assertEqual(self.installed(), ["compiler", "boost-new"])
 
+    def test_a_tool_is_installed_once_it_is_offered(self):
+        self.shell("require_packages check", OFFERED="")
+        self.shell("require_packages check")
+        self.assertEqual(self.installed(), ["linter"])
+
     def test_any_installed_alternative_is_enough(self):
         self.shell(INSTALLED="compiler boost-default")
         self.assertEqual(self.calls("apt"), [])
@@ -233,15 +238,21 @@ class FirstRun(System):
 
     def test_only_the_classroom_takes_the_quick_build(self):
         self.add("clang++-19", mock="ninja")
-        for words in ("", "classroom", "--verbose --seed 7", "--view", "--attack forge --out out"):
+        for words in ("", "classroom", "--verbose --seed 7", "--rounds 9 --view", "--attack forge --out out"):
             self.assertEqual(self.preset_for(f"simulate {words}"), "check", words)
-        for words in ("simulate hundred", "simulate --json mine.toml", "simulate --participants 900", "simulate --set=a=1", "node"):
+        for words in ("simulate hundred", "simulate --json mine.toml", "simulate --participants 900", "simulate --set=a=1",
+                      "simulate --rounds 1000", "node"):
             self.assertEqual(self.preset_for(words), "release", words)
 
     def test_an_optimised_program_is_not_built_again_quickly(self):
         self.add("clang++-19", mock="ninja")
         (self.project / "build/release").mkdir(parents=True)
         (self.project / "build/release/bezant").touch()
+        self.assertEqual(self.preset_for("simulate"), "release")
+
+    def test_a_failure_to_install_clang_does_not_stop_the_run(self):
+        (self.project / "tools/packages.txt").write_text("clang linter\n")
+        self.variables["APT_FAILS"] = "install"
         self.assertEqual(self.preset_for("simulate"), "release")
 
     def test_a_system_without_clang_takes_its_own_compiler(self):

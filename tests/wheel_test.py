@@ -30,6 +30,7 @@ def digest_of_program():
     return json.loads(run(PROGRAM, "simulate", "--seed", 7, "--json").stdout)["digest"]
 
 
+@unittest.skipUnless(portable.CAN_BUILD, "needs micromamba, mamba or conda")
 class Installation(unittest.TestCase):
     def make_environment(self, *version):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -80,6 +80,10 @@ class Levels(Project):
             self.assertEqual([self.check("all"), self.check("all")], ["first lint huge page", ""])
             shutil.rmtree(self.root / ".git", ignore_errors=True)
 
+    def test_a_pass_with_fewer_seeds_does_not_count(self):
+        self.check(BEZANT_SEEDS="1")
+        self.assertIn("first", self.check("all"))
+
     def test_a_later_failure_cancels_a_pass(self):
         self.check("all")
         self.check("lint", status=1, DO_lint="false")
@@ -108,6 +112,13 @@ class Gate(Project):
         self.git("branch", "landed", "HEAD~3")
         self.git("branch", "--set-upstream-to", "landed")
         self.assertIn("page", self.check("gate", "--no-cache"))
+
+    def test_a_failed_step_does_not_drop_out_of_a_later_try(self):
+        self.write("page/new", "")
+        self.commit(hour=15)
+        self.check("gate", status=1, DO_page="false")
+        self.commit(hour=20)
+        self.assertEqual([self.check("gate"), self.check("gate")], ["first lint page", "first lint"])
 
     def test_an_unknown_base_touches_everything(self):
         self.assertIn("page", self.check("gate", BEZANT_BASE="0" * 40))

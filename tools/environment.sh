@@ -115,7 +115,7 @@ may_install() {
 }
 
 # install_packages GROUP...: installs the missing packages with apt. Returns 1 if there is no apt, this user may not use it,
-# or it lacks one of the group `run`. Exits if it fails for another reason.
+# or it lacks one of the group `run`. Exits if it fails for another reason. Sets `unoffered` if it lacks any package.
 install_packages() {
     has_apt || return
     local missing entry package packages="" is_updated=true log="$root/build/packages.log"
@@ -128,6 +128,7 @@ install_packages() {
         if package=$(offered_package "$entry"); then packages+=" $package" && continue; fi
         $is_updated || fail_with_log "$log" "The list of packages could not be fetched. Check the network."
         echo "This system does not offer the package $entry." >&2
+        unoffered=$entry
         if packages_of run | grep -qxF "$entry"; then return 1; fi
     done
     if [[ ! $packages ]]; then return; fi
@@ -236,7 +237,7 @@ do_without_installing() {
 # has anyway, conda-forge. A checkout that has a conda environment stays with it. Otherwise the system is not asked again
 # until it or the list changes.
 require_packages() {
-    local groups="$*" wanted
+    local groups="$*" wanted unoffered=""
     local seen="$root/build/packages-${groups// /-}"
     if [[ -e $conda_folder/recipe ]]; then
         use_conda
@@ -245,7 +246,11 @@ require_packages() {
     wanted=$(system_release && cat "$root/tools/packages.txt")
     if ! holds "$seen" "$wanted"; then
         mkdir -p "$root/build"
-        if install_packages "$@" || do_without_installing "$@"; then echo "$wanted" >"$seen"; fi
+        if install_packages "$@"; then
+            if [[ ! $unoffered ]]; then echo "$wanted" >"$seen"; fi
+        elif do_without_installing "$@"; then
+            echo "$wanted" >"$seen"
+        fi
     fi
     if [[ " $* " == *" run "* ]] && ! has_react; then use_react_of_npm; fi
 }

@@ -28,7 +28,7 @@ def usage() -> str:
 def run_further_steps(check: Check) -> bool:
     base = plan.base_commit()
     changed = plan.changed_files(base)
-    steps = [step for step in STEPS.values() if step.files_among(changed)]
+    steps = [step for step in STEPS.values() if step.files_among(changed) or step.paths and check.failure_of(step).exists()]
     print(f"== further steps for {f'the changes since {base[:10]}' if base else 'all files, since no earlier commit is known'}:",
           " ".join(step.name for step in steps) or "none")
     return all(map(check.run_further, steps))

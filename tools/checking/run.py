@@ -1,5 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs steps, remembers which have passed, and prints what they cost."""
+import os
 import statistics
 import subprocess
 import time
@@ -11,6 +12,8 @@ from checking import costs, plan, results
 from checking.plan import BUDGETS, ROOT, Step
 
 LOGS = ROOT / "build/logs"
+# With one of these a step may run fewer tests, so its pass is not remembered.
+NARROWING_VARIABLES = {"BEZANT_KILLS", "BEZANT_SEEDS", "GTEST_FILTER", "RC_PARAMS"}
 
 
 @dataclass(frozen=True)
@@ -45,7 +48,11 @@ class Check:
 
     def mark_of(self, step: Step, files: list[str]) -> Path:
         """The file that exists if the step has passed with these sources as they are now."""
-        return self.cache / "passed" / f"{step.name}-{plan.digest_of(files)}"
+        return self.cache / "steps" / f"{step.name}-{plan.digest_of(files)}"
+
+    def failure_of(self, step: Step) -> Path:
+        """The file that exists if the step failed when it last ran, in any checkout."""
+        return self.cache / "steps" / f"{step.name}-failed"
 
     def marks_of(self, step: Step) -> set[Path]:
         files = plan.source_files()
@@ -70,10 +77,12 @@ class Check:
                                    costs.spared_seconds(cost_files, began)))
         self.slowness.append(costs.slowness())
         counts = results.report_on(junit) if junit.exists() else Counter()
-        if status == 0:
+        if status == 0 and not NARROWING_VARIABLES & set(os.environ):
+            self.failure_of(step).unlink(missing_ok=True)
             for mark in marks & self.marks_of(step):  # not if the sources were changed meanwhile
                 mark.touch()
-        else:
+        elif status != 0:
+            self.failure_of(step).touch()
             if not counts["failed"]:
                 counts["failed"] = 1
                 print(*log.read_text(errors="replace").splitlines()[-60:], sep="\n")
@@ -90,7 +99,7 @@ class Check:
     def run_further(self, step: Step) -> bool:
         """Runs a step whose paths the change touches, if the gate has time for it."""
         elapsed = sum(timing.elapsed for timing in self.timings)
-        if self.mark_of(step, step.files_among(plan.source_files())).exists():
+        if self.mark_of(step, step.files_among(plan.source_files())).exists() and not self.failure_of(step).exists():
             print(f"== {step.name}: has passed with these files in its paths")
         elif elapsed > BUDGETS["gate"] or elapsed + step.budget * statistics.median(self.slowness) > BUDGETS["gate_limit"]:
             self.left_out.append(step)

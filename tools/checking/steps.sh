@@ -46,7 +46,9 @@ list_costs() {
 # build PRESET TARGETS [CMAKE_OPTION...]: configures the preset again and builds it. Then the units are the same as in a new
 # checkout, so that the compiler cache has them.
 build() {
-    build_preset "$1" "$log" "$2" -DBEZANT_REQUIRE_TESTS=ON "${@:3}" || return
+    local status=0
+    build_preset "$1" "$log.build" "$2" -DBEZANT_REQUIRE_TESTS=ON "${@:3}" || status=$?
+    cat "$log.build" >>"$log" && rm "$log.build" && ((status == 0)) || return
     # shellcheck disable=SC2086  # one word per target
     list_costs "$1" $2
     if [[ $2 == *site ]]; then list_costs "$1/module"; fi
@@ -58,9 +60,12 @@ build() {
 run_tests() {
     local folder=${TMPDIR:-/tmp} free_kb
     free_kb=$(df --output=avail /dev/shm 2>/dev/null | tail -n 1)
-    if [[ ! ${TMPDIR:-} ]] && ((${free_kb:-0} >= 4000000)); then folder=/dev/shm; fi
+    if [[ ! ${TMPDIR:-} ]] && ((${free_kb:-0} >= 4000000)) && ! grep -q ' /dev/shm .*noexec' /proc/mounts; then
+        folder=/dev/shm
+    fi
     TMPDIR=$folder ctest --preset "$1" ${tests:+-C steps -R "^($tests)\$"} -j "$((2 * jobs))" --output-junit "$junit" \
-        --test-output-truncation head --test-output-size-passed 8192 "${@:2}" 2>&1 </dev/null | log_with_progress "$log" testing
+        --timeout 1200 --test-output-truncation head --test-output-size-passed 8192 "${@:2}" 2>&1 </dev/null |
+        log_with_progress "$log" testing
 }
 
 # with_seeds PERCENT COMMAND...: tests over seeds and properties try this share of their usual inputs.
@@ -86,13 +91,14 @@ step_scripts() {
         install_npm_packages page && (cd page && logged npm run check)
 }
 tidy() {
+    has_command clang-tidy-22 || fail "clang-tidy-22 is missing. Debian 12 has it in bookworm-security: add that to apt's sources."
     logged cmake --preset tidy "${with_python[@]}" &&
         logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" --list-verdicts "$needed" "$@" && tail -n 1 "$log"
 }
 step_tidy() { tidy && run_tests tidy; }
 step_address() { build asan "unit_tests bezant" && with_seeds 20 run_tests asan -E '^unit\.fidelity$'; }
 
-step_functional() { install_clients && build release "bezant test_libraries" && run_tests release; }
+step_functional() { install_clients && build release "bezant test_libraries" && run_tests release && same_digest release check; }
 step_library() { build release bezant && run_tests release; }
 step_units() { build release all && run_tests release; }
 step_release() { install_clients && build release all && run_tests release; }
@@ -106,8 +112,8 @@ step_site() {
     export BEZANT=$root/build/release/bezant
     (cd page && npm run --silent measure && npm run --silent measure:class) | tee -a "$log"
 }
-step_package() { build release "bezant site" && run_tests release -j 1; }
-step_readme() { build release all && run_tests release; }
+step_package() { build release "bezant site" && run_tests release -j 1 --timeout 3600; }
+step_readme() { build release "all site" && run_tests release --timeout 3600; }
 step_thread() {
     build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" && with_seeds 5 run_tests tsan
 }
@@ -140,9 +146,9 @@ step_quick() {
     step_format && step_layers && tidy --changed && install_npm_packages page && build check unit_tests || return
     if [[ $(git status --porcelain page) ]]; then (cd page && logged npm run check) || return; fi
     for program in build/check/tests/test_*; do
-        if ! grep -qsxF "$(sha256sum "$program")" $passed; then tests+="|unit.${program##*/test_}"; fi
+        if ! grep -qsxF "$(sha256sum "$program")" "$passed"; then tests+="|unit.${program##*/test_}"; fi
     done
-    with_seeds 20 run_tests check && sha256sum build/check/tests/test_* >$passed
+    with_seeds 20 run_tests check && sha256sum build/check/tests/test_* >"$passed"
 }
 step_clang() { build dev-clang all && run_tests dev-clang; }
 step_coverage() {
