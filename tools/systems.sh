@@ -35,6 +35,7 @@ clone_into() { git clone --quiet --no-hardlinks "$root" "$1"; }
 # new_debian RELEASE ROOT: installs a minimal Debian. Of this machine it gets only the certificates that a proxy may need.
 new_debian() {
     debootstrap --variant=minbase --include=ca-certificates "$1" "$2"
+    sed -i -E 'p; s/ (\S+) main$/-security \1-security main/' "$2/etc/apt/sources.list"  # as Debian's installer does
     cp -r /usr/local/share/ca-certificates "$2/usr/local/share"
     isolated in_debian "$2" update-ca-certificates
 }
