@@ -169,7 +169,7 @@ def main() -> int:
     # Check the largest units first, so that all processors end at about the same time.
     units.sort(key=lambda unit: -sum(source.stat().st_size for source in sources_of(unit.path)))
     with ThreadPoolExecutor(os.cpu_count()) as pool:
-        verdicts = list(pool.map(lambda unit: arguments.cache and arguments.cache / key_of(unit, tool), units))
+        verdicts = list(pool.map(lambda unit: Path(arguments.cache, key_of(unit, tool)) if arguments.cache else None, units))
         answers = list(pool.map(lambda unit, verdict: findings_of(unit, verdict, later), units, verdicts))
     if arguments.list_verdicts:
         print(*verdicts, sep="\n", file=arguments.list_verdicts, flush=True)

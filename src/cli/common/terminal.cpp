@@ -30,8 +30,8 @@ bool locale_is_utf8() {
     for (const char* name : {"LC_ALL", "LC_CTYPE", "LANG"}) {
         const std::string_view value = variable(name);
         if (value.empty()) continue;
-        return value.find("UTF-8") != value.npos || value.find("utf8") != value.npos ||
-               value == "C" || value == "POSIX";
+        return value.contains("UTF-8") || value.contains("utf8") || value == "C" ||
+               value == "POSIX";
     }
     return true;
 }

@@ -33,7 +33,7 @@ struct CallOptions {
 
 /// Prints the value of `bezant node --rpc-user` for a user with a new password.
 ExitCode make_user(const CallOptions& options) {
-    if (options.new_user.find(':') != std::string::npos) {
+    if (options.new_user.contains(':')) {
         print_error("--make-user: the name of a user cannot contain a colon",
                     "write only the name");
         return ExitCode::usage;

@@ -64,8 +64,7 @@ void print_list(const report::TextStyle& style) {
     };
     fmt::print("Scenarios: bezant simulate NAME\n");
     for (const sim::BuiltInFile& file : sim::built_in_files()) {
-        if (!file.name.ends_with(".toml") || file.text.find("[workload]") == file.text.npos)
-            continue;
+        if (!file.name.ends_with(".toml") || !file.text.contains("[workload]")) continue;
         const auto scenario = sim::scenario_from_toml(file.text, file.name);
         if (scenario) row(scenario->name, scenario->description);
     }

@@ -96,7 +96,7 @@ std::string text_in_utf8(std::string_view text) {
     convert_to_utf8(as_bytes(text), [&converted](ByteView bytes) {
         converted.append(reinterpret_cast<const char*>(bytes.data()), bytes.size());
     });
-    if (converted.find('\n') == converted.npos) std::ranges::replace(converted, '\r', '\n');
+    if (!converted.contains('\n')) std::ranges::replace(converted, '\r', '\n');
     return converted;
 }
 

@@ -26,7 +26,7 @@ namespace {
 constexpr std::string_view stand_in_topology = "barabasi-albert:2";
 
 bool is_scenario(const BuiltInFile& file) {
-    return file.name.ends_with(".toml") && file.text.find("[workload]") != file.text.npos;
+    return file.name.ends_with(".toml") && file.text.contains("[workload]");
 }
 
 Error no_such_scenario(const std::string& name) {

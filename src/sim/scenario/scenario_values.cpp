@@ -35,8 +35,7 @@ bool has_name(const TimeUnit& unit, std::string_view name) {
     std::string lower = " ";
     for (const char letter : name)
         lower += letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
-    return lower.substr(1) == unit.name ||
-           unit.other_names.find(lower + ' ') != std::string_view::npos;
+    return lower.substr(1) == unit.name || unit.other_names.contains(lower + ' ');
 }
 
 /// The number as it was written, in as few digits as tell it from all others; nothing if the node

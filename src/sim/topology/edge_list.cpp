@@ -40,7 +40,7 @@ std::optional<std::string_view> number_as_id(std::string_view text) {
 /// Whether a field is meant as a number, even if it is none.
 bool looks_numbered(std::string_view field) {
     constexpr std::string_view beginnings = "0123456789+-.";
-    return !field.empty() && beginnings.find(field.front()) != beginnings.npos;
+    return !field.empty() && beginnings.contains(field.front());
 }
 
 bool looks_like_address_or_key(std::string_view field) {

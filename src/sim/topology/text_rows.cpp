@@ -16,7 +16,7 @@ std::size_t find_unquoted(std::string_view text, std::string_view characters) {
     bool is_quoted = false;
     for (std::size_t at = 0; at < text.size(); ++at) {
         if (text[at] == '"') is_quoted = !is_quoted;
-        if (!is_quoted && characters.find(text[at]) != characters.npos) return at;
+        if (!is_quoted && characters.contains(text[at])) return at;
     }
     return text.size();
 }
@@ -25,7 +25,7 @@ std::string_view without_comment(std::string_view line) {
     line = trimmed(line);
     if (line.starts_with('%') || line.starts_with('#')) return {};
     // In a table of a spreadsheet "#N/A" is a value.
-    if (line.find('#') == line.npos || find_unquoted(line, ";,\t") < line.size()) return line;
+    if (!line.contains('#') || find_unquoted(line, ";,\t") < line.size()) return line;
     return trimmed(line.substr(0, find_unquoted(line, "#")));
 }
 

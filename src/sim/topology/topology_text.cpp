@@ -39,8 +39,7 @@ std::optional<OtherFormat> other_format(std::string_view text) {
     constexpr std::size_t opening_size = 1'000;
     const std::string_view opening = text.substr(0, opening_size);
     const auto begins = [text](std::string_view word) { return text.starts_with(word); };
-    if (begins("<") && opening.find("<gexf") != opening.npos)
-        return OtherFormat{"GEXF", "read_gexf"};
+    if (begins("<") && opening.contains("<gexf")) return OtherFormat{"GEXF", "read_gexf"};
     if (begins("*")) return OtherFormat{"Pajek", "read_pajek"};
     if (begins("{") || (begins("[") && !begins_with_ipv6(text)))
         return OtherFormat{"JSON", "node_link_graph"};

@@ -23,7 +23,7 @@ std::string to_text(const Host& host) {
 }
 
 std::optional<Host> host_from_text(std::string_view text) {
-    const bool is_ipv6 = text.find(':') != text.npos;
+    const bool is_ipv6 = text.contains(':');
     const std::string_view host = without_full_prefix(text, is_ipv6 ? "/128" : "/32");
     const auto found = network_address_from_text(is_ipv6 ? fmt::format("[{}]{}", host, no_port)
                                                          : fmt::format("{}{}", host, no_port));
