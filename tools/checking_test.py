@@ -137,10 +137,15 @@ class Costs(Project):
         self.assertRegex(self.said, r"first +good +\S+ +3\d:\d\d +16:40 .*OVER BUDGET")
         self.assertEqual(self.said.count("OVER BUDGET"), 1)
 
+    def test_a_step_by_itself_is_not_over_budget_by_the_work_of_earlier_steps(self):
+        self.write("build/cost", "60m0s")
+        for step in ("first", "lint"):
+            self.check(step, **{f"DO_{step}": "echo $PWD/build/cost >>$needed"})
+            self.assertEqual("OVER BUDGET" in self.said, step == "first")
+
     def test_work_of_the_step_itself_is_not_counted_twice(self):
-        self.write("build/cost", "0m9.5s")
-        os.utime(self.root / "build/cost", (100, 100))
-        self.assertEqual([costs.spared_seconds([self.root / "build/cost"], began) for began in (99, 101)], [0, 9.5])
+        self.check(DO_first="echo 60m0s >build/cost; touch -d '1 second' build/cost; echo $PWD/build/cost >>$needed")
+        self.assertNotIn("OVER BUDGET", self.said)
 
     def test_a_slow_processor_does_not_shorten_waiting(self):
         self.assertEqual(costs.from_nothing(elapsed=100, processor=0, spared=40, slower=2), 110)

@@ -2,7 +2,7 @@
 """Estimates what a step would have cost with empty caches, on the machine that the budgets are for.
 
 Work that a cache can spare leaves a cost file: the output of Bash's `times`, or one time in that form. A step lists the cost
-files of all that it needed. Those that are older than the step stand for work that it was spared.
+files of all that it needed. Each counts for the first step that needs it, whichever step did the work.
 """
 import os
 import re
@@ -12,7 +12,7 @@ from pathlib import Path
 
 CORES = 2
 # The processor time of the compiler in `slowness`, on a core of the budgets' machine.
-REFERENCE_SECONDS = 1.7
+REFERENCE_SECONDS = 1.5
 
 
 def processor_seconds() -> float:
@@ -29,9 +29,14 @@ def slowness() -> float:
     return (processor_seconds() - before) / REFERENCE_SECONDS if done.returncode == 0 else 1
 
 
-def spared_seconds(files: Iterable[Path], began: float) -> float:
-    """The sum of the processor times in the cost files that were written before this Unix time."""
-    texts = [file.read_text() for file in files if file.is_file() and file.stat().st_mtime < began]
+def listed_in(lists: Iterable[Path]) -> set[Path]:
+    """The cost files that these lists name."""
+    return {Path(line) for each in lists if each.exists() for line in each.read_text().splitlines()}
+
+
+def seconds_in(files: Iterable[Path], since: float = 0) -> float:
+    """The sum of the processor times in the cost files that were written since this Unix time."""
+    texts = [file.read_text() for file in files if file.is_file() and file.stat().st_mtime >= since]
     return sum(60 * int(minutes) + float(seconds) for minutes, seconds in re.findall(r"(\d+)m([\d.]+)s", " ".join(texts)))
 
 

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs steps, remembers which have passed, and prints what they cost."""
 import os
+import shutil
 import statistics
 import subprocess
 import time
@@ -9,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 
 from checking import costs, plan, results
-from checking.plan import BUDGETS, ROOT, Step
+from checking.plan import BUDGETS, ROOT, STEPS, Step
 
 LOGS = ROOT / "build/logs"
 # With one of these a step may run fewer tests, so its pass is not remembered.
@@ -42,7 +43,6 @@ class Check:
         self.cache = cache
         self.timings: list[Timing] = []
         self.counts: Counter[str] = Counter()
-        self.cost_files: set[Path] = set()
         self.slowness = [costs.slowness()]
         self.left_out: list[Step] = []
 
@@ -58,6 +58,13 @@ class Check:
         files = plan.source_files()
         return {self.mark_of(step, files), self.mark_of(step, step.files_among(files))}
 
+    def spared_seconds(self, step: Step, needed: Path, began: float) -> float:
+        """The processor time that caches spared a step, less the time that it spent on the work of the steps above it."""
+        above = list(STEPS)[:list(STEPS).index(step.name)] if step.level else []
+        files = costs.listed_in([Path(shutil.copy(needed, self.cache / "steps"))])
+        own = files - costs.listed_in(self.cache / "steps" / f"{name}.costs" for name in above)
+        return costs.seconds_in(own) - costs.seconds_in(files, since=began)
+
     def run(self, step: Step) -> bool:
         """Runs a step, and returns whether it has passed."""
         print(f"== {step.name}: {step.about}")
@@ -71,10 +78,8 @@ class Check:
         began, processor = time.time(), costs.processor_seconds()
         status = subprocess.run(["bash", Path(__file__).with_name("steps.sh"), step.name, log, junit, needed, self.cache,
                                  step.packages, "|".join(step.tests)], check=False).returncode
-        cost_files = set(map(Path, needed.read_text().splitlines())) - self.cost_files
-        self.cost_files |= cost_files
         self.timings.append(Timing(step, status == 0, time.time() - began, costs.processor_seconds() - processor,
-                                   costs.spared_seconds(cost_files, began)))
+                                   self.spared_seconds(step, needed, began)))
         self.slowness.append(costs.slowness())
         counts = results.report_on(junit) if junit.exists() else Counter()
         if status == 0 and not NARROWING_VARIABLES & set(os.environ):
