@@ -96,7 +96,10 @@ tidy() {
         logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" --list-verdicts "$needed" "$@" && tail -n 1 "$log"
 }
 step_tidy() { tidy && run_tests tidy; }
-step_address() { build asan "unit_tests bezant" && with_seeds 20 run_tests asan -E '^unit\.fidelity$'; }
+# Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
+step_address() {
+    build asan "unit_tests bezant" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan -E '^unit\.fidelity$'
+}
 
 step_functional() { install_clients && build release "bezant test_libraries" && run_tests release && same_digest release check; }
 step_library() { build release bezant && run_tests release; }

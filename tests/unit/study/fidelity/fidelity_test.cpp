@@ -4,7 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <atomic>
 #include <string>
+#include <thread>
 
 #include "study/fidelity/check.hpp"
 #include "study/fidelity/power.hpp"
@@ -12,11 +14,17 @@
 namespace bezant::fidelity {
 namespace {
 
-Plan in_order(double scale) {
+/// Runs jobs on two threads, so that this longest of the test programs does not end alone.
+Plan plan_of(double scale) {
     Plan plan;
     plan.scale = scale;
     plan.runner = [](std::size_t count, const std::function<void(std::size_t)>& job) {
-        for (std::size_t i = 0; i < count; ++i) job(i);
+        std::atomic<std::size_t> next = 0;
+        const auto work = [&] {
+            for (std::size_t i = next++; i < count; i = next++) job(i);
+        };
+        const std::jthread other{work};
+        work();
     };
     return plan;
 }
@@ -35,7 +43,7 @@ std::string disagreeing(const std::vector<Finding>& findings) {
 
 std::string disagreement_with(std::string_view name, double scale,
                               const std::function<void(sim::Scenario&)>& modify = {}) {
-    Plan plan = in_order(scale);
+    Plan plan = plan_of(scale);
     plan.modify = modify;
     return disagreeing(check_named(name).run(plan));
 }
@@ -52,7 +60,7 @@ TEST(Finding, AgreesIfTheIntervalContainsTheExpectedValue) {
 }
 
 TEST(Plan, ScalesAndGivesEachRunItsOwnSeed) {
-    const Plan plan = in_order(0.25);
+    const Plan plan = plan_of(0.25);
     EXPECT_EQ(plan.scaled(1'000, 10), 250U);
     EXPECT_EQ(plan.scaled(1'000, 400), 400U);
     EXPECT_NE(plan.seed_of("a", 0), plan.seed_of("a", 1));
@@ -87,7 +95,7 @@ TEST(Power, IsTheChanceThatTheIntervalOfAWrongModelMissesTheTruth) {
 /// model nearly always, and that all shares are shares.
 void expect_good(std::string_view name) {
     const Check& check = check_named(name);
-    const std::vector<Finding> findings = check.run(in_order(quick));
+    const std::vector<Finding> findings = check.run(plan_of(quick));
     EXPECT_EQ(disagreeing(findings), "");
     const auto power = power_of(findings);
     ASSERT_TRUE(power);
