@@ -60,7 +60,8 @@ class System(unittest.TestCase):
     def start(self, commands=RUN, **variables):
         process = subprocess.Popen([BASH, "-c", f"set -euo pipefail; source tools/environment.sh; {commands}"], text=True,
                                    cwd=self.project, env=self.variables | variables, start_new_session=True,
-                                   stdin=subprocess.PIPE, stderr=subprocess.PIPE)
+                                   stdin=subprocess.PIPE, stderr=subprocess.PIPE,
+                                   preexec_fn=lambda: signal.signal(signal.SIGINT, signal.SIG_DFL))  # a background job ignores it
         self.enterContext(process)
         self.addCleanup(lambda: process.poll() is None and os.killpg(process.pid, signal.SIGKILL))
         return process
@@ -224,6 +225,13 @@ class Progress(System):
         self.assertEqual(self.shell("unset SECONDS; SECONDS=0; show_progress() { SECONDS=$((SECONDS + 6)); }\n"
                                     "log_with_progress log building <lines; cmp log lines"), "   building: 2 of 4\n")
 
+    def test_long_first_tests_do_not_look_like_a_hang(self):
+        self.assertEqual(self.shell("log_with_progress log testing <<<'Test project /a'"), "   testing\n")
+
+    def test_an_interrupted_build_is_not_reported_as_failed(self):
+        messages = self.shell(f"build_preset() {{ (kill -INT $$; exit 2); }}; {RUN}", status=130)
+        self.assertEqual(messages.split()[-1], "Stopped.")
+
 
 class FirstRun(System):
     """Which build bin/bezant takes."""
@@ -238,7 +246,8 @@ class FirstRun(System):
 
     def test_only_the_classroom_takes_the_quick_build(self):
         self.add("clang++-19", mock="ninja")
-        for words in ("", "classroom", "--verbose --seed 7", "--rounds 9 --view", "--attack forge --out out"):
+        for words in ("", "classroom", "--verbose --seed 7", "--rounds 9 --view", "--attack forge --out out", "--sed 7",
+                      "--participants 5"):
             self.assertEqual(self.preset_for(f"simulate {words}"), "check", words)
         for words in ("simulate hundred", "simulate --json mine.toml", "simulate --participants 900", "simulate --set=a=1",
                       "simulate --rounds 1000", "node"):

@@ -66,7 +66,7 @@ class Levels(Project):
 
     def test_a_wrong_name_runs_nothing(self):
         self.assertEqual(self.check("named", "lnit", status=4), "")
-        self.assertIn("no step 'lnit'", self.said)
+        self.assertIn("no step or flag 'lnit'. Did you mean lint?", self.said)
 
     def test_all_goes_on_after_a_failure_or_a_kill(self):
         self.assertEqual(self.check("all", status=1, DO_lint="echo the cause >$log; false"), "first lint")
@@ -142,6 +142,10 @@ class Costs(Project):
         for step in ("first", "lint"):
             self.check(step, **{f"DO_{step}": "echo $PWD/build/cost >>$needed"})
             self.assertEqual("OVER BUDGET" in self.said, step == "first")
+
+    def test_a_step_that_failed_has_no_estimate(self):
+        self.check(status=1, DO_first="false")
+        self.assertRegex(self.said, r"first +FAILED +\S+ +16:40\n +in all +FAILED +\S+ +16:40\n")
 
     def test_work_of_the_step_itself_is_not_counted_twice(self):
         self.check(DO_first="echo 60m0s >build/cost; touch -d '1 second' build/cost; echo $PWD/build/cost >>$needed")

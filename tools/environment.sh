@@ -36,6 +36,7 @@ log_with_progress() {
     local line count='^[[ ]*([0-9]+)/([0-9]+)(\]| +Test) ' shown=$SECONDS text
     while IFS= read -r line; do
         printf '%s\n' "$line" >>"$1"
+        if [[ $line == "Test project "* ]]; then echo "   $2" >&2; fi  # the first tests may take a minute
         [[ $line =~ $count ]] || continue
         text="   $2: ${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
         show_progress "$text"
@@ -302,8 +303,10 @@ build_locked_preset() {
 build_program() {
     local log="$root/build/$2.log"
     if [[ ! -e $root/build/$1/${4:-$2} ]]; then echo "$3" >&2; fi
+    trap 'show_progress; echo Stopped. >&2; exit 130' INT
     build_preset "$1" "$log" "$2" || {
         grep -A 20 -m 1 -E 'FAILED|rror' "$log" >&2 || tail -n 20 "$log" >&2
         fail "The build failed. The whole output is in $log"
     }
+    trap - INT
 }

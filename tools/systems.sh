@@ -20,7 +20,7 @@ readonly all_systems=(debian12 image files debian13 conda arm libcxx)
 readonly first_steps='./run && bin/bezant up --rounds 2 && ./check release'
 # What an installed program must be able to do. A class runs until it is stopped.
 readonly first_uses='cd /tmp && bezant simulate | grep "10 of 10 agree" && bezant up --rounds 1 && bezant site bezant.html &&
-    { timeout 5 bezant class; test $? = 124; }'
+    { timeout 5 bezant class --listen 127.0.0.1:7391; test $? = 124; }'
 readonly compared_runs=(classroom hundred compact selfish partition race stormy)
 
 # isolated FUNCTION ARGUMENT...: calls a function of this file with mounts and processes of its own, which end with it.

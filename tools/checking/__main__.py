@@ -8,6 +8,7 @@
 
 Objects, verdicts and the fuzzers' inputs are kept in the user's cache folder for all checkouts. --no-cache does without.
 """
+import difflib
 import os
 import shutil
 import sys
@@ -58,7 +59,9 @@ def main(arguments: list[str]) -> int:
         return 0
     words = [word for word in arguments if word != "--no-cache"] or ["check"]
     if unknown := [word for word in words if word not in (*STEPS, *LEVELS)]:
-        print(f"{usage()}\n\ncheck: there is no step '{unknown[0]}'. Name one of those above.", file=sys.stderr)
+        near = difflib.get_close_matches(unknown[0], [*STEPS, *LEVELS, "--no-cache"])
+        advice = f"Did you mean {near[0]}?" if near else "./check --help lists them."
+        print(f"check: there is no step or flag '{unknown[0]}'. {advice}", file=sys.stderr)
         return ENVIRONMENT_ERROR
     check = Check(cache_folder("--no-cache" not in arguments))
     try:

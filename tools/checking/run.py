@@ -31,9 +31,10 @@ def minutes(seconds: float) -> str:
     return "{}:{:02}".format(*divmod(round(seconds), 60))
 
 
-def print_row(name: str, verdict: str, elapsed: float, cold: float, budget: int) -> None:
+def print_row(name: str, has_passed: bool, elapsed: float, cold: float, budget: int) -> None:
     warning = f"   <<<<<< OVER BUDGET by {minutes(cold - budget)}" if 0 < budget < round(cold) else ""
-    print(f"   {name:<11}{verdict:<7}{minutes(elapsed):>7}{minutes(cold):>14}{minutes(budget) if budget else '':>8}{warning}")
+    verdict, estimate = ("good", minutes(cold)) if has_passed else ("FAILED", "")
+    print(f"   {name:<11}{verdict:<7}{minutes(elapsed):>7}{estimate:>14}{minutes(budget) if budget else '':>8}{warning}")
 
 
 class Check:
@@ -118,8 +119,9 @@ class Check:
         cold = [costs.from_nothing(each.elapsed, each.processor, each.spared, slower) for each in self.timings]
         print(f"{'== summary, in minutes':<23}{'took':>5}{'from nothing':>14}{'budget':>8}")
         for timing, seconds in zip(self.timings, cold):
-            print_row(timing.step.name, "good" if timing.has_passed else "FAILED", timing.elapsed, seconds, timing.step.budget)
-        print_row("in all", "", sum(timing.elapsed for timing in self.timings), sum(cold), budget)
+            print_row(timing.step.name, timing.has_passed, timing.elapsed, seconds, timing.step.budget)
+        has_passed = all(timing.has_passed for timing in self.timings)
+        print_row("in all", has_passed, sum(timing.elapsed for timing in self.timings), sum(cold), budget)
         print(f"   The last two columns are for two cores of a Zen 3. A core of this machine takes {slower:.1f} times as long.")
         if self.left_out:
             print(f"   <<<<<< NOT RUN, to end within {BUDGETS['gate_limit'] // 60} minutes. Run: ./check",
