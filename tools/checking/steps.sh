@@ -118,7 +118,8 @@ step_site() {
 step_package() { build release "bezant site" && run_tests release -j 1 --timeout 3600; }
 step_readme() { build release "all site" && run_tests release --timeout 3600; }
 step_thread() {
-    build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" && with_seeds 5 run_tests tsan
+    build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" &&
+        with_seeds 5 run_tests tsan --timeout 3600
 }
 
 # same_digest PRESET...: checks that the same simulation has the same digest, which covers all events, in each build.

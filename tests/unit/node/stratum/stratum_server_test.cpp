@@ -187,7 +187,7 @@ TEST_F(Stratum, SharesForOldJobsDelayNoOther) {
         "\n";
     std::string shares;
     for (int i = 0; i < stale; ++i) shares += share;
-    asio::steady_timer never{loop, std::chrono::minutes{2}};
+    asio::steady_timer never{loop, std::chrono::minutes{15}};
     never.async_wait([&](const auto& cancelled) {
         if (!cancelled) server.reset();
     });
