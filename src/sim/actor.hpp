@@ -46,6 +46,9 @@ public:
     /// Returns the participant inside, or null if there is none.
     [[nodiscard]] virtual const Participant* participant() const = 0;
 
+    /// Returns the participant on whose tip it mines, or null if there is none.
+    [[nodiscard]] virtual const Participant* miner() const { return participant(); }
+
     /// Whether it follows the protocol. If so, a run ends only when its tip agrees with the
     /// others', and checkers watch it.
     [[nodiscard]] virtual bool is_honest() const = 0;

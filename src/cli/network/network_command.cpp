@@ -13,6 +13,7 @@
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/target.hpp"
+#include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
@@ -25,6 +26,7 @@ struct FoundingFlags {
     std::string path;
     NetworkFile file;
     double hash_rate = 10'000'000;
+    std::string schedule = "realtime";
     std::string subsidy = "10";
     std::vector<std::string> owners;
     std::vector<std::string> peers;
@@ -40,7 +42,7 @@ void explain_blocks(const Parameters& rules) {
     const std::uint32_t interval = rules.block_interval_seconds;
     const std::uint32_t half_life = rules.half_life_seconds / interval;
     print_fact("blocks",
-               fmt::format("one in {} s; the first takes {:.0f} hashes, which is {:g} a second",
+               fmt::format("one in {} s; the first takes {:.0f} hashes, which is {:.10g} a second",
                            interval, hashes, std::round(hashes) / interval));
     print_fact("clocks", fmt::format("may differ by {} s", rules.future_seconds_max));
     if (rules.schedule == TargetSchedule::fixed) return print_fact("difficulty", "never changes");
@@ -49,6 +51,12 @@ void explain_blocks(const Parameters& rules) {
     print_fact("difficulty", fmt::format("doubles when the chain is {} blocks ahead of its "
                                          "schedule, and halves when it is behind",
                                          half_life));
+    if (rules.schedule == TargetSchedule::realtime) {
+        print_fact("pauses", fmt::format("are forgotten; after {} s without a block, the next one "
+                                         "gets twice as easy every {} s",
+                                         overdue_gap(rules), interval));
+        return print_fact("schedule", "realtime, from " + date_of(rules.genesis.header.time));
+    }
     const std::int64_t age = unix_seconds(system::time_of_day()) - rules.genesis.header.time;
     print_fact("schedule",
                fmt::format("from {}; by now it has {} blocks", date_of(rules.genesis.header.time),
@@ -78,6 +86,8 @@ Result<void> explain_network(const std::string& name) {
     print_fact("network", network->parameters.name);
     print_fact("genesis", to_hex_reversed(network->parameters.genesis_hash.view()));
     explain_blocks(network->parameters);
+    if (network->file && network->file->schedule == TargetSchedule::asert)
+        fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of_asert));
     explain_money(network->parameters);
     const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
     print_fact("least fee",
@@ -104,6 +114,7 @@ Result<NetworkFile> file_from(const FoundingFlags& flags) {
     if (hashes > hashes_max)
         return unexpected{usage_error("a block would take too many hashes", "lower --hash-rate")};
     file.hashes_per_block = static_cast<std::uint64_t>(std::max(hashes, 1.0));
+    file.schedule = schedule_named(flags.schedule).value();
     file.subsidy = amount_from_text(flags.subsidy).value();
     for (const std::string& text : flags.owners) {
         const std::size_t sign = text.find('=');
@@ -136,10 +147,7 @@ Result<void> found_network(const FoundingFlags& flags) {
     if (auto written = system::write_file(flags.path, as_bytes(text_of(*file, *rules))); !written)
         return written;
     if (auto explained = explain_network(flags.path); !explained) return explained;
-    fmt::print(
-        "\nWhoever has {0} can join: bezant node --network {0}\n"
-        "Start a miner soon: the blocks that are overdue by then cost almost no work.\n",
-        flags.path);
+    fmt::print("\nWhoever has {0} can join: bezant node --network {0}\n", flags.path);
     return {};
 }
 
@@ -154,6 +162,11 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
                    "difficulty (default: 10000000, about one processor)")
         ->option_text("NUMBER")
         ->check(allow_number(0.001, 1e18));
+    app.add_option("--schedule", flags.schedule,
+                   "Difficulty rule: realtime, which survives pauses, or asert, which older "
+                   "programs know (default: realtime)")
+        ->option_text("RULE")
+        ->check(allow_one_of({"realtime", "asert"}));
     app.add_option("--subsidy", flags.subsidy,
                    "New money in each of the first blocks, in BZT (default: 10)")
         ->option_text("AMOUNT")

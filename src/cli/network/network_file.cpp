@@ -106,6 +106,11 @@ private:
             file_.start = start.value_or(0);
             return need(start.has_value(), key, "a time such as 2026-01-01T00:00:00Z");
         }
+        if (key == "schedule") {
+            const auto schedule = schedule_named(node.value_or(std::string{}));
+            file_.schedule = schedule.value_or(file_.schedule);
+            return need(schedule.has_value(), key, R"("realtime" or "asert")");
+        }
         if (key != "subsidy") return unknown(key);
         const auto subsidy = amount_from_text(amount_text_in(&node));
         file_.subsidy = subsidy.value_or(Amount{});
@@ -147,12 +152,14 @@ private:
     }
 
     static Result<void> unknown(std::string_view key) {
-        std::vector<std::string_view> keys{"name", "start", "subsidy", "genesis", "peers", "owner"};
+        std::vector<std::string_view> keys{"name",    "start", "schedule", "subsidy",
+                                           "genesis", "peers", "owner"};
         for (const NetworkNumber& number : network_numbers) keys.push_back(number.key);
         const auto near = nearest(key, keys);
         return unexpected{input_error(fmt::format("a network file has no key {}", key),
                                       near ? fmt::format("did you mean {}?", *near)
-                                           : "'bezant network create' writes one with all keys")};
+                                           : "'bezant network create' writes one with all keys; a "
+                                             "file of a later release needs that release")};
     }
 
     [[nodiscard]] unexpected<Error> at(std::size_t line, const Error& error) const {
@@ -166,6 +173,12 @@ private:
 
 }  // namespace
 
+std::optional<TargetSchedule> schedule_named(std::string_view name) {
+    if (name == "realtime") return TargetSchedule::realtime;
+    if (name == "asert") return TargetSchedule::asert;
+    return std::nullopt;
+}
+
 Result<Parameters> parameters_of(const NetworkFile& file) {
     if (file.owners.size() > first_owners_max) {
         return unexpected{
@@ -174,13 +187,16 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
     }
     Parameters rules = built_in_parameters("test").value();
     rules.name = file.name;
+    rules.schedule = file.schedule;
     rules.target_limit = sim::target_of_hashes(1);
     rules.block_interval_seconds = static_cast<std::uint32_t>(file.block_seconds);
     rules.half_life_seconds =
         static_cast<std::uint32_t>(file.half_life_blocks * file.block_seconds);
-    // A miner whose clock is a half life ahead has half of the difficulty.
+    // With ASERT, a miner whose clock is a half life ahead has half of the difficulty.
     rules.future_seconds_max =
-        std::clamp(rules.half_life_seconds, future_seconds_min, rules.future_seconds_max);
+        file.schedule == TargetSchedule::realtime
+            ? realtime_future_seconds(rules.block_interval_seconds)
+            : std::clamp(rules.half_life_seconds, future_seconds_min, rules.future_seconds_max);
     rules.initial_subsidy = file.subsidy;
     rules.halving_interval = static_cast<std::uint32_t>(file.halving_blocks);
     rules.coinbase_maturity = static_cast<std::uint32_t>(file.maturity_blocks);
@@ -232,6 +248,11 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
         "# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
         file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start),
         to_text(file.subsidy));
+    if (file.schedule == TargetSchedule::realtime) {
+        text +=
+            "# The difficulty rule. A program that does not know this key is too old: upgrade it\n"
+            "schedule = \"realtime\"\n";
+    }
     for (const NetworkNumber& number : network_numbers)
         text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);
     std::vector<std::string> peers;

@@ -9,6 +9,7 @@
 
 #include "core/base/result.hpp"
 #include "core/ledger/parameters.hpp"
+#include "core/rules/realtime.hpp"
 #include "node/peers/peer_name.hpp"
 
 namespace bezant::cli {
@@ -17,10 +18,11 @@ namespace bezant::cli {
 struct NetworkFile {
     // The rules
     std::string name;
-    std::uint64_t start = 0;  ///< seconds since 1970
+    std::uint64_t start = 0;                          ///< seconds since 1970
+    TargetSchedule schedule = TargetSchedule::asert;  ///< released files have no such key
     std::uint64_t block_seconds = 60;
     std::uint64_t hashes_per_block = 0;  ///< of the first block
-    std::uint64_t half_life_blocks = 24;
+    std::uint64_t half_life_blocks = realtime_half_life_blocks;
     Amount subsidy = bezants(10);
     std::uint64_t halving_blocks = 1'050'000;
     std::uint64_t maturity_blocks = 10;
@@ -56,6 +58,15 @@ inline constexpr std::array<NetworkNumber, 7> network_numbers{{
     {"least_fee_rate", &NetworkFile::least_fee_rate, 0, 1'000'000,
      "Least fee for each byte that nodes relay, in units of 0.00000001 BZT"},
 }};
+
+/// What `network show` and a node's log say of a network file with the schedule `asert`.
+inline constexpr std::string_view weakness_of_asert =
+    "this network's difficulty rule needs a miner that never stops: after a pause blocks take "
+    "almost no work and are easily undone, and after a fast miner has left none comes for hours. "
+    "A new file of 'bezant network create' has a rule for small networks";
+
+/// Reads "realtime" or "asert".
+[[nodiscard]] std::optional<TargetSchedule> schedule_named(std::string_view name);
 
 /// Returns the rules, or what is wrong with the name or the money.
 [[nodiscard]] Result<Parameters> parameters_of(const NetworkFile& file);

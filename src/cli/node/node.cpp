@@ -195,6 +195,8 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     const auto node =
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
+    if (network->file && network->file->schedule == TargetSchedule::asert)
+        (*log)->of(node::LogCategory::chain).warn(weakness_of_asert);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || stratum->has_value();

@@ -63,11 +63,16 @@ Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
                     fmt::format("add {}, or listen at 127.0.0.1", remote_flag))};
 }
 
-/// Where a node listens by default: for all machines if the difficulty follows their miners,
-/// otherwise for this one.
+/// Whether the difficulty follows the miners, as it must where anyone may join.
+bool is_for_many_machines(const Parameters& parameters) {
+    return parameters.schedule == TargetSchedule::asert ||
+           parameters.schedule == TargetSchedule::realtime;
+}
+
+/// Where a node listens by default.
 std::vector<NetworkAddress> default_listening(const ChosenNetwork& network) {
     const std::uint16_t port = network.peer_port();
-    if (network.parameters.schedule != TargetSchedule::asert)
+    if (!is_for_many_machines(network.parameters))
         return {{.host = ipv4_host(127, 0, 0, 1), .port = port}};
     std::vector<NetworkAddress> all{{.host = ipv4_host(0, 0, 0, 0), .port = port}};
     if (system::has_ipv6()) all.push_back({.host = Host{}, .port = port});

@@ -18,7 +18,18 @@ Result<void, Rejection> HeaderValidator::check(const BlockHeader& header, BlockI
 }
 
 ParentContext HeaderValidator::context_of(BlockIndex parent) const {
-    return RecentHeaders{parent, blocks_, parameters_}.context();
+    return RecentHeaders{parent, blocks_, realtime_after(parent), parameters_}.context();
+}
+
+// A parent has a lower index than its children.
+RealtimeState HeaderValidator::realtime_after(BlockIndex block) const {
+    if (parameters_.schedule != TargetSchedule::realtime) return {};
+    while (realtime_.size() <= block.value) {
+        const BlockNode& node = blocks_[BlockIndex{static_cast<std::uint32_t>(realtime_.size())}];
+        const std::int64_t gap = std::int64_t{node.header.time} - blocks_[node.parent].header.time;
+        realtime_.push_back(state_after(realtime_[node.parent.value], gap, parameters_));
+    }
+    return realtime_[block.value];
 }
 
 }  // namespace bezant

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <vector>
 #include "core/base/result.hpp"
 #include "core/chain/block_tree.hpp"
 #include "core/chain/tables/violation_table.hpp"
@@ -31,9 +32,12 @@ public:
     [[nodiscard]] ParentContext context_of(BlockIndex parent) const;
 
 private:
+    [[nodiscard]] RealtimeState realtime_after(BlockIndex block) const;
+
     const Parameters& parameters_;
     const BlockTree& blocks_;
     ViolationTable violations_;
+    mutable std::vector<RealtimeState> realtime_{1};  ///< by block, as far as they were needed
 };
 
 }  // namespace bezant

@@ -8,8 +8,9 @@ RecentHeaders::RecentHeaders(const Parameters& parameters)
       period_time_(parameters.genesis.header.time),
       times_{parameters.genesis.header.time} {}
 
-RecentHeaders::RecentHeaders(BlockIndex last, const BlockTree& blocks, const Parameters& parameters)
-    : height_(blocks[last].height), target_(blocks[last].header.target) {
+RecentHeaders::RecentHeaders(BlockIndex last, const BlockTree& blocks,
+                             const RealtimeState& realtime, const Parameters& parameters)
+    : height_(blocks[last].height), target_(blocks[last].header.target), realtime_(realtime) {
     for (BlockIndex block = last; block != no_block && times_.size() < times_.capacity();
          block = blocks[block].parent)
         times_.push_back(blocks[block].header.time);
@@ -21,6 +22,8 @@ void RecentHeaders::add(const BlockHeader& header, const Parameters& parameters)
     height_ = next(height_);
     target_ = header.target;
     if (period_start(height_, parameters) == height_) period_time_ = header.time;
+    if (parameters.schedule == TargetSchedule::realtime)
+        realtime_ = state_after(realtime_, std::int64_t{header.time} - times_.front(), parameters);
     if (times_.size() == times_.capacity()) times_.pop_back();
     times_.insert(times_.begin(), header.time);
 }
@@ -30,7 +33,8 @@ ParentContext RecentHeaders::context() const {
             .time = times_.front(),
             .median_time_past = median_time({times_.data(), times_.size()}),
             .target = target_,
-            .period_time = period_time_};
+            .period_time = period_time_,
+            .realtime = realtime_};
 }
 
 }  // namespace bezant

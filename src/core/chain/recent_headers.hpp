@@ -15,8 +15,9 @@ class RecentHeaders {
 public:
     /// Starts at the genesis block.
     explicit RecentHeaders(const Parameters& parameters);
-    /// Starts at a block of a tree.
-    RecentHeaders(BlockIndex last, const BlockTree& blocks, const Parameters& parameters);
+    /// Starts at a block of a tree, after which the schedule `realtime` has this state.
+    RecentHeaders(BlockIndex last, const BlockTree& blocks, const RealtimeState& realtime,
+                  const Parameters& parameters);
 
     /// Appends the child of the last header.
     void add(const BlockHeader& header, const Parameters& parameters);
@@ -27,6 +28,7 @@ private:
     Height height_;
     CompactTarget target_;
     std::uint32_t period_time_ = 0;
+    RealtimeState realtime_;
     boost::container::static_vector<std::uint32_t, median_time_blocks> times_;  ///< newest first
 };
 

@@ -19,6 +19,7 @@ enum class TargetSchedule : std::uint8_t {
     fixed,     ///< always that of the genesis block
     asert,     ///< aserti3-2d, anchored at the genesis block
     retarget,  ///< Bitcoin's: it changes after each period of blocks, by the time that they took
+    realtime,  ///< for small networks: it forgets pauses, and eases while no block comes
 };
 
 /// Whether the hash of a block must prove its work.

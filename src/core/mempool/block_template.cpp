@@ -41,9 +41,9 @@ void make_tree_full(Mempool::Selection& selection, const TransactionTable& trans
     selection.payments.resize(kept);
 }
 
-std::uint32_t header_time(Time now, const ParentContext& parent) {
-    const std::int64_t clock = std::clamp<std::int64_t>(unix_seconds(now), 0, UINT32_MAX);
-    return std::max(static_cast<std::uint32_t>(clock), parent.median_time_past + 1);
+std::uint32_t header_time(Time now, const ParentContext& parent, const Parameters& parameters) {
+    const std::int64_t time = std::max(unix_seconds(now), earliest_time(parent, parameters));
+    return static_cast<std::uint32_t>(std::min<std::int64_t>(time, UINT32_MAX));
 }
 
 }  // namespace
@@ -75,8 +75,8 @@ Block make_block_template(const Archive& archive, const Mempool& pool, BlockInde
     }
     const MerkleRoot payments_root = merkle_root(std::span{ids}.subspan(1));
     block.header.previous = archive.blocks()[tip].hash;
-    block.header.time = header_time(now, parent);
-    block.header.target = next_target(parent, parameters);
+    block.header.time = header_time(now, parent, parameters);
+    block.header.target = easiest_target(parent, block.header.time, parameters);
     block.transactions.front().inputs.front().signature =
         miner.sign(coinbase_signature_message(block.transactions.front(), block.header.previous,
                                               payments_root, parameters.genesis_hash)

@@ -40,6 +40,18 @@ CompactTarget retargeted(const ParentContext& parent, const Parameters& paramete
         std::clamp(checked_add(of_whole, of_rest).value_or(*limit), Uint256{1}, *limit));
 }
 
+/// An overdue block need not take all its easing, so a mining program may move the time forward.
+Result<void, Rejection> check_target(const BlockHeader& header, const ParentContext& parent,
+                                     const Parameters& parameters) {
+    const CompactTarget usual = next_target(parent, parameters);
+    if (header.target == usual) return {};
+    const CompactTarget easiest = easiest_target(parent, header.time, parameters);
+    const auto target = target_from_compact(header.target);
+    if (target > target_from_compact(usual) && target <= target_from_compact(easiest)) return {};
+    return refuse(Reason::wrong_target, shown(header.target),
+                  shown(usual) + (easiest == usual ? "" : " to " + shown(easiest)));
+}
+
 }  // namespace
 
 Height period_start(Height height, const Parameters& parameters) {
@@ -49,6 +61,8 @@ Height period_start(Height height, const Parameters& parameters) {
 CompactTarget next_target(const ParentContext& parent, const Parameters& parameters) {
     if (parameters.schedule == TargetSchedule::fixed) return parameters.first_target();
     if (parameters.schedule == TargetSchedule::retarget) return retargeted(parent, parameters);
+    if (parameters.schedule == TargetSchedule::realtime)
+        return realtime_target(parent.realtime, 0, parameters);
     const AsertRule rule{.anchor = parameters.first_target(),
                          .limit = parameters.target_limit,
                          .ideal_seconds = parameters.block_interval_seconds,
@@ -58,6 +72,17 @@ CompactTarget next_target(const ParentContext& parent, const Parameters& paramet
     const std::int64_t time_delta =
         std::int64_t{parent.time} - std::int64_t{parameters.genesis.header.time};
     return asert_target(rule, {.time_delta = time_delta, .height_delta = parent.height.value});
+}
+
+CompactTarget easiest_target(const ParentContext& parent, std::uint32_t time,
+                             const Parameters& parameters) {
+    if (parameters.schedule != TargetSchedule::realtime) return next_target(parent, parameters);
+    return realtime_target(parent.realtime, std::int64_t{time} - parent.time, parameters);
+}
+
+std::int64_t earliest_time(const ParentContext& parent, const Parameters& parameters) {
+    if (parameters.schedule == TargetSchedule::realtime) return parent.time;
+    return std::int64_t{parent.median_time_past} + 1;
 }
 
 std::uint32_t median_time(std::span<const std::uint32_t> times) {
@@ -96,19 +121,16 @@ Result<void, Rejection> check_header_work(const BlockHeader& header, const Param
 Result<void, Rejection> check_header(const BlockHeader& header, const ParentContext& parent,
                                      const Parameters& parameters) {
     if (auto work = check_header_work(header, parameters); !work) return work;
-    const CompactTarget target = next_target(parent, parameters);
-    if (header.target != target)
-        return refuse(Reason::wrong_target, shown(header.target), shown(target));
-    if (header.time <= parent.median_time_past) {
+    if (auto target = check_target(header, parent, parameters); !target) return target;
+    if (const std::int64_t earliest = earliest_time(parent, parameters); header.time < earliest)
         return refuse(Reason::time_too_early, shown(header.time),
-                      "above " + shown(parent.median_time_past));
-    }
+                      "above " + std::to_string(earliest - 1));
     return {};
 }
 
 Result<void, Rejection> check_header_clock(const BlockHeader& header, Time now,
                                            const Parameters& parameters) {
-    const std::int64_t latest = unix_seconds(now) + std::int64_t{parameters.future_seconds_max};
+    const std::int64_t latest = latest_time(now, parameters);
     if (std::int64_t{header.time} > latest) {
         return refuse(Reason::time_too_late, shown(header.time),
                       "at most " + std::to_string(latest));

@@ -7,6 +7,7 @@
 #include "core/base/result.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/parameters.hpp"
+#include "core/rules/realtime.hpp"
 #include "core/rules/reason.hpp"
 
 namespace bezant {
@@ -20,6 +21,7 @@ struct ParentContext {
     CompactTarget target{};  ///< of the parent
     /// The time of the ancestor at the height `period_start`; only the schedule `retarget` has it.
     std::uint32_t period_time = 0;
+    RealtimeState realtime{};  ///< only the schedule `realtime` has it
 };
 
 /// The height of the first block of the period in which a block of this height lies, with the
@@ -30,8 +32,21 @@ struct ParentContext {
 /// can set the clock back. The rule is Bitcoin's.
 inline constexpr std::size_t median_time_blocks = 11;
 
-/// The target that a child of this parent must have, by the network's schedule (docs/rules.md).
+/// The target that a child of this parent must have unless it is overdue (docs/rules.md).
 [[nodiscard]] CompactTarget next_target(const ParentContext& parent, const Parameters& parameters);
+
+/// The easiest target that a child with this time may have. Only with the schedule `realtime` can
+/// it differ from next_target.
+[[nodiscard]] CompactTarget easiest_target(const ParentContext& parent, std::uint32_t time,
+                                           const Parameters& parameters);
+
+/// The earliest time that a child of this parent may have.
+[[nodiscard]] std::int64_t earliest_time(const ParentContext& parent, const Parameters& parameters);
+
+/// The latest time that a block may have for a participant whose clock shows `now`.
+[[nodiscard]] inline std::int64_t latest_time(Time now, const Parameters& parameters) {
+    return unix_seconds(now) + parameters.future_seconds_max;
+}
 
 /// The median of the times of a block and of up to ten ancestors, which may be in any order. There
 /// must be at least one. Of an even number, the later of the middle two is taken.
@@ -44,7 +59,7 @@ inline constexpr std::size_t median_time_blocks = 11;
                                                         const Parameters& parameters);
 
 /// Checks all rules of a header but the clock's: those of check_header_work, then the target that
-/// the parent prescribes, and a time above the median of the last 11 blocks.
+/// the parent prescribes, and the earliest time.
 [[nodiscard]] Result<void, Rejection> check_header(const BlockHeader& header,
                                                    const ParentContext& parent,
                                                    const Parameters& parameters);

@@ -36,7 +36,7 @@ public:
     /// Waits until the tip changes, for a minute at most. Returns false if `close` was called
     /// meanwhile.
     [[nodiscard]] boost::asio::awaitable<bool> wait_for_tip() {
-        return watch_.wait_for_tip(long_poll_max);
+        return watch_.wait_for_tip(template_age_max(long_poll_max, node_.archive().parameters()));
     }
 
     /// Ends all methods that wait or search. The node is not used any more after this.

@@ -59,8 +59,7 @@ Result<void, ShareRefusal> ShareJudge::judge(const Share& share, const std::stri
 
 Result<void, ShareRefusal> ShareJudge::check_time(const BlockWork& work, std::uint32_t time) const {
     const Time now = context_.node.participant().ledger_time(context_.node.now());
-    const std::int64_t latest =
-        unix_seconds(now) + context_.node.archive().parameters().future_seconds_max;
+    const std::int64_t latest = latest_time(now, context_.node.archive().parameters());
     if (time >= work.time_min() && time <= latest) return {};
     return refuse(StratumError::other, "the time is out of range", ShareOutcome::malformed);
 }

@@ -68,6 +68,7 @@ Result<void> StratumServer::State::listen(const NetworkAddress& address) {
 }
 
 void StratumServer::State::run() {
+    options.job_interval = template_age_max(options.job_interval, node.archive().parameters());
     node.add_listener(*this);
     for (const auto& acceptor : acceptors) {
         node::spawn(loop.get_executor(), [self = shared_from_this(), &acceptor = *acceptor] {

@@ -18,7 +18,8 @@ const WorkSource::Issued& WorkSource::current() {
     forget_old_tip();
     if (issued_.empty()) return renew();
     const Duration age = node_.now() - issued_.back().made_at;
-    const bool is_fresh = age >= Duration{} && age < work_age_max && set_time_ == set_time();
+    const Duration age_max = template_age_max(work_age_max, node_.archive().parameters());
+    const bool is_fresh = age >= Duration{} && age < age_max && set_time_ == set_time();
     return is_fresh ? issued_.back() : renew();
 }
 
@@ -26,8 +27,12 @@ const WorkSource::Issued& WorkSource::renew() {
     forget_old_tip();
     set_time_ = set_time();
     if (issued_.size() >= works_max) issued_.pop_front();
-    const std::uint32_t time_min = node_.archive().context_of(tip_).median_time_past + 1;
     Block block = node_.participant().next_block(node_.now(), {.paid = {}, .shape = shape_});
+    const Parameters& rules = node_.archive().parameters();
+    const ParentContext parent = node_.archive().context_of(tip_);
+    const bool is_eased = block.header.target != next_target(parent, rules);
+    const auto time_min =
+        is_eased ? block.header.time : static_cast<std::uint32_t>(earliest_time(parent, rules));
     return issued_.emplace_back(
         next_number_++, std::make_shared<const BlockWork>(std::move(block), time_min), node_.now());
 }

@@ -20,6 +20,9 @@ public:
 
     void handle(const Event& event, Time now, Effects& effects) override;
     [[nodiscard]] const Participant* participant() const override { return &public_; }
+    [[nodiscard]] const Participant* miner() const override {
+        return secret_ ? &*secret_ : &public_;
+    }
     [[nodiscard]] bool is_honest() const override { return false; }
 
 protected:

@@ -113,7 +113,7 @@ public:
     /// Stops a participant in good order: everything that it has written is safe on its disk.
     void leave(ParticipantId who);
     /// Sets how far the participant's clock is ahead of virtual time.
-    void set_skew(ParticipantId who, Duration skew) { machines_[who].skew = skew; }
+    void set_skew(ParticipantId who, Duration skew);
     /// Links between the two sides carry nothing until `heal`. `side` has the side of each
     /// participant.
     void partition(const std::vector<bool>& side);
@@ -186,6 +186,7 @@ private:
     void give(const EventOrder& order, const Poke& poke);
     template <class Action>
     void let_act(ParticipantId who, const Action& action);
+    void retarget(ParticipantId who);
     void miner_switched(ParticipantId who, bool on);
     void take_from_inbox(ParticipantId who);
     void wait_until_idle(ParticipantId who);

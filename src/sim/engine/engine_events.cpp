@@ -132,6 +132,8 @@ void Engine::let_act(ParticipantId who, const Action& action) {
     effects.finish();
     if (has_discovery()) store_peers(who);
     if (effects.tip_moved()) note_tip(who);
+    // A secret tip moves without a notice.
+    if (effects.tip_moved() || machines_[who].state == nullptr) retarget(who);
 }
 
 void Engine::give(const EventOrder& order, const Event& event) {
@@ -142,6 +144,25 @@ void Engine::give(const EventOrder& order, const Event& event) {
     if (const auto* switched = std::get_if<MiningSwitched>(&event))
         miner_switched(who, switched->on);
     listener_.handled(who);
+}
+
+/// Tells the miner the target of its next block, and when it eases by its own clock.
+void Engine::retarget(ParticipantId who) {
+    const Parameters& rules = archive_.parameters();
+    if (rules.schedule == TargetSchedule::fixed || !machines_[who].actor) return;
+    const Participant* const miner = machines_[who].actor->miner();
+    if (miner == nullptr) return;
+    const ParentContext parent = archive_.context_of(miner->chain().tip());
+    NextTarget next{.target = next_target(parent, rules),
+                    .step = seconds(rules.block_interval_seconds)};
+    if (rules.schedule == TargetSchedule::realtime)
+        next.eases_at = from_unix_seconds(parent.time + overdue_gap(rules)) - machines_[who].skew;
+    mining_->retarget(who, next);
+}
+
+void Engine::set_skew(ParticipantId who, Duration skew) {
+    machines_[who].skew = skew;
+    retarget(who);
 }
 
 /// With real proof of work, the participant's effects say when it mines.

@@ -41,6 +41,7 @@ void Engine::seat_actor(ParticipantId who) {
     if (const auto* honest = dynamic_cast<const HonestActor*>(machine.actor.get()))
         machine.state = honest->participant()->state_to_prefetch();
     note_tip(who);
+    retarget(who);
     listener_.started(who, *stored);
 }
 

@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "core/base/wide.hpp"
 #include "core/ledger/parameters_codec.hpp"
+#include "core/rules/realtime.hpp"
 
 namespace bezant::sim {
 
@@ -46,6 +47,12 @@ void apply(const NetworkSettings& settings, Parameters& parameters) {
     }
     if (parameters.schedule == TargetSchedule::retarget)
         parameters.half_life_seconds = settings.retarget_blocks * parameters.block_interval_seconds;
+    if (parameters.schedule == TargetSchedule::realtime) {
+        const std::uint32_t interval = parameters.block_interval_seconds;
+        parameters.half_life_seconds =
+            settings.half_life_seconds.value_or(realtime_half_life_blocks * interval);
+        parameters.future_seconds_max = realtime_future_seconds(interval);
+    }
     // With a fixed target it would change only the genesis block.
     if (parameters.schedule == TargetSchedule::asert && settings.half_life_seconds)
         parameters.half_life_seconds = *settings.half_life_seconds;
@@ -86,7 +93,9 @@ bool interval_sets_target(const Scenario& scenario) {
 
 TargetSchedule schedule_of(const Scenario& scenario) {
     if (scenario.model == Model::relay) return TargetSchedule::fixed;
-    if (scenario.attack.kind == AttackKind::time_warp) return TargetSchedule::asert;
+    if (scenario.attack.kind == AttackKind::time_warp &&
+        scenario.network.schedule != TargetSchedule::realtime)
+        return TargetSchedule::asert;
     return network_parameters(scenario.network, {}).schedule;
 }
 

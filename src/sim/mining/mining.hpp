@@ -13,6 +13,15 @@
 
 namespace bezant::sim {
 
+/// The target of a miner's next block. It doubles at `eases_at`, and again after each `step`.
+struct NextTarget {
+    CompactTarget target;
+    std::optional<Time> eases_at{};
+    Duration step{};
+
+    friend bool operator==(const NextTarget&, const NextTarget&) = default;
+};
+
 /// Decides who finds the next block, and when. Schedules a MiningSuccess for each block, whose
 /// `search` tells later whether it still counts.
 class Mining {
@@ -29,7 +38,7 @@ public:
     /// A miner stops its work.
     virtual void stop(ParticipantId who) = 0;
     /// The next block of a miner must meet this target.
-    virtual void retarget(ParticipantId who, CompactTarget target) = 0;
+    virtual void retarget(ParticipantId who, const NextTarget& next) = 0;
     /// A miner has this hash rate from now on; in a real search, from its next job on.
     virtual void set_rate(ParticipantId who, HashRate rate) = 0;
     /// Searches the next nonces for a SearchSlice.
@@ -47,7 +56,7 @@ public:
     void switched(ParticipantId, bool) override {}
     void work_on(ParticipantId who, const MiningJob& job, Time from) override;
     void stop(ParticipantId who) override;
-    void retarget(ParticipantId, CompactTarget) override {}
+    void retarget(ParticipantId, const NextTarget&) override {}
     void set_rate(ParticipantId who, HashRate rate) override;
     void slice(ParticipantId who, std::uint64_t search) override;
     [[nodiscard]] bool claim(ParticipantId who, std::uint64_t search) override;
@@ -75,7 +84,7 @@ public:
     void switched(ParticipantId who, bool on) override;
     void work_on(ParticipantId, const MiningJob&, Time) override {}
     void stop(ParticipantId who) override { switched(who, false); }
-    void retarget(ParticipantId who, CompactTarget target) override;
+    void retarget(ParticipantId who, const NextTarget& next) override;
     void set_rate(ParticipantId who, HashRate rate) override;
     void slice(ParticipantId, std::uint64_t) override {}
     [[nodiscard]] bool claim(ParticipantId who, std::uint64_t search) override;

@@ -7,10 +7,24 @@ namespace bezant::sim {
 
 struct SampledMining::Miner {
     HashRate rate;
-    CompactTarget target;
+    NextTarget next;
     Random random;
     bool on = false;
     std::uint64_t draw_number = 0;  ///< only the last draw counts
+
+    /// Draws the time of the next block, and draws again whenever the target eases before it.
+    Time draw_success(Time now) {
+        constexpr Duration never{INT64_MAX / 2};  // can still be added to a time
+        Duration mean = mean_time_of_block(next.target, rate);
+        Time found = now + std::min(random.exponential(mean), never);
+        if (!next.eases_at) return found;
+        const Duration one_hash = time_of_hashes(1, rate);
+        for (Time at = *next.eases_at; at < found && mean > one_hash; at = at + next.step) {
+            mean = std::max(Duration{mean.microseconds / 2}, one_hash);
+            found = std::max(at, now) + std::min(random.exponential(mean), never);
+        }
+        return found;
+    }
 };
 
 Duration mean_time_of_block(CompactTarget target, HashRate rate) {
@@ -26,7 +40,7 @@ SampledMining::SampledMining(Timeline& timeline, std::vector<HashRate> rates, Co
     : timeline_(timeline) {
     for (ParticipantId who = 0; who < rates.size(); ++who) {
         miners_.push_back(
-            {.rate = rates[who], .target = target, .random = random.stream("mining", who)});
+            {.rate = rates[who], .next = {target}, .random = random.stream("mining", who)});
     }
 }
 
@@ -39,10 +53,10 @@ void SampledMining::switched(ParticipantId who, bool on) {
     draw(who);
 }
 
-void SampledMining::retarget(ParticipantId who, CompactTarget target) {
+void SampledMining::retarget(ParticipantId who, const NextTarget& next) {
     Miner& miner = miners_[who];
-    if (miner.target == target) return;
-    miner.target = target;
+    if (miner.next == next) return;
+    miner.next = next;
     draw(who);
 }
 
@@ -62,10 +76,7 @@ void SampledMining::draw(ParticipantId who) {
     Miner& miner = miners_[who];
     ++miner.draw_number;
     if (!miner.on || miner.rate.per_million_seconds == 0) return;
-    constexpr Duration never{INT64_MAX / 2};  // can still be added to a time
-    const Duration wait =
-        std::min(miner.random.exponential(mean_time_of_block(miner.target, miner.rate)), never);
-    timeline_.schedule(timeline_.now() + wait, EventKind::block_granted, who, who) =
+    timeline_.schedule(miner.draw_success(timeline_.now()), EventKind::block_granted, who, who) =
         MiningSuccess{.event = BlockGranted{}, .search = miner.draw_number};
 }
 

@@ -172,9 +172,14 @@ constexpr std::array rules{
          [](const Situation& at) {
              return at.scenario.network.schedule != schedule_of(at.scenario);
          },
-         "this attack always has the schedule \"asert\""},
-    Rule{"network.half_life_seconds", lacks_schedule<TargetSchedule::asert>,
-         "it counts only with network.schedule = \"asert\" and model = \"ledger\""},
+         "this attack has the schedule \"asert\", unless it is \"realtime\""},
+    Rule{
+        "network.half_life_seconds",
+        [](const Situation& at) {
+            return lacks_schedule<TargetSchedule::asert>(at) &&
+                   lacks_schedule<TargetSchedule::realtime>(at);
+        },
+        "it counts only with network.schedule = \"asert\" or \"realtime\", and model = \"ledger\""},
     Rule{"network.retarget_blocks", lacks_schedule<TargetSchedule::retarget>,
          "it counts only with network.schedule = \"retarget\" and model = \"ledger\""},
     Rule{"hash_rate", do_rates_change_too_late, "each change comes after workload.duration"},

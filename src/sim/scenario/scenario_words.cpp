@@ -12,7 +12,8 @@ namespace bezant::sim {
 ValueKind<TargetSchedule> schedules() {
     return one_of<TargetSchedule>({{"fixed", TargetSchedule::fixed},
                                    {"asert", TargetSchedule::asert},
-                                   {"retarget", TargetSchedule::retarget}});
+                                   {"retarget", TargetSchedule::retarget},
+                                   {"realtime", TargetSchedule::realtime}});
 }
 
 ValueKind<ProofOfWork> proofs() {

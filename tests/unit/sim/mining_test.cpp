@@ -86,7 +86,7 @@ TEST(SampledMining, KeepsItsDrawUnlessTheTargetChanges) {
         SampledMining mining{timeline, {{100'000'000}}, target_of_hashes(1'000), Random{13}};
         mining.switched(0, true);
         mining.work_on(0, {}, start);
-        if (retarget) mining.retarget(0, target);
+        if (retarget) mining.retarget(0, {target});
         return run(mining, timeline, 1).front().at;
     };
     const Time kept = first_find(false, {});
@@ -102,8 +102,8 @@ TEST(SampledMining, HasTheMeanOfTheNewTargetAfterAChange) {
     double sum = 0;
     for (std::size_t i = 0; i < count; ++i) {
         // The target changes twice before each block, and only the last one counts.
-        mining.retarget(0, target_of_hashes(50'000));
-        mining.retarget(0, target_of_hashes(3'000));
+        mining.retarget(0, {target_of_hashes(50'000)});
+        mining.retarget(0, {target_of_hashes(3'000)});
         const Time before = timeline.now();
         sum += static_cast<double>((run(mining, timeline, 1).front().at - before).microseconds);
     }

@@ -191,8 +191,9 @@ void process_by_standing(Turn& turn, Peer& peer, Standing standing, const Header
 
 Uint256 least_work(const ParticipantState& self) {
     const BlockNode& tip = self.archive.blocks()[self.chain.tip()];
-    const Uint256 margin =
-        checked_multiply(claimed_work(tip.header), depth_kept_max).value_or(Uint256::max());
+    const bool eases = self.archive.parameters().schedule == TargetSchedule::realtime;
+    const Uint256 margin = checked_multiply(claimed_work(tip.header), eases ? 0 : depth_kept_max)
+                               .value_or(Uint256::max());
     const Uint256 near_tip = tip.work > margin ? tip.work - margin : Uint256{};
     return std::max(near_tip, self.options.minimum_work);
 }

@@ -10,7 +10,7 @@ namespace bezant {
 HeaderPresync::HeaderPresync(BlockIndex start, const Archive& archive)
     : start_(start),
       end_(archive.blocks()[start].hash),
-      recent_(start, archive.blocks(), archive.parameters()),
+      recent_(start, archive.blocks(), archive.context_of(start).realtime, archive.parameters()),
       work_(archive.blocks()[start].work),
       confirmed_end_(end_) {}
 

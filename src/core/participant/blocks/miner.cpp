@@ -24,8 +24,7 @@ Block make_block(const Turn& turn) { return next_block(turn.self, turn.now, {});
 void make_distinct(BlockHeader& header, const BlockHeader& last, Time now,
                    const Parameters& rules) {
     if (header.merkle_root != last.merkle_root || header.time > last.time) return;
-    const std::int64_t latest = unix_seconds(now) + rules.future_seconds_max;
-    if (last.time < latest) header.time = last.time + 1;
+    if (last.time < latest_time(now, rules)) header.time = last.time + 1;
 }
 
 /// Changes the extranonce of a template whose search would find a block that was set aside.
@@ -87,7 +86,8 @@ void Miner::give_out_job(Turn& turn) {
 }
 
 void Miner::wake_later(Turn& turn) {
-    const Duration interval = turn.self.options.template_interval;
+    const Duration interval =
+        template_age_max(turn.self.options.template_interval, turn.self.archive.parameters());
     if (timing_ || interval <= Duration{}) return;
     timing_ = true;
     turn.effects.set_timer({.kind = TimerKind::refresh_template, .peer = {}}, turn.now + interval);

@@ -14,13 +14,17 @@ double blocks_ahead_of_honest_clocks(const World& world, std::uint64_t hash_rate
     const Time start = from_unix_seconds(parameters.genesis.header.time);
     Time found = start;
     Time honest = start;
+    ParentContext parent{.height = {}, .time = parameters.genesis.header.time};
     const Height top = blocks[world.common_tip()].height;
     for (Height at{1}; at <= top; at = next(at)) {
         const BlockIndex block = blocks.ancestor(world.common_tip(), at);
         const BlockHistory* history = world.history(block);
         if (history == nullptr) continue;  // it is not a mined block
-        const ParentContext parent{.height = Height{at.value - 1},
-                                   .time = static_cast<std::uint32_t>(unix_seconds(honest))};
+        const auto time = static_cast<std::uint32_t>(unix_seconds(honest));
+        if (at > Height{1})
+            parent.realtime = state_after(parent.realtime, time - parent.time, parameters);
+        parent.height = Height{at.value - 1};
+        parent.time = time;
         const Duration took = history->mined - found;
         const auto scaled_by = static_cast<double>(
             mean_time_of_block(next_target(parent, parameters), all).microseconds);
