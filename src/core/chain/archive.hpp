@@ -305,6 +305,8 @@ private:
     ViolationTable block_violations_;
     std::deque<Sums> sums_;     ///< of valid blocks, by block
     IndexSet recorded_blocks_;  ///< blocks whose changes to coins are in the table of coins
+    /// The fork point and the tip of a branch whose blocks are all among those.
+    std::pair<BlockIndex, BlockIndex> last_loaded_{no_block, no_block};
     PaymentChecks* checks_;
 
     const StoredFacts* stored_;

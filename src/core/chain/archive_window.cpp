@@ -83,7 +83,11 @@ void Archive::load_coins_at(BlockIndex tip) {
         record_coin_changes(window_edge_);
         window_edge_ = blocks[window_edge_].parent;
     }
-    for (BlockIndex block = tip; block != fork; block = blocks[block].parent) {
+    // A download has up to 2,000 blocks above the stored tip. If each visited them all, empty
+    // blocks would take 1.3 times as long.
+    const BlockIndex done = last_loaded_.first == fork ? last_loaded_.second : fork;
+    last_loaded_ = {fork, tip};
+    for (BlockIndex block = tip; block != fork && block != done; block = blocks[block].parent) {
         if (recorded_blocks_.contains(block.value)) continue;
         load(block);
         record_coin_changes(block);
@@ -142,6 +146,7 @@ void Archive::forget_buried(Height height, const HeldFacts& held) {
     CHECK(height <= facts_.blocks[stored_tip_].height, "blocks above the stored tip stay");
     const BlockIndex edge = facts_.blocks.ancestor(stored_tip_, height);
     if (facts_.blocks[edge].height > facts_.blocks[window_edge_].height) window_edge_ = edge;
+    last_loaded_ = {no_block, no_block};
     facts_.bodies.forget_if([&](BlockIndex block) {
         if (facts_.blocks[block].height > height) return false;
         const bool may_go = block_violations_.is_valid(block) ? stored_bodies_.contains(block.value)

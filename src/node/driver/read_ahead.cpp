@@ -95,9 +95,25 @@ bool ReadAhead::begin(PeerId peer, Block block, ByteView bytes) {
                     if (*alive) deliver_ready();
                 });
             });
+    } else if (archive_.blocks()[*index].first_child != no_block) {
+        gather_coinbase(reading);
     }
     push({.peer = peer, .bytes = bytes.size(), .what = std::move(reading)});
     return true;
+}
+
+/// Lets a block wait for those that arrive with it, so that their miners' signatures are verified
+/// together. Otherwise a download of empty blocks takes twice as long.
+void ReadAhead::gather_coinbase(const Reading& reading) {
+    const Transaction& coinbase = reading.block->transactions.front();
+    if (!coinbase.is_coinbase()) return;
+    const Input& input = coinbase.inputs.front();
+    const Hash256 message =
+        coinbase_signature_message(coinbase, reading.block->header.previous,
+                                   merkle_root(std::span{reading.found->full_ids}.subspan(1)),
+                                   archive_.parameters().genesis_hash);
+    coinbases_.push_back(
+        {input.public_key, message, input.signature, miners_.count_use(input.public_key)});
 }
 
 /// Lets a payment wait for others that can be verified with it. Returns false if there is nothing
@@ -218,7 +234,7 @@ void ReadAhead::push(Waiting waiting) {
     bytes_ += waiting.bytes;
     waiting_.push_back(std::move(waiting));
     while (bytes_ > read_ahead_bytes_max) deliver();
-    deliver_ready();
+    if (coinbases_.empty()) deliver_ready();
     help_later();
 }
 
@@ -228,6 +244,7 @@ void ReadAhead::help_later() {
     boost::asio::post(executor_, [this, alive = lifetime_.watch()] {
         if (!*alive) return;
         is_helping_ = false;
+        deliver_ready();
         if (pool_.help()) help_later();
     });
 }
@@ -247,6 +264,8 @@ void ReadAhead::deliver_ready() {
 }
 
 void ReadAhead::deliver() {
+    // The verifier remembers the valid ones.
+    if (!coinbases_.empty()) (void)signatures_.are_valid(std::exchange(coinbases_, {}));
     Waiting oldest = std::move(waiting_.front());
     waiting_.pop_front();
     bytes_ -= oldest.bytes;

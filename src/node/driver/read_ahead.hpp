@@ -12,6 +12,7 @@
 #include <variant>
 
 #include "core/chain/archive.hpp"
+#include "core/crypto/frequent_keys.hpp"
 #include "core/participant/event.hpp"
 #include "core/participant/message.hpp"
 #include "core/rules/sound_payment.hpp"
@@ -90,6 +91,7 @@ private:
     };
 
     bool begin(PeerId peer, Block block, ByteView bytes);
+    void gather_coinbase(const Reading& reading);
     bool gather(PeerId peer, ByteView encoding);
     bool add_to(PaymentBatch& batch, std::size_t number, const Transaction& payment);
     void deliver_gathered_of(PeerId peer);
@@ -115,6 +117,8 @@ private:
     std::deque<Waiting> waiting_;
     std::size_t bytes_ = 0;
     bool is_helping_ = false;
+    std::vector<SignedHash> coinbases_;  ///< of waiting blocks, not verified yet
+    FrequentKeys miners_;
     PaymentBatch batch_;  ///< of `payments_`
     std::vector<GatheredPayment> payments_;
     boost::asio::steady_timer gathering_ends_;
