@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """A node of a released program and one of this program work together.
 
-Environment: BEZANT, the program; BEZANT_RELEASED, the released one.
+Environment: BEZANT, the program; BEZANT_RELEASES, a folder with COMMIT/build/bezant of each release.
 """
 import os
 import sys
@@ -12,18 +12,19 @@ from unittest import mock
 
 sys.path.append(str(Path(__file__).parent / "functional"))
 from support.nodes import wait_until  # noqa: E402
+from support.program import INPUT  # noqa: E402
 from support.wallet_nodes import STRANGER, WalletNodesTest  # noqa: E402
 
 
-def released():
-    return mock.patch.dict(os.environ, BEZANT=os.environ["BEZANT_RELEASED"])
+def released(commit="402c79f"):
+    return mock.patch.dict(os.environ, BEZANT=f"{os.environ['BEZANT_RELEASES']}/{commit}/build/bezant")
 
 
 class ReleasedNodeTest(WalletNodesTest):
-    def work_together(self, ahead, behind, caller):
+    def work_together(self, ahead, behind, caller, blocks=2500):
         self.ask(ahead, "generatetoaddress", 5, self.ask(ahead, "getnewaddress"))
         self.ask(ahead, "generatetoaddress", 5, self.ask(behind, "getnewaddress"))
-        self.ask(ahead, "generatetoaddress", 2500, STRANGER)
+        self.ask(ahead, "generatetoaddress", blocks, STRANGER)
         self.ask(caller, "addnode", (behind if caller is ahead else ahead).address, "onetry")
         self.agree(ahead, behind)
         for payer, miner in ((ahead, behind), (behind, ahead)):
@@ -47,6 +48,26 @@ class ReleasedNodeTest(WalletNodesTest):
                 old.stop()
                 self.assertIn("every event had the recorded result", self.run_good("replay", self.folder / f"{case}.bzr"))
                 self.assertEqual(self.ask(self.start(f"old{case}"), "gettxoutsetinfo"), self.ask(new, "gettxoutsetinfo"))
+
+    def test_the_same_on_a_released_network_file(self):
+        file = self.folder / "club.toml"
+        with released("becb13a"):
+            self.run_good("network", "create", file, "--hash-rate", 0.1)
+        for case in range(4):
+            with self.subTest(case):
+                with released("becb13a"):
+                    old = self.start(f"old{case}", "--record", self.folder / f"{case}.bzr", "--outbound", 0, network=file)
+                new = self.start(f"new{case}", network=file)
+                self.work_together(*((old, new) if case & 1 else (new, old)), caller=old if case & 2 else new, blocks=200)
+                old.stop()
+                self.assertIn("every event had the recorded result", self.run_good("replay", self.folder / f"{case}.bzr"))
+
+    def test_a_released_program_refuses_the_new_rule_and_reads_the_old_one(self):
+        self.run_good("network", "create", "new.toml")
+        self.run_good("network", "create", "old.toml", "--schedule", "asert")
+        with released("becb13a"):
+            self.assert_refused(INPUT, "new.toml, line 12: a network file has no key schedule", "node", "--network", "new.toml")
+            self.run_good("network", "show", "old.toml")
 
     def test_a_ledger_with_other_rules_still_opens(self):
         with released():

@@ -7,6 +7,7 @@
 
 #include "core/participant/messages/message_codec.hpp"
 #include "node/key_file.hpp"
+#include "system/http/endpoint.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
 
@@ -29,16 +30,31 @@ NetworkLimits limits_for(const NodeOptions& options) {
     // Connections beyond the participant's slots are peers for which it has not decided yet whom to
     // evict, and peers that are leaving. There must be more of them than one network group may
     // have, so that no group can keep others out.
+    limits.inbound.handshakes_max =
+        std::max(limits.inbound.handshakes_max, limits.inbound.inbound_per_group_max + 4);
     limits.inbound.inbound_max = options.participant.inbound_slots + limits.inbound.handshakes_max;
     return limits;
 }
 
 std::filesystem::path store_folder(const NodeOptions& options) { return options.folder / "store"; }
 
-DriverOptions driver_options(const NodeOptions& options, const Log& log) {
+/// Returns the listening address that most peers can reach.
+NetworkAddress address_to_advertise(const Acceptors& acceptors) {
+    std::vector<NetworkAddress> all;
+    for (const auto& acceptor : acceptors)
+        all.push_back(system::address_of(acceptor->local_endpoint()));
+    return std::ranges::max(all, {}, [](const NetworkAddress& address) {
+        return std::pair{is_unspecified(address.host), !is_loopback(address.host)};
+    });
+}
+
+DriverOptions driver_options(const NodeOptions& options, const Acceptors& acceptors,
+                             const Log& log) {
     DriverOptions chosen{.participant = options.participant,
                          .store_folder = store_folder(options).string(),
                          .hashes_per_second = options.hashes_per_second};
+    if (options.advertises && !acceptors.empty() && !chosen.participant.advertised_address)
+        chosen.participant.advertised_address = address_to_advertise(acceptors);
     if (options.record) {
         chosen.record = RecordOptions{
             .file = *options.record,
@@ -71,11 +87,15 @@ Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& ex
     if (!identity) return unexpected{identity.error()};
     const auto miner = load_or_make_key(options.folder / "miner.key");
     if (!miner) return unexpected{miner.error()};
+    // The participant needs the actual port. But a folder that is in use is the better message.
+    const auto acceptors = open_acceptors(executor, options.listen_at);
     auto driver = Driver::open(executor, options.parameters, SigningKey::from_seed(*miner),
-                               driver_options(options, log));
+                               driver_options(options, acceptors.value_or(Acceptors{}), log));
     if (!driver) return unexpected{driver.error()};
     std::unique_ptr<Node> node{
         new Node{executor, options, log, *identity, *std::move(driver), std::move(stopped)}};
+    if (!acceptors) return unexpected{acceptors.error()};
+    node->network_->accept_at(*acceptors);
     if (auto begun = node->begin(options); !begun) return unexpected{begun.error()};
     return node;
 }
@@ -97,12 +117,12 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
       bans_(driver_->database()),
       log_(log, driver_->archive()),
       network_(std::make_unique<Network>(executor, tls_, limits_for(options), *driver_, hooks())),
-      tidying_(executor) {}
+      tidying_(executor),
+      watching_(executor) {}
 
 Node::~Node() { close(); }
 
 Result<void> Node::begin(const NodeOptions& options) {
-    if (auto listening = network_->listen(options.listen_at); !listening) return listening;
     about_.listens_at = network_->listens_at();
     log_.started(about_, participant().chain().height());
     if (driver_->database().was_torn()) log_.lost_last_write();
@@ -122,7 +142,9 @@ Result<void> Node::begin(const NodeOptions& options) {
     restore_pool();
     for (const PeerName& name : options.dial) network_->keep_dialling(name);
     if (options.mining_threads != 0) driver_->mine(options.mining_threads);
+    saved_addresses_ = participant().addresses().size();
     tidy_up_later();
+    watch_later();
     return {};
 }
 
@@ -144,14 +166,16 @@ Network::Hooks Node::hooks() {
                               std::string_view why) { log_.refused(address, why); },
             .unreachable = [this](const PeerName& name,
                                   std::string_view why) { log_.unreachable(name.text(), why); },
-            .accepted = [this](const PeerReport& peer) { log_.accepted(peer); }};
+            .accepted = [this](const PeerReport& peer) { log_.accepted(peer); },
+            .turned_down = [this](const NetworkAddress& address,
+                                  std::string_view why) { log_.turned_down(address, why, now()); }};
 }
 
-/// A named peer that ends the connection before its second message has refused this node, unless
+/// A named peer that ends the connection before it has accepted this node has refused it, unless
 /// another connection between the two takes its place.
 void Node::report_end(const PeerReport& peer, std::string_view why) {
     const bool has_refused =
-        !peer.dialled_as.empty() && peer.messages_received < 2 && why != Network::replaced &&
+        !peer.dialled_as.empty() && !peer.has_accepted && why != Network::replaced &&
         why != closed_by_operator &&
         std::ranges::count(network_->peers(), peer.identity, &PeerReport::identity) == 0;
     if (has_refused)
@@ -176,7 +200,11 @@ void Node::save_pool() {
 }
 
 void Node::punish(const PeerReport& peer, Misconduct why) {
-    if (!deserves_ban(peer.address.host, why)) return;
+    if (why == Misconduct::no_room)
+        log_.turned_down(peer.address, refusals::no_room.for_operator, now());
+    if (why == Misconduct::wrong_network && !peer.outbound)
+        log_.turned_down(peer.address, other_network, now());
+    if (ban_length_ == Duration{} || !deserves_ban(peer.address.host, why)) return;
     bans_.ban(peer.address.host, now(), ban_length_);
     log_.banned(peer, why);
 }
@@ -229,6 +257,20 @@ void Node::tidy_up_later() {
         pool_->expire(now());
         save_pool();
         tidy_up_later();
+    });
+}
+
+/// Logs the status, and saves a small address book as it grows, so that a crash loses no member.
+void Node::watch_later() {
+    watching_.expires_after(real(seconds(1)));
+    watching_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
+        if (cancelled || !*alive || is_closed_) return;
+        const Participant& unflushed = driver_->participant();
+        log_.note_status(status_of(unflushed, driver_->archive(), now()));
+        const std::size_t known = unflushed.addresses().size();
+        if (known <= addresses_per_message_max && std::exchange(saved_addresses_, known) != known)
+            driver_->save_addresses();
+        watch_later();
     });
 }
 

@@ -27,6 +27,8 @@ struct NodeOptions {
     std::string version;           ///< of the program
     std::filesystem::path folder;  ///< created if it does not exist
     std::vector<NetworkAddress> listen_at;
+    /// Whether peers are told where it listens, if `participant` has no address to advertise.
+    bool advertises = false;
     std::vector<PeerName> dial;  ///< peers to which connections are kept up
     std::optional<std::vector<PublicKey>> allowed_peers;  ///< by default all peers are allowed
     ParticipantOptions participant{};
@@ -36,8 +38,8 @@ struct NodeOptions {
     std::optional<std::filesystem::path> record{};
     unsigned mining_threads = 0;
     std::optional<WalletSource> wallet{};
-    bool index = false;  ///< keep an index of transactions and addresses
-    Duration ban_length = seconds(86'400);
+    bool index = false;                     ///< keep an index of transactions and addresses
+    Duration ban_length = seconds(86'400);  ///< 0: misconduct only ends the connection
 };
 
 /// Returns the options of a participant in the real world, which also relays compact blocks, opens
@@ -112,6 +114,7 @@ private:
     void save_pool();
     void report_end(const PeerReport& peer, std::string_view why);
     void tidy_up_later();
+    void watch_later();
     void close();
 
     boost::asio::any_io_executor executor_;
@@ -127,6 +130,8 @@ private:
     std::unique_ptr<NodeWallet> wallet_;
     std::optional<KeptPool> pool_;  ///< from when the node has begun
     boost::asio::steady_timer tidying_;
+    boost::asio::steady_timer watching_;
+    std::size_t saved_addresses_ = 0;
     Lifetime lifetime_;
     bool is_closed_ = false;
 };

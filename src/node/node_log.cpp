@@ -7,6 +7,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/participant/payments/payment_blame.hpp"
+#include "node/peers/refusals.hpp"
 #include "node/wallet/node_wallet.hpp"
 
 namespace bezant::node {
@@ -14,12 +15,6 @@ namespace bezant::node {
 namespace {
 
 std::string key_text(const PublicKey& key) { return to_hex(key.view()); }
-
-/// "23 h 59 min", without the sign.
-std::string hours_text(Duration span) {
-    const std::int64_t minutes = std::abs(span.microseconds) / seconds(60).microseconds;
-    return std::to_string(minutes / 60) + " h " + std::to_string(minutes % 60) + " min";
-}
 
 std::string sender_text(const std::optional<PeerId>& from) {
     return from ? " of peer " + std::to_string(from->value) : "";
@@ -88,6 +83,14 @@ void NodeLog::refused(const NetworkAddress& address, std::string_view why) const
     log_.of(LogCategory::network).debug("no connection with {}: {}", to_text(address), why);
 }
 
+void NodeLog::turned_down(const NetworkAddress& address, std::string_view why, Time now) {
+    constexpr std::size_t named_max = 100;
+    const std::int64_t hour = unix_seconds(now) / 3'600;
+    if (std::exchange(hour_, hour) != hour) turned_down_.clear();
+    if (turned_down_.size() == named_max || !turned_down_.emplace(address.host, why).second) return;
+    log_.of(LogCategory::network).warn("no connection with {}: {}", to_text(address), why);
+}
+
 void NodeLog::unreachable(const std::string& name, std::string_view why) {
     const bool is_news = failures_[name].emplace(why).second;
     log_.of(LogCategory::network)
@@ -97,8 +100,10 @@ void NodeLog::unreachable(const std::string& name, std::string_view why) {
 
 void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
     if (refusing_.insert(peer.dialled_as).second) closed(peer, why);
-    constexpr std::string_view other_network =
-        "it is a node of another network; give both the same --network";
+    if (why == key_not_allowed) return unreachable(peer.dialled_as, why);
+    // Only a full node sends addresses and nothing else after its hello.
+    if (peer.messages_received > 1)
+        return unreachable(peer.dialled_as, refusals::no_room.for_caller);
     // Such a node often ends the connection before its hello is read.
     const bool is_of_other_network = why == to_text(Misconduct::wrong_network) ||
                                      failures_[peer.dialled_as].contains(other_network);
@@ -201,9 +206,12 @@ void NodeLog::write(const PaymentRefused& notice) const {
 }
 
 void NodeLog::write(const DataRefused& notice) const {
+    const auto* const invalid = std::get_if<Invalid>(&notice.refusal);
+    const bool is_early = invalid != nullptr && invalid->rejection.reason == Reason::time_too_late;
     log_.of(LogCategory::network)
-        .log(notice.is_routine ? spdlog::level::debug : spdlog::level::warn, "{}{} refused: {}",
-             notice.what, sender_text(notice.from), full_text(notice.refusal));
+        .log(notice.is_routine ? spdlog::level::debug : spdlog::level::warn, "{}{} refused: {}{}",
+             notice.what, sender_text(notice.from), full_text(notice.refusal),
+             is_early ? "; its miner's clock was ahead of this machine's" : "");
 }
 
 void NodeLog::write(const DoubleSpendAttempted& notice) const {
@@ -213,15 +221,25 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
               name_of_payment(notice.held));
 }
 
-void NodeLog::write(const ClockDiffers& notice) const {
+void NodeLog::note_status(const NodeStatus& status) {
+    // A node needs a moment to connect, and then to learn of newer blocks.
+    const int patience = status.state == NodeState::alone     ? 10
+                         : status.state == NodeState::old_tip ? 3
+                                                              : 1;
+    same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
+    seen_state_ = status.state;
+    const bool is_news = !logged_ || logged_->state != status.state ||
+                         logged_->has_early_blocks != status.has_early_blocks;
+    if (!is_news || same_states_ < patience) return;
     spdlog::logger& log = log_.of(LogCategory::node);
-    const std::int64_t ahead = notice.peers_ahead.microseconds;
-    if (ahead == 0) return log.info("this machine's clock agrees with those of the peers again");
-    log.warn(
-        "this machine's clock is {} {} those of the peers, so {}: set the clock, or theirs if this "
-        "one is right",
-        hours_text(notice.peers_ahead), ahead > 0 ? "behind" : "ahead of",
-        ahead > 0 ? "new blocks are refused here" : "they refuse new blocks from here");
+    const bool had_other_clock =
+        logged_ && logged_->state == NodeState::clock_differs && !logged_->has_early_blocks;
+    if (had_other_clock && status.state != NodeState::alone &&
+        status.state != NodeState::clock_differs)
+        log.info("this machine's clock agrees with those of the peers again");
+    log.log(status.needs_operator ? spdlog::level::warn : spdlog::level::info, "state {}{}{}",
+            to_text(status.state), status.advice.empty() ? "" : ": ", status.advice);
+    logged_ = status;
 }
 
 std::string NodeLog::name_of_block(BlockIndex block) const {

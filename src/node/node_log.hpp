@@ -25,6 +25,8 @@ public:
     void wallet_password_refused() override;
 
     void started(const NodeAbout& about, Height height) const;
+    /// Logs a status that has changed. Call it once a second.
+    void note_status(const NodeStatus& status);
     void stopped() const;
     void recording_started(const Recorder& recorder) const;
     /// Logs that the previous run's last write was incomplete and has been discarded.
@@ -33,6 +35,8 @@ public:
     void indexed(Height height) const;
     void closed(const PeerReport& peer, std::string_view why) const;
     void refused(const NetworkAddress& address, std::string_view why) const;
+    /// Warns of a refused connection, once an hour for each host and reason, and for 100 at most.
+    void turned_down(const NetworkAddress& address, std::string_view why, Time now);
     // Peers that the operator has named. Each reason for a failure is a warning once, until the
     // peer has accepted this node.
     void unreachable(const std::string& name, std::string_view why);
@@ -58,7 +62,7 @@ private:
     void write(const OrderFailed&) const {}
     void write(const PeerDropped&) const {}
     void write(const SubmissionRefused& notice) const;
-    void write(const ClockDiffers& notice) const;
+    void write(const ClockDiffers&) const {}  ///< the status says it
     void write(const DataRefused& notice) const;
 
     [[nodiscard]] std::string name_of_block(BlockIndex block) const;
@@ -68,6 +72,11 @@ private:
     const Archive& archive_;
     std::map<std::string, std::set<std::string, std::less<>>> failures_;  ///< by PeerName
     std::set<PublicKey> not_allowed_;
+    std::set<std::pair<Host, std::string>> turned_down_;
+    std::int64_t hour_ = 0;  ///< in which those were turned down
+    std::optional<NodeStatus> logged_;
+    NodeState seen_state_{};
+    int same_states_ = 0;             ///< how often in a row it was seen
     std::set<std::string> refusing_;  ///< peers whose last connection ended at once
 };
 

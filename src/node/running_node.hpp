@@ -14,6 +14,7 @@
 #include "core/participant/effects.hpp"
 #include "core/participant/event.hpp"
 #include "core/participant/participant.hpp"
+#include "node/node_status.hpp"
 #include "node/peers/peer_name.hpp"
 
 namespace bezant::store {
@@ -50,6 +51,10 @@ struct PeerReport {
     std::optional<Time> last_received_at{};
     std::size_t bytes_waiting = 0;  ///< queued for it
     std::string dialled_as{};       ///< the text of the operator's PeerName, if there is one
+    /// Whether it has sent more than the hello and the addresses that a refused peer gets, too.
+    bool has_accepted = false;
+    /// How many young inbound connections with this key have replaced each other before it.
+    std::uint32_t replacements = 0;
 };
 
 /// A banned host.
@@ -99,6 +104,7 @@ public:
     /// The facts that are in memory. Indices of transactions and coins are valid until the caller
     /// returns to the event loop, handles an event, or brings other facts into memory.
     [[nodiscard]] virtual const Archive& archive() const = 0;
+    [[nodiscard]] NodeStatus status() const { return status_of(participant(), archive(), now()); }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) = 0;
@@ -146,7 +152,8 @@ public:
     [[nodiscard]] virtual const store::LedgerIndex* index() = 0;
 
     [[nodiscard]] virtual MiningReport mining() const = 0;
-    /// Whether miners get no work, because the node is catching up (node/driver/mining_pause.hpp).
+    /// Whether miners get no work, because the node is catching up (node/driver/mining_pause.hpp),
+    /// or because the next block would be too far ahead of its clock.
     [[nodiscard]] virtual bool withholds_work() const = 0;
     /// Mines with this many threads; 0 stops mining.
     virtual void mine(unsigned threads) = 0;

@@ -85,7 +85,7 @@ step_scripts() {
     grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
         logged flake8 tools tools/mutate tests python bench &&
         MYPYPATH=python logged mypy --strict --package bezant &&
-        MYPYPATH=python logged mypy --strict bench/python_bench.py &&
+        MYPYPATH=python logged mypy --strict bench/*.py &&
         (cd tools && logged mypy --strict tidy.py mutate mutation checking) &&
         (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py version_test.py) &&
         install_npm_packages page && (cd page && logged npm run check)
@@ -168,15 +168,16 @@ step_campaign() {
         same_digest release debug && fuzz_all "${BEZANT_FUZZ_SECONDS:-600}" -1
 }
 step_releases() {
-    local commit=402c79f folder
-    folder=$cache/released/$commit
-    if [[ ! -x $folder/build/bezant ]]; then
+    local commit folder
+    for commit in 402c79f becb13a; do
+        folder=$cache/released/$commit
+        if [[ -x $folder/build/bezant ]]; then continue; fi
         mkdir -p "$folder" && git archive "$commit" | tar -x -C "$folder" &&
             logged cmake -S "$folder" -B "$folder/build" -G Ninja -DCMAKE_BUILD_TYPE=Release -DBUILD_TESTING=OFF \
                 -DBEZANT_UNITY=ON -DCMAKE_CXX_FLAGS_RELEASE=-O1 -DBEZANT_WARNINGS_ARE_ERRORS=OFF &&
             logged ninja -C "$folder/build" -j "$jobs" bezant || return
-    fi
-    build release bezant && BEZANT_RELEASED=$folder/build/bezant run_tests release
+    done
+    build release bezant && BEZANT_RELEASES=$cache/released run_tests release
 }
 step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
 

@@ -9,6 +9,7 @@ import { AddressDetails } from "./address_details";
 import { BlockDetails } from "./block_details";
 import "./explorer.css";
 import { NewestBlocks } from "./newest_blocks";
+import { lacksPeers } from "./node";
 import { PaymentDetails } from "./payment_details";
 import type { Selection } from "./selection";
 import { SearchField } from "./search_field";
@@ -63,12 +64,19 @@ export function Explorer({ start }: { start: NodeStart }): ReactNode {
 function Standing({ state, isSilent }: Watched): ReactNode {
   if (!state) return null;
   const { blocks, headers } = state.chain;
+  const notes = {
+    up_to_date: "",
+    catching_up: `catching up: ${Math.floor((100 * blocks) / headers)} %`,
+    alone: lacksPeers(state.chain) ? "no peer" : "",
+    old_tip: "no new blocks",
+    clock_differs: "a clock is wrong",
+  };
   return (
     <>
       <p className="chip">height {blocks.toLocaleString("en")}</p>
       <p role="status" className={isSilent ? "standing is-silent" : "standing"}>
         {isSilent && "The node does not answer. Is it still running?"}
-        {!isSilent && headers > blocks && `catching up: ${Math.floor((100 * blocks) / headers)} %`}
+        {!isSilent && notes[state.chain.state]}
       </p>
     </>
   );

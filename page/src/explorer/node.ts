@@ -31,13 +31,20 @@ export const unitsOf = (bezants: number): number => Math.round(bezants * 100_000
 
 /** /rest/chaininfo */
 export interface ChainInfo {
+  chain: string;
   blocks: number;
   headers: number;
   bestblockhash: string;
   difficulty: number;
   time: number;
   supply: number;
+  state: "up_to_date" | "catching_up" | "alone" | "old_tip" | "clock_differs";
+  advice: string;
 }
+
+/** On the networks for tests, a lone node is usual. */
+export const lacksPeers = ({ chain, state }: ChainInfo): boolean =>
+  state === "alone" && chain !== "local" && chain !== "classroom";
 
 interface BlockFacts {
   hash: string;

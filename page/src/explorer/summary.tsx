@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import { counted } from "../texts";
 import { amountText } from "../moment";
 import type { NodeStart } from "../protocol";
-import { unitsOf, type Activity } from "./node";
+import { lacksPeers, unitsOf, type Activity, type ChainInfo } from "./node";
 import { agoText } from "./texts";
 import type { NodeState } from "./watch";
 
@@ -20,6 +20,7 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
       <section className="card">
         <h2>{titleOf(state)}</h2>
         <p>{storyOf(state)}</p>
+        {chain.advice !== "" && <p className="advice">{sentenceOf(chain.advice)}</p>}
       </section>
       <section className="card" aria-label="The node">
         <dl className="values">
@@ -39,15 +40,27 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
   );
 }
 
+const titles: Record<ChainInfo["state"], string> = {
+  up_to_date: "The node is up to date",
+  catching_up: "The node is catching up",
+  alone: "The node is alone",
+  old_tip: "The node gets no new blocks",
+  clock_differs: "A clock is wrong",
+};
+
+const sentenceOf = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+
 function titleOf({ chain }: NodeState): string {
-  if (chain.headers > chain.blocks) return "The node is catching up";
-  return chain.blocks === 0 ? "No block has been mined yet" : "The node is up to date";
+  const isNew = chain.blocks === 0 && (chain.state === "up_to_date" || chain.state === "alone");
+  return isNew && !lacksPeers(chain) ? "No block has been mined yet" : titles[chain.state];
 }
 
 function storyOf({ chain, activity, at }: NodeState): ReactNode {
   const { blocks, headers, time } = chain;
-  if (headers > blocks)
+  if (chain.state === "catching_up")
     return `It has ${blocks.toLocaleString("en")} of the ${headers.toLocaleString("en")} blocks that its peers told it of.`;
+  if (lacksPeers(chain) || chain.state === "old_tip" || chain.state === "clock_differs")
+    return `It has ${counted(blocks, "block")}.`;
   if (blocks === 0 && activity.miningThreads === 0)
     return (
       <>
@@ -55,8 +68,7 @@ function storyOf({ chain, activity, at }: NodeState): ReactNode {
       </>
     );
   if (blocks === 0) return "The ledger has only its genesis block. The node looks for the next one.";
-  const newest = `The newest block, ${blocks.toLocaleString("en")}, was found ${agoText(at - time)}.`;
-  return activity.peers > 0 ? newest : `${newest} No peer is connected, so blocks of others do not arrive.`;
+  return `The newest block, ${blocks.toLocaleString("en")}, was found ${agoText(at - time)}.`;
 }
 
 function miningText({ miningThreads, hashesPerSecond }: Activity): string {

@@ -58,7 +58,7 @@ void print_invitation(const ClassOptions& options, ClassServer& server,
     } else {
         fmt::print("Students open {} and type the code {}.\n", addresses.front(), state.code);
     }
-    if (!system::endpoint_of(listening).address().is_loopback())
+    if (!is_loopback(listening.host))
         fmt::print("Port {} is open to other machines, without encryption, until this ends.\n",
                    listening.port);
 }

@@ -24,8 +24,7 @@ int rank_of_interface(std::string_view name) {
 }  // namespace
 
 std::vector<std::string> web_addresses(const NetworkAddress& listening) {
-    if (!system::endpoint_of(listening).address().is_unspecified())
-        return {fmt::format("http://{}/", to_text(listening))};
+    if (!is_unspecified(listening.host)) return {fmt::format("http://{}/", to_text(listening))};
     ifaddrs* first = nullptr;
     if (getifaddrs(&first) != 0) return {};
     std::set<std::pair<int, std::string>> ranked;

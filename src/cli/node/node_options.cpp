@@ -54,9 +54,8 @@ Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
                                                        bool allow_remote, const char* remote_flag) {
     auto listen = addresses(flag, texts);
     if (!listen || allow_remote) return listen;
-    const auto remote = std::ranges::find_if_not(*listen, [](const NetworkAddress& address) {
-        return system::endpoint_of(address).address().is_loopback();
-    });
+    const auto remote = std::ranges::find_if_not(
+        *listen, [](const NetworkAddress& address) { return is_loopback(address.host); });
     if (remote == listen->end()) return listen;
     return unexpected{
         usage_error(fmt::format("{}: remote access is not enabled for {}", flag, to_text(*remote)),
@@ -79,10 +78,12 @@ std::vector<NetworkAddress> default_listening(const ChosenNetwork& network) {
     return all;
 }
 
-/// The nodes of a network file are often in one building, so their private addresses count.
+/// The nodes of a network file are often in one building, so their private addresses count, and a
+/// whole class may share a public one.
 void follow_file(const NetworkFile& file, NodeOptions& options) {
     constexpr std::uint64_t bytes_per_kilobyte = 1'000;
     options.participant.address_realm = AddressRealm::private_network;
+    options.limits.inbound.inbound_per_group_max = 60;
     options.dial = file.peers;
     if (file.least_fee_rate == 0) return;
     options.participant.mempool.fee_per_kilobyte_min =
@@ -125,7 +126,11 @@ Result<void> add_addresses(const NodeFlags& flags, const ChosenNetwork& network,
             return unexpected{usage_error("--connect: " + name.error().what, name.error().advice)};
         options.dial.push_back(*name);
     }
+    options.advertises = !flags.no_advertise && is_for_many_machines(network.parameters);
     if (flags.advertise.empty()) return {};
+    if (flags.no_advertise)
+        return unexpected{
+            usage_error("--advertise and --no-advertise contradict each other", "leave one out")};
     const auto advertised = flag_address("--advertise", flags.advertise);
     if (!advertised) return unexpected{advertised.error()};
     options.participant.advertised_address = *advertised;
@@ -156,6 +161,10 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
            "Wallet file (.bzw) of this node: it shows the wallet's balance and pays from it");
     app.add_flag("--index", flags.index,
                  "Keep an index of all transactions and addresses, so that calls can look them up");
+    option("--pool-size", flags.pool_megabytes, "MEGABYTES",
+           "Most payments that wait for a block; those with the lowest fees are evicted (default: "
+           "100)")
+        ->check(allow_whole_number(1, 100));
     option("--config", flags.config_file, "FILE",
            "Read flags from a TOML file, as in: network = \"local\". The command line takes "
            "precedence. 'bezant config' prints an example");
@@ -178,12 +187,24 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
            "Connect only with nodes that have this key; may be repeated (default: all nodes)")
         ->allow_extra_args(false);
     option("--advertise", flags.advertise, "ADDRESS",
-           "Tell peers that this node can be reached at this address");
+           "Tell peers that this node can be reached at this address (default: where it listens; "
+           "on local and classroom nothing)");
+    app.add_flag("--no-advertise", flags.no_advertise, "Tell peers no address of this node")
+        ->group(group);
     option("--outbound", flags.outbound, "NUMBER",
            "Number of outbound connections to peers that the node chooses itself (default: 8)")
         ->check(allow_whole_number(0, 1'000));
     option("--inbound", flags.inbound, "NUMBER", "Maximum inbound connections (default: 117)")
         ->check(allow_whole_number(0, 10'000));
+    option("--inbound-per-group", flags.inbound_per_group, "NUMBER",
+           "Maximum inbound connections from one public address and its neighbours, a /16 of IPv4 "
+           "or a /32 of IPv6 (default: 60 with a network file, otherwise 16)")
+        ->default_str("")
+        ->check(allow_whole_number(1, 10'000));
+    option("--ban-time", flags.ban_seconds, "SECONDS",
+           "Refuse a public address for this long after a node there has broken the protocol; 0: "
+           "only disconnect that node (default: 86400)")
+        ->check(allow_whole_number(0, 31'536'000));
 }
 
 void add_mining_flags(CLI::App& app, NodeFlags& flags) {
@@ -273,6 +294,10 @@ Result<NodeOptions> node_options(const NodeFlags& flags, const ChosenNetwork& ne
     if (network.file) follow_file(*network.file, options);
     options.participant.outbound_slots = flags.outbound;
     options.participant.inbound_slots = flags.inbound;
+    if (flags.inbound_per_group != 0)
+        options.limits.inbound.inbound_per_group_max = flags.inbound_per_group;
+    options.participant.mempool.bytes_max = flags.pool_megabytes * 1'000'000;
+    options.ban_length = seconds(flags.ban_seconds);
     options.hashes_per_second = hash_rate(flags, options.parameters);
     options.mining_threads = flags.mining_threads;
     options.index = flags.index;

@@ -26,12 +26,16 @@ struct NodeFlags {
     std::vector<std::string> connect;
     std::vector<std::string> allowed_peers;
     std::string advertise;
+    bool no_advertise = false;
     std::size_t outbound = 0;
     std::size_t inbound = 0;
+    std::size_t inbound_per_group = 0;  ///< 0: the network's default
+    std::uint32_t ban_seconds = 86'400;
     unsigned mining_threads = 0;
     double hash_rate = 0;
     std::string wallet_file;
     bool index = false;
+    std::size_t pool_megabytes = MempoolLimits{}.bytes_max / 1'000'000;
     std::string payout;
     std::vector<std::string> rpc_listen;
     bool no_rpc = false;

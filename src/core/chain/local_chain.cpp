@@ -108,6 +108,7 @@ Result<TipChange, Rejection> LocalChain::accept_body(BlockIndex block) {
     if (must_wait) return change;
 
     connect_waiting_from(block, change);
+    height_left_ = greatest_height();
     choose_tip();
     forget_connected_waiting();
     if (auto found = violation(block)) return unexpected{std::move(*found)};

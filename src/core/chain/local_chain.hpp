@@ -104,7 +104,7 @@ public:
             return archive_.blocks().is_ancestor(first, block);
         });
     }
-    /// The height of the tip, or of a higher one that was set aside.
+    /// The height of the tip, or of a higher one that it has replaced.
     [[nodiscard]] Height greatest_height() const { return std::max(height(), height_left_); }
 
     /// Bytes of the bodies that wait for an ancestor's body.
@@ -170,7 +170,7 @@ private:
     std::vector<BlockIndex> contenders_;
     std::size_t contenders_until_pruning_ = 0;
     std::vector<BlockIndex> set_aside_;
-    Height height_left_;  ///< the greatest that the tip had before blocks were set aside
+    Height height_left_;  ///< the greatest that the tip had before it moved
 };
 
 }  // namespace bezant

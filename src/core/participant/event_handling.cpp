@@ -12,6 +12,7 @@
 #include "core/participant/payments/payment_announcer.hpp"
 #include "core/participant/payments/payment_fetch.hpp"
 #include "core/participant/payments/payment_intake.hpp"
+#include "core/participant/peers/clock_comparison.hpp"
 #include "core/participant/peers/inbound.hpp"
 #include "core/participant/peers/liveness.hpp"
 #include "core/participant/peers/outbound.hpp"
@@ -31,6 +32,7 @@ void remove_peer(Turn& turn, Peer& peer) {
     turn.self.compact_senders.forget(peer.id);
     if (peer.outbound && peer.address) record_departure(turn, peer);
     turn.self.peers.remove(peer.id);
+    if (turn.self.clock_difference != Duration{}) report_clock_difference(turn);
 }
 
 void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
@@ -78,7 +80,7 @@ Peer& add_peer(Turn& turn, const PeerConnected& event) {
     peer.outbound = event.outbound;
     peer.purpose = purpose;
     peer.address = event.address;
-    peer.connected_at = peer.useless_credited_at = turn.now;
+    peer.connected_at = peer.useless_credited_at = peer.quotas_renewed_at = turn.now;
     peer.payment_bytes_expected = turn.self.archive.parameters().transaction_bytes_max;
     return peer;
 }
@@ -156,6 +158,9 @@ void on_event(Turn& turn, const BlockSetAside& event) {
     const TipChange change =
         event.is_aside ? chain.set_aside(event.block) : chain.reconsider(event.block);
     if (change.moved()) follow_tip(turn, change);
+    // Branches that had too little work to be kept may be the best now.
+    if (change.moved() && turn.self.options.version >= clock_protocol_version)
+        for (Peer& peer : turn.self.peers.greeted()) ask_headers(turn, peer, chain.tip());
     ask_for_bodies(turn);
 }
 
@@ -165,6 +170,7 @@ void on_event(Turn& turn, const LedgerTimeSet& event) {
     turn.self.miner.replace_job(turn);
     for (Peer& peer : turn.self.peers.greeted()) {
         if (peer.future_header_at) peer.future_header_at = turn.now;
+        ask_time(turn, peer);
         retry_future_header(turn, peer);
     }
 }

@@ -91,13 +91,16 @@ inline constexpr std::size_t payment_bytes_in_flight_max = 16'000'000;
 inline constexpr std::size_t mining_jobs_max = 4;
 
 /// Consecutive messages with headers whose parent is unknown. The first is answered with a request
-/// for the headers before it. An honest peer sends more only if it finds blocks before that request
-/// arrives.
+/// for the headers before it. Those that continue the message before do not count: an honest
+/// peer announces any number of blocks before that request arrives.
 inline constexpr std::uint32_t unconnected_headers_max = 1'000;
 
-/// What one peer may be served: `service_slack` plus `service_factor` times what exists. An honest
-/// peer asks once for each header, block and announced payment. Slack and factor allow for blocks
-/// that are replaced and return in reorganisations.
+/// The time after which a peer's quotas begin anew (core/participant/peers/service.hpp).
+inline constexpr Duration quota_period = seconds(120);
+
+/// What one peer may be served in a period: `service_slack` plus `service_factor` times what
+/// exists. An honest peer asks once for each header, block and announced payment. Slack and factor
+/// allow for blocks that are replaced and return in reorganisations.
 inline constexpr std::uint64_t service_slack = 10'000;
 inline constexpr std::uint64_t service_factor = 4;
 
@@ -107,17 +110,17 @@ inline constexpr std::uint64_t service_factor = 4;
 /// silence_max delivers 12,000 inventories at once.
 inline constexpr Duration useless_credit_each = milliseconds(1);
 inline constexpr Duration useless_credit_max = seconds(20);
-/// The credit that a message with headers of a chain with too little work costs, since reading it
-/// takes 4,000 hashes. All messages about one chain cost at most half of the credit, because an
+/// The credit that a full message with headers of a chain with too little work costs, since reading
+/// it takes 4,000 hashes. All messages about one chain cost at most half of the credit, because an
 /// honest peer that is itself behind may send us its chain.
 inline constexpr std::uint64_t useless_per_weak_headers = 20;
 inline constexpr std::uint64_t useless_per_weak_chain_max = 10'000;
 
 /// Shortest time between two fee floors sent to a peer.
 inline constexpr Duration fee_floor_spacing_min = seconds(10);
-/// Fee floors accepted from one peer between two ping timers. After a link was stuck, all that an
+/// Fee floors accepted from one peer in a period of quotas. After a link was stuck, all that an
 /// honest peer sent in hours may arrive at once.
-inline constexpr std::uint32_t fee_floors_per_ping_max = 2'000;
+inline constexpr std::uint32_t fee_floors_per_period_max = 2'000;
 
 /// Minimum number of blocks below the stored tip that an archive with a storage keeps in memory.
 /// Requests about new blocks are answered from them. After a start they are read when needed.
@@ -125,6 +128,8 @@ inline constexpr std::uint32_t blocks_in_memory_min = 24;
 
 /// Score at which a peer is disconnected (core/participant/peers/conduct.hpp).
 inline constexpr std::uint32_t conduct_score_max = 100;
+/// After so long without misconduct, a score begins at 0 again.
+inline constexpr Duration conduct_memory = seconds(3'600);
 
 /// A peer that sends nothing for this long, although it was pinged, is disconnected. Bitcoin Core's
 /// TIMEOUT_INTERVAL.
@@ -176,7 +181,7 @@ inline constexpr std::size_t passed_on_addresses_max = 5'000;
 static_assert(blocks_in_memory_min > missing_transactions_depth_max);
 static_assert(stalled_bodies_max < body_window_max);
 static_assert(headers_announced_max <= headers_per_message_max);
-static_assert(fee_floor_spacing_min.microseconds * fee_floors_per_ping_max >=
+static_assert(fee_floor_spacing_min.microseconds * fee_floors_per_period_max >=
               4 * silence_max.microseconds);
 static_assert(useless_credit_each * (2 * static_cast<std::int64_t>(useless_per_weak_chain_max)) <=
               useless_credit_max);

@@ -25,8 +25,11 @@ namespace bezant {
 inline constexpr std::uint32_t first_protocol_version = 1;
 /// From this version on, a participant skips messages of kinds that it does not know.
 inline constexpr std::uint32_t growing_protocol_version = 2;
-/// The version of nodes.
-inline constexpr std::uint32_t protocol_version = 2;
+/// From this version on, peers compare their clocks, and the members of a small network learn
+/// each other's addresses.
+inline constexpr std::uint32_t clock_protocol_version = 3;
+/// The newest version.
+inline constexpr std::uint32_t protocol_version = 3;
 
 // The messages between participants. In memory a message refers to facts by their index in the
 // archive; core/participant/messages/message_codec.hpp converts it to the bytes of docs/formats.md
@@ -289,11 +292,24 @@ struct Addresses {
     friend bool operator==(const Addresses&, const Addresses&) = default;
 };
 
+/// The time by which the sender judges blocks (core/participant/peers/clock_comparison.hpp).
+struct ClockMessage {
+    static constexpr MessageKind kind = MessageKind::clock;
+    /// No time is later, so that differences cannot overflow.
+    static constexpr Time time_max{INT64_MAX / 4};
+    enum class Role : std::uint8_t { statement, question, answer };
+
+    Time time;
+    Role role = Role::statement;
+
+    friend bool operator==(const ClockMessage&, const ClockMessage&) = default;
+};
+
 using Message =
     std::variant<Hello, Ping, Pong, Inventory, GetData, NotFound, PaymentMessage, GetHeaders,
                  Headers, BlockMessage, NewHeaders, Malformed, CompactBlock, GetMissingTransactions,
                  MissingTransactions, FeeFloor, SendCompact, GetCompactBlock, GetAddresses,
-                 Addresses, NewBlock, NewPayment, NewCompactBlock>;
+                 Addresses, NewBlock, NewPayment, NewCompactBlock, ClockMessage>;
 
 /// Returns the kind that the message has on the wire.
 [[nodiscard]] inline MessageKind kind_of(const Message& message) {

@@ -71,6 +71,22 @@ bool Participant::is_catching_up() const {
            state_->block_requests.is_asking();
 }
 
+std::optional<BlockIndex> Participant::disputed_block() const {
+    const BlockTree& blocks = state_->archive.blocks();
+    for (const BlockIndex aside : chain().blocks_set_aside()) {
+        const auto wins = [&](BlockIndex tip) {
+            return blocks[tip].work > blocks[chain().tip()].work && blocks.is_ancestor(aside, tip);
+        };
+        for (const Peer& peer : state_->peers.greeted())
+            if (std::ranges::any_of(peer.known_branches.tips(), wins)) return aside;
+    }
+    return std::nullopt;
+}
+
+bool Participant::is_mining() const { return state_->miner.is_on(); }
+
+bool Participant::has_peers() const { return !state_->peers.greeted().empty(); }
+
 std::uint32_t Participant::version_of(PeerId peer) const {
     const Peer* const found = state_->peers.find(peer);
     return found != nullptr ? found->version : 0;

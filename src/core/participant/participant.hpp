@@ -72,13 +72,15 @@ struct ParticipantOptions {
 
     // Exchange of addresses (core/participant/addresses/address_book.hpp,
     // core/participant/addresses/address_exchange.hpp).
-    std::optional<NetworkAddress> advertised_address{};  ///< where others can dial this participant
+    /// Where others can dial this participant. The host 0.0.0.0 stands for the one that a peer
+    /// sees.
+    std::optional<NetworkAddress> advertised_address{};
     AddressRealm address_realm = AddressRealm::internet;
     AddressBookLimits address_book{};
     Duration address_interval = seconds(30);  ///< mean delay that gathers addresses for a peer
 
-    /// The version of the protocol. Simulations need nothing beyond the first.
-    std::uint32_t version = first_protocol_version;
+    /// The version of the protocol. Only the replay of an old record has an older one.
+    std::uint32_t version = protocol_version;
 };
 
 /// What an external miner may choose about the next block.
@@ -140,6 +142,11 @@ public:
     /// Whether it is fetching blocks of a chain that is ahead by more than `blocks_behind_max`. A
     /// block on its tip would then be stale.
     [[nodiscard]] bool is_catching_up() const;
+    /// Returns a block that was set aside, if a peer follows it to more work than the tip has.
+    [[nodiscard]] std::optional<BlockIndex> disputed_block() const;
+    /// Whether any connected peer has sent its hello.
+    [[nodiscard]] bool has_peers() const;
+    [[nodiscard]] bool is_mining() const;
     /// The version of the protocol in a peer's hello; 0 before it has arrived.
     [[nodiscard]] std::uint32_t version_of(PeerId peer) const;
     /// The score of a peer's misconduct (core/participant/peers/conduct.hpp).

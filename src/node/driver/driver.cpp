@@ -21,6 +21,8 @@ namespace {
 /// Longest time for which changes may stay unwritten during the initial download.
 constexpr Duration unsynced_time_max = seconds(1);
 
+/// How often the mining threads' work is considered again while it is withheld.
+constexpr Duration withheld_work_retry = milliseconds(200);
 /// Memory of blocks and coins that requests may read before unused facts are forgotten.
 constexpr std::size_t loaded_bytes_max = forgetting_bytes_min / 4;
 /// Memory of a coin whose transaction is not in memory (core/chain/tables/coin_table.hpp).
@@ -326,7 +328,11 @@ void Driver::stop_mining() {
 }
 
 bool Driver::withholds_work() const {
-    return participant().is_catching_up() && system::time_of_day() < pause_.end();
+    const Time now = system::time_of_day();
+    if (participant().is_catching_up() && now < pause_.end()) return true;
+    const ParentContext tip = archive().context_of(participant().chain().tip());
+    return earliest_time(tip, parameters_) >
+           latest_time(participant().ledger_time(now), parameters_);
 }
 
 /// Lets the threads work on the last job, unless work is withheld.
@@ -335,7 +341,7 @@ void Driver::steer_miner() {
     if (withholds_work()) {
         miner_.pause();
         is_job_begun_ = false;
-        pause_timer_.expires_after(real(pause_.end() - now_));
+        pause_timer_.expires_after(real(withheld_work_retry));
         pause_timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
             if (!cancelled && *alive) steer_miner();
         });

@@ -20,7 +20,8 @@ namespace {
 std::string end_in_words(const boost::system::error_code& failure) {
     if (failure == boost::asio::ssl::error::stream_truncated || failure == boost::asio::error::eof)
         return "closed by the peer";
-    return failure.message();
+    const auto refusal = refusal_in(failure);
+    return refusal ? std::string{*refusal} : failure.message();
 }
 
 using boost::asio::as_tuple;

@@ -72,6 +72,7 @@ public:
     void leave();
 
     [[nodiscard]] const PeerReport& about() const { return about_; }
+    void note_acceptance() { about_.has_accepted = true; }
 
 private:
     using Clock = std::chrono::steady_clock;

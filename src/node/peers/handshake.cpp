@@ -28,6 +28,20 @@ void bound_unsent_bytes([[maybe_unused]] tcp::socket& socket) {
 #endif
 }
 
+/// Lets the system end a connection after a minute in which the peer's host has acknowledged
+/// nothing, as when a laptop has a new address. Pings allow a busy node twenty minutes.
+void watch_for_lost_host(tcp::socket& socket) {
+    const auto set = [&](int level, int name, int value) {
+        (void)::setsockopt(socket.native_handle(), level, name, &value, sizeof(value));
+    };
+    set(SOL_SOCKET, SO_KEEPALIVE, 1);
+#ifdef TCP_USER_TIMEOUT
+    set(IPPROTO_TCP, TCP_KEEPIDLE, 30);
+    set(IPPROTO_TCP, TCP_KEEPINTVL, 10);
+    set(IPPROTO_TCP, TCP_USER_TIMEOUT, 60'000);
+#endif
+}
+
 Error failure_to_connect(const boost::system::error_code& failure) {
     namespace error = boost::asio::error;
     if (failure == error::connection_refused)
@@ -40,6 +54,9 @@ Error failure_to_connect(const boost::system::error_code& failure) {
 }
 
 Error failure_to_greet(const boost::system::error_code& failure) {
+    // A node checks our key only after our part of the handshake has ended.
+    if (const auto refusal = refusal_in(failure); refusal && refusal != key_not_allowed)
+        return environment_error(std::string{*refusal});
     return environment_error(
         "it is no node of Bezant, it has banned this host, or --allow-peer lacks a key (" +
         failure.message() + ")");
@@ -51,7 +68,7 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
                             Duration limit) {
     boost::system::error_code ignored;
     socket.set_option(tcp::no_delay{true}, ignored);
-    socket.set_option(tcp::socket::keep_alive{true}, ignored);
+    watch_for_lost_host(socket);
     bound_unsent_bytes(socket);
     TlsStream stream = context.stream(std::move(socket));
     const auto role = outbound ? TlsStream::client : TlsStream::server;
@@ -63,7 +80,8 @@ Task<Handshake> shake_hands(TlsContext& context, tcp::socket socket, bool outbou
     const auto identity = peer_identity(stream);
     if (!identity) co_return unexpected{environment_error("it does not speak Bezant's protocol")};
     if (*identity == context.identity())
-        co_return unexpected{environment_error(std::string{is_this_node})};
+        co_return unexpected{environment_error(
+            std::string{context.is_own_connection(stream, outbound) ? is_this_node : is_a_copy})};
     co_return OpenStream{.stream = std::move(stream), .identity = *identity};
 }
 

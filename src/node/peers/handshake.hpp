@@ -4,6 +4,7 @@
 #include <string>
 
 #include "core/base/result.hpp"
+#include "node/peers/refusals.hpp"
 #include "node/peers/tls_context.hpp"
 #include "node/spawn.hpp"
 
@@ -18,9 +19,6 @@ struct OpenStream {
 /// An open stream, or why the handshake failed, for the log. The reason never contains text that
 /// the peer sent.
 using Handshake = Result<OpenStream>;
-/// One of the reasons.
-inline constexpr std::string_view is_this_node = "it is this node";
-
 /// Performs the handshake on a connected socket. `outbound` is true on the side that opened the
 /// connection. The context must outlive the stream.
 [[nodiscard]] Task<Handshake> shake_hands(TlsContext& context, boost::asio::ip::tcp::socket socket,

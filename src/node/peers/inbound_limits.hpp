@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/participant/addresses/network_address.hpp"
+#include "node/peers/refusals.hpp"
 
 namespace bezant::node {
 
@@ -24,10 +25,10 @@ struct InboundAddresses {
     std::vector<NetworkAddress> connected;  ///< includes peers that are being evicted
 };
 
-/// Returns why a new connection from this address is refused, or an empty string if it is accepted.
+/// Returns why a new connection from this address is refused, or null if it is accepted.
 /// The cost is linear in the number of inbound connections.
-[[nodiscard]] std::string_view reason_to_refuse(const NetworkAddress& from,
-                                                const InboundAddresses& inbound,
-                                                const InboundLimits& limits);
+[[nodiscard]] const ConnectionRefusal* reason_to_refuse(const NetworkAddress& from,
+                                                        const InboundAddresses& inbound,
+                                                        const InboundLimits& limits);
 
 }  // namespace bezant::node

@@ -6,6 +6,8 @@
 #include <boost/asio/use_awaitable.hpp>
 #include <set>
 
+#include <boost/asio/post.hpp>
+#include "core/participant/messages/message_kind.hpp"
 #include "node/peers/name_lookup.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/listen.hpp"
@@ -41,26 +43,33 @@ Network::Network(const any_io_executor& executor, TlsContext& tls, const Network
 
 Network::~Network() { close(); }
 
-Result<void> Network::listen(const std::vector<NetworkAddress>& addresses) {
+Result<Acceptors> open_acceptors(const any_io_executor& executor,
+                                 const std::vector<NetworkAddress>& addresses) {
+    Acceptors all;
     for (const NetworkAddress& address : addresses) {
-        if (auto listening = listen_at(address); !listening) {
-            acceptors_.clear();
-            return listening;
+        auto acceptor = open_acceptor(executor, address, DualStack::off);
+        if (!acceptor) {
+            return unexpected{environment_error(
+                acceptor.error().what,
+                "another node may be running there: stop it, or choose another address")};
         }
+        all.push_back(std::make_shared<tcp::acceptor>(*std::move(acceptor)));
     }
-    for (const auto& acceptor : acceptors_) run([this, acceptor] { return accept_all(acceptor); });
+    return all;
+}
+
+Result<void> Network::listen(const std::vector<NetworkAddress>& addresses) {
+    const auto acceptors = open_acceptors(executor_, addresses);
+    if (!acceptors) return unexpected{acceptors.error()};
+    accept_at(*acceptors);
     return {};
 }
 
-Result<void> Network::listen_at(const NetworkAddress& address) {
-    auto acceptor = open_acceptor(executor_, address, DualStack::off);
-    if (!acceptor) {
-        return unexpected{environment_error(
-            acceptor.error().what,
-            "another node may be running there: stop it, or choose another address")};
+void Network::accept_at(const Acceptors& acceptors) {
+    for (const auto& acceptor : acceptors) {
+        acceptors_.push_back(acceptor);
+        run([this, acceptor] { return accept_all(acceptor); });
     }
-    acceptors_.push_back(std::make_shared<Acceptor>(*std::move(acceptor)));
-    return {};
 }
 
 std::vector<NetworkAddress> Network::listens_at() const {
@@ -100,8 +109,11 @@ Task<> Network::accept_all(std::shared_ptr<Acceptor> acceptor) {
 }
 
 void Network::admit(Socket socket, const NetworkAddress& from) {
-    const std::string_view reason = reason_to_refuse_inbound(from);
-    if (!reason.empty()) return hooks_.refused(from, reason);
+    if (const ConnectionRefusal* const refusal = reason_to_refuse_inbound(from)) {
+        send_alert(socket, refusal->alert);
+        hooks_.refused(from, refusal->for_operator);
+        return hooks_.turned_down(from, refusal->for_operator);
+    }
     greeting_.push_back(from);
     // The socket is passed by value, so that it lives in the coroutine's frame.
     run([this, from, taken = std::move(socket)]() mutable {
@@ -109,8 +121,8 @@ void Network::admit(Socket socket, const NetworkAddress& from) {
     });
 }
 
-std::string_view Network::reason_to_refuse_inbound(const NetworkAddress& from) const {
-    if (!hooks_.admits(from.host)) return "its host is banned";
+const ConnectionRefusal* Network::reason_to_refuse_inbound(const NetworkAddress& from) const {
+    if (!hooks_.admits(from.host)) return &refusals::banned;
     InboundAddresses inbound{.greeting = greeting_, .connected = {}};
     for (const auto& [peer, connection] : connections_) {
         const PeerReport& about = connection->about();
@@ -122,6 +134,11 @@ std::string_view Network::reason_to_refuse_inbound(const NetworkAddress& from) c
     return reason_to_refuse(from, inbound, limits_.inbound);
 }
 
+void Network::report_failure(const NetworkAddress& address, std::string_view why) const {
+    hooks_.refused(address, why);
+    if (why == is_a_copy) hooks_.turned_down(address, why);
+}
+
 Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
     const auto open = lifetime_.watch();
     auto greeted = co_await shake_hands(tls_, std::move(socket), false, limits_.handshake_time_max);
@@ -130,7 +147,7 @@ Task<> Network::accept_peer(Socket socket, NetworkAddress from) {
     if (greeted)
         add(*std::move(greeted), from, false);
     else
-        hooks_.refused(from, greeted.error().what);
+        report_failure(from, greeted.error().what);
 }
 
 void Network::dial(const NetworkAddress& address) {
@@ -139,9 +156,17 @@ void Network::dial(const NetworkAddress& address) {
 
 Task<> Network::dial_and_report(NetworkAddress address) {
     const auto open = lifetime_.watch();
+    // A failure may be known at once, but is not reported within the event that asked for the dial.
+    co_await boost::asio::post(executor_, use_awaitable);
+    if (!*open) co_return;
+    if (answered_.contains(address)) co_return events_.dial_failed(address);
     const std::string no_name;
     const auto peer = co_await try_to_dial(address, no_name);
-    if (*open && !(peer && *peer)) events_.dial_failed(address);
+    if (!*open || (peer && *peer)) co_return;
+    if (!peer &&
+        std::ranges::count(refusals::all, peer.error().what, &ConnectionRefusal::for_caller) != 0)
+        hooks_.turned_down(address, peer.error().what);
+    events_.dial_failed(address);
 }
 
 // NOLINTBEGIN(performance-unnecessary-value-param): they live in the coroutine's frame
@@ -155,7 +180,7 @@ Task<Network::Dialled> Network::try_to_dial(NetworkAddress address, std::string 
     }
     if (!*open) co_return std::nullopt;
     if (dialled) co_return add(*std::move(dialled), address, true, name);
-    hooks_.refused(address, dialled.error().what);
+    report_failure(address, dialled.error().what);
     co_return unexpected{dialled.error()};
 }
 
@@ -173,7 +198,9 @@ Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t att
         reasons.insert(peer.error().what);
     }
     // All nodes have the same list of first peers, so those find themselves in it.
-    if (reasons.contains(std::string{is_this_node})) co_return std::nullopt;
+    // A copy has been reported.
+    if (reasons.contains(std::string{is_this_node}) || reasons.contains(std::string{is_a_copy}))
+        co_return std::nullopt;
     for (const std::string& why : reasons)
         if (*open) hooks_.unreachable(name, why);
     co_return std::nullopt;
@@ -232,7 +259,15 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
     const auto twin = std::ranges::find_if(connections_, [&](const auto& entry) {
         return entry.second->about().identity == stream.identity;
     });
+    constexpr std::size_t answered_max = 10'000;
+    if (outbound && answered_.size() < answered_max) answered_[address] = stream.identity;
+    std::uint32_t replacements = 0;
     if (twin != connections_.end()) {
+        // Two nodes with one key take turns for ever.
+        const PeerReport& old = twin->second->about();
+        const bool is_young = system::time_of_day() - old.connected_at < limits_.redial.longest * 2;
+        if (!outbound && !old.outbound && is_young) replacements = old.replacements + 1;
+        if (replacements >= 4) hooks_.turned_down(old.address, is_a_copy);
         if (!should_replace(*twin->second, outbound)) {
             hooks_.refused(address, "already connected to this node");
             return std::nullopt;
@@ -248,7 +283,8 @@ std::optional<PeerId> Network::add(OpenStream stream, const NetworkAddress& addr
                                                 .outbound = outbound,
                                                 .identity = stream.identity,
                                                 .connected_at = system::time_of_day(),
-                                                .dialled_as = name},
+                                                .dialled_as = name,
+                                                .replacements = replacements},
                                      limits_.connection, owner);
     connections_.emplace(peer, connection);
     connection->start();
@@ -331,6 +367,9 @@ const PeerReport* Network::find(PeerId peer) const {
 
 void Network::forget(const Connection& connection, std::string_view why) {
     const PeerId peer = connection.about().id;
+    if (why != replaced)
+        std::erase_if(answered_,
+                      [&](const auto& each) { return each.second == connection.about().identity; });
     connections_.erase(peer);
     for (const auto& [address, redial] : redials_) {
         if (redial->peer == peer) redial->timer.cancel();
@@ -339,7 +378,12 @@ void Network::forget(const Connection& connection, std::string_view why) {
 }
 
 void Network::arrived(Connection& connection, ByteView message) {
-    if (connection.about().messages_received == 2) hooks_.accepted(connection.about());
+    const PeerReport& about = connection.about();
+    if (!about.has_accepted && about.messages_received > 1 &&
+        MessageKind{message.front()} != MessageKind::addresses) {
+        connection.note_acceptance();
+        hooks_.accepted(about);
+    }
     events_.arrived(connection.about().id, message);
 }
 

@@ -26,6 +26,12 @@ struct NetworkLimits {
     RedialDelays redial{};
 };
 
+using Acceptors = std::vector<std::shared_ptr<boost::asio::ip::tcp::acceptor>>;
+
+/// Opens a listening socket at each address. Port 0 takes a free port.
+[[nodiscard]] Result<Acceptors> open_acceptors(const boost::asio::any_io_executor& executor,
+                                               const std::vector<NetworkAddress>& addresses);
+
 /// All connections of a node: accepts and opens them, performs handshakes, and numbers the peers.
 /// Everything runs on the executor's one thread.
 class Network final : public PeerLinks, private Connection::Owner {
@@ -39,8 +45,11 @@ public:
         std::function<void(const NetworkAddress&, std::string_view why)> refused;
         /// An attempt to reach a peer that the operator has named has failed.
         std::function<void(const PeerName&, std::string_view why)> unreachable = [](auto&&...) {};
-        /// A peer has sent a message after its hello, so it has accepted this node.
+        /// See PeerReport::has_accepted.
         std::function<void(const PeerReport&)> accepted = [](auto&&...) {};
+        /// A connection has failed for a reason that this node's operator should know.
+        std::function<void(const NetworkAddress&, std::string_view why)> turned_down =
+            [](auto&&...) {};
     };
 
     /// One of the reasons that `closed` gives.
@@ -54,6 +63,8 @@ public:
 
     /// Listens at all of these addresses, or at none if one fails. Port 0 takes a free port.
     [[nodiscard]] Result<void> listen(const std::vector<NetworkAddress>& addresses);
+    /// Accepts connections at sockets that listen already.
+    void accept_at(const Acceptors& acceptors);
     /// The addresses at which it listens, with the actual ports.
     [[nodiscard]] std::vector<NetworkAddress> listens_at() const;
     /// Closes all connections and stops listening.
@@ -91,10 +102,11 @@ private:
               });
     }
 
-    [[nodiscard]] Result<void> listen_at(const NetworkAddress& address);
     Task<> accept_all(std::shared_ptr<Acceptor> acceptor);
     void admit(Socket socket, const NetworkAddress& from);
-    [[nodiscard]] std::string_view reason_to_refuse_inbound(const NetworkAddress& from) const;
+    [[nodiscard]] const ConnectionRefusal* reason_to_refuse_inbound(
+        const NetworkAddress& from) const;
+    void report_failure(const NetworkAddress& address, std::string_view why) const;
     Task<> accept_peer(Socket socket, NetworkAddress from);
     Task<> dial_and_report(NetworkAddress address);
     Task<> dial_again(std::shared_ptr<Redial> redial);
@@ -119,10 +131,12 @@ private:
     NetworkLimits limits_;
     PeerEvents& events_;
     Hooks hooks_;
-    std::vector<std::shared_ptr<Acceptor>> acceptors_;
+    Acceptors acceptors_;
     std::map<PeerId, std::shared_ptr<Connection>> connections_;
     std::map<PeerName, std::shared_ptr<Redial>> redials_;
     std::vector<std::weak_ptr<Connection>> leaving_;  ///< being evicted
+    /// Where connected nodes have answered. To dial such an address would replace the connection.
+    std::map<NetworkAddress, PublicKey> answered_;
     std::uint32_t next_peer_ = 1;
     std::vector<NetworkAddress> greeting_;  ///< inbound connections in their handshake
     /// Coroutines check after each wait whether the network is still open.

@@ -9,6 +9,7 @@
 #include <memory>
 
 #include "core/base/check.hpp"
+#include "node/peers/refusals.hpp"
 
 namespace bezant::node {
 
@@ -75,8 +76,15 @@ int check_certificate(X509_STORE_CTX* offered, void* context) {
     return good ? 1 : 0;
 }
 
-int choose_protocol(SSL*, const unsigned char** chosen, unsigned char* length,
-                    const unsigned char* offered, unsigned int offered_length, void*) {
+Hash256 random_of_caller(const SSL* session) {
+    Hash256 random;
+    SSL_get_client_random(session, random.data(), Hash256::size());
+    return random;
+}
+
+int choose_protocol(SSL* session, const unsigned char** chosen, unsigned char* length,
+                    const unsigned char* offered, unsigned int offered_length, void* context) {
+    static_cast<TlsContext*>(context)->note_caller(session);
     unsigned char* selected = nullptr;
     const int outcome = SSL_select_next_proto(&selected, length, protocol.data(), protocol.size(),
                                               offered, offered_length);
@@ -116,7 +124,7 @@ void TlsContext::require_newest_version() {
                 SSL_CTX_set_num_tickets(context, 0) == 1;
     good = good && SSL_CTX_set_alpn_protos(context, protocol.data(), protocol.size()) == 0;
     CHECK(good, "OpenSSL speaks TLS 1.3 with Ed25519");
-    SSL_CTX_set_alpn_select_cb(context, choose_protocol, nullptr);
+    SSL_CTX_set_alpn_select_cb(context, choose_protocol, this);
     SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
     SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_COMPRESSION);
     SSL_CTX_set_mode(context, SSL_MODE_RELEASE_BUFFERS);
@@ -139,6 +147,17 @@ bool TlsContext::allows(const PublicKey& key) const {
     return false;
 }
 
+void TlsContext::note_caller(const SSL* session) {
+    constexpr std::size_t callers_max = 1'024;
+    if (callers_.size() == callers_max) callers_.pop_front();
+    callers_.push_back(random_of_caller(session));
+}
+
+bool TlsContext::is_own_connection(TlsStream& stream, bool outbound) {
+    const bool was_noted = std::erase(callers_, random_of_caller(stream.native_handle())) != 0;
+    return was_noted == outbound;
+}
+
 std::optional<PublicKey> peer_identity(TlsStream& stream) {
     SSL* session = stream.native_handle();
     const unsigned char* name = nullptr;
@@ -146,6 +165,23 @@ std::optional<PublicKey> peer_identity(TlsStream& stream) {
     SSL_get0_alpn_selected(session, &name, &length);
     if (!std::ranges::equal(ByteView{name, length}, protocol_name)) return std::nullopt;
     return key_in(SSL_get0_peer_certificate(session));
+}
+
+std::optional<std::string_view> refusal_in(const boost::system::error_code& failure) {
+    if (failure.category() != boost::asio::error::get_ssl_category()) return std::nullopt;
+    const int alert = ERR_GET_REASON(static_cast<unsigned>(failure.value())) - SSL_AD_REASON_OFFSET;
+    if (alert == SSL_AD_HANDSHAKE_FAILURE) return key_not_allowed;
+    for (const ConnectionRefusal* const refusal : refusals::all)
+        if (refusal->alert == alert) return refusal->for_caller;
+    return std::nullopt;
+}
+
+void send_alert(boost::asio::ip::tcp::socket& socket, std::uint8_t alert) {
+    // Type, legacy version, length, level, description (RFC 8446, sections 5.1 and 6).
+    const std::array<Byte, 7> record{21, 3, 3, 0, 2, 2, alert};
+    boost::system::error_code ignored;
+    socket.non_blocking(true, ignored);
+    socket.send(boost::asio::buffer(record), 0, ignored);
 }
 
 }  // namespace bezant::node

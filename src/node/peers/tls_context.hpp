@@ -8,7 +8,10 @@
 #include <optional>
 #include <vector>
 
+#include <deque>
+#include <string_view>
 #include "core/crypto/ed25519.hpp"
+#include "core/crypto/hash.hpp"
 
 namespace bezant::node {
 
@@ -35,6 +38,12 @@ public:
 
     [[nodiscard]] bool allows(const PublicKey& key) const;
 
+    /// Remembers the random number of a caller's hello, for `is_own_connection`.
+    void note_caller(const SSL* session);
+    /// Whether a peer with this node's key is this node, and not a copy of it. Each end asks once,
+    /// when its handshake has ended; the caller's ends first.
+    [[nodiscard]] bool is_own_connection(TlsStream& stream, bool outbound);
+
 private:
     void set_certificate(const SecretSeed& key);
     void require_newest_version();
@@ -43,11 +52,18 @@ private:
     PublicKey identity_;
     std::optional<std::vector<PublicKey>> allowed_;
     Refused refused_;
+    std::deque<Hash256> callers_;  ///< the latest, without those that were this node
     boost::asio::ssl::context context_;
 };
 
 /// Returns the key that the peer has proved to own in the handshake, or nothing if the peer is not
 /// a Bezant node.
 [[nodiscard]] std::optional<PublicKey> peer_identity(TlsStream& stream);
+
+/// Returns why a peer has refused this node, if the failure is an alert that says so.
+[[nodiscard]] std::optional<std::string_view> refusal_in(const boost::system::error_code& failure);
+
+/// Sends a fatal alert in place of a handshake. It does not wait.
+void send_alert(boost::asio::ip::tcp::socket& socket, std::uint8_t alert);
 
 }  // namespace bezant::node

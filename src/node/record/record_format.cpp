@@ -74,6 +74,7 @@ RecordStart decode_record_start(Decoder& in) {
     start.archive_secret = in.u64("archive secret");
     start.options = decode_participant_options(in);
     start.peers = decode_peers(in, start.options);
+    start.options.version = first_protocol_version;
     if (in.failed() || in.left() == 0) return start;
     start.options.version = in.u32("protocol version");
     start.options.mempool.dust_limit = Amount{in.u64("dust limit")};

@@ -25,6 +25,7 @@ struct RelevanceOf {
 
     Relevance operator()(const Ping&) const { return never; }
     Relevance operator()(const Pong&) const { return never; }
+    Relevance operator()(const ClockMessage&) const { return never; }
     Relevance operator()(const GetAddresses&) const { return never; }
     Relevance operator()(const Addresses&) const { return never; }
     Relevance operator()(const FeeFloor&) const { return without_discovery; }

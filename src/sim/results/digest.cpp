@@ -107,6 +107,10 @@ public:
         transactions(message.transactions);
     }
     void operator()(const FeeFloor& message) { words(message.fee_per_kilobyte.value); }
+    void operator()(const ClockMessage& message) {
+        words(static_cast<std::uint64_t>(message.time.microseconds),
+              static_cast<std::uint8_t>(message.role));
+    }
     void operator()(const GetAddresses&) {}
     void operator()(const Addresses& message) {
         words(message.addresses.size());

@@ -29,7 +29,7 @@ Result<tcp::acceptor> open_acceptor(const boost::asio::any_io_executor& executor
 Result<std::unique_ptr<tcp::acceptor>> listen_in_clear(boost::asio::io_context& loop,
                                                        const NetworkAddress& address,
                                                        bool allow_remote) {
-    if (!endpoint_of(address).address().is_loopback() && !allow_remote)
+    if (!is_loopback(address.host) && !allow_remote)
         return unexpected{
             environment_error("remote access is not enabled for " + to_text(address))};
     auto acceptor = open_acceptor(loop.get_executor(), address, DualStack::system_default);

@@ -44,6 +44,17 @@ class OwnNetworkTest(WalletNodesTest):
         with mock.patch.dict(os.environ, HOME=str(self.folder / "cy")):
             self.assertIn("intact", self.run_good("verify", "--network", "club.toml"))
 
+    def test_a_laptop_with_a_new_address_does_not_wait_on_its_dead_connection(self):
+        if subprocess.run([HOSTS, "one"], input=b"true", capture_output=True).returncode != 0:
+            self.skipTest("we may not create network namespaces on this machine")
+        self.create("--hash-rate", 1, "--peer", "ada")
+        script = """for who in ada ben; do on $who "$BEZANT" node --network club.toml 2> $who.log & done
+            until grep -qs up_to_date ben.log; do sleep 1; done
+            on ben ip address del 10.77.0.2/24 dev eth0; on ben ip address add 10.77.0.52/24 dev eth0
+            for _ in $(seq 200); do grep 'connected: from 10.77.0.52' ada.log && exit; sleep 1; done; exit 1"""
+        done = subprocess.run([HOSTS, "ada", "ben"], input=script, text=True, cwd=self.folder, capture_output=True, timeout=400)
+        self.assertEqual(done.returncode, 0, done.stderr)
+
     def test_the_time_between_blocks_returns_when_a_miner_comes_and_goes(self):
         file = self.create("--block-seconds", 600, "--hash-rate", 0.5)
         node = self.start("node", network=file)
@@ -72,7 +83,7 @@ class OwnNetworkTest(WalletNodesTest):
 
     def test_a_fast_clock_gains_little(self):
         file = self.create("--block-seconds", 2, "--hash-rate", 1000)
-        self.assertIn("may differ by 48 s", self.run_good("network", "show", file))
+        self.assertIn("may differ by 15 s", self.run_good("network", "show", file))
 
     def test_rewards_are_collected_with_the_fee_that_the_network_demands(self):
         node = Node(self.folder / "node", "--network", self.create("--hash-rate", 0.1, "--least-fee-rate", 9), "--mine", 1)
@@ -83,7 +94,7 @@ class OwnNetworkTest(WalletNodesTest):
     def test_each_rule_changes_the_genesis_block_and_nothing_else_does(self):
         file = self.create("--owner", f"{STRANGER}=7", "--peer", "ada")
         text = re.sub("genesis = .*", "", file.read_text())
-        changes = {"": "", '"club"': '"clue"', '"10.00"': "9.5", "= 60\n": "= 61\n", "= 24": "= 25",
+        changes = {"": "", '"club"': '"clue"', '"10.00"': "9.5", "= 60\n": "= 61\n", "= 24": "= 25", "realtime": "asert",
                    "= 600000000": "= 6", "= 1050000": "= 9", "= 10\n": "= 11\n", '"7.00"': "8",
                    "start = 20": "start = 2001-01-01T00:00:00+01:00 #"}
         hashes = []
@@ -98,7 +109,7 @@ class OwnNetworkTest(WalletNodesTest):
         text = file.read_text()
         for old, new, message in [("= 24", "= 25", "no longer those of this genesis"), ("= 24", "= 1", "from 2 to 10000"),
                                   ("port =", "prot =", "did you mean port"), ("port =", "[[owner]]\nport =", "no key"),
-                                  ("start =", "#", "lacks the key start"),
+                                  ("start =", "#", "lacks the key start"), ("realtime", "fixed", '"realtime" or "asert"'),
                                   ("peers = []", 'peers = ["a b"]', "no name or address"), ('"10.00"', '"1e9"', "subsidy")]:
             file.write_text(text.replace(old, new))
             self.assert_refused(INPUT, message, "node", "--network", file)

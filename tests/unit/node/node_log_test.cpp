@@ -37,8 +37,8 @@ protected:
     std::string name_of(BlockIndex block) const {
         return to_hex_reversed(node_.archive().blocks()[block].hash.view());
     }
-    void clocks_differ(Duration peers_ahead) {
-        written_.noticed(ClockDiffers{.peers_ahead = peers_ahead}, node_.now());
+    void has_status(const NodeStatus& status, int seconds) {
+        for (int i = 0; i < seconds; ++i) written_.note_status(status);
     }
 
     test::TemporaryFolder folder_;
@@ -48,28 +48,38 @@ protected:
     NodeLog written_{*log_, node_.archive()};
 };
 
-TEST_F(NodeLogTest, AWrongClockIsReportedWithAdvice) {
-    clocks_differ(seconds(86'399));
-    clocks_differ(seconds(-7'260));
-    clocks_differ({});
+TEST_F(NodeLogTest, EachStateThatLastsIsLoggedOnceWithItsAdvice) {
+    has_status({NodeState::alone, "still connecting", true}, 9);
+    has_status({NodeState::clock_differs, "set it", true}, 20);
+    has_status({}, 20);
+    has_status({NodeState::alone, "a lone test", false}, 20);
     EXPECT_THAT(
         lines(),
-        ElementsAre(
-            "warning node    this machine's clock is 23 h 59 min behind those of the peers, "
-            "so new blocks are refused here: set the clock, or theirs if this one is right",
-            "warning node    this machine's clock is 2 h 1 min ahead of those of the peers, "
-            "so they refuse new blocks from here: set the clock, or theirs if this one is "
-            "right",
-            "info    node    this machine's clock agrees with those of the peers again"));
+        ElementsAre("warning node    state clock_differs: set it",
+                    "info    node    this machine's clock agrees with those of the peers again",
+                    "info    node    state up_to_date",
+                    "info    node    state alone: a lone test"));
+}
+
+TEST_F(NodeLogTest, RefusedStrangersCannotFillTheLog) {
+    for (int round = 0; round < 2; ++round) {
+        for (Byte host = 0; host < 200; ++host)
+            written_.turned_down({ipv4_host(11, 0, 0, host / 2), host}, "full", Time{});
+        written_.turned_down({ipv4_host(12, 0, 0, 1), 1}, "full", Time{});
+    }
+    EXPECT_THAT(lines(), SizeIs(100));
+    written_.turned_down({ipv4_host(11, 0, 0, 1), 1}, "full", from_unix_seconds(3'600));
+    EXPECT_EQ(lines().back(), "warning network no connection with 11.0.0.1:1: full");
+    EXPECT_THAT(lines(), SizeIs(101));
 }
 
 TEST_F(NodeLogTest, ReopensItsFileAfterRotation) {
-    clocks_differ(seconds(7'260));
+    written_.stopped();
     std::filesystem::rename(folder_.path() / "log", folder_.path() / "old");
-    clocks_differ({});
+    written_.stopped();
     log_->reopen();
     EXPECT_THAT(lines(), IsEmpty());
-    clocks_differ({});
+    written_.stopped();
     EXPECT_THAT(lines(), SizeIs(1));
 }
 

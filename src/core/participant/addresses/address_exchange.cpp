@@ -48,7 +48,8 @@ void gather(const Turn& turn, Peer& peer, const HeardAddress& heard) {
     if (peer.addresses_to_send.size() >= addresses_per_message_max) return;
     peer.addresses_to_send.push_back(heard);
     if (std::exchange(peer.sending_addresses, true)) return;
-    const Duration mean = turn.self.options.address_interval;
+    const Duration mean =
+        turn.self.is_on_small_network() ? milliseconds(500) : turn.self.options.address_interval;
     turn.wake(TimerKind::send_addresses, peer, turn.self.address_random.exponential(mean));
 }
 
@@ -81,8 +82,30 @@ void pass_on(const Turn& turn, const Peer& from, const HeardAddress& heard) {
             ranks.emplace_back(relay_rank(turn, heard.address, peer), &peer);
     }
     std::ranges::sort(ranks, std::ranges::greater{}, [](const auto& rank) { return rank.first; });
-    for (std::size_t i = 0; i < std::min(address_relay_fanout, ranks.size()); ++i)
+    const std::size_t fanout = turn.self.is_on_small_network() ? peers_max : address_relay_fanout;
+    for (std::size_t i = 0; i < std::min(fanout, ranks.size()); ++i)
         gather(turn, *ranks[i].second, heard);
+}
+
+/// Puts the peer's host in place of an unspecified one, and notes the port at which it listens.
+void recognise_sender(const Turn& turn, Peer& peer, HeardAddress& heard, bool is_first) {
+    // On a small network an inbound peer names itself first; later ones may share its host.
+    const bool is_own = is_unspecified(heard.address.host) ||
+                        (is_first && heard.address.host == peer.address->host);
+    if (!turn.self.shares_version(peer, clock_protocol_version) || !is_own) return;
+    heard = {.address = {peer.address->host, heard.address.port}, .heard_at = seconds_of(turn.now)};
+    peer.listening_port = heard.address.port;
+}
+
+/// Members of one campus fall into one bucket, where two may want the same position. A small
+/// network needs them all, so such an address tries the buckets of other sources.
+void find_other_bucket(const Turn& turn, const HeardAddress& heard) {
+    constexpr std::uint16_t attempts = 8;
+    AddressBook& book = turn.self.addresses;
+    if (book.size() >= addresses_per_message_max) return;
+    for (std::uint16_t i = 1; i <= attempts && book.find(heard.address) == nullptr; ++i)
+        book.add(heard, {ipv4_host(127, 0, 0, 1), i}, hearsay_penalty, turn.now,
+                 turn.self.address_random);
 }
 
 void take_address(const Turn& turn, const Peer& peer, const HeardAddress& heard, bool news) {
@@ -90,14 +113,36 @@ void take_address(const Turn& turn, const Peer& peer, const HeardAddress& heard,
     if (heard.address == self.options.advertised_address ||
         !is_routable(heard.address, self.addresses.realm()))
         return;
+    // The loopback address of another machine means nothing here.
+    if (self.is_on_small_network() && is_loopback(heard.address.host) &&
+        !is_loopback(peer.address->host))
+        return;
     self.addresses.add(heard, *peer.address, hearsay_penalty, turn.now, self.address_random);
+    if (self.is_on_small_network()) find_other_bucket(turn, heard);
     if (news && seconds_of(turn.now - address_fresh) < heard.heard_at) pass_on(turn, peer, heard);
 }
 
 void announce_own_address(const Turn& turn, Peer& peer) {
     const auto& own = turn.self.options.advertised_address;
-    if (own && takes_part(peer))
-        gather(turn, peer, {.address = *own, .heard_at = seconds_of(turn.now)});
+    if (!own || !takes_part(peer)) return;
+    const HeardAddress heard{.address = *own, .heard_at = seconds_of(turn.now)};
+    if (turn.self.is_on_small_network()) return turn.send(peer, Addresses{.addresses = {heard}});
+    gather(turn, peer, heard);
+}
+
+/// Returns the addresses of the other peers, which may count as terrible after a long absence, and
+/// those of the book.
+std::vector<HeardAddress> all_addresses(const Turn& turn, const Peer& asker) {
+    ParticipantState& self = turn.self;
+    std::vector<HeardAddress> all;
+    for (const Peer& peer : self.peers.greeted()) {
+        if (&peer != &asker && peer.listening_port != 0 && all.size() < addresses_per_message_max)
+            all.push_back({{peer.address->host, peer.listening_port}, seconds_of(turn.now)});
+    }
+    const auto known = self.addresses.sample(addresses_per_message_max - all.size(), turn.now,
+                                             self.address_random);
+    all.insert(all.end(), known.begin(), known.end());
+    return all;
 }
 
 /// Draws a new sample after a day, or when twice as many addresses are known. Otherwise a new
@@ -125,28 +170,37 @@ std::size_t AddressExchange::memory_bytes() const {
 // Addresses beyond the peer's credit are ignored. Which ones is random, so that nobody can choose
 // whose addresses are lost.
 void process_addresses(Turn& turn, Peer& peer, std::vector<HeardAddress> addresses) {
-    const bool asked = std::exchange(peer.addresses_asked, false);
+    // A peer may name itself before it answers.
+    const bool names_itself = addresses.size() == 1 && is_unspecified(addresses[0].address.host);
+    const bool asked = !names_itself && std::exchange(peer.addresses_asked, false);
     if (!takes_part(peer)) return;
     const bool news = !asked && addresses.size() <= addresses_passed_on_max;
+    const bool is_first = turn.self.is_on_small_network() && !peer.outbound && !peer.credited_at &&
+                          addresses.size() == 1;
     grow_credit(turn, peer);
     turn.self.address_random.shuffle(addresses);
     for (HeardAddress& heard : addresses) {
         if (peer.address_credit < address_credit_each) return;
         peer.address_credit = peer.address_credit - address_credit_each;
         correct_time(turn, heard);
+        recognise_sender(turn, peer, heard, is_first);
         take_address(turn, peer, heard, news);
     }
 }
 
 void answer_addresses(Turn& turn, Peer& peer) {
     peer.addresses_answered = true;
+    if (turn.self.is_on_small_network())
+        return turn.send(peer, Addresses{.addresses = all_addresses(turn, peer)});
     draw_answer(turn);
     turn.send(peer, Addresses{.addresses = turn.self.exchange.answer});
 }
 
 void begin_exchange(Turn& turn, Peer& peer) {
     if (!takes_part(peer)) return;
-    if (peer.purpose == ConnectionPurpose::slot) {
+    const ParticipantOptions& options = turn.self.options;
+    const bool asks_named = options.outbound_slots > 0 && options.version >= clock_protocol_version;
+    if (peer.purpose == ConnectionPurpose::slot || (peer.outbound && asks_named)) {
         peer.addresses_asked = true;
         peer.address_credit = peer.address_credit + address_credit_max;
         turn.send(peer, GetAddresses{});

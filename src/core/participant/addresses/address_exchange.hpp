@@ -22,6 +22,9 @@ class Turn;
 // two peers, which stay the same for an address all day, so that frequent repetition does not
 // spread it further.
 //
+// On a small network nothing is held back: the answer has all addresses, news goes to all peers,
+// and a participant sends its own address at once.
+//
 // Only peers with a known address take part, because the address book stores the source of each
 // address (core/participant/addresses/address_book.hpp).
 
@@ -47,7 +50,7 @@ void process_addresses(Turn& turn, Peer& peer, std::vector<HeardAddress> address
 /// peer is answered once.
 void answer_addresses(Turn& turn, Peer& peer);
 
-/// Asks a peer in an outbound slot for addresses after its hello, and sends it our own.
+/// Sends our own address to a peer after its hello, and asks one that we dialled for others.
 void begin_exchange(Turn& turn, Peer& peer);
 
 /// Sends our own address to every peer now and then. Called by the same timer as tend_dials.

@@ -45,6 +45,7 @@ constexpr AddressBlock ipv4(std::initializer_list<Byte> bytes, unsigned bits, Re
     return block;
 }
 
+constexpr AddressBlock loopback_ipv4 = ipv4({127}, 8, Reach::local);
 constexpr AddressBlock loopback_ipv6{
     .first = {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1}, .bits = 128, .reach = Reach::local};
 
@@ -53,7 +54,7 @@ constexpr std::array address_blocks = {
     ipv4({0}, 8, Reach::nobody),                        // "this network", RFC 791
     ipv4({10}, 8, Reach::local),                        // private, RFC 1918
     ipv4({100, 64}, 10, Reach::local),                  // behind a provider's NAT, RFC 6598
-    ipv4({127}, 8, Reach::local),                       // this machine, RFC 1122
+    loopback_ipv4,                                      // this machine, RFC 1122
     ipv4({169, 254}, 16, Reach::local),                 // link-local, RFC 3927
     ipv4({172, 16}, 12, Reach::local),                  // private, RFC 1918
     ipv4({192, 0, 0}, 24, Reach::nobody),               // protocol assignments, RFC 6890
@@ -84,6 +85,12 @@ Host ipv4_host(Byte first, Byte second, Byte third, Byte fourth) {
 bool is_ipv4(const Host& host) {
     return std::ranges::equal(host.view().first(ipv4_at),
                               ipv4_host(0, 0, 0, 0).view().first(ipv4_at));
+}
+
+bool is_unspecified(const Host& host) { return host == Host{} || host == ipv4_host(0, 0, 0, 0); }
+
+bool is_loopback(const Host& host) {
+    return loopback_ipv4.contains(host) || loopback_ipv6.contains(host);
 }
 
 Reach reach_of(const Host& host) {

@@ -30,6 +30,9 @@ struct NetworkAddress {
 
 [[nodiscard]] Host ipv4_host(Byte first, Byte second, Byte third, Byte fourth);
 [[nodiscard]] bool is_ipv4(const Host& host);
+/// Whether the host is 0.0.0.0 or ::, which stand for all addresses of a machine.
+[[nodiscard]] bool is_unspecified(const Host& host);
+[[nodiscard]] bool is_loopback(const Host& host);
 
 /// Who can reach a host, according to IANA's special-purpose address registries (RFC 6890 and its
 /// updates).

@@ -71,6 +71,8 @@ void send_tip(Turn& turn) {
         const std::uint32_t lacked = count_lacked(peer, tip, blocks);
         if (lacked == 0) continue;
         peer.told_branches.add(tip, blocks);
+        // A peer that did not keep the headers before this one asks for all of them again.
+        peer.headers_served = 0;
         if (sends_compact && peer.wants_unasked && lacked == 1) {
             turn.send(peer, compact.message());
         } else {

@@ -36,17 +36,6 @@ void report_invalid_descendants(Turn& turn, const TipChange& change) {
     }
 }
 
-/// Only the first early header is news while the peer's headers are postponed.
-void report_early_header(Turn& turn, const Peer& from, BlockIndex block,
-                         const Rejection& rejection) {
-    const std::string what = "header " + shown(turn.self.archive.blocks()[block].hash);
-    const Refusal refusal = Invalid{rejection};
-    turn.effects.notice(DataRefused{.from = from.id,
-                                    .what = what,
-                                    .refusal = refusal,
-                                    .is_routine = from.future_header_at.has_value()});
-}
-
 /// Handles the changes that a new body has caused.
 void process_new_body(Turn& turn, const TipChange& change) {
     report_invalid_descendants(turn, change);
@@ -70,8 +59,7 @@ bool take_header(Turn& turn, Peer& from, BlockIndex block) {
         return true;
     }
     if (taken.error().reason == Reason::time_too_late) {
-        report_early_header(turn, from, block, taken.error());
-        postpone_early_header(turn, from, block);
+        postpone_early_header(turn, from, turn.self.archive.blocks()[block].header, taken.error());
         return false;
     }
     report_refused_block(turn, from.id, block, taken.error());

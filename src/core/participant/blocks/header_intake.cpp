@@ -32,21 +32,34 @@ std::optional<BlockIndex> known_block(const ParticipantState& self, const BlockH
     return block && self.chain.has_header(*block) ? block : std::nullopt;
 }
 
-Uint256 work_with(Uint256 work, std::span<const BlockHeader> headers) {
-    for (const BlockHeader& header : headers)
+Result<void, Rejection> check_clock(const Turn& turn, const BlockHeader& header) {
+    return check_header_clock(header, turn.self.ledger_time(turn.now),
+                              turn.self.archive.parameters());
+}
+
+/// Adds the work of the headers before the first that is ahead of our clock, or only claims its
+/// work.
+Uint256 work_with(const Turn& turn, Uint256 work, std::span<const BlockHeader> headers) {
+    for (const BlockHeader& header : headers) {
+        if (!check_clock(turn, header) ||
+            !check_header_work(header, turn.self.archive.parameters()))
+            break;
         work = checked_add(work, claimed_work(header)).value_or(Uint256::max());
+    }
     return work;
 }
 
-Standing standing_of(const ParticipantState& self, std::span<const BlockHeader> headers) {
+Standing standing_of(const Turn& turn, std::span<const BlockHeader> headers) {
+    const ParticipantState& self = turn.self;
     const auto parent = known_block(self, headers.front().previous);
     if (!parent) return Standing::unconnected;
     if (known_block(self, block_hash(headers.back()))) return Standing::strong;
-    const Uint256 work = work_with(self.archive.blocks()[*parent].work, headers);
+    const Uint256 work = work_with(turn, self.archive.blocks()[*parent].work, headers);
     return work < least_work(self) ? Standing::weak : Standing::strong;
 }
 
-Standing standing_of(const ParticipantState& self, std::span<const BlockIndex> headers) {
+Standing standing_of(const Turn& turn, std::span<const BlockIndex> headers) {
+    const ParticipantState& self = turn.self;
     const BlockTree& blocks = self.archive.blocks();
     if (self.chain.has_header(headers.back())) return Standing::strong;
     if (!self.chain.has_header(blocks[headers.front()].parent)) return Standing::unconnected;
@@ -63,6 +76,7 @@ std::optional<BlockIndex> take_headers(Turn& turn, Peer& peer,
                                        std::span<const BlockIndex> headers) {
     std::optional<BlockIndex> last;
     for (const BlockIndex header : headers) {
+        if (peer.headers_asked && turn.self.chain.has_header(header)) ++peer.headers_not_kept;
         if (!take_header(turn, peer, header)) break;
         last = header;
     }
@@ -81,9 +95,41 @@ void keep(Turn& turn, Peer& peer, std::span<const BlockIndex> headers) {
     ask_for_bodies(turn);
 }
 
+/// Whether a header with a known parent is new and ahead of our clock. It must not enter the
+/// archive: a time far ahead makes it, or its children, cost no work.
+bool is_early(const Turn& turn, const BlockHeader& header) {
+    return !check_clock(turn, header) && !turn.self.archive.blocks().find(block_hash(header));
+}
+
+/// Postpones such a header, or penalises the peer if it breaks another rule.
+void refuse_early(Turn& turn, Peer& peer, const BlockHeader& header) {
+    const Archive& archive = turn.self.archive;
+    const BlockIndex parent = archive.blocks().find(header.previous).value();
+    if (auto valid = check_header(header, archive.context_of(parent), archive.parameters()); !valid)
+        return penalise_for(turn, peer, Misconduct::invalid_header, header_text(header),
+                            valid.error());
+    postpone_early_header(turn, peer, header, check_clock(turn, header).error());
+    charge_useless_message(turn, peer);
+}
+
+/// Keeps the headers that a message has before an early one.
+void keep_until_early(Turn& turn, Peer& peer, std::span<const BlockIndex> timely,
+                      std::span<const BlockHeader> rest) {
+    if (const auto last = take_headers(turn, peer, timely))
+        peer.known_branches.add(*last, turn.self.archive.blocks());
+    if (!peer.dropped) refuse_early(turn, peer, rest.front());
+    if (peer.dropped) return;
+    peer.headers_not_kept += rest.size() + 1;
+    compare_clocks(turn, peer, rest.back().time, !peer.headers_asked);
+    finish_header_request(turn, peer, 0, genesis_index);
+    ask_for_bodies(turn);
+}
+
 void keep(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
     std::vector<BlockIndex> added;
     for (const BlockHeader& header : headers) {
+        if (is_early(turn, header))
+            return keep_until_early(turn, peer, added, headers.subspan(added.size()));
         const auto block = turn.self.archive.add_valid_header(header);
         if (!block) {
             take_headers(turn, peer, added);
@@ -102,23 +148,20 @@ std::vector<BlockHeader> values_of(const BlockTree& blocks, std::span<const Bloc
 }
 
 /// Drops a chain that has too little work. That is no misconduct: the peer may be behind, as we may
-/// be.
-void drop_weak_chain(Turn& turn, Peer& peer) {
+/// be. `unchecked` is the number of its headers that arrived and were not checked.
+void drop_weak_chain(Turn& turn, Peer& peer, std::size_t unchecked = 0) {
     const BlockIndex start = peer.presync->start();
-    const std::uint64_t messages = 1 + peer.presync->seen() / headers_per_message_max;
+    const std::uint64_t seen = peer.presync->seen() + unchecked;
+    // An honest peer on a weak branch makes us ask for it with each of its blocks.
+    const bool was_announced = peer.unconnected != 0;
+    const std::uint64_t cost =
+        was_announced ? 1 + seen * useless_per_weak_headers / headers_per_message_max
+                      : (1 + seen / headers_per_message_max) * useless_per_weak_headers;
+    peer.headers_not_kept += seen;
     peer.presync.reset();
-    charge_useless_message(
-        turn, peer, std::min(messages * useless_per_weak_headers, useless_per_weak_chain_max));
+    charge_useless_message(turn, peer, std::min(cost, useless_per_weak_chain_max));
     peer.known_branches.add(start, turn.self.archive.blocks());
     finish_header_request(turn, peer, 0, start);
-}
-
-/// Drops a chain that has not shown enough work, because some of its headers are ahead of our
-/// clock.
-void drop_early_chain(Turn& turn, Peer& peer, const BlockHeader& newest) {
-    if (check_header_work(newest, turn.self.archive.parameters()))
-        compare_clocks(turn, peer, newest.time, false);
-    drop_weak_chain(turn, peer);
 }
 
 /// Handles headers of the first download of a chain.
@@ -126,11 +169,12 @@ void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader>
     HeaderPresync& presync = *peer.presync;
     const Parameters& parameters = turn.self.archive.parameters();
     for (const BlockHeader& header : headers) {
-        if (auto timely = check_header_clock(header, turn.self.ledger_time(turn.now), parameters);
-            !timely) {
-            report_routine_refusal(turn, peer, header_text(header), std::move(timely).error());
-            return drop_early_chain(turn, peer, headers.back());
-        }
+        const auto timely = check_clock(turn, header);
+        if (timely) continue;
+        postpone_early_header(turn, peer, header, timely.error());
+        if (check_header_work(headers.back(), parameters))
+            compare_clocks(turn, peer, headers.back().time, false);
+        return drop_weak_chain(turn, peer, headers.size());
     }
     if (auto valid = presync.check(headers, parameters); !valid) {
         const std::string what = "the header after " + shown(presync.end());
@@ -146,12 +190,13 @@ void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader>
     ask_headers_beyond(turn, peer, presync.end(), presync.start());
 }
 
-/// Handles headers of the second download. A peer that sends others than before withholds the chain
-/// whose work it has shown.
+/// Handles headers of the second download. If they are not those of the first, the peer may have
+/// moved to another branch, or our own chain has grown. So the first download begins again.
 void process_second_download(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
     if (peer.presync->confirms(headers)) return keep(turn, peer, headers);
-    drop_weak_chain(turn, peer);
-    penalise(turn, peer, Misconduct::withheld_data);
+    const BlockIndex start = peer.presync->start();
+    drop_weak_chain(turn, peer, headers.size());
+    ask_headers(turn, peer, start);
 }
 
 void process_weak_headers(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
@@ -182,7 +227,10 @@ template <class Headers>
 void process_by_standing(Turn& turn, Peer& peer, Standing standing, const Headers& headers,
                          const auto& values) {
     if (standing == Standing::weak) return process_weak_headers(turn, peer, values());
-    if (standing == Standing::unconnected) return process_unconnected_headers(turn, peer);
+    if (standing == Standing::unconnected) {
+        const auto all = values();
+        return process_unconnected_headers(turn, peer, all.front(), all.back());
+    }
     peer.presync.reset();
     keep(turn, peer, headers);
 }
@@ -201,29 +249,36 @@ Uint256 least_work(const ParticipantState& self) {
 void process_headers(Turn& turn, Peer& peer, std::span<const BlockIndex> headers) {
     const BlockTree& blocks = turn.self.archive.blocks();
     const bool is_next = continues_presync(peer, blocks[headers.front()].header.previous);
-    const Standing standing = is_next ? Standing::weak : standing_of(turn.self, headers);
+    const Standing standing = is_next ? Standing::weak : standing_of(turn, headers);
     process_by_standing(turn, peer, standing, headers, [&] { return values_of(blocks, headers); });
 }
 
 void process_headers(Turn& turn, Peer& peer, std::span<const BlockHeader> headers) {
     const bool is_next = continues_presync(peer, headers.front().previous);
-    const Standing standing = is_next ? Standing::weak : standing_of(turn.self, headers);
+    const Standing standing = is_next ? Standing::weak : standing_of(turn, headers);
     if (standing == Standing::unconnected) report_unconnected(turn, peer, headers.front());
     process_by_standing(turn, peer, standing, headers, [&] { return headers; });
 }
 
 bool keep_header(Turn& turn, Peer& peer, BlockIndex block) {
-    const Standing standing = standing_of(turn.self, std::span{&block, 1});
+    const Standing standing = standing_of(turn, std::span{&block, 1});
     if (standing == Standing::strong) return take_header_of_block(turn, peer, block);
-    if (standing == Standing::unconnected) process_unconnected_headers(turn, peer);
+    const BlockHeader& header = turn.self.archive.blocks()[block].header;
+    if (standing == Standing::unconnected) process_unconnected_headers(turn, peer, header, header);
     return false;
 }
 
 std::optional<BlockIndex> keep_header(Turn& turn, Peer& peer, const BlockHeader& header) {
-    const Standing standing = standing_of(turn.self, std::span{&header, 1});
+    const Standing standing = standing_of(turn, std::span{&header, 1});
     if (standing == Standing::unconnected) {
         report_unconnected(turn, peer, header);
-        process_unconnected_headers(turn, peer);
+        process_unconnected_headers(turn, peer, header, header);
+        return std::nullopt;
+    }
+    if (is_early(turn, header)) {
+        refuse_early(turn, peer, header);
+        if (!peer.dropped) compare_clocks(turn, peer, header.time, true);
+        return std::nullopt;
     }
     if (standing != Standing::strong) return std::nullopt;
     const auto block = turn.self.archive.add_valid_header(header);

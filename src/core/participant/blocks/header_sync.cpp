@@ -6,7 +6,9 @@
 #include "core/participant/participant_state.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/peers/liveness.hpp"
+#include "core/participant/peers/service.hpp"
 #include "core/participant/turn.hpp"
+#include "core/rules/refusal.hpp"
 
 namespace bezant {
 
@@ -34,6 +36,17 @@ void request_headers(Turn& turn, Peer& peer, GetHeaders question) {
 void note_answer(Peer& peer) {
     peer.headers_asked.reset();
     peer.unconnected = 0;
+}
+
+/// Requests headers that the peer may have sent before. The quota of a peer before version 3 is
+/// never renewed, so the connection ends before that peer would ban us; the next one has a new
+/// quota.
+void ask_once_more(Turn& turn, Peer& peer) {
+    const bool is_quota_low = peer.version < clock_protocol_version &&
+                              turn.self.options.version >= clock_protocol_version &&
+                              peer.headers_not_kept > service_slack / 2;
+    if (is_quota_low) return disconnect(turn, peer, Misconduct::no_longer_needed);
+    ask_headers(turn, peer, known_to_ask_from(turn.self));
 }
 
 }  // namespace
@@ -77,16 +90,34 @@ void finish_header_request(Turn& turn, Peer& peer, std::size_t count, BlockIndex
 
 // Announcements may cross our request, so some more of them have an unknown parent until the answer
 // arrives. The answer connects, because our locator ends with genesis.
-void process_unconnected_headers(Turn& turn, Peer& peer) {
-    if (++peer.unconnected > unconnected_headers_max)
+void process_unconnected_headers(Turn& turn, Peer& peer, const BlockHeader& first,
+                                 const BlockHeader& last) {
+    const ParticipantState& self = turn.self;
+    renew_quotas(turn, peer);
+    const bool continues = peer.unconnected != 0 && first.previous == peer.last_unconnected;
+    peer.last_unconnected = block_hash(last);
+    if (!continues && ++peer.unconnected > unconnected_headers_max)
         return penalise(turn, peer, Misconduct::unconnected_headers);
     charge_useless_message(turn, peer);
-    if (peer.dropped) return;
-    ask_headers(turn, peer, known_to_ask_from(turn.self));
+    // Its miner may be that fast, so the connection ends before the credit does.
+    if (continues && !peer.dropped && peer.useless_credit * 4 < useless_credit_max)
+        return disconnect(turn, peer, Misconduct::no_longer_needed);
+    // Such blocks do not raise our height, by which their quota grows.
+    if (continues) peer.unasked_blocks = 0;
+    const bool is_postponed =
+        peer.future_header_at && self.options.version >= clock_protocol_version &&
+        last.time > latest_time(self.ledger_time(turn.now), self.archive.parameters());
+    if (!peer.dropped && !is_postponed) ask_once_more(turn, peer);
 }
 
-void postpone_early_header(Turn& turn, Peer& peer, BlockIndex block) {
-    const std::int64_t time = turn.self.archive.blocks()[block].header.time;
+void postpone_early_header(Turn& turn, Peer& peer, const BlockHeader& header,
+                           const Rejection& rejection) {
+    const std::string what = "header " + shown(block_hash(header));
+    const Refusal refusal = Invalid{rejection};
+    const bool is_repeated = peer.future_header_at || peer.clock_differs;
+    turn.effects.notice(
+        DataRefused{.from = peer.id, .what = what, .refusal = refusal, .is_routine = is_repeated});
+    const std::int64_t time = header.time;
     const std::int64_t ahead_max = turn.self.archive.parameters().future_seconds_max;
     const Duration wait = from_unix_seconds(time - ahead_max) - turn.self.ledger_time(turn.now);
     // A time that was set stands still.
@@ -98,7 +129,7 @@ void postpone_early_header(Turn& turn, Peer& peer, BlockIndex block) {
 void retry_future_header(Turn& turn, Peer& peer) {
     if (!peer.future_header_at || turn.now < *peer.future_header_at) return;
     peer.future_header_at.reset();
-    ask_headers(turn, peer, known_to_ask_from(turn.self));
+    ask_once_more(turn, peer);
 }
 
 void give_up_headers(Turn& turn, Peer& peer) {

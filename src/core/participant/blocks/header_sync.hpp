@@ -29,12 +29,15 @@ void ask_headers_again(Turn& turn, Peer& peer, BlockIndex start);
 /// requests the next ones.
 void finish_header_request(Turn& turn, Peer& peer, std::size_t count, BlockIndex last);
 
-/// Handles headers, or a block, whose parent is unknown: requests the headers in between.
-void process_unconnected_headers(Turn& turn, Peer& peer);
+/// Handles headers, or a block, whose parent is unknown: requests the headers in between, unless
+/// they were postponed. `first` and `last` are the ends of the message.
+void process_unconnected_headers(Turn& turn, Peer& peer, const BlockHeader& first,
+                                 const BlockHeader& last);
 
-/// Remembers a header that was refused because it is ahead of our clock, to request it again when
+/// Reports a header that was refused because it is ahead of our clock, and requests it again when
 /// it is valid.
-void postpone_early_header(Turn& turn, Peer& peer, BlockIndex block);
+void postpone_early_header(Turn& turn, Peer& peer, const BlockHeader& header,
+                           const Rejection& rejection);
 void retry_future_header(Turn& turn, Peer& peer);
 
 /// Gives up an overdue request for headers, and asks other peers.

@@ -24,6 +24,7 @@ struct ParticipantState;
 class Miner {
 public:
     void switch_to(Turn& turn, bool on);
+    [[nodiscard]] bool is_on() const { return on_; }
     /// Replaces the current job after the tip has moved.
     void replace_job(Turn& turn);
     /// Handles the timer: makes a new job with new payments and the current time.

@@ -6,6 +6,7 @@
 #include "core/participant/handlers/handlers.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/peers/conduct.hpp"
+#include "core/participant/peers/service.hpp"
 #include "core/participant/turn.hpp"
 
 namespace bezant {
@@ -22,6 +23,7 @@ bool may_be_unasked(Turn& turn, Peer& peer) {
     }
     const BlockTree& blocks = turn.self.archive.blocks();
     const Height best = blocks[turn.self.chain.best_header()].height;
+    renew_quotas(turn, peer);
     if (++peer.unasked_blocks <= service_slack + service_factor * (std::uint64_t{best.value} + 1))
         return true;
     penalise(turn, peer, Misconduct::flooding);

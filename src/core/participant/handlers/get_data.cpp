@@ -11,12 +11,13 @@ namespace bezant {
 namespace {
 
 /// Counts the requested items. Returns false if they are more than any honest peer requests.
-bool is_within_bounds(const ParticipantState& self, Peer& peer, const GetData& request) {
+bool is_within_bounds(const Turn& turn, Peer& peer, const GetData& request) {
     peer.payments_served += request.payments.size();
     if (peer.payments_served > peer.payments_announced + service_slack) return false;
     if (request.blocks.empty()) return true;
+    renew_quotas(turn, peer);
     peer.blocks_served += request.blocks.size();
-    return peer.blocks_served <= served_max(self);
+    return peer.blocks_served <= served_max(turn.self);
 }
 
 }  // namespace
@@ -27,7 +28,7 @@ void on_message(Turn& turn, Peer& peer, const GetData& request) {
     const ParticipantState& self = turn.self;
     if (request.payments.size() + request.blocks.size() > inventory_per_message_max)
         return penalise(turn, peer, Misconduct::too_large_message);
-    if (!is_within_bounds(self, peer, request)) return penalise(turn, peer, Misconduct::flooding);
+    if (!is_within_bounds(turn, peer, request)) return penalise(turn, peer, Misconduct::flooding);
     NotFound lacking;
     for (const TransactionIndex payment : request.payments) {
         if (self.relay.is_known(payment, peer.slot)) {

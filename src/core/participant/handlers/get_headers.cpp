@@ -46,6 +46,7 @@ void on_message(Turn& turn, Peer& peer, const GetHeaders& request) {
     const BlockTree& blocks = self.archive.blocks();
     const BlockIndex shared = last_shared(self, request);
     std::vector<BlockIndex> headers = headers_above(self, blocks[shared].height);
+    renew_quotas(turn, peer);
     peer.headers_served += headers.size() + 1;
     if (peer.headers_served > served_max(self)) return penalise(turn, peer, Misconduct::flooding);
     if (!headers.empty()) peer.told_branches.add(headers.back(), blocks);

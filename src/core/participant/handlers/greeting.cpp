@@ -7,6 +7,7 @@
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/fee_floor.hpp"
 #include "core/participant/payments/payment_announcer.hpp"
+#include "core/participant/peers/clock_comparison.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/peers/liveness.hpp"
 #include "core/participant/peers/outbound.hpp"
@@ -29,6 +30,7 @@ void on_message(Turn& turn, Peer& peer, const Hello& hello) {
     if (peer.outbound && peer.address) record_greeting(turn, peer);
     if (peer.dropped) return;
     ping_inbound_peer(turn, peer);
+    tell_time(turn, peer);
     begin_exchange(turn, peer);
     offer_compact_blocks(turn, peer);
     ask_headers_if_due(turn, peer);
@@ -46,9 +48,15 @@ void on_message(Turn& turn, Peer& peer, const Pong& pong) {
     process_pong(turn, peer);
 }
 
+void on_message(Turn& turn, Peer& peer, const ClockMessage& message) {
+    if (!turn.self.shares_version(peer, clock_protocol_version))
+        return on_message(turn, peer, Malformed{.fault = "kind", .is_of_unknown_kind = true});
+    charge_useless_message(turn, peer);
+    process_clock(turn, peer, message);
+}
+
 void on_message(Turn& turn, Peer& peer, const Malformed& message) {
-    const std::uint32_t common_version = std::min(peer.version, turn.self.options.version);
-    if (message.is_of_unknown_kind && common_version >= growing_protocol_version)
+    if (message.is_of_unknown_kind && turn.self.shares_version(peer, growing_protocol_version))
         return charge_useless_message(turn, peer);
     if (!message.rejection) return penalise(turn, peer, Misconduct::malformed_message);
     penalise_for(turn, peer, Misconduct::malformed_message, "a message", **message.rejection);

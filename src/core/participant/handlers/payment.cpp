@@ -5,6 +5,7 @@
 #include "core/participant/payments/payment_fetch.hpp"
 #include "core/participant/payments/payment_intake.hpp"
 #include "core/participant/peers/conduct.hpp"
+#include "core/participant/peers/service.hpp"
 #include "core/participant/turn.hpp"
 
 namespace bezant {
@@ -43,7 +44,8 @@ void on_message(Turn& turn, Peer& peer, const FeeFloor& message) {
     if (floor > turn.self.archive.supply_max())
         return penalise(turn, peer, Misconduct::malformed_message);
     if (floor == peer.their_floor) return penalise(turn, peer, Misconduct::unexpected_message);
-    if (++peer.floors_heard > fee_floors_per_ping_max)
+    renew_quotas(turn, peer);
+    if (++peer.floors_heard > fee_floors_per_period_max)
         return penalise(turn, peer, Misconduct::flooding);
     peer.their_floor = floor;
 }

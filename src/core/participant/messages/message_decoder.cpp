@@ -222,6 +222,16 @@ Message read_addresses(Decoder& in, Archive&) {
     return message;
 }
 
+// Version 2 allows any bytes after this kind, so wrong ones count as an unknown kind.
+Message read_clock(Decoder& in, Archive&) {
+    const Time time{static_cast<std::int64_t>(in.u64("time"))};
+    const ClockMessage::Role role{in.u8("role")};
+    if (!in.finish() || time < Time{} || time > ClockMessage::time_max ||
+        role > ClockMessage::Role::answer)
+        return Malformed{.fault = "kind", .is_of_unknown_kind = true};
+    return ClockMessage{.time = time, .role = role};
+}
+
 using Reader = Message (*)(Decoder&, Archive&);
 
 Reader reader_of(MessageKind kind) {
@@ -264,6 +274,8 @@ Reader reader_of(MessageKind kind) {
             return read_get_addresses;
         case MessageKind::addresses:
             return read_addresses;
+        case MessageKind::clock:
+            return read_clock;
     }
     return nullptr;
 }

@@ -80,6 +80,10 @@ public:
         encode_transactions(out_, answer.transactions);
     }
     void operator()(const FeeFloor& message) { out_.u64(message.fee_per_kilobyte.value); }
+    void operator()(const ClockMessage& message) {
+        out_.u64(static_cast<std::uint64_t>(message.time.microseconds));
+        out_.u8(static_cast<std::uint8_t>(message.role));
+    }
     void operator()(const GetAddresses&) {}
     void operator()(const Addresses& message) {
         out_.size(message.addresses.size());
@@ -167,6 +171,7 @@ struct Sizes {
         return BlockHash::size_bytes + encoded_transactions_size(answer.transactions);
     }
     std::size_t operator()(const FeeFloor&) const { return 8; }
+    std::size_t operator()(const ClockMessage&) const { return 8 + 1; }
     std::size_t operator()(const GetAddresses&) const { return 0; }
     std::size_t operator()(const Addresses& message) const {
         const std::size_t count = message.addresses.size();

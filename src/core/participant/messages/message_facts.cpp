@@ -34,6 +34,7 @@ public:
     void operator()(const Pong&) {}
     void operator()(const SendCompact&) {}
     void operator()(const FeeFloor&) {}
+    void operator()(const ClockMessage&) {}
     void operator()(const GetAddresses&) {}
     void operator()(const Addresses&) {}
     void operator()(const Malformed&) {}

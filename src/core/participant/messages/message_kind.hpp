@@ -29,6 +29,7 @@ enum class MessageKind : std::uint8_t {
     addresses = 16,
     send_compact = 17,
     get_compact_block = 18,
+    clock = 19,
 };
 
 /// The kind's name in reports and metrics.
@@ -72,6 +73,8 @@ enum class MessageKind : std::uint8_t {
             return "send_compact";
         case MessageKind::get_compact_block:
             return "get_compact_block";
+        case MessageKind::clock:
+            return "clock";
     }
     CHECK(false, "all kinds of messages are listed above");
 }

@@ -15,8 +15,8 @@ namespace bezant {
 
 namespace {
 
-/// The first version of the protocol counts orphans that the pool has dropped, too. Records and
-/// digests of released programs depend on that.
+/// The first version of the protocol counts orphans that the pool has dropped, too. Records of
+/// released programs depend on that.
 bool waits_as_orphan(const ParticipantState& self, TransactionIndex payment) {
     return self.orphans.contains(payment) &&
            (self.options.version < growing_protocol_version || self.pool.is_orphan(payment));

@@ -6,6 +6,7 @@
 
 #include "core/participant/limits.hpp"
 #include "core/participant/participant_state.hpp"
+#include "core/participant/peers/liveness.hpp"
 #include "core/participant/turn.hpp"
 
 namespace bezant {
@@ -32,7 +33,40 @@ Duration common_difference(ParticipantState& self) {
     return is_tolerated(self, *middle) ? Duration{} : *middle;
 }
 
-void tell_difference(Turn& turn) {
+void send_time(Turn& turn, const Peer& peer, ClockMessage::Role role) {
+    const Time time = std::clamp(turn.self.ledger_time(turn.now), Time{}, ClockMessage::time_max);
+    turn.send(peer, ClockMessage{.time = time, .role = role});
+}
+
+bool contradicts(const ParticipantState& self, const Peer& peer, Duration ahead) {
+    return !is_tolerated(self, (ahead - peer.clock.value_or(PeerClock{}).ahead) * 2);
+}
+
+/// Our own clock may have been set since the others were asked. Each is asked seldom, so that no
+/// peer can make us flood them.
+void ask_those_that_agreed(Turn& turn) {
+    constexpr Duration spacing = seconds(10);
+    for (Peer& other : turn.self.peers.greeted()) {
+        if (other.clock && !other.clock_differs &&
+            size_of(turn.now - other.clock->since) >= spacing)
+            ask_time(turn, other);
+    }
+}
+
+void believe(Turn& turn, Peer& peer, Duration ahead) {
+    peer.clock = PeerClock{.ahead = ahead, .since = turn.now, .is_sure = true};
+    peer.clock_differs = !is_tolerated(turn.self, ahead);
+    if (peer.clock_differs) {
+        watch_requests(turn, peer);
+        ask_those_that_agreed(turn);
+    }
+    if (peer.clock_differs || turn.self.clock_difference != Duration{})
+        report_clock_difference(turn);
+}
+
+}  // namespace
+
+void report_clock_difference(Turn& turn) {
     ParticipantState& self = turn.self;
     const Duration difference = common_difference(self);
     if (is_tolerated(self, difference - self.clock_difference)) return;
@@ -40,10 +74,38 @@ void tell_difference(Turn& turn) {
     turn.effects.notice(ClockDiffers{.peers_ahead = difference});
 }
 
-}  // namespace
+void tell_time(Turn& turn, const Peer& peer) {
+    if (turn.self.shares_version(peer, clock_protocol_version))
+        send_time(turn, peer, ClockMessage::Role::statement);
+}
+
+void ask_time(Turn& turn, Peer& peer) {
+    if (!peer.states_time || peer.time_asked_at) return;
+    peer.time_asked_at = turn.self.ledger_time(turn.now);
+    send_time(turn, peer, ClockMessage::Role::question);
+}
+
+void process_clock(Turn& turn, Peer& peer, const ClockMessage& message) {
+    using enum ClockMessage::Role;
+    peer.states_time = true;
+    if (message.role == question) send_time(turn, peer, answer);
+    const Duration least = message.time - turn.self.ledger_time(turn.now);
+    if (message.role == answer && peer.time_asked_at) {
+        const Duration most = message.time - *peer.time_asked_at;
+        peer.time_asked_at.reset();
+        return believe(turn, peer, std::max(least, std::min(most, Duration{})));
+    }
+    if (contradicts(turn.self, peer, least)) return ask_time(turn, peer);
+    if (!peer.clock) believe(turn, peer, {});
+}
 
 void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_announced) {
     const Duration ahead = from_unix_seconds(block_time) - turn.self.ledger_time(turn.now);
+    if (peer.states_time) {
+        const bool is_early = ahead > Duration{} && !is_tolerated(turn.self, ahead);
+        if (is_early || (is_announced && contradicts(turn.self, peer, ahead))) ask_time(turn, peer);
+        return;
+    }
     const bool is_old = ahead < Duration{} && !is_tolerated(turn.self, ahead);
     if (is_old && !is_announced) return;
     if (!peer.clock || size_of(ahead - peer.clock->ahead) > block_age_spread_max)
@@ -51,7 +113,7 @@ void compare_clocks(Turn& turn, Peer& peer, std::uint32_t block_time, bool is_an
     peer.clock->is_sure = !is_old || turn.now - peer.clock->since >= old_blocks_apart_min;
     // While no difference is reported, one more peer that agrees with us changes nothing.
     const bool was_right = turn.self.clock_difference == Duration{};
-    if (!was_right || !is_tolerated(turn.self, ahead)) tell_difference(turn);
+    if (!was_right || !is_tolerated(turn.self, ahead)) report_clock_difference(turn);
 }
 
 }  // namespace bezant

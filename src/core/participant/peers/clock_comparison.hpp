@@ -13,14 +13,29 @@ class Turn;
 // blocks, and one that is ahead makes blocks that peers refuse. Nothing is corrected: the user gets
 // one notice (ClockDiffers) for each difference.
 //
-// No message carries the time of day, so the times of new blocks are compared:
+// More than half of the peers must differ, so one wrong clock is not blamed on the others.
 //
-// - A block that is too far ahead of our clock proves at once that the clocks differ.
+// Each peer states its time after the hello. A message may have been delayed, and a block may have
+// a false time, so a time that contradicts what we believe only causes a question. Its answer gives
+// the least difference that the round trip allows. The question is repeated while the clocks
+// differ.
+//
+// A peer of a version before 3 states no time, so its blocks are believed:
+//
+// - A block that is too far ahead of our clock shows at once that the clocks differ.
 // - A block that is too far behind our clock may be old, and new to the peer alone. It counts if
-// the peer announced it, and announced another one as old as that at least a minute before.
-// - More than half of the peers that announced blocks must differ. So one wrong clock is not blamed
-// on the others.
-//   blamed on the others.
+//   the peer announced it, and announced another one as old as that at least a minute before.
+
+/// States our time to a peer that understands it.
+void tell_time(Turn& turn, const Peer& peer);
+
+/// Asks a peer that states its time for it, unless a question is open.
+void ask_time(Turn& turn, Peer& peer);
+
+void process_clock(Turn& turn, Peer& peer, const ClockMessage& message);
+
+/// Reports whether the clocks of most peers differ from ours, if that is news.
+void report_clock_difference(Turn& turn);
 
 /// Compares our clock with the time of the newest block that a peer told us of. The caller has
 /// checked the block's proof of work. `is_announced`: the peer sent it without a request.

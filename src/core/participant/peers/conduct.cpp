@@ -35,6 +35,8 @@ std::uint32_t conduct_score(Misconduct misconduct) {
 }
 
 void penalise(Turn& turn, Peer& peer, Misconduct misconduct) {
+    if (turn.now - peer.penalised_at > conduct_memory) peer.score = 0;
+    peer.penalised_at = turn.now;
     peer.score += conduct_score(misconduct);
     if (peer.score >= conduct_score_max) disconnect_for_misconduct(turn, peer, misconduct);
 }

@@ -8,6 +8,7 @@
 #include "core/participant/limits.hpp"
 #include "core/participant/participant_state.hpp"
 #include "core/participant/payments/payment_fetch.hpp"
+#include "core/participant/peers/clock_comparison.hpp"
 #include "core/participant/peers/conduct.hpp"
 #include "core/participant/turn.hpp"
 
@@ -85,7 +86,7 @@ void watch_requests(Turn& turn, Peer& peer) {
     const Duration timeout = turn.self.options.request_timeout;
     if (peer.timing_requests || timeout <= Duration{}) return;
     const auto since = waiting_since(peer);
-    if (!since && !peer.future_header_at) return;
+    if (!since && !peer.future_header_at && !peer.clock_differs) return;
     // The clock may have been set. Whatever it says, the timer fires within `timeout`.
     const Duration left = since ? timeout - (turn.now - *since) : timeout;
     peer.timing_requests = true;
@@ -97,6 +98,7 @@ void check_requests(Turn& turn, Peer& peer) {
     give_up_overdue(turn, peer);
     probe(turn, peer);
     retry_future_header(turn, peer);
+    if (peer.clock_differs) ask_time(turn, peer);
     watch_requests(turn, peer);
 }
 
@@ -111,7 +113,6 @@ void check_alive(Turn& turn, Peer& peer) {
         return disconnect_for_misconduct(turn, peer, Misconduct::silent);
     if (peer.quiet_intervals > 0 && !peer.ping) ping(turn, peer);
     ++peer.quiet_intervals;
-    peer.floors_heard = 0;
     turn.wake(TimerKind::ping, peer, interval);
 }
 

@@ -42,7 +42,8 @@ std::size_t slots_to_fill(ParticipantState& self) {
 
 bool is_connected_to(const ParticipantState& self, const NetworkAddress& address) {
     return std::ranges::any_of(self.peers.all(), [&](const Peer& peer) {
-        return !peer.dropped && peer.address == address;
+        return !peer.dropped && peer.address && peer.address->host == address.host &&
+               (peer.address->port == address.port || peer.listening_port == address.port);
     });
 }
 
@@ -63,7 +64,8 @@ bool is_resting(const Turn& turn, const NetworkAddress& address) {
     const KnownAddress* known = turn.self.addresses.find(address);
     if (known == nullptr) return false;
     const std::int64_t since = std::int64_t{seconds_of(turn.now)} - std::int64_t{known->tried_at};
-    const std::int64_t rest = rest_seconds << std::min(known->failures, rest_doublings_max);
+    const std::uint32_t doublings_max = turn.self.is_on_small_network() ? 0 : rest_doublings_max;
+    const std::int64_t rest = rest_seconds << std::min(known->failures, doublings_max);
     return since >= 0 && since < rest;
 }
 
@@ -78,7 +80,8 @@ bool can_be_dialled(const Turn& turn, const NetworkAddress& address) {
 }
 
 bool suits_slot(const Turn& turn, const NetworkAddress& address) {
-    return can_be_dialled(turn, address) && !has_slot_in_group_of(turn.self, address);
+    return can_be_dialled(turn, address) &&
+           (turn.self.is_on_small_network() || !has_slot_in_group_of(turn.self, address));
 }
 
 /// Dials an address. Its failure counts only while we reach other peers; otherwise we may be cut

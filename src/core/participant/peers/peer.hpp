@@ -43,8 +43,7 @@ struct ChainWatch {
     bool lags = false;         ///< whether the answer did not show as much work either
 };
 
-/// The difference between a peer's clock and ours, according to the blocks that it sent
-/// (core/participant/peers/clock_comparison.hpp).
+/// The difference between a peer's clock and ours (core/participant/peers/clock_comparison.hpp).
 struct PeerClock {
     Duration ahead;        ///< of our clock; negative if behind
     Time since;            ///< when its blocks began to show this difference
@@ -89,9 +88,11 @@ struct alignas(2 * cache_line_bytes) Peer {
     std::optional<HeaderRequest> headers_asked;
     /// When a header that was ahead of our clock becomes valid.
     std::optional<Time> future_header_at;
+    bool clock_differs = false;  ///< by its last answer
 
     // Conduct (core/participant/peers/conduct.hpp).
     std::uint32_t score = 0;  ///< of misconduct
+    Time penalised_at;
 
     Height height;                      ///< according to its hello
     std::uint32_t version = 0;          ///< of the protocol, according to its hello
@@ -107,7 +108,7 @@ struct alignas(2 * cache_line_bytes) Peer {
     Amount floor_told;               ///< ours, as last sent to it
     bool telling_floor = false;      ///< whether its timer is running
     bool telling_soon = false;       ///< whether that timer runs for a shorter time
-    std::uint32_t floors_heard = 0;  ///< since its ping timer last fired
+    std::uint32_t floors_heard = 0;  ///< since its quotas were renewed
 
     // The blocks that the peer has (core/participant/blocks/header_sync.hpp,
     // core/participant/blocks/block_sync.hpp).
@@ -115,8 +116,14 @@ struct alignas(2 * cache_line_bytes) Peer {
     KnownBranches told_branches;    ///< that were announced to it
     bool headers_seen = false;      ///< whether its headers were requested at least once
     std::uint32_t unconnected = 0;  ///< consecutive messages with headers whose parent is unknown
+    BlockHash last_unconnected;
+    std::uint64_t headers_not_kept = 0;      ///< because they were early, weak or known
     std::unique_ptr<HeaderPresync> presync;  ///< of a chain that has not shown enough work yet
-    std::optional<PeerClock> clock;          ///< empty until one of its blocks was compared
+
+    // Its clock (core/participant/peers/clock_comparison.hpp).
+    std::optional<PeerClock> clock;  ///< empty until it was compared
+    bool states_time = false;
+    std::optional<Time> time_asked_at;  ///< of the question without an answer
 
     // Compact blocks (core/participant/blocks/compact_intake.hpp,
     // core/participant/blocks/compact_senders.hpp).
@@ -130,11 +137,13 @@ struct alignas(2 * cache_line_bytes) Peer {
     // (core/participant/peers/service.hpp).
     std::uint64_t blocks_served = 0;
     std::uint64_t headers_served = 0;
+    Time quotas_renewed_at;
 
     // The peer's address, and the addresses that it sends (core/participant/peers/outbound.hpp,
     // core/participant/peers/inbound.hpp, core/participant/addresses/address_exchange.hpp).
     ConnectionPurpose purpose = ConnectionPurpose::inbound;
     std::optional<NetworkAddress> address;  ///< where it was dialled, or dialled from
+    std::uint16_t listening_port = 0;       ///< at the host of `address`, if it has said so
     Time connected_at;
     ChainWatch chain_watch;
     std::optional<Time> block_at;       ///< when it last sent a valid block

@@ -8,6 +8,14 @@
 
 namespace bezant {
 
+void renew_quotas(const Turn& turn, Peer& peer) {
+    const Duration since = turn.now - peer.quotas_renewed_at;
+    if (since >= Duration{} && since < quota_period) return;
+    peer.quotas_renewed_at = turn.now;
+    peer.headers_served = peer.blocks_served = peer.unasked_blocks = 0;
+    peer.unconnected = peer.floors_heard = 0;
+}
+
 std::uint64_t served_max(const ParticipantState& self) {
     return service_slack + service_factor * (std::uint64_t{self.chain.greatest_height().value} + 1);
 }
@@ -17,6 +25,7 @@ bool may_be_served_block(Turn& turn, Peer& peer, BlockIndex block) {
         penalise(turn, peer, Misconduct::unexpected_message);
         return false;
     }
+    renew_quotas(turn, peer);
     if (++peer.blocks_served <= served_max(turn.self)) return true;
     penalise(turn, peer, Misconduct::flooding);
     return false;

@@ -13,7 +13,11 @@ struct ParticipantState;
 
 // Limits on what a peer may request.
 
-/// How many blocks, or headers, a peer may request during one connection. An honest peer requests
+/// Sets the peer's counts of requests and messages to zero if a quota_period has passed, so that no
+/// connection reaches a limit by its age. Call it before counting.
+void renew_quotas(const Turn& turn, Peer& peer);
+
+/// How many blocks, or headers, a peer may request in a period. An honest peer requests
 /// each about once.
 [[nodiscard]] std::uint64_t served_max(const ParticipantState& self);
 

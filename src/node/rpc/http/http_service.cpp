@@ -156,7 +156,11 @@ HttpResponse HttpService::read(std::string_view target) const {
     if (target == events_path) return refusal(426, "events are sent only over a WebSocket");
     if (auto file = system::page_file(target)) return *std::move(file);
     if (target == start_path) return start_of(node_);
-    if (target == "/health") return response_with({{"status", "ok"}});
+    if (target == "/health") {
+        const node::NodeStatus status = node_.status();
+        return response_with(
+            {{"status", "ok"}, {"state", to_text(status.state)}, {"advice", status.advice}});
+    }
     if (target == "/metrics")
         return {.content_type = "text/plain; version=0.0.4; charset=utf-8",
                 .body = metrics_text(node_, statistics_, workers_)};

@@ -43,6 +43,12 @@ void add_chain(Page& page, node::RunningNode& node) {
                difficulty_of(blocks[chain.tip()].header.target));
 }
 
+void add_state(Page& page, node::NodeState state) {
+    page.begin("state", "gauge", "1 for the state of the node; /health says what to do.");
+    for (const std::string_view name : node::node_state_names)
+        page.sample(name == to_text(state) ? 1 : 0, fmt::format(R"({{state="{}"}})", name));
+}
+
 void add_peers(Page& page, node::RunningNode& node) {
     std::size_t in = 0;
     std::size_t out = 0;
@@ -107,6 +113,7 @@ std::string metrics_text(node::RunningNode& node, const Statistics& statistics,
                          const stratum::WorkerBook* workers) {
     Page page;
     add_chain(page, node);
+    add_state(page, node.status().state);
     add_peers(page, node);
     add_work(page, node);
     add_calls(page, statistics);

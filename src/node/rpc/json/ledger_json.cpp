@@ -137,6 +137,7 @@ json::object chain_in_json(node::RunningNode& node) {
     const LocalChain& chain = node.participant().chain();
     const Archive& archive = node.archive();
     const BlockNode& tip = archive.blocks()[chain.tip()];
+    const node::NodeStatus status = node.status();
     return {{"chain", archive.parameters().name},
             {"blocks", tip.height.value},
             {"headers", archive.blocks()[chain.best_header()].height.value},
@@ -148,7 +149,9 @@ json::object chain_in_json(node::RunningNode& node) {
             {"chainwork", shown_number(tip.work)},
             {"supply", in_json(archive.sums(chain.tip()).supply)},
             {"initialblockdownload", node.participant().is_catching_up()},
-            {"pruned", false}};
+            {"pruned", false},
+            {"state", to_text(status.state)},
+            {"advice", status.advice}};
 }
 
 std::string transaction_in_hex(const Transaction& transaction) {

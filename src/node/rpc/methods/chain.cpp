@@ -110,7 +110,9 @@ std::vector<Method> chain_methods() {
          "(height of the best header), `bestblockhash`, `bits`, `difficulty`, `time` and "
          "`mediantime` of the tip (times in seconds since 1970), `chainwork` (expected number of "
          "hashes, in hexadecimal digits), `supply` (all money, in BZT), `initialblockdownload` "
-         "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`.",
+         "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`, "
+         "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip` or `clock_differs`) and "
+         "`advice` (what is wrong and what to do, for a person).",
          {},
          "",
          get_blockchain_info},

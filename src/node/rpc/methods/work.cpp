@@ -35,9 +35,14 @@ bool is_on_tip(const Call& call, const std::string& long_poll_id) {
     return long_poll_id.starts_with(shown_hash(call.node.archive().blocks()[tip].hash));
 }
 
-const ErrorCase is_behind{ErrorCode::catching_up, "the node is catching up"};
+const ErrorCase is_behind{ErrorCode::catching_up,
+                          "the node is catching up, or its chain is ahead of its clock"};
 
-Answer no_work_yet() {
+Answer no_work_yet(const Call& call) {
+    if (!call.node.participant().is_catching_up())
+        return fail(is_behind.code,
+                    "the next block would be ahead of the clock; see getblockchaininfo, or try "
+                    "again later");
     return fail(is_behind.code,
                 "the node is catching up, so a block on its tip would be stale; try again later");
 }
@@ -54,7 +59,7 @@ awaitable<Answer> get_block_template(const Call& call) {
             template_age_max(long_poll_max, call.node.archive().parameters()));
         if (!is_open) co_return fail(ErrorCode::miscellaneous, "the node is stopping");
     }
-    if (call.node.withholds_work()) co_return no_work_yet();
+    if (call.node.withholds_work()) co_return no_work_yet(call);
     WorkSources& mining = call.mining;
     TemplateSource& source =
         knows_rule(request, promotion_rule) ? mining.all_payments : mining.full_trees;
@@ -91,7 +96,7 @@ Answer take_work(const Call& call, const std::string& digits) {
 Answer get_work(const Call& call) {
     call.afterwards.headers.emplace_back("X-Long-Polling", long_poll_path);
     if (call.arguments.has(0)) return take_work(call, call.arguments.text(0));
-    if (call.node.withholds_work()) return no_work_yet();
+    if (call.node.withholds_work()) return no_work_yet(call);
     return issue_work(call);
 }
 

@@ -193,7 +193,7 @@ TEST_F(FeeFloors, RefusesARepeatedFloor) {
 TEST_F(FeeFloors, ChangingTheFloorTooOftenIsFlooding) {
     const auto stranger = network.stranger(0);
     const auto change_until_full = [&] {
-        for (std::uint64_t i = 1; i <= fee_floors_per_ping_max; ++i)
+        for (std::uint64_t i = 1; i <= fee_floors_per_period_max; ++i)
             network.says(*stranger, FeeFloor{.fee_per_kilobyte = Amount{i}});
     };
     change_until_full();

@@ -30,7 +30,7 @@ TEST_F(Handshake, SendsHelloToEveryPeer) {
     ASSERT_EQ(hellos.size(), 1U);
     EXPECT_EQ(hellos[0].genesis, network.archive().parameters().genesis_hash);
     EXPECT_EQ(hellos[0].height, Height{1});
-    EXPECT_EQ(hellos[0].version, first_protocol_version);
+    EXPECT_EQ(hellos[0].version, protocol_version);
     EXPECT_EQ(stranger->inbox.size(), 1U) << "nothing more before its hello";
 }
 

@@ -175,6 +175,13 @@ TEST_F(MessagesDocument, FeeFloor) {
     shows("fee_floor", FeeFloor{.fee_per_kilobyte = Amount{1'000}});
 }
 
+TEST_F(MessagesDocument, Clock) {
+    begin(MessageKind::clock);
+    expected.u64(1'767'225'600'000'000, "time");
+    expected.u8(1, "role");
+    shows("clock", ClockMessage{from_unix_seconds(1'767'225'600), ClockMessage::Role::question});
+}
+
 TEST_F(MessagesDocument, GetAddresses) {
     begin(MessageKind::get_addresses);
     shows("get_addresses", GetAddresses{});

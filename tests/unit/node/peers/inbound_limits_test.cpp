@@ -11,7 +11,8 @@ namespace {
 constexpr InboundLimits limits{.inbound_max = 20, .inbound_per_group_max = 4, .handshakes_max = 10};
 
 std::string_view reason(const NetworkAddress& from, const InboundAddresses& inbound) {
-    return reason_to_refuse(from, inbound, limits);
+    const ConnectionRefusal* const refusal = reason_to_refuse(from, inbound, limits);
+    return refusal != nullptr ? refusal->for_operator : "";
 }
 
 NetworkAddress on_this_machine(std::uint16_t port) {
@@ -25,7 +26,7 @@ TEST(InboundConnections, AreLimitedForEachNetworkGroup) {
         (i % 2 == 0 ? inbound.greeting : inbound.connected).push_back(test::address_in(7, i));
     }
     EXPECT_EQ(reason(test::address_in(7, 4), inbound),
-              "too many inbound connections from its network group");
+              "too many inbound connections from its network group; raise --inbound-per-group");
     EXPECT_EQ(reason(test::address_in(8, 0), inbound), "");
 }
 
@@ -47,7 +48,8 @@ TEST(InboundConnections, AreLimitedInTotal) {
     greeting.greeting.push_back(test::address_in(19, 0));
     EXPECT_EQ(reason(test::address_in(50, 0), greeting), "too many handshakes in progress");
     inbound.connected.push_back(test::address_in(19, 0));
-    EXPECT_EQ(reason(test::address_in(50, 0), inbound), "too many inbound connections");
+    EXPECT_EQ(reason(test::address_in(50, 0), inbound),
+              "too many inbound connections; raise --inbound");
 }
 
 }  // namespace

@@ -64,7 +64,7 @@ TEST_F(NetworkReportsTest, ASecondConnectionReplacesTheFirstWhicheverKeyIsSmalle
         Side dialler{loop_, names.first};
         Side dialled{loop_, names.second};
         ASSERT_TRUE(connect(dialler, dialled));
-        dialler.network->dial(dialled.network->listens_at().front());
+        dialler.network->dial_once(dialled.network->listens_at().front());
         ASSERT_TRUE(until([&] { return dialled.opened.size() + dialled.refusals.size() == 2; }));
         EXPECT_THAT(dialled.refusals, IsEmpty());
     }

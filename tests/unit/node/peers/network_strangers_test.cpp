@@ -141,7 +141,7 @@ protected:
 TEST_F(LingererTest, CountsUntilItIsGone) {
     ASSERT_TRUE(evict(room_for_one()));
     EXPECT_FALSE(takes_alice());
-    EXPECT_THAT(bob_->refusals, ElementsAre("too many inbound connections"));
+    EXPECT_THAT(bob_->refusals, ElementsAre(refusals::no_room.for_operator));
     stranger_.reset();
     EXPECT_TRUE(until([&] { return takes_alice(); }));
 }

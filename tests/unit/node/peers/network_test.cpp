@@ -166,6 +166,8 @@ TEST_F(NetworkTest, KeepsTheNewerOfTwoConnectionsFromTheSameSide) {
     ASSERT_TRUE(until([&] { return bob.connections.size() == 1; }));
     const PeerId first = bob.only_peer();
     alice.network->dial(at_bob);
+    ASSERT_TRUE(until([&] { return !alice.failed.empty(); })) << "only an operator dials it again";
+    alice.network->dial_once(at_bob);
     ASSERT_TRUE(until([&] { return bob.connections.size() == 2; }));
     EXPECT_THAT(bob.lost, ElementsAre(first));
     EXPECT_THAT(bob.network->peers(), SizeIs(1));
@@ -242,6 +244,16 @@ TEST_F(NetworkTest, RetriesAfterAFailedAttempt) {
     EXPECT_TRUE(until([&] { return bob.connections.size() == 1; }));
 }
 
+TEST_F(NetworkTest, ADialToABannedHostFailsOnlyAfterTheCallHasReturned) {
+    Side alice{loop_, "alice"};
+    alice.banned = any_port.host;
+    boost::asio::post(loop_, [&] {
+        alice.network->dial(any_port);
+        EXPECT_TRUE(alice.failed.empty());
+    });
+    EXPECT_TRUE(until([&] { return !alice.failed.empty(); }));
+}
+
 TEST_F(NetworkTest, RefusesABannedHost) {
     Side alice{loop_, "alice"};
     Side bob{loop_, "bob"};
@@ -249,7 +261,7 @@ TEST_F(NetworkTest, RefusesABannedHost) {
     const NetworkAddress at_bob = bob.listen();
     alice.network->dial(at_bob);
     ASSERT_TRUE(until([&] { return !alice.failed.empty(); }));
-    EXPECT_THAT(bob.refusals, ElementsAre("its host is banned"));
+    EXPECT_THAT(bob.refusals, ElementsAre(refusals::banned.for_operator));
     bob.network->dial(alice.listen());
     ASSERT_TRUE(until([&] { return !bob.failed.empty(); }));
     EXPECT_THAT(bob.connections, IsEmpty());
@@ -281,7 +293,7 @@ TEST_F(NetworkTest, LimitsInboundConnections) {
     Side late{loop_, "late"};
     late.network->dial(at_bob);
     ASSERT_TRUE(until([&] { return !late.failed.empty(); }));
-    EXPECT_THAT(bob.refusals, ElementsAre("too many inbound connections"));
+    EXPECT_THAT(bob.refusals, ElementsAre(refusals::no_room.for_operator));
 }
 
 TEST_F(NetworkTest, LimitsConcurrentHandshakes) {

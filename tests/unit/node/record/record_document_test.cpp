@@ -23,7 +23,7 @@ protected:
         carol.fill(3);
         ParticipantStart start{
             .signer = std::make_unique<SigningKey>(SigningKey::from_seed(SecretSeed{carol})),
-            .options = {},
+            .options = {.version = first_protocol_version},
             .seed = 1,
             .archive_secret = 2,
             .peers = {.book = AddressBook{secret(), {}, AddressRealm::internet}, .anchors = {}}};

@@ -320,7 +320,7 @@ TEST_F(ReplayOfARecord, NamesWhatIsWrongWithItsBeginning) {
     EXPECT_THAT(replayed(other_file()).error().what, HasSubstr("within its first bytes"));
     EXPECT_THAT(replay_of({}).error().what, HasSubstr("ends before its first event"));
     Frame start = frames_of(node.record()).front();
-    start.content.back() ^= 1U;
+    start.content.end()[-13] ^= 1U;  // before the version and the dust limit
     EXPECT_THAT(replay_of({start}).error().what, HasSubstr("address book"));
 }
 

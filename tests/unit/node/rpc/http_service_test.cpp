@@ -231,7 +231,9 @@ TEST_F(Service, ALongPollWaitsForTheTipUnlessItBringsASolution) {
     EXPECT_FALSE(ask("no JSON"));
 }
 
-TEST_F(Service, Health) { EXPECT_EQ(get("/health").body, "{\"status\":\"ok\"}\n"); }
+TEST_F(Service, Health) {
+    EXPECT_TRUE(get("/health").body.starts_with(R"({"status":"ok","state":"alone","advice":")"));
+}
 
 TEST_F(Service, ServesThePageWithoutTheCookie) {
     for (const char* path : {"/", "/main.js", "/main.css"}) {

@@ -49,6 +49,18 @@ protected:
     TestNetwork network{1};
 };
 
+TEST(SmallNetwork, NoMemberOfOneCampusIsLostToACollisionOrARestart) {
+    TestNetwork network{1, {.options = {.address_realm = AddressRealm::private_network}}};
+    for (std::uint32_t member = 1; member <= 60; ++member) {
+        const auto peer = network.stranger(0, true, {}, address_in(7, member, 50'000));
+        network.says(*peer, Addresses{{{.address = {Host{}, 7'433}}}});
+    }
+    network.crash(0);
+    network.start(0);
+    for (std::uint32_t member = 1; member <= 60; ++member)
+        EXPECT_NE(network[0].addresses().find(address_in(7, member, 7'433)), nullptr) << member;
+}
+
 TEST_F(Exchange, AnswersWithAShareOfAllAddresses) {
     give(400);
     const std::size_t known = book().size();

@@ -249,13 +249,9 @@ TEST_F(Newcomer, KeepsNothingOfAChainOtherThanTheCheckedOne) {
     teller.answer(1);
     EXPECT_EQ(kept(), 1U);
     teller.changes = [](Chain batch) { return batch; };
-    EXPECT_TRUE(teller.is_connected()) << "one case is tolerated";
-    teller.says(chain_on(genesis(), headers_per_message_max, 1));
-    teller.answer(4);
-    teller.changes = [&](const Chain&) { return cheap; };
-    teller.answer(1);
-    EXPECT_EQ(dropped_for(teller.peer), Misconduct::withheld_data);
-    EXPECT_EQ(kept(), 1U);
+    EXPECT_EQ(world[0].score_of(teller.peer), 0U) << "it may have moved to another branch";
+    teller.answer();
+    EXPECT_EQ(kept(), 20'001U) << "the download has begun again";
 }
 
 TEST_F(Newcomer, DisconnectsTheSenderOfInvalidHeaders) {

@@ -1,0 +1,134 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/node_status.hpp"
+
+#include <fmt/chrono.h>
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <optional>
+
+#include "core/base/hex.hpp"
+#include "core/rules/header_rules.hpp"
+
+namespace bezant::node {
+namespace {
+
+/// A tip is old so many block intervals after the future limit. With steady mining, less than one
+/// block in three million takes so long.
+constexpr std::int64_t old_tip_intervals = 15;
+
+/// Returns "40 s", "3 min" or "23 h 59 min", without the sign.
+std::string span_text(std::int64_t signed_seconds) {
+    const std::int64_t count = std::abs(signed_seconds);
+    const std::int64_t minutes = (count + 30) / 60;
+    if (count < 120) return fmt::format("{} s", count);
+    return minutes < 60 ? fmt::format("{} min", minutes)
+                        : fmt::format("{} h {} min", minutes / 60, minutes % 60);
+}
+
+std::string clock_text(Time now) {
+    return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC",
+                       fmt::gmtime(static_cast<std::time_t>(unix_seconds(now))));
+}
+
+/// Returns the oldest block of a chain with a time after `latest`. Blocks with a right time may
+/// follow it, so the search goes on for a while.
+std::optional<BlockIndex> first_early_block(const BlockTree& blocks, BlockIndex tip,
+                                            std::int64_t latest) {
+    constexpr int searched_max = 1'000;
+    std::optional<BlockIndex> first;
+    int left = searched_max;
+    for (BlockIndex block = tip; block != no_block && left-- > 0; block = blocks[block].parent) {
+        if (blocks[block].header.time <= latest) continue;
+        first = block;
+        left = searched_max;
+    }
+    return first;
+}
+
+/// Others accept an early block when it is due, and whoever undoes it later leaves their chain. So
+/// the advice names one that leaves the operator some minutes.
+std::string advice_on_early_blocks(const Archive& archive, BlockIndex tip, Time now) {
+    const Parameters& rules = archive.parameters();
+    const std::string set_clock = fmt::format(
+        "this machine's clock, which shows {}: set the clock if it is wrong. If it is right,",
+        clock_text(now));
+    const auto first =
+        first_early_block(archive.blocks(), tip, latest_time(now + seconds(300), rules));
+    if (!first)
+        return fmt::format("the newest blocks are ahead of {} wait up to five minutes", set_clock);
+    const BlockNode& block = archive.blocks()[*first];
+    const std::string ahead = span_text(block.header.time - unix_seconds(now));
+    if (first == genesis_index)
+        return fmt::format("the network starts in {} by {} wait", ahead, set_clock);
+    return fmt::format(
+        "block {} is {} ahead of {} other nodes refuse it until {}: wait, or before then undo it "
+        "and all after it with 'bezant rpc invalidateblock {}' and the node's --network or --data",
+        block.height.value, ahead, set_clock,
+        clock_text(from_unix_seconds(block.header.time - rules.future_seconds_max)),
+        to_hex_reversed(block.hash.view()));
+}
+
+std::string advice_on_clocks(Duration peers_ahead, Time now) {
+    const bool is_behind = peers_ahead > Duration{};
+    return fmt::format(
+        "this machine's clock is {} {} those of the peers, so {}: it shows {}; set the clock, or "
+        "theirs if this one is right",
+        span_text(unix_seconds(Time{} + peers_ahead)), is_behind ? "behind" : "ahead of",
+        is_behind ? "new blocks are refused here" : "they refuse new blocks from here",
+        clock_text(now));
+}
+
+std::string advice_on_old_tip(std::int64_t age, bool is_mining, const Parameters& rules) {
+    const bool eases = rules.schedule == TargetSchedule::realtime;
+    return fmt::format("the newest block is {} old, so payments wait. {}{}", span_text(age),
+                       eases ? "If a fast miner has left, wait: the difficulty is falling. " : "",
+                       is_mining ? "This node mines"
+                                 : "If nobody mines with a right clock, start a node with --mine "
+                                   "1, and with the --hash-rate that 'bezant network show' names");
+}
+
+}  // namespace
+
+NodeStatus status_of(const Participant& participant, const Archive& archive, Time now) {
+    using enum NodeState;
+    const Parameters& rules = archive.parameters();
+    const BlockTree& blocks = archive.blocks();
+    const LocalChain& chain = participant.chain();
+    now = participant.ledger_time(now);
+    // A network with a fixed target is for tests, which have one node and make blocks on demand.
+    const bool is_mined = rules.schedule != TargetSchedule::fixed;
+
+    if (participant.has_peers() && participant.clock_difference() != Duration{})
+        return {clock_differs, advice_on_clocks(participant.clock_difference(), now), true};
+    if (first_early_block(blocks, chain.tip(), latest_time(now, rules)))
+        return {clock_differs, advice_on_early_blocks(archive, chain.tip(), now), true, true};
+    if (!participant.has_peers()) {
+        return {
+            alone,
+            is_mined
+                ? "no peer is connected, so blocks of others do not arrive, and those mined here "
+                  "may be undone: the log says why connections fail; --connect names a node to dial"
+                : "no peer is connected, so blocks of others do not arrive",
+            is_mined};
+    }
+    if (participant.is_catching_up()) {
+        return {catching_up,
+                fmt::format("peers have blocks up to height {}: wait until this node has them",
+                            blocks[chain.best_header()].height.value)};
+    }
+    if (const auto disputed = participant.disputed_block()) {
+        return {old_tip,
+                fmt::format("peers follow a block that was invalidated here: rejoin them with "
+                            "'bezant rpc reconsiderblock {}' and the node's --network or --data",
+                            to_hex_reversed(blocks[*disputed].hash.view())),
+                is_mined};
+    }
+    const std::int64_t age = unix_seconds(now) - blocks[chain.tip()].header.time;
+    if (!is_mined ||
+        age <= rules.future_seconds_max + old_tip_intervals * rules.block_interval_seconds)
+        return {};
+    return {old_tip, advice_on_old_tip(age, participant.is_mining(), rules), true};
+}
+
+}  // namespace bezant::node

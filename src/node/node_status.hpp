@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "core/participant/participant.hpp"
+
+namespace bezant::node {
+
+/// Whether a node has the network's newest block, or why it may not (docs/operations.md).
+enum class NodeState : std::uint8_t { up_to_date, catching_up, alone, old_tip, clock_differs };
+
+inline constexpr auto node_state_names = std::to_array<std::string_view>(
+    {"up_to_date", "catching_up", "alone", "old_tip", "clock_differs"});
+
+[[nodiscard]] inline std::string_view to_text(NodeState state) {
+    return node_state_names.at(static_cast<std::size_t>(state));
+}
+
+struct NodeStatus {
+    NodeState state = NodeState::up_to_date;
+    std::string advice{};  ///< what is wrong and what to do; empty if the node is up to date
+    bool needs_operator = false;
+    /// Whether the advice is about blocks of its own chain that are ahead of its clock.
+    bool has_early_blocks = false;
+};
+
+/// Derives the status. It reads the newest thousand headers, and all that are ahead of the clock.
+[[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive,
+                                   Time now);
+
+}  // namespace bezant::node

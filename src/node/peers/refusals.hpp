@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+namespace bezant::node {
+
+/// Why a node refuses a connection before the handshake. The caller learns it from a TLS alert,
+/// which costs no cryptography (docs/formats.md, "Frames").
+struct ConnectionRefusal {
+    std::uint8_t alert = 0;
+    std::string_view for_operator;
+    std::string_view for_caller;
+};
+
+namespace refusals {
+
+inline constexpr ConnectionRefusal banned{
+    224, "its host is banned; 'bezant rpc setban HOST remove' lifts the ban",
+    "it has banned this host, perhaps for another node behind the same address; ask its operator"};
+inline constexpr ConnectionRefusal busy{225, "too many handshakes in progress",
+                                        "it has too many handshakes in progress"};
+inline constexpr ConnectionRefusal no_room{
+    226, "too many inbound connections; raise --inbound",
+    "it has no room for more peers; ask its operator to raise --inbound"};
+inline constexpr ConnectionRefusal crowded{
+    227, "too many inbound connections from its network group; raise --inbound-per-group",
+    "it has too many peers from this address or its neighbours; ask its operator to raise "
+    "--inbound-per-group"};
+
+inline constexpr std::array all{&banned, &busy, &no_room, &crowded};
+
+}  // namespace refusals
+
+// Reasons that both sides find in the handshake, or after it.
+inline constexpr std::string_view is_this_node = "it is this node";
+inline constexpr std::string_view is_a_copy =
+    "two nodes have the same key, as after a data folder was copied; stop one, delete its "
+    "identity.key, and start it again";
+inline constexpr std::string_view key_not_allowed = "it lacks this node's key in --allow-peer";
+inline constexpr std::string_view other_network =
+    "it is a node of another network; give both the same --network";
+
+}  // namespace bezant::node
