@@ -13,7 +13,7 @@ void check_peers(Node& node) {
     const Answer peers = node.call("getpeerinfo");
     for (const json::value& peer : items_of(peers.value)) {
         if (integer_of(member_of(peer, "banscore")) != 0 &&
-            !text_in(peer, "addr").starts_with(bad_host))
+            !text_in(peer, "addr").ends_with(bad_mark))
             broken(Promise::blame, fmt::format("{} blames {}", node.name, json_text(peer)));
     }
 }
@@ -99,7 +99,8 @@ void Audit::check_ban(Node& node) {
     const std::uint64_t lost_stores = node.lost_stores();
     const auto earlier = has_banned_.find(&node);
     if (earlier == has_banned_.end() || earlier->second != lost_stores) {
-        if (node.call("setban", json::array{"192.0.2.7", "add"})) has_banned_[&node] = lost_stores;
+        if (node.call("setban", json::array{"192.0.2.7", "add", 100'000'000}))
+            has_banned_[&node] = lost_stores;
         return;
     }
     const Answer bans = node.call("listbanned");

@@ -148,7 +148,10 @@ void visit_as_bad_peer(World& world, Node& node) {
         parameters.target_limit};
     say(node.name, "FAULT a bad peer visits it");
     world.count(Counted::bad_peer);
-    Host& host = *new Host{.address = bad_address, .latency = milliseconds(5)};
+    Host& host = *new Host{.address = bad_address,
+                           .shared_address = world.plan.is_term ? address_of_nat : 0,
+                           .source_port = bad_port,
+                           .latency = milliseconds(5)};
     Process& process = start_process(host, [&parameters, next, &node] {
         BadPeer{parameters, next}.visit(node.host);
         return 0;

@@ -33,13 +33,22 @@ constexpr std::size_t lines_shown = 25;
 /// Seeds that have begun still end.
 volatile std::sig_atomic_t is_interrupted = 0;
 
+/// Each seed that is a multiple of this lives a term.
+constexpr std::uint64_t term_every = 4;
+
 struct Flags {
     std::uint64_t first = 1;
     std::optional<std::uint64_t> seeds;
     std::optional<unsigned> seconds;
     std::optional<unsigned> jobs;
+    bool only_terms = false;
     bool is_verbose = false;
     bool keeps_going = false;
+
+    [[nodiscard]] std::uint64_t seed_after(std::uint64_t count) const {
+        return only_terms ? ((first + term_every - 1) / term_every + count) * term_every
+                          : first + count;
+    }
 };
 
 /// Where one seed runs at a time.
@@ -80,7 +89,8 @@ std::vector<Job> jobs_for(const Flags& flags) {
     setrlimit(RLIMIT_CPU, &processor_seconds_max);
     alarm(real_seconds_max);
     if (!is_verbose) dup2(creat((job.folder / "log").c_str(), S_IRUSR | S_IWUSR), STDERR_FILENO);
-    run_seed(job.seed, job.folder, is_verbose, *job.outcome);
+    dup2(open("/dev/null", O_WRONLY), STDOUT_FILENO);
+    run_seed(job.seed, job.seed % term_every == 0, job.folder, is_verbose, *job.outcome);
     _exit(0);
 }
 
@@ -179,7 +189,7 @@ int run_seeds(const Flags& flags) {
             const bool is_over = is_interrupted != 0 || begun == flags.seeds ||
                                  (flags.seconds && taken() >= *flags.seconds) ||
                                  (totals.failed != 0 && !flags.keeps_going);
-            if (job.child == 0 && !is_over) begin(job, flags.first + begun++, flags.is_verbose);
+            if (job.child == 0 && !is_over) begin(job, flags.seed_after(begun++), flags.is_verbose);
         }
         int status = 0;
         const pid_t child = wait(&status);
@@ -197,7 +207,7 @@ int run_seeds(const Flags& flags) {
     if (totals.failed == 0 || flags.keeps_going) totals.print(taken());
     if (totals.failed != 0 || !totals.has_checked_all()) return 1;
     if (is_interrupted == 0) return 0;
-    fmt::print("Interrupted; the next seed is {}.\n", flags.first + begun);
+    fmt::print("Interrupted; the next seed is {}.\n", flags.seed_after(begun));
     return 130;
 }
 
@@ -230,6 +240,7 @@ int torture_main(int count, char** words) {
         ->transform(whole);
     app.add_option("--jobs", flags.jobs, "Use at most so many processors (default: all)")
         ->transform(whole);
+    app.add_flag("--terms", flags.only_terms, "Run only the seeds that live a term: every fourth");
     app.add_flag("--keep-going", flags.keeps_going, "Go on after a seed has failed");
     app.add_flag("--verbose", flags.is_verbose,
                  "Print all logs and calls to standard error; the run stays the same");

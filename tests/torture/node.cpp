@@ -70,11 +70,14 @@ Node::Node(World& world, std::size_t number)
     : plan(world.plan.nodes[number]),
       name(fmt::format("node{}", number)),
       disk(world.folder / name),
-      host{.address = 0x0a00'0001 + (static_cast<std::uint32_t>(number + 1) << 16U),
+      host{.address = plan.address,
+           .shared_address = plan.is_behind_nat ? address_of_nat : 0,
            .processors = static_cast<int>(luck().between(1, 4)),
            .disk = &disk,
            .latency = microseconds(draw_size(luck(), 100, 200'000)),
            .window_bytes = static_cast<std::size_t>(draw_size(luck(), 1'000, 500'000))},
+      is_off(world.plan.is_term),
+      hash_rate(world.plan.hash_rate),
       world_(world),
       number_(number) {
     plug_in(host);
@@ -98,7 +101,19 @@ void Node::install() {
     world_.count(Counted::released_data);
 }
 
+/// The flags of docs/node.md. Two others leave the real process alone, and choose the log's level.
+std::vector<std::string> Node::words_of_member() {
+    std::vector<std::string> all{
+        "node",        "--core-files",           "--log",  world_.is_verbose ? "debug" : "info",
+        "--network",   world_.network,           "--data", disk.folder() / "data",
+        "--hash-rate", fmt::to_string(hash_rate)};
+    if (plan.wallet) all.insert(all.end(), {"--wallet", disk.folder() / "wallet/my.bzw"});
+    if (plan.has_small_pool) all.insert(all.end(), {"--pool-size", "1"});
+    return all;
+}
+
 std::vector<std::string> Node::words() {
+    if (world_.plan.is_term) return words_of_member();
     std::vector<std::string> all{"node",         "--core-files",
                                  "--network",    world_.network,
                                  "--data",       disk.folder() / "data",
@@ -117,13 +132,18 @@ std::vector<std::string> Node::words() {
     return all;
 }
 
-Process& Node::run(std::vector<std::string> words) {
+Process& start_bezant(Host& host, std::vector<std::string> words) {
     words.insert(words.begin(), "bezant");
-    say(name, fmt::format("runs {}", fmt::join(words, " ")));
-    std::vector<char*> pointers;
-    for (std::string& word : words) pointers.push_back(word.data());
-    process_ = &start_process(
-        host, [&] { return bezant_main(static_cast<int>(pointers.size()), pointers.data()); });
+    return start_process(host, [words = std::move(words)]() mutable {
+        std::vector<char*> pointers;
+        for (std::string& word : words) pointers.push_back(word.data());
+        return bezant_main(static_cast<int>(pointers.size()), pointers.data());
+    });
+}
+
+Process& Node::run(std::vector<std::string> words) {
+    say(name, fmt::format("runs bezant {}", fmt::join(words, " ")));
+    process_ = &start_bezant(host, std::move(words));
     process_->prints = [this](std::string_view line) { read_line(line); };
     while (process_->is_running) wait_on(process_);
     cookie_.clear();
@@ -132,6 +152,8 @@ Process& Node::run(std::vector<std::string> words) {
 
 void Node::operate() {
     while (!is_retired_) {
+        while (is_off) wait_on(&is_off);
+        warnings_.clear();
         ++lives_;
         bad_peers_.clear();
         is_asked_to_stop = has_started_ = false;
@@ -223,7 +245,8 @@ void Node::lose_data() {
 
 void Node::check_start(std::int64_t height) {
     lacks_file_ = false;
-    if (height < height_) {
+    // Where the difficulty changes, a shorter chain may have won.
+    if (height < height_ && !world_.plan.is_term) {
         broken(Promise::loss,
                fmt::format("{} has reported height {}, and starts at {}", name, height_, height));
     }
@@ -246,11 +269,12 @@ void Node::read_line(std::string_view line) {
             world_.count(Counted::deep_reorganisation);
     }
     if (const auto peer = behind(line, " network peer ")) {
-        if (behind(*peer, bad_host)) bad_peers_.insert(number_at(*peer));
+        if (behind(*peer, bad_mark)) bad_peers_.insert(number_at(*peer));
         const auto why = behind(*peer, " disconnected: ");
         if (why && is_blame(*why) && !bad_peers_.contains(number_at(*peer)))
             broken(Promise::blame, fmt::format("{} disconnects an honest peer: {}", name, *why));
     }
+    if (behind(line, " warning ")) warnings_ += line;
     if (behind(line, "the pool begins empty"))
         broken(Promise::loss, name + " cannot read its saved pool");
     if (behind(line, "see the ledger in a browser")) {
@@ -262,7 +286,9 @@ void Node::read_line(std::string_view line) {
 Answer Node::call(std::string_view method, json::value arguments) {
     if (!is_up()) return {};
     const std::string asked = world_.is_verbose ? shortened(arguments) : "";
+    ++open_calls_;
     Answer answer = call_node(host, cookie_, method, std::move(arguments));
+    --open_calls_;
     if (answer && method.starts_with("send")) wake(&host);
     if (world_.is_verbose) {
         say(name, fmt::format("call {} {}: {}", method, asked,
@@ -273,6 +299,27 @@ Answer Node::call(std::string_view method, json::value arguments) {
 
 void Node::crash() {
     if (process_ != nullptr) end_process(*process_, std::nullopt);
+}
+
+void Node::switch_off() {
+    if (std::exchange(is_off, true)) return;
+    is_asked_to_stop = true;
+    luck().chance(1, 4) ? crash() : void(call("stop"));
+    while (!cookie_.empty()) sleep_for(milliseconds(100));
+}
+
+void Node::switch_on() {
+    is_off = false;
+    wake(&is_off);
+    while (!is_up()) sleep_for(milliseconds(500));
+}
+
+void Node::sleep_until(Time end) {
+    sleeps_until_ = end;
+    while (open_calls_ != 0) sleep_for(milliseconds(10));
+    say(name, "FAULT sleeps");
+    world_.count(Counted::sleep);
+    host.paused_until = host.stalled_until = end;
 }
 
 }  // namespace bezant::torture

@@ -15,7 +15,12 @@ struct World;
 
 /// The simulated address of the bad peer.
 inline constexpr std::uint32_t bad_address = 0x0a00'0063;
-inline constexpr std::string_view bad_host = "10.0.0.99:";
+/// Logs tell it by its port, since it may share a public address with honest nodes.
+inline constexpr std::uint16_t bad_port = 999;
+inline constexpr std::string_view bad_mark = ":999";
+
+/// Starts the program with these arguments.
+Process& start_bezant(Host& host, std::vector<std::string> words);
 
 /// What a node loses between its end and its next start.
 enum class Loss : std::uint8_t { nothing, store, file };
@@ -33,6 +38,13 @@ public:
     /// Who waits on `host` is woken when a call has made a payment.
     Answer call(std::string_view method, json::value arguments = json::array{});
     void crash();
+    /// Stops or kills the node, which stays off until `switch_on`.
+    void switch_off();
+    /// Returns when the node answers.
+    void switch_on();
+    /// Suspends the host with its open connections.
+    void sleep_until(Time end);
+    [[nodiscard]] bool has_warned(std::string_view text) const { return warnings_.contains(text); }
     /// Checks the most memory that it has held in its last life.
     void check_memory() const;
     /// Notes a height that the node has reported, so that no later start may have a lower one.
@@ -41,7 +53,7 @@ public:
     [[nodiscard]] std::uint64_t lives() const { return lives_; }
     [[nodiscard]] std::uint64_t lost_stores() const { return lost_stores_; }
     [[nodiscard]] bool is_indexing() const { return is_indexing_; }
-    [[nodiscard]] bool is_up() const { return !cookie_.empty(); }
+    [[nodiscard]] bool is_up() const { return !cookie_.empty() && sleeps_until_ <= now(); }
 
     const NodePlan& plan;
     const std::string name;
@@ -49,10 +61,13 @@ public:
     Host host;
     Loss next_loss = Loss::nothing;
     bool is_asked_to_stop = false;
+    bool is_off = false;
+    double hash_rate = 0;  ///< in a term, from its next start on
 
 private:
     void install();
     [[nodiscard]] std::vector<std::string> words();
+    [[nodiscard]] std::vector<std::string> words_of_member();
     /// Runs the program with these arguments until it ends.
     Process& run(std::vector<std::string> words);
     void read_line(std::string_view line);
@@ -65,6 +80,8 @@ private:
     std::size_t number_;
     Process* process_ = nullptr;
     std::string cookie_;  ///< empty while it answers no calls
+    Time sleeps_until_;
+    int open_calls_ = 0;
     std::uint64_t lives_ = 0;
     std::uint64_t lost_stores_ = 0;
     bool has_started_ = false;  ///< in this life
@@ -76,6 +93,7 @@ private:
     // What it has logged
     std::int64_t height_ = 0;
     std::string key_;
+    std::string warnings_;              ///< of this life
     std::set<std::int64_t> bad_peers_;  ///< of this life
 };
 

@@ -20,8 +20,8 @@ void broken(Promise promise, std::string_view how) {
         {"no honest peer is blamed", "nothing that was reported is lost",
          "the same tip means the same coins", "every wallet equals a recount",
          "a poller hears of every deposit", "an invoice is paid once",
-         "memory stays within its bounds", "a node runs and answers",
-         "all agree after the faults"});
+         "memory stays within its bounds", "a node runs and answers", "all agree after the faults",
+         "blocks keep their pace", "members find each other", "a node says what is wrong"});
     say("BROKEN", fmt::format("\"{}\": {}", sentences.at(static_cast<std::size_t>(promise)), how));
     _exit(1);
 }

@@ -30,6 +30,13 @@ enum class Counted : std::uint8_t {
     secret_branch,
     released_data,
     bad_peer,
+    sleep,
+    absence,
+    fast_miner,
+    lost_first_peer,
+    wrong_clock,
+    shared_ban,
+    full_pool,
 
     block,
     payment,
@@ -59,6 +66,13 @@ inline constexpr auto counted_names =
                                      "secret branches",
                                      "starts on released data",
                                      "visits of a bad peer",
+                                     "sleeping hosts",
+                                     "times with all nodes off",
+                                     "fast miners that leave",
+                                     "first peers that leave",
+                                     "clocks that are hours off",
+                                     "bans of a shared address",
+                                     "full pools",
                                      "blocks",
                                      "payments",
                                      "paid invoices",
@@ -86,7 +100,10 @@ enum class Promise : std::uint8_t {
     invoice,
     memory,
     running,
-    agreement
+    agreement,
+    pace,
+    members,
+    state
 };
 
 /// Writes a line of the run's log, after the simulated time.

@@ -96,7 +96,10 @@ void Payers::use_wallet(Node& node) {
     }
     for (auto count = luck().chance(1, 8) ? luck().between(2, 8) : 1; count > 0; --count) {
         Invoice& invoice = draw_invoice(node);
-        while (!pay(invoice).has_come && !world_.is_healed) sleep_for(seconds(2));
+        while (!pay(invoice).has_come && !world_.is_healed) {
+            sleep_for(seconds(2));
+            world_.await_meeting();
+        }
     }
 }
 

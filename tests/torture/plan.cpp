@@ -3,8 +3,12 @@
 
 #include <bit>
 
+#include <fmt/format.h>
+#include "cli/network/network_file.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "system/files.hpp"
+#include "tests/torture/node.hpp"
 
 namespace bezant::torture {
 
@@ -90,6 +94,38 @@ void draw_links(std::vector<NodePlan>& nodes, Random& random) {
     }
 }
 
+void find_loose_coins(Plan& plan) {
+    const Transaction& first = plan.parameters.genesis.transactions.front();
+    for (std::uint32_t i = 0; i < first.outputs.size(); ++i) {
+        if (first.outputs[i].owner == outsider().owner)
+            plan.loose_coins.push_back(test::coin_of(first, i, outsider()));
+    }
+}
+
+Parameters create_network(const Plan& plan, std::int64_t interval, std::string_view first_peer,
+                          const std::filesystem::path& file) {
+    std::vector<std::string> words{"network",
+                                   "create",
+                                   file,
+                                   "--block-seconds",
+                                   fmt::to_string(interval),
+                                   "--hash-rate",
+                                   fmt::to_string(plan.hash_rate),
+                                   "--port",
+                                   fmt::to_string(peer_port),
+                                   "--peer",
+                                   std::string{first_peer}};
+    std::vector<PublicKeyHash> owners(24, outsider().owner);
+    for (std::size_t node = 0; node < plan.nodes.size(); ++node)
+        owners.insert(owners.end(), 3,
+                      public_key_hash(keys_of(node).keyring.keys().back().keys[0]));
+    for (const PublicKeyHash& owner : owners)
+        words.insert(words.end(), {"--owner", address_of(owner, "tbzt") + "=5"});
+    const Process& process = start_bezant(this_host(), std::move(words));
+    while (process.is_running) wait_on(&process);
+    return cli::parameters_of(cli::read_network_file(file).value()).value();
+}
+
 }  // namespace
 
 const test::Person& outsider() {
@@ -116,22 +152,47 @@ Plan draw_plan(Random random) {
     for (std::size_t i = 0; i < plan.nodes.size(); ++i) {
         NodePlan& node = plan.nodes[i];
         if (i == 0 || random.chance(3, 4)) node.wallet = wallet_of(i, plan.parameters);
+        node.address = 0x0a00'0001 + (static_cast<std::uint32_t>(i + 1) << 16U);
         node.finds_peers = random.chance(1, 4);
         node.has_index = random.chance(1, 2);
         node.has_mining_thread = random.chance(1, 6);
     }
     if (has_sample) start_on_sample(plan.nodes.back(), random);
     draw_links(plan.nodes, random);
-    const Transaction& first = plan.parameters.genesis.transactions.front();
-    for (std::uint32_t i = 0; i < first.outputs.size(); ++i) {
-        if (first.outputs[i].owner == outsider().owner)
-            plan.loose_coins.push_back(test::coin_of(first, i, outsider()));
-    }
+    find_loose_coins(plan);
     const std::int64_t length = draw_size(random, 60, 400) * 1'000;
     plan.length = milliseconds(length);
     plan.block_gap = milliseconds(length / random.between(5, 40));
     plan.payment_gap = milliseconds(length / random.between(4, 20));
     plan.fault_gap = milliseconds(length / random.between(4, 24));
+    return plan;
+}
+
+Plan draw_term(Random random, const std::filesystem::path& file) {
+    Plan plan;
+    plan.is_term = true;
+    plan.nodes.resize(random.chance(1, 8) ? nodes_max : 3 + random.below(2));
+    const std::int64_t interval = draw_size(random, 2, 60);
+    plan.hash_rate = 30.0 / static_cast<double>(interval);
+    // All are on a LAN, or have public addresses of one campus, or share one.
+    const bool is_public = random.chance(1, 2);
+    plan.parameters = create_network(plan, interval, is_public ? "11.1.0.1" : "10.1.0.1", file);
+    find_loose_coins(plan);
+    const bool fills_pools = random.chance(1, 8);
+    if (fills_pools)
+        plan.coins_to_fill_pools.assign(plan.loose_coins.begin() + 10, plan.loose_coins.end());
+    plan.loose_coins.resize(10);
+    for (std::uint32_t i = 0; i < plan.nodes.size(); ++i) {
+        NodePlan& node = plan.nodes[i];
+        node.is_behind_nat = is_public && i >= 2 && random.chance(2, 3);
+        node.address = (is_public && !node.is_behind_nat ? 0x0b01'0001 : 0x0a01'0001) + i;
+        node.has_small_pool = fills_pools && (i == 0 || random.chance(1, 2));
+        node.has_mining_thread = true;
+        if (i == 0 || random.chance(1, 2)) node.wallet = wallet_of(i, plan.parameters);
+    }
+    plan.length = seconds(400 * interval);
+    plan.block_gap = seconds(10 * interval);
+    plan.payment_gap = seconds(100 + 30 * interval);
     return plan;
 }
 

@@ -25,7 +25,13 @@ struct WalletPlan {
     PublicKeyHash first_owner;       ///< of a key for change, which no shop hands out
 };
 
+/// The public address of all hosts behind the NAT of a term.
+inline constexpr std::uint32_t address_of_nat = 0x0c00'0001;
+
 struct NodePlan {
+    std::uint32_t address = 0;
+    bool is_behind_nat = false;
+    bool has_small_pool = false;
     std::optional<WalletPlan> wallet{};
     std::optional<std::filesystem::path> sample{};  ///< the released data on which it starts
     std::vector<std::size_t> dials{};
@@ -36,10 +42,13 @@ struct NodePlan {
 
 /// What a seed draws before the run begins.
 struct Plan {
+    bool is_term = false;  ///< see term.hpp
+    double hash_rate = 0;  ///< that the network of a term expects
     Parameters parameters;
     std::vector<NodePlan> nodes;
     std::vector<test::Spend> loose_coins;  ///< of the outsider, who has no wallet
-    Duration length;                       ///< of the time with faults
+    std::vector<test::Spend> coins_to_fill_pools;
+    Duration length;  ///< of the time with faults
     // Mean times between two of each
     Duration block_gap;
     Duration payment_gap;
@@ -51,6 +60,8 @@ struct Plan {
 /// Derives the keys that all seeds share, which takes longer than some seeds.
 void prepare_keys();
 [[nodiscard]] Plan draw_plan(Random random);
+/// Draws the plan of a term, and lets `bezant network create` write its file.
+[[nodiscard]] Plan draw_term(Random random, const std::filesystem::path& file);
 
 /// Draws a number from `low` to `high`, small ones as often as large ones by their digits.
 [[nodiscard]] std::int64_t draw_size(Random& random, std::int64_t low, std::int64_t high);

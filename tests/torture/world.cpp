@@ -10,6 +10,7 @@
 #include "tests/torture/faults.hpp"
 #include "tests/torture/payers.hpp"
 #include "tests/torture/shop.hpp"
+#include "tests/torture/term.hpp"
 
 namespace bezant::torture {
 
@@ -71,12 +72,21 @@ void await_agreement(World& world, Shops& shops, Time healed_at) {
     world.outcome.until_agreement = now() - healed_at;
 }
 
+void mine_during_faults(World& world) {
+    world.repeat(world.plan.block_gap, [&] {
+        world.mine(world.any_node(), luck().chance(1, 6) ? 2 + luck().below(8) : 1);
+    });
+    sleep_for(world.plan.length);
+}
+
 }  // namespace
 
 void World::repeat(Duration gap, std::function<void()> action) {
     users.push_back(&start_thread([this, gap, action = std::move(action)] {
-        while (!is_healed && !wait_on(&is_healed, now() + luck().exponential(gap)) && !is_healed)
+        while (!is_healed && !wait_on(&is_healed, now() + luck().exponential(gap)) && !is_healed) {
+            await_meeting();
             action();
+        }
     }));
 }
 
@@ -90,30 +100,32 @@ void World::mine(Node& node, std::uint64_t blocks) {
     node.call("generatetoaddress", json::array{blocks, address_of(owner)});
 }
 
-void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_verbose,
-              Outcome& outcome) {
+void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& folder,
+              bool is_verbose, Outcome& outcome) {
     const Random random{seed};
     begin_simulation(random.stream("machine"), start_of_runs, *new Host);
     // Threads that never end refer to all of this.
-    World& world = *new World{draw_plan(random.stream("plan")), folder, is_verbose, outcome};
+    World& world = *new World{is_term ? draw_term(random.stream("plan"), folder / "club.toml")
+                                      : draw_plan(random.stream("plan")),
+                              folder, is_verbose, outcome};
     const Parameters& rules = world.plan.parameters;
     say("all",
-        fmt::format("seed {}: {} nodes, {} s of faults, blocks of at most {} bytes, rewards mature "
+        fmt::format("seed {}: {} nodes, {}, blocks of at most {} bytes, rewards mature "
                     "after {} blocks",
-                    seed, world.plan.nodes.size(), world.plan.length.microseconds / 1'000'000,
+                    seed, world.plan.nodes.size(),
+                    is_term
+                        ? fmt::format("a term with blocks of {} s", rules.block_interval_seconds)
+                        : fmt::format("{} s of faults", world.plan.length.microseconds / 1'000'000),
                     rules.block_bytes_max, rules.coinbase_maturity));
-    world.network = write_network(world.plan.parameters, folder);
+    world.network =
+        is_term ? (folder / "club.toml").native() : write_network(world.plan.parameters, folder);
     for (std::size_t i = 0; i < world.plan.nodes.size(); ++i) world.nodes.emplace_back(world, i);
-    start_faults(world);
+    if (!is_term) start_faults(world);
     for (Node& node : world.nodes) start_thread([&node] { node.operate(); });
     Shops shops{world};
     Payers payers{world, shops};
     Audit audit{world};
-    world.repeat(world.plan.block_gap, [&] {
-        world.mine(world.any_node(), luck().chance(1, 6) ? 2 + luck().below(8) : 1);
-    });
-    sleep_for(world.plan.length);
-
+    is_term ? live_term(world) : mine_during_faults(world);
     const Time healed_at = now();
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)

@@ -21,12 +21,16 @@ struct World {
     Ledger ledger{};
     std::function<void(World&, Node&)> disturb_start{};
     bool is_healed = false;
+    Time next_meeting{};  ///< of a term; users do nothing before it
     std::vector<const Thread*> users{};
 
     void count(Counted what, std::uint64_t times = 1) {
         outcome.counts[static_cast<std::size_t>(what)] += times;
     }
     [[nodiscard]] Node& any_node() { return luck().pick(nodes); }
+    void await_meeting() const {
+        if (now() < next_meeting) sleep_for(next_meeting - now());
+    }
     /// Does something again and again until all is healed, with this mean time between.
     void repeat(Duration gap, std::function<void()> action);
     [[nodiscard]] std::string address_of(const PublicKeyHash& owner) const;
@@ -36,7 +40,7 @@ struct World {
 
 /// Runs a seed in this real process, which can do nothing else afterwards. Returns only if all
 /// promises are kept.
-void run_seed(std::uint64_t seed, const std::filesystem::path& folder, bool is_verbose,
-              Outcome& outcome);
+void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& folder,
+              bool is_verbose, Outcome& outcome);
 
 }  // namespace bezant::torture

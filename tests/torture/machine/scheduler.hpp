@@ -26,7 +26,9 @@ enum class Step : std::uint8_t { other, of_disk, before_sync };
 
 /// A simulated machine, and the faults that it has now.
 struct Host {
-    std::uint32_t address = 0;  ///< IPv4
+    std::uint32_t address = 0;         ///< IPv4
+    std::uint32_t shared_address = 0;  ///< from which others see it dial, if it is behind a NAT
+    std::uint16_t source_port = 0;     ///< of all its connections; 0: another one for each
     int processors = 2;
     Disk* disk = nullptr;
     Duration clock_ahead{};  ///< of the time of day

@@ -63,6 +63,8 @@ void Socket::connect(Endpoint to) {
     peer_->peer_ = self();
     peer_->local = remote;
     peer_->remote = local;
+    if (!is_local && host_.shared_address != 0) peer_->remote.address = host_.shared_address;
+    if (host_.source_port != 0) peer_->remote.port = host_.source_port;
     if (!is_local) network().ends.insert(network().ends.end(), {self(), peer_});
     transmit(&Socket::answer_connect);
 }
@@ -89,8 +91,13 @@ void Socket::transmit(std::function<void(Socket&)> arrive) {
 void Socket::deliver_after(Duration span) {
     after(span, [this, alive = self()] {
         if (outgoing_.empty()) return;
-        if (!can_reach(host_, peer_->host_))
-            return deliver_after(milliseconds(luck().between(200, 3'000)));
+        if (!can_reach(host_, peer_->host_)) {
+            // A stalled cable may be mended early, but a host that sleeps for days does not wake.
+            const Duration stalled =
+                std::max(host_.stalled_until, peer_->host_.stalled_until) - now();
+            return deliver_after(milliseconds(luck().between(200, 3'000)) +
+                                 (stalled > seconds(600) ? stalled : Duration{}));
+        }
         const Packet packet = std::move(outgoing_.front());
         outgoing_.pop_front();
         if (!outgoing_.empty()) deliver_after(outgoing_.front().due - now());

@@ -1,0 +1,12 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+namespace bezant::torture {
+
+struct World;
+
+/// Lets the nodes be a club that meets a few times in some weeks. Between meetings they are off or
+/// asleep, and in each meeting something ordinary goes wrong. At the end all of them run.
+void live_term(World& world);
+
+}  // namespace bezant::torture
