@@ -26,9 +26,10 @@ std::vector<Output> coins_spent_by(const PaymentFacts& facts, const PaymentGraph
 
 std::string described(const WalletPayment& payment, std::string_view address_prefix) {
     const bool we_pay = payment.sent > Amount{};
-    std::string text = fmt::format("{}, which {} {} BZT", to_hex_reversed(payment.id.view()),
-                                   we_pay ? "spends" : "pays you",
-                                   to_text(we_pay ? payment.sent : payment.received));
+    const Amount cost{payment.sent.value - std::min(payment.sent, payment.received).value};
+    std::string text =
+        fmt::format("{}, which {} {} BZT", to_hex_reversed(payment.id.view()),
+                    we_pay ? "spends" : "pays you", to_text(we_pay ? cost : payment.received));
     if (payment.counterparts.empty()) return text;
     return text + (we_pay ? " to " : " from ") +
            address_of(payment.counterparts.front().owner, address_prefix);

@@ -24,7 +24,8 @@ TEST(WalletWarning, SaysWhoPaysWhomAndWhyThePaymentIsLost) {
     item.rivals.emplace_back();
     EXPECT_THAT(warning_for(item), ContainsRegex("2.00 BZT from tbzt1.*: its coins were spent by"));
     item.payment.sent = bezants(3);
-    EXPECT_THAT(warning_for(item), ContainsRegex("which spends 3.00 BZT to tbzt1"));
+    EXPECT_THAT(warning_for(item), ContainsRegex("which spends 1.00 BZT to tbzt1"))
+        << "change is not spent";
     item.payment.kind = PaymentKind::coinbase;
     EXPECT_THAT(warning_for(item), ContainsRegex("LOST.*its block has left the chain$"));
     item.status = waiting;
