@@ -29,6 +29,22 @@ std::string write_network(const Parameters& parameters, const std::filesystem::p
     return folder / "network.bzt";
 }
 
+/// A payment expires if its owner is away for two weeks. The owner then submits it again, or gives
+/// up one of another payer whose parents are gone.
+void renew_expired_payments(Node& node) {
+    if (!node.has_warned("PAYMENT EXPIRED")) return;
+    const Answer history = node.call("listtransactions", json::object{{"count", 200}});
+    for (const json::value& payment : items_of(history.value)) {
+        const std::string id = text_in(payment, "txid");
+        if (text_in(payment, "status") != "waiting" || !node.has_warned("PAYMENT EXPIRED: " + id))
+            continue;
+        const Answer known = node.call("gettransaction", json::array{id});
+        if (!node.call("sendrawtransaction", json::array{text_in(known.value, "hex")}) &&
+            text_in(payment, "category") == "receive")
+            node.call("abandontransaction", json::array{id});
+    }
+}
+
 /// Says what keeps a node from agreeing on this tip; nothing if it does.
 std::optional<std::string> disagreement(Node& node, const Answer& tip) {
     if (node.plan.has_mining_thread && !node.call("setmining", json::array{0}))
@@ -43,6 +59,7 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
         member_of(node.call("getindexinfo")["addressindex"], "synced") != true)
         return "the index of " + node.name + " is not complete";
     if (!node.plan.wallet) return std::nullopt;
+    renew_expired_payments(node);
     const Answer wallet = node.call("getwalletinfo");
     const Answer newest = node.call("listtransactions", json::object{{"count", 1}});
     if (!wallet || !newest || wallet["scanning"] == true)
