@@ -80,6 +80,9 @@ Node::Node(World& world, std::size_t number)
       hash_rate(world.plan.hash_rate),
       world_(world),
       number_(number) {
+    // A block of a full pool must arrive in time (ConnectionLimits::slowest_bytes).
+    if (!world.plan.coins_to_fill_pools.empty())
+        host.window_bytes = std::max<std::size_t>(host.window_bytes, 8'000);
     plug_in(host);
     install();
 }

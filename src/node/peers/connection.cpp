@@ -169,9 +169,13 @@ Task<> Connection::write_all() {
         }
         waiting_.write_to(writing_, gathered_bytes, owner_);
         count_waiting();
-        write_began_ = Clock::now();
-        const auto [failure, count] =
-            co_await boost::asio::async_write(stream_, buffer(writing_), as_tuple(use_awaitable));
+        // A large block may take minutes on a slow link, so each piece has the whole time.
+        const auto next_piece = [this](const boost::system::error_code& failed, std::size_t) {
+            write_began_ = Clock::now();
+            return failed ? 0 : gathered_bytes;
+        };
+        const auto [failure, count] = co_await boost::asio::async_write(
+            stream_, buffer(writing_), next_piece, as_tuple(use_awaitable));
         write_began_.reset();
         if (failure) co_return end(end_in_words(failure));
         about_.bytes_sent += count;
