@@ -111,7 +111,8 @@ void NodeLog::turned_away(const PeerReport& peer, std::string_view why) {
                 is_of_other_network
                     ? other_network
                     : "it ends the connection at once; it may be on another network, have no "
-                      "room, or lack this node's key in --allow-peer");
+                      "room, lack this node's key in --allow-peer, or have a peer with a copy of "
+                      "this node's identity.key");
 }
 
 void NodeLog::accepted(const PeerReport& peer) {

@@ -162,7 +162,7 @@ class SmallNetworkTest(WalletNodesTest):
             host.wait_for(f"warning .*{there}")
 
     def test_a_copied_data_folder_is_named_by_both_copies_and_by_their_peer(self):
-        ada = self.member("ada")
+        ada = self.member("ada", "--outbound", 0)  # a peer can tell only if both copies dial it
         self.member("ben").stop()
         shutil.copytree(self.folder / "ben", self.folder / "cy")
         ben = self.member("ben", "--connect", ada.address)
