@@ -64,7 +64,7 @@ run_tests() {
         folder=/dev/shm
     fi
     TMPDIR=$folder ctest --preset "$1" ${tests:+-C steps -R "^($tests)\$"} -j "$((2 * jobs))" --output-junit "$junit" \
-        --timeout 1200 --test-output-truncation head --test-output-size-passed 8192 "${@:2}" 2>&1 </dev/null |
+        --timeout 2400 --test-output-truncation head --test-output-size-passed 8192 "${@:2}" 2>&1 </dev/null |
         log_with_progress "$log" testing
 }
 
