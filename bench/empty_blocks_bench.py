@@ -3,32 +3,14 @@
 """Measures the processor time of a node that downloads empty blocks, in pairs of runs with the program of a release."""
 import argparse
 import json
-import os
 import statistics
-import subprocess
 import tempfile
 import time
 from pathlib import Path
 
+from measured_node import Node
+
 NOBODY = "tbzt1qlmyyr3tjn5fypl76yarwu7ncc9htu0dj3k9ctnrs206fl3uk4cxst33p28"
-GENESIS_TIME = 1_767_225_600
-
-
-class Node:
-    def __init__(self, program: str, folder: Path, *flags: str) -> None:
-        self.program, self.folder = program, str(folder)
-        self.process = subprocess.Popen(
-            [program, "node", "--data", self.folder, "--listen", "127.0.0.1:0", "--rpc-listen", "127.0.0.1:0",
-             "--log-file", f"{folder}.log", "--until-input-ends", *flags], stdin=subprocess.PIPE)
-
-    def call(self, *words: object) -> str:
-        return subprocess.check_output([self.program, "rpc", "--data", self.folder, "--wait", "60", *map(str, words)], text=True)
-
-    def stop(self) -> float:
-        """Returns the seconds of processor time that the node has taken."""
-        self.process.terminate()
-        usage = os.wait4(self.process.pid, 0)[2]
-        return float(usage.ru_utime + usage.ru_stime)
 
 
 def catch_up(program: str, port: int, blocks: int) -> float:
@@ -36,7 +18,7 @@ def catch_up(program: str, port: int, blocks: int) -> float:
         node = Node(program, Path(folder, "new"), "--connect", f"127.0.0.1:{port}")
         while int(node.call("getblockcount")) < blocks:
             time.sleep(1)
-        return node.stop()
+        return node.stop().seconds
 
 
 def main() -> None:
@@ -49,10 +31,7 @@ def main() -> None:
     flags = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
         source = Node(flags.program, flags.chain or Path(folder, "source"))
-        while (height := int(source.call("getblockcount"))) < flags.blocks:
-            source.call("setmocktime", GENESIS_TIME + 10 * height)
-            source.call("generatetoaddress", min(1_000, flags.blocks - height), NOBODY)
-        source.call("setmocktime", 0)
+        height = source.mine_up_to(flags.blocks, NOBODY)
         port = json.loads(source.call("getnetworkinfo"))["localaddresses"][0]["port"]
         ratios = []
         for _ in range(flags.pairs):
