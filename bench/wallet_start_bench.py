@@ -46,7 +46,8 @@ def main() -> None:
                   f"without {plain.seconds:.2f} s, {plain.megabytes:.0f} MB", flush=True)
             times.append(miner.seconds / plain.seconds)
             sizes.append(miner.megabytes / plain.megabytes)
-    print(f"median ratios: processor time {statistics.median(times):.2f}, memory {statistics.median(sizes):.2f} (target: at most 2.50 each)")
+    print(f"median ratios: processor time {statistics.median(times):.2f}, memory {statistics.median(sizes):.2f} "
+          "(target: at most 2.50 each)")
 
 
 if __name__ == "__main__":

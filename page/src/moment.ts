@@ -262,6 +262,8 @@ export function balancesAt(run: Run, tip: BlockNumber): Map<Owner, number> {
 /** "12.5 BZT" without the unit: at least two decimals, and more only where they are needed. */
 export function amountText(amount: number): string {
   const sign = amount < 0 ? "−" : "";
+  // A number of BZT in JSON keeps all eight decimals only below this.
+  if (Math.abs(amount) >= 2 ** 51) return `about ${sign}${Math.round(Math.abs(amount) / 1e8).toLocaleString("en-US")}`;
   const digits = Math.abs(amount).toString().padStart(9, "0");
   const whole = digits.slice(0, -8).replace(/\B(?=(\d{3})+$)/g, ",");
   const decimals = digits.slice(-8).replace(/0{1,6}$/, "");

@@ -132,11 +132,13 @@ Result<void> Node::begin(const NodeOptions& options) {
         index_.emplace(executor_, *driver_,
                        [this] { log_.indexed(*index_->ledger_index().height()); });
     if (options.wallet) {
-        auto wallet = NodeWallet::open(executor_, *driver_, *options.wallet,
-                                       {.spare_folder = options.folder});
+        auto wallet = NodeWallet::open(
+            executor_, *driver_, *options.wallet,
+            {.spare_folder = options.folder,
+             .expects_peers = [this] { return !dialled().empty(); },
+             .warn = [this](const std::string& text) { log_.wallet_warned(text); }});
         if (!wallet) return unexpected{wallet.error()};
         wallet_ = *std::move(wallet);
-        log_.wallet_opened(*wallet_);
     }
     driver_->begin(*network_);
     restore_pool();
@@ -267,6 +269,7 @@ void Node::watch_later() {
         if (cancelled || !*alive || is_closed_) return;
         const Participant& unflushed = driver_->participant();
         log_.note_status(status_of(unflushed, driver_->archive(), now()));
+        if (wallet_) wallet_->watch();
         const std::size_t known = unflushed.addresses().size();
         if (known <= addresses_per_message_max && std::exchange(saved_addresses_, known) != known)
             driver_->save_addresses();

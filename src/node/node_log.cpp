@@ -8,7 +8,7 @@
 #include "core/base/hex.hpp"
 #include "core/participant/payments/payment_blame.hpp"
 #include "node/peers/refusals.hpp"
-#include "node/wallet/node_wallet.hpp"
+#include "node/wallet/wallet_meaning.hpp"
 
 namespace bezant::node {
 
@@ -144,9 +144,8 @@ void NodeLog::banned(const PeerReport& peer, Misconduct why) const {
         .warn("banned the host of {}: {}", to_text(peer.address), to_text(why));
 }
 
-void NodeLog::wallet_opened(const NodeWallet& wallet) const {
-    if (const auto warning = wallet.database_warning())
-        log_.of(LogCategory::wallet).warn("{}", *warning);
+void NodeLog::wallet_warned(std::string_view text) const {
+    log_.of(LogCategory::wallet).warn("{}", text);
 }
 
 void NodeLog::wallet_noticed(const WalletNotice& notice) {
@@ -224,9 +223,9 @@ void NodeLog::write(const DoubleSpendAttempted& notice) const {
 
 void NodeLog::note_status(const NodeStatus& status) {
     // A node needs a moment to connect, and then to learn of newer blocks.
-    const int patience = status.state == NodeState::alone     ? 10
-                         : status.state == NodeState::old_tip ? 3
-                                                              : 1;
+    const bool may_pass =
+        status.state == NodeState::old_tip || status.state == NodeState::catching_up;
+    const int patience = status.state == NodeState::alone ? 10 : may_pass ? 3 : 1;
     same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
     seen_state_ = status.state;
     const bool is_news = !logged_ || logged_->state != status.state ||

@@ -47,7 +47,7 @@ public:
 
     void pool_restored(const Result<std::size_t>& payments) const;
     void pool_not_saved(const Error& error) const;
-    void wallet_opened(const NodeWallet& wallet) const;
+    void wallet_warned(std::string_view text) const;
     void banned(const PeerReport& peer, Misconduct why) const;
 
 private:

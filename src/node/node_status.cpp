@@ -112,7 +112,9 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
                 : "no peer is connected, so blocks of others do not arrive",
             is_mined};
     }
-    if (participant.is_catching_up()) {
+    if (participant.lacks_blocks()) {
+        if (chain.best_header() == chain.tip())
+            return {catching_up, "peers have not shown their chains yet: wait"};
         return {catching_up,
                 fmt::format("peers have blocks up to height {}: wait until this node has them",
                             blocks[chain.best_header()].height.value)};

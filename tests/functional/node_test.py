@@ -196,7 +196,7 @@ class NodeTest(ProgramTest):
         self.assert_refused(ENVIRONMENT, "cannot listen at", "node", "--data", self.folder / "bob",
                             "--listen", alice.address, "--no-rpc")
         self.assert_refused(INPUT, "another network", "node", "--data", self.other_network(),
-                            "--no-listen")
+                            "--network", "local", "--no-listen")
         self.assert_refused(ENVIRONMENT, "/dev/null", "node", "--data", "/dev/null/x", "--no-listen")
 
     def other_network(self):

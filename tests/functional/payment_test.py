@@ -267,13 +267,13 @@ class PaymentTest(WalletNodesTest):
         self.call(alice, "stop")
         self.assertEqual(alice.process.wait(60), GOOD)
         self.assertEqual(sorted(path.name for path in (alice.folder / "data").iterdir()),
-                         ["identity.key", "miner.key", "pool", "store"])
+                         ["identity.key", "miner.key", "network", "pool", "store"])
         self.assertEqual(self.refused(alice, "getblockcount")[1], ENVIRONMENT)
 
     def test_a_wallet_of_another_network_is_refused(self):
         self.run_good("wallet", "create", "main.bzw", "--network", "main", "--password-file", "password")
         self.assert_refused(INPUT, "main.bzw cannot be used", "node", "--data", "x", "--wallet",
-                            "main.bzw", "--no-listen", "--no-rpc")
+                            "main.bzw", "--network", "local", "--no-listen", "--no-rpc")
         self.assert_refused(INPUT, "password", "node", "--data", "x", "--wallet", "password")
 
 

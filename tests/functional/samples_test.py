@@ -177,6 +177,33 @@ class Samples402c79f(Samples, ProgramTest):
         self.assertIn(Decimal("2.5"), [output["value"] for output in self.call("getrawtransaction", txid, 1)["vout"]])
 
 
+class ClubOfBecb13a(ProgramTest):
+    """A network file, a store of version 2, a pool file and a wallet's database."""
+
+    call, assert_contains = Samples.call, Samples.assert_contains
+
+    def test_a_node_gives_the_same_answers_without_its_wallet_with_it_and_from_its_backup(self):
+        shutil.copytree(SAMPLES / "becb13a", self.folder, dirs_exist_ok=True)
+        self.data = (self.folder / "node").rename(self.folder / "data")
+        for secret in self.data.glob("*.key"):
+            secret.chmod(0o600)
+        shutil.copy(self.folder / "wallet.bzw.db", self.folder / "copy.db")
+        shutil.copy(self.folder / "wallet.bzw", self.folder / "again.bzw")
+        self.run_good("wallet", "recover", "again.bzw", "copy.db")
+        answers = list(json.loads((self.folder / "answers.json").read_text()).items())
+        for wallet in None, "wallet.bzw", "wallet.bzw", "again.bzw":
+            node = Node(self.folder, "--network", SAMPLES / "becb13a.toml", *(["--wallet", self.folder / wallet] if wallet else []))
+            self.addCleanup(node.kill)
+            for words, answer in answers if wallet else answers[:3]:
+                expected = rpc_result(answer)
+                if words.startswith("listtransactions"):
+                    del expected[0]["time"]  # the waiting payment is dated in the future, and is seen now
+                self.assert_contains(self.call(*words.removeprefix("--named").split()), expected, f"{wallet}: {words}")
+            self.assertEqual(node.stop(), 0)
+            self.assertNotRegex(node.log(), "warning +wallet")
+        self.assertIn("intact", self.run_good("verify", self.data))
+
+
 class AllSamples(unittest.TestCase):
     def test_every_folder_is_opened(self):
         self.assertEqual({path.parent.name for path in SAMPLES.glob("*/expected.json")},

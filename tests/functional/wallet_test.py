@@ -99,7 +99,7 @@ class WalletTest(ProgramTest):
         self.assertEqual(len(set(given)), 20)
         listed = [line.split()[1] for line in self.good("address", "my.bzw", "--list").splitlines()]
         self.assertEqual(listed, given)
-        self.refused(INPUT, "were never paid", "address", "my.bzw")
+        self.refused(INPUT, "gap limit is reached", "address", "my.bzw")
         self.assertIn("20 given out", self.good("show", "my.bzw"))
         self.assertEqual(sorted(path.name for path in self.folder.iterdir()), ["my.bzw", "password"])
 

@@ -153,9 +153,19 @@ Process& Node::run(std::vector<std::string> words) {
     return *process_;
 }
 
+void Node::run_on_wallet(const std::string& command, const std::string& file) {
+    disk.mount();
+    const Process& process =
+        run({"wallet", command, disk.folder() / "wallet/my.bzw", disk.folder() / file});
+    if (process.exit_code != 0)
+        broken(Promise::running, fmt::format("wallet {} fails on {}", command, name));
+    clear_up(process);
+}
+
 void Node::operate() {
     while (!is_retired_) {
         while (is_off) wait_on(&is_off);
+        if (before_start) std::exchange(before_start, {})();
         warnings_.clear();
         ++lives_;
         bad_peers_.clear();
@@ -214,6 +224,7 @@ void Node::check_end(const Process& process) {
         broken(Promise::memory, fmt::format("{} never freed {} bytes", name, process.bytes));
     if (process.exit_code == 0 ? is_asked_to_stop : process.exit_code == 4 && disk.has_failed)
         return;
+    if (process.exit_code == 3 && after_refusal) return std::exchange(after_refusal, {})();
     // The operator's answer to a refused store is a new one.
     if (process.exit_code == 3 && lacks_file_) return void(next_loss = Loss::store);
     broken(Promise::running,

@@ -4,6 +4,7 @@
 #include <set>
 #include <string>
 
+#include <functional>
 #include "tests/torture/calls.hpp"
 #include "tests/torture/machine/disk.hpp"
 #include "tests/torture/outcome.hpp"
@@ -37,6 +38,9 @@ public:
 
     /// Who waits on `host` is woken when a call has made a payment.
     Answer call(std::string_view method, json::value arguments = json::array{});
+    /// Runs `bezant wallet COMMAND` on the wallet and another file of the disk, which must succeed.
+    /// Only `before_start` and `after_refusal` may call it.
+    void run_on_wallet(const std::string& command, const std::string& file);
     void crash();
     /// Stops or kills the node, which stays off until `switch_on`.
     void switch_off();
@@ -59,6 +63,9 @@ public:
     const std::string name;
     Disk disk;
     Host host;
+    // What the operator does once, before the next start or after the next exit code 3
+    std::function<void()> before_start{};
+    std::function<void()> after_refusal{};
     Loss next_loss = Loss::nothing;
     bool is_asked_to_stop = false;
     bool is_off = false;

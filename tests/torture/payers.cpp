@@ -33,7 +33,7 @@ Payers::Payers(World& world, Shops& shops)
     : world_(world), shops_(shops), loose_coins_(world.plan.loose_coins) {
     // To try the password of a released wallet takes longer than a run.
     for (Node& node : world.nodes) {
-        if (node.plan.wallet && !node.plan.sample)
+        if (node.plan.wallet && !node.plan.sample && !node.plan.has_shopkeeper)
             world.repeat(world.plan.payment_gap, [this, &node] { use_wallet(node); });
     }
     world.repeat(world.plan.payment_gap, [this] { pay_raw(); });
@@ -75,7 +75,7 @@ Answer Payers::pay(Invoice& invoice) {
     Answer answer = call_unlocked(invoice.payer, invoice.method, invoice.arguments);
     invoice.may_be_paid |= answer.error == 0;
     if (!answer) return answer;
-    if (!invoice.id.empty() && invoice.id != answer.text()) {
+    if (!invoice.id.empty() && invoice.id != answer.text() && !invoice.may_be_given_up) {
         broken(Promise::invoice, fmt::format("{} pays one by {} and by {}", invoice.payer.name,
                                              invoice.id, answer.text()));
     }
@@ -83,8 +83,31 @@ Answer Payers::pay(Invoice& invoice) {
     return answer;
 }
 
+bool give_up_as_advised(Node& node) {
+    const Answer wallet = node.call("getwalletinfo");
+    for (const json::value& stuck : items_of(wallet["stuck"]))
+        node.call("abandontransaction", json::array{text_in(stuck, "txid")});
+    return !items_of(wallet["stuck"]).empty();
+}
+
+void Payers::follow_advice(Node& node) {
+    if (!node.plan.wallet || items_of(node.call("getwalletinfo")["stuck"]).empty()) return;
+    std::vector<Invoice*> open;
+    for (std::size_t i = 0; i < invoices_.size(); ++i) {
+        Invoice& invoice = invoices_[i];
+        if (&invoice.payer != &node || invoice.id.empty() ||
+            node.call("gettransaction", json::array{invoice.id})["status"] == "confirmed")
+            continue;
+        invoice.may_be_given_up = true;
+        open.push_back(&invoice);
+    }
+    give_up_as_advised(node);
+    for (Invoice* const invoice : open) pay(*invoice);
+}
+
 void Payers::use_wallet(Node& node) {
     if (!node.is_up()) return;
+    if (world_.plan.is_term) follow_advice(node);
     const std::uint64_t choice = luck().below(12);
     if (choice == 0) return void(call_unlocked(node, "mergecoins", {}));
     if (choice <= 2 && !invoices_.empty()) {
@@ -133,7 +156,7 @@ void Payers::check(Invoice& invoice, const Recount& recount) {
     const std::size_t times = recount.paid.count(invoice.payee);
     if (times > (invoice.may_be_paid ? 1 : 0))
         broken(Promise::invoice, fmt::format("{} is paid {} times", about, times));
-    if (invoice.id.empty() && times == 0) return;
+    if ((invoice.id.empty() || invoice.may_be_given_up) && times == 0) return;
     if (!pay(invoice)) broken(Promise::invoice, about + " gets an error when it is ordered again");
     const Answer known = invoice.payer.call("gettransaction", json::array{invoice.id});
     if (!known || known["comment"] != invoice.arguments.at("comment"))

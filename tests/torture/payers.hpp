@@ -8,12 +8,17 @@
 
 namespace bezant::torture {
 
+/// Gives up the payments that a wallet advises to give up, and returns whether there was one.
+bool give_up_as_advised(Node& node);
+
 /// Those who pay: the owner of each wallet pays invoices, and an outsider submits raw payments,
 /// chains of them, and double spends.
 class Payers {
 public:
     Payers(World& world, Shops& shops);
 
+    /// Gives up what the wallet advises to give up, and orders those invoices again.
+    void follow_advice(Node& node);
     /// Checks each invoice against the chain on which all agree.
     void check(const Recount& recount);
 
@@ -26,6 +31,7 @@ private:
         json::object arguments{};
         std::string id{};          ///< of the payment, once an answer has named it
         bool may_be_paid = false;  ///< not every call has got an error
+        bool may_be_given_up = false;
     };
 
     [[nodiscard]] PublicKeyHash draw_payee();

@@ -52,7 +52,7 @@ WalletPlan wallet_of(std::size_t node, const Parameters& parameters) {
 void start_on_sample(NodePlan& node, Random& random) {
     std::set<std::filesystem::path> found;
     for (const auto& entry : std::filesystem::directory_iterator{BEZANT_SAMPLES})
-        if (entry.is_directory()) found.insert(entry.path());
+        if (std::filesystem::exists(entry.path() / "expected.json")) found.insert(entry.path());
     node.sample =
         *std::next(found.begin(), static_cast<std::ptrdiff_t>(random.below(found.size())));
     const Bytes file = system::read_file(*node.sample / "wallet.bzw", 1'000'000).value();
@@ -181,14 +181,17 @@ Plan draw_term(Random random, const std::filesystem::path& file) {
     const bool fills_pools = random.chance(1, 8);
     if (fills_pools)
         plan.coins_to_fill_pools.assign(plan.loose_coins.begin() + 10, plan.loose_coins.end());
-    plan.loose_coins.resize(10);
+    plan.coin_of_customer = plan.loose_coins[9];
+    plan.loose_coins.resize(9);
     for (std::uint32_t i = 0; i < plan.nodes.size(); ++i) {
         NodePlan& node = plan.nodes[i];
         node.is_behind_nat = is_public && i >= 2 && random.chance(2, 3);
         node.address = (is_public && !node.is_behind_nat ? 0x0b01'0001 : 0x0a01'0001) + i;
         node.has_small_pool = fills_pools && (i == 0 || random.chance(1, 2));
         node.has_mining_thread = true;
-        if (i == 0 || random.chance(1, 2)) node.wallet = wallet_of(i, plan.parameters);
+        node.has_shopkeeper = i == 2;
+        if (i == 0 || node.has_shopkeeper || random.chance(1, 2))
+            node.wallet = wallet_of(i, plan.parameters);
     }
     plan.length = seconds(400 * interval);
     plan.block_gap = seconds(10 * interval);

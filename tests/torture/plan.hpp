@@ -32,6 +32,7 @@ struct NodePlan {
     std::uint32_t address = 0;
     bool is_behind_nat = false;
     bool has_small_pool = false;
+    bool has_shopkeeper = false;  ///< who alone uses its wallet; see shopkeeper.hpp
     std::optional<WalletPlan> wallet{};
     std::optional<std::filesystem::path> sample{};  ///< the released data on which it starts
     std::vector<std::size_t> dials{};
@@ -48,7 +49,8 @@ struct Plan {
     std::vector<NodePlan> nodes;
     std::vector<test::Spend> loose_coins;  ///< of the outsider, who has no wallet
     std::vector<test::Spend> coins_to_fill_pools;
-    Duration length;  ///< of the time with faults
+    std::optional<test::Spend> coin_of_customer;  ///< of the shopkeeper
+    Duration length;                              ///< of the time with faults
     // Mean times between two of each
     Duration block_gap;
     Duration payment_gap;

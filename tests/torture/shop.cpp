@@ -17,7 +17,7 @@ PublicKeyHash owner_of(std::string_view address) {
 
 Shops::Shops(World& world) : world_(world) {
     for (Node& node : world.nodes) {
-        if (!node.plan.wallet) continue;
+        if (!node.plan.wallet || node.plan.has_shopkeeper) continue;
         Shop& shop = shops_.emplace_back(node, 1 + luck().below(4));
         world.repeat(world.plan.block_gap * luck().between(1, 4), [&shop] { poll(shop); });
     }
@@ -26,7 +26,8 @@ Shops::Shops(World& world) : world_(world) {
 std::optional<PublicKeyHash> Shops::new_address() {
     Shop& shop = luck().pick(shops_);
     const std::string label = fmt::format("order {}", ++orders_);
-    const Answer address = shop.node.call("getnewaddress", json::array{label});
+    const Answer address = shop.node.call(luck().chance(1, 2) ? "getlabeladdress" : "getnewaddress",
+                                          json::array{label});
     if (!address) return std::nullopt;
     const PublicKeyHash owner = owner_of(address.text());
     if (!shop.labels.emplace(owner, label).second)

@@ -6,6 +6,7 @@
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
 #include "tests/torture/bad_peer.hpp"
+#include "tests/torture/shopkeeper.hpp"
 #include "tests/torture/world.hpp"
 
 namespace bezant::torture {
@@ -17,8 +18,10 @@ constexpr Duration finding_time_max = seconds(600);
 
 class Term {
 public:
-    explicit Term(World& world)
-        : world_(world), interval_(seconds(world.plan.parameters.block_interval_seconds)) {}
+    Term(World& world, Shopkeeper& keeper)
+        : world_(world),
+          keeper_(keeper),
+          interval_(seconds(world.plan.parameters.block_interval_seconds)) {}
 
     void live() {
         constexpr std::array events{&Term::fast_miner_leaves, &Term::first_peer_leaves,
@@ -30,6 +33,7 @@ public:
             fill_pools();
             (this->*luck().pick(events))();
             await_one_chain();
+            if (luck().chance(1, 3)) trouble_shopkeeper();
         }
         for (Node& node : world_.nodes) node.switch_on();
     }
@@ -128,6 +132,19 @@ private:
         fast.switch_on();
     }
 
+    void trouble_shopkeeper() {
+        const std::uint64_t trouble = luck().below(3);
+        if (trouble == 0) keeper_.restore_from_words();
+        if (trouble == 1) keeper_.put_backup_back();
+        if (trouble != 2) return await_one_chain();
+        keeper_.pay_and_leave();
+        world_.next_meeting = now() + seconds(86'400) * luck().between(15, 40);
+        for (Node& node : world_.nodes) node.switch_off();
+        world_.await_meeting();
+        keeper_.return_alone();
+        meet();
+    }
+
     void first_peer_leaves() {
         note(world_.nodes.front(), Counted::lost_first_peer, "goes home");
         world_.nodes.front().switch_off();
@@ -210,12 +227,13 @@ private:
     }
 
     World& world_;
+    Shopkeeper& keeper_;
     Duration interval_;
     std::int64_t height_ = 0;  ///< when all last had one chain
 };
 
 }  // namespace
 
-void live_term(World& world) { Term{world}.live(); }
+void live_term(World& world, Shopkeeper& keeper) { Term{world, keeper}.live(); }
 
 }  // namespace bezant::torture

@@ -3,10 +3,11 @@
 
 namespace bezant::torture {
 
+class Shopkeeper;
 struct World;
 
 /// Lets the nodes be a club that meets a few times in some weeks. Between meetings they are off or
 /// asleep, and in each meeting something ordinary goes wrong. At the end all of them run.
-void live_term(World& world);
+void live_term(World& world, Shopkeeper& keeper);
 
 }  // namespace bezant::torture

@@ -10,6 +10,7 @@
 #include "tests/torture/faults.hpp"
 #include "tests/torture/payers.hpp"
 #include "tests/torture/shop.hpp"
+#include "tests/torture/shopkeeper.hpp"
 #include "tests/torture/term.hpp"
 
 namespace bezant::torture {
@@ -29,22 +30,6 @@ std::string write_network(const Parameters& parameters, const std::filesystem::p
     return folder / "network.bzt";
 }
 
-/// A payment expires if its owner is away for two weeks. The owner then submits it again, or gives
-/// up one of another payer whose parents are gone.
-void renew_expired_payments(Node& node) {
-    if (!node.has_warned("PAYMENT EXPIRED")) return;
-    const Answer history = node.call("listtransactions", json::object{{"count", 200}});
-    for (const json::value& payment : items_of(history.value)) {
-        const std::string id = text_in(payment, "txid");
-        if (text_in(payment, "status") != "waiting" || !node.has_warned("PAYMENT EXPIRED: " + id))
-            continue;
-        const Answer known = node.call("gettransaction", json::array{id});
-        if (!node.call("sendrawtransaction", json::array{text_in(known.value, "hex")}) &&
-            text_in(payment, "category") == "receive")
-            node.call("abandontransaction", json::array{id});
-    }
-}
-
 /// Says what keeps a node from agreeing on this tip; nothing if it does.
 std::optional<std::string> disagreement(Node& node, const Answer& tip) {
     if (node.plan.has_mining_thread && !node.call("setmining", json::array{0}))
@@ -59,7 +44,6 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
         member_of(node.call("getindexinfo")["addressindex"], "synced") != true)
         return "the index of " + node.name + " is not complete";
     if (!node.plan.wallet) return std::nullopt;
-    renew_expired_payments(node);
     const Answer wallet = node.call("getwalletinfo");
     const Answer newest = node.call("listtransactions", json::object{{"count", 1}});
     if (!wallet || !newest || wallet["scanning"] == true)
@@ -72,13 +56,14 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
 }
 
 /// Only one node mines, so every payment must reach it.
-void await_agreement(World& world, Shops& shops, Time healed_at) {
+void await_agreement(World& world, Shops& shops, Payers& payers, Time healed_at) {
     Node& miner = world.any_node();
     for (Duration gap = seconds(2);; gap = std::min(gap + seconds(1), seconds(20))) {
         // If all stores were lost, wallets wait until the chain is as long as it was.
         world.mine(miner, now() - healed_at < seconds(300) ? 1 : 10);
         sleep_for(gap);
         const Answer tip = miner.call("getbestblockhash");
+        for (Node& node : world.nodes) payers.follow_advice(node);
         std::optional<std::string> why;
         for (Node& node : world.nodes)
             if (auto own = disagreement(node, tip)) why = std::move(own);
@@ -142,15 +127,17 @@ void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& fol
     Shops shops{world};
     Payers payers{world, shops};
     Audit audit{world};
-    is_term ? live_term(world) : mine_during_faults(world);
+    std::optional<Shopkeeper> keeper;
+    is_term ? live_term(world, keeper.emplace(world)) : mine_during_faults(world);
     const Time healed_at = now();
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)
         while (world.users[i]->is_alive()) wait_on(world.users[i]);
-    await_agreement(world, shops, healed_at);
+    await_agreement(world, shops, payers, healed_at);
     const Recount recount = audit.check_all();
     shops.check(recount);
     payers.check(recount);
+    if (keeper) keeper->check(recount);
     world.any_node().retire();
     for (Node& node : world.nodes) node.check_memory();
     world.count(Counted::block, recount.height);

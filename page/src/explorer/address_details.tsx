@@ -33,6 +33,7 @@ export function AddressDetails({ state, address }: Props): ReactNode {
         <h2>{amountText(unitsOf(owner.balance))} BZT</h2>
         <p>belong to this address, after {counted(owner.txcount, "transaction")}.</p>
         <code className="long">{address}</code>
+        <p className="soft">Its owner may have more: a wallet sends change to new addresses.</p>
       </section>
       <section className="card chain-details" aria-label="History of the address">
         <h3>History, newest first</h3>

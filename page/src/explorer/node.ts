@@ -26,7 +26,7 @@ export async function askNode<Answer>(path: string): Promise<Answer> {
   return (await (await read(`rest/${path}.json`)).json()) as Answer;
 }
 
-/** An amount of the API, which is in BZT. Exact, as no network has 90 million BZT. */
+/** An amount of the API, which is in BZT. Exact up to 22 million BZT. */
 export const unitsOf = (bezants: number): number => Math.round(bezants * 100_000_000);
 
 /** /rest/chaininfo */

@@ -8,12 +8,14 @@
 #include <thread>
 
 #include "cli/common/flag_values.hpp"
+#include "cli/network/known_network.hpp"
 #include "cli/node/node_options.hpp"
 #include "core/base/check.hpp"
 #include "node/rpc/client/address_file.hpp"
 #include "node/rpc/client/command_line.hpp"
 #include "node/rpc/client/host_text.hpp"
 #include "node/rpc/http/cookie.hpp"
+#include "system/private_file.hpp"
 
 namespace bezant::cli {
 
@@ -74,6 +76,20 @@ Result<rpc::HttpClient> connect(const NodeLocation& location, const ChosenNetwor
                        "check that the node is running, and name its port with --port");
 }
 
+/// Returns the folder of the node that a command without flags means, or an empty text for that of
+/// the network local. A script for that network must not reach another node while its own is down
+/// or starts, and none reaches real money by chance.
+std::string folder_of_only_node(const NodeLocation& location, const ChosenNetwork& local) {
+    if (!location.network.empty() || !location.host.empty() || location.port != 0 ||
+        location.wait != 0 || system::is_taken(local.data_folder()))
+        return {};
+    std::vector<std::filesystem::path> running = default_folders();
+    std::erase_if(running, [](const auto& folder) { return !rpc::AddressFile::read(folder); });
+    if (running.size() != 1 || running.front().filename() == "main") return {};
+    fmt::print(stderr, "calling the node in {}\n", running.front().string());
+    return running.front();
+}
+
 }  // namespace
 
 void add_node_location(CLI::App& app, NodeLocation& location) {
@@ -82,7 +98,8 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
         return app.add_option(name, value, help)->option_text(type)->group(group);
     };
     option("--network", location.network, "NAME|FILE",
-           "Network of the node: main, test, local, classroom, or its file (default: local)")
+           "Network of the node: main, test, local, classroom, or its file (default: local or, if "
+           "that was never used, the only one that runs, except main)")
         ->check(no_such_network);
     option("--data", location.data, "FOLDER",
            "Folder of the node (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")
@@ -95,9 +112,10 @@ void add_node_location(CLI::App& app, NodeLocation& location) {
         ->check(allow_whole_number(0, 3'600));
 }
 
-Result<rpc::HttpClient> connect_to_node(const NodeLocation& location) {
-    const auto network = network_named(location.network);
+Result<rpc::HttpClient> connect_to_node(NodeLocation location) {
+    const auto network = network_named(location.network.empty() ? "local" : location.network);
     if (!network) return unexpected{network.error()};
+    if (location.data.empty()) location.data = folder_of_only_node(location, *network);
     const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{location.wait};
     auto node = connect(location, *network);
     while (!node && std::chrono::steady_clock::now() < end) {

@@ -14,7 +14,7 @@ namespace bezant::cli {
 
 /// The flags by which commands find a running node.
 struct NodeLocation {
-    std::string network = "local";
+    std::string network;
     std::string data;
     std::string host;
     std::uint16_t port = 0;
@@ -24,7 +24,7 @@ void add_node_location(CLI::App& app, NodeLocation& location);
 
 /// Connects to a running node. With --wait, it tries again until the node answers or the time is
 /// up.
-[[nodiscard]] Result<rpc::HttpClient> connect_to_node(const NodeLocation& location);
+[[nodiscard]] Result<rpc::HttpClient> connect_to_node(NodeLocation location);
 
 /// Sends a JSON-RPC request and returns the result as text: a string without its quotes, anything
 /// else as JSON over several lines. An error of the node becomes a failure with a fitting exit

@@ -6,9 +6,13 @@
 #include <cmath>
 #include <memory>
 
+#include <map>
+#include "cli/client/core_files.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/wallet/new_wallet.hpp"
+#include "cli/wallet/wallet_access.hpp"
 #include "core/base/hex.hpp"
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
@@ -30,7 +34,11 @@ struct FoundingFlags {
     std::string subsidy = "10";
     std::vector<std::string> owners;
     std::vector<std::string> peers;
+    std::string password_file;
 };
+
+/// The wallets of first owners, by the names of their files.
+using NewWallets = std::map<std::string, NewWallet>;
 
 void print_fact(std::string_view label, std::string_view value) {
     fmt::print("  {:<12}  {}\n", label, value);
@@ -105,7 +113,41 @@ Result<void> explain_network(const std::string& name) {
     return {};
 }
 
-Result<NetworkFile> file_from(const FoundingFlags& flags) {
+/// Returns the address that --owner names: itself, or the first of a new wallet.
+Result<std::string> address_of_owner(const std::string& name, NewWallets& wallets) {
+    if (!name.ends_with(".bzw")) return name;
+    if (system::is_taken(name) || wallets.contains(name))
+        return unexpected{input_error("the wallet " + name + " exists, or is named twice",
+                                      "name a new file: a wallet is for one network")};
+    if (const auto forbidden = forbid_core_files(); !forbidden)
+        return unexpected{forbidden.error()};
+    const std::string prefix = built_in_parameters("test").value().address_prefix;
+    NewWallet& wallet =
+        wallets.try_emplace(name, keys::WalletSecret{fresh_entropy(), {}}, prefix).first->second;
+    return address_of(wallet.issue(), prefix);
+}
+
+/// Writes all files or none, so that no network has money without a wallet.
+Result<void> write_wallets(const FoundingFlags& flags, const NewWallets& wallets,
+                           const Parameters& rules) {
+    std::vector written{flags.path};
+    for (const auto& [path, wallet] : wallets) {
+        if (flags.password_file.empty()) fmt::print(stderr, "For the wallet {}:\n", path);
+        if (auto done = wallet.write(path, {rules.name, rules.genesis_hash, rules.address_prefix},
+                                     flags.password_file);
+            !done) {
+            std::error_code ignored;
+            for (const std::string& each : written) std::filesystem::remove(each, ignored);
+            done.error().what += ", so no network and no wallet was created";
+            return done;
+        }
+        wallet.show_words();
+        written.push_back(path);
+    }
+    return {};
+}
+
+Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
     constexpr double hashes_max = 9e18;
     NetworkFile file = flags.file;
     if (file.name.empty()) file.name = std::filesystem::path{flags.path}.stem().string();
@@ -121,7 +163,9 @@ Result<NetworkFile> file_from(const FoundingFlags& flags) {
         if (sign == text.npos)
             return unexpected{
                 usage_error("--owner " + text + " has no amount", "write ADDRESS=AMOUNT")};
-        const auto owner = first_owner(text.substr(0, sign), text.substr(sign + 1));
+        const auto address = address_of_owner(text.substr(0, sign), wallets);
+        if (!address) return unexpected{address.error()};
+        const auto owner = first_owner(*address, text.substr(sign + 1));
         if (!owner) return unexpected{as_kind(ErrorKind::usage, owner.error())};
         file.owners.push_back(*owner);
     }
@@ -140,12 +184,14 @@ Result<void> found_network(const FoundingFlags& flags) {
             input_error(flags.path + " exists, or names a built-in network or a ledger",
                         "choose a new name, such as club.toml")};
     }
-    const auto file = file_from(flags);
+    NewWallets wallets;
+    const auto file = file_from(flags, wallets);
     if (!file) return unexpected{file.error()};
     const auto rules = parameters_of(*file);
     if (!rules) return unexpected{as_kind(ErrorKind::usage, rules.error())};
     if (auto written = system::write_file(flags.path, as_bytes(text_of(*file, *rules))); !written)
         return written;
+    if (auto written = write_wallets(flags, wallets, *rules); !written) return written;
     if (auto explained = explain_network(flags.path); !explained) return explained;
     fmt::print("\nWhoever has {0} can join: bezant node --network {0}\n", flags.path);
     return {};
@@ -182,9 +228,11 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
             ->check(allow_whole_number(number.low, number.high));
     }
     app.add_option("--owner", flags.owners,
-                   "Give an address money in the genesis block; may be repeated")
+                   "Give an address money in the genesis block, or create a wallet with it, as in "
+                   "ada.bzw=100; may be repeated")
         ->option_text("ADDRESS=AMOUNT")
         ->allow_extra_args(false);
+    add_password_file(app, flags.password_file);
     app.add_option("--peer", flags.peers,
                    "Name or address of a node to which all connect; may be repeated")
         ->option_text("HOST")

@@ -15,6 +15,7 @@
 #include "cli/client/core_files.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/memory.hpp"
+#include "cli/network/known_network.hpp"
 #include "cli/node/config_file.hpp"
 #include "cli/node/miner_key_warning.hpp"
 #include "cli/node/node_options.hpp"
@@ -172,7 +173,10 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
         if (const auto forbidden = forbid_core_files(); !forbidden)
             return print_failure(forbidden.error());
     }
-    const auto network = network_named(flags.network);
+    const auto name =
+        flags.network.empty() ? known_network(flags.folder, flags.wallet_file) : flags.network;
+    if (!name) return print_failure(name.error());
+    const auto network = network_named(*name);
     if (!network) return print_failure(network.error());
     auto options = node_options(flags, *network);
     if (!options) return print_failure(options.error());
@@ -195,6 +199,7 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     const auto node =
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
+    remember_network(options->folder, *name);
     if (network->file && network->file->schedule == TargetSchedule::asert)
         (*log)->of(node::LogCategory::chain).warn(weakness_of_asert);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners

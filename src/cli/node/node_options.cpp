@@ -152,7 +152,8 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
     const auto option = option_adder(app, app.option_defaults()->get_group().c_str());
     option("--network", flags.network, "NAME|FILE",
            "Network to join: main, test, local or classroom; a file of 'bezant network create'; or "
-           "a ledger file (.bzt), to join the network of that ledger (default: local)")
+           "a ledger file (.bzt), to join the network of that ledger (default: that of --data or "
+           "--wallet, or else local)")
         ->check(no_such_network);
     option("--data", flags.folder, "FOLDER",
            "Folder for keys and ledger (default: $BEZANT_DATA, or ~/.bezant/NETWORK)")

@@ -11,14 +11,15 @@ Command add_wallet(CLI::App& program) {
     CLI::App* app = program.add_subcommand("wallet", "Create wallets, pay, receive and sign");
     app->require_subcommand(1);
     app->footer(
-        "balance, send, bump, merge, prepare and history need a running node that has the\n"
+        "balance, send, bump, merge, prepare, history and rescan need a running node with the\n"
         "wallet (bezant node --wallet FILE). The other commands need no node and no network.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
         add_wallet_create(*app),        add_wallet_restore(*app), add_wallet_show(*app),
         add_wallet_address(*app),       add_wallet_balance(*app), add_wallet_send(*app),
         add_wallet_bump(*app),          add_wallet_merge(*app),   add_wallet_prepare(*app),
-        add_wallet_history(*app),       add_wallet_export(*app),  add_wallet_gap_limit(*app),
+        add_wallet_history(*app),       add_wallet_rescan(*app),  add_wallet_backup(*app),
+        add_wallet_recover(*app),       add_wallet_export(*app),  add_wallet_gap_limit(*app),
         add_wallet_password(*app),      add_wallet_sign(*app),    add_wallet_sign_message(*app),
         add_wallet_verify_message(*app)};
     return {app, [commands] {

@@ -22,7 +22,7 @@ struct Balance {
 
 constexpr std::array<Balance, 4> balances{{
     {"trusted", "can be spent"},
-    {"change", "change, not confirmed yet"},
+    {"change", "change, not yet spendable"},
     {"untrusted_pending", "received, not confirmed yet"},
     {"immature", "mined, not yet spendable"},
 }};
@@ -38,9 +38,13 @@ Result<void> show_balance(const NodeLocation& location) {
     for (const Balance& balance : balances) {
         const auto amount = amount_in(member_of(object, "mine"), balance.member);
         if (!amount) return not_understood("getbalances");
-        column.make_room(*amount);
         amounts.push_back(*amount);
     }
+    const Amount usable =
+        std::min(amounts[1], amount_in(object, "spendable_change").value_or(Amount{}));
+    amounts[0].value += usable.value;
+    amounts[1].value -= usable.value;
+    for (const Amount amount : amounts) column.make_room(amount);
     for (std::size_t i = 0; i < balances.size(); ++i)
         fmt::print("  {:<30}{} BZT\n", balances[i].label, column.text(amounts[i]));
     for (const json::value& warning : items_of(member_of(object, "warnings")))

@@ -17,6 +17,8 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_export(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_gap_limit(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_password(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_backup(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_recover(CLI::App& wallet);
 
 // These sign, and check signatures.
 [[nodiscard]] Command add_wallet_sign(CLI::App& wallet);
@@ -30,5 +32,6 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_merge(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_prepare(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_history(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_rescan(CLI::App& wallet);
 
 }  // namespace bezant::cli

@@ -86,8 +86,10 @@ std::string remark_in(const json::value& object, std::string_view name) {
 void print_for_people(const json::value& item) {
     const std::string gain = gain_text(item, {});
     const std::string category = text_in(item, "category");
+    const char* const source =
+        member_of(item, "blockheight") == json::value(0) ? "as a first owner, " : "mined, ";
     fmt::print("{}  {:>16} BZT  {}{}{}{}\n", time_text(item),
-               gain.starts_with('-') ? gain : '+' + gain, category == "generate" ? "mined, " : "",
+               gain.starts_with('-') ? gain : '+' + gain, category == "generate" ? source : "",
                state_text(item), remark_in(item, "comment"), remark_in(item, "to"));
     for (const json::value& other : items_of(member_of(item, "counterparts"))) {
         fmt::print("    {} {}{}\n", amount_or_zero(item, "sent") > Amount{} ? "to  " : "from",

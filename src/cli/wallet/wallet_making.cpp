@@ -10,13 +10,13 @@
 
 #include "cli/client/secret_input.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
 #include "core/base/check.hpp"
 #include "core/crypto/key_derivation.hpp"
 #include "core/crypto/mnemonic.hpp"
-#include "system/entropy.hpp"
 
 namespace bezant::cli {
 
@@ -34,8 +34,6 @@ struct MakingFlags {
 
 constexpr std::size_t few_words = 12;
 constexpr std::size_t many_words = 24;
-constexpr std::size_t bytes_of_few_words = 16;
-constexpr std::size_t bytes_of_many_words = 32;
 
 Result<SecretBuffer> passphrase_from(const std::string& file) {
     if (file.empty()) return SecretBuffer{};
@@ -51,28 +49,10 @@ Result<SecretBuffer> passphrase_from(const std::string& file) {
     return passphrase;
 }
 
-/// Writes a wallet file for the secret, encrypted by a new password.
-Result<void> make(const MakingFlags& flags, const keys::WalletSecret& secret,
-                  const WalletNetwork& network) {
-    const auto password = new_password_from(flags.password_file);
-    if (!password) return unexpected{password.error()};
-    keys::Keyring keyring{
-        {.coin_type = keys::coin_type_of(network.address_prefix), .account = flags.account},
-        flags.gap_limit.value_or(keys::gap_limit_default)};
-    CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
-    const auto file = sealed_wallet(network.genesis, keyring, secret, *password);
-    if (!file) return unexpected{file.error()};
-    if (auto written = write_new_file(flags.path, encoded(*file)); !written) return written;
-    fmt::print("{}: a wallet on network {}, account {}\n", flags.path, network.name, flags.account);
-    return {};
-}
-
-void show_words(const SecretBuffer& entropy) {
-    fmt::print(
-        "These words are the wallet. Write them down, and show them to nobody: they are not shown\n"
-        "again, and whoever has them has the money.\n\n");
-    print_secret(mnemonic_phrase(entropy));
-    fmt::print("\n\n");
+NewWallet wallet_for(const MakingFlags& flags, keys::WalletSecret secret,
+                     const WalletNetwork& network) {
+    return {std::move(secret), network.address_prefix, flags.account,
+            flags.gap_limit.value_or(keys::gap_limit_default)};
 }
 
 Result<void> create(const MakingFlags& flags) {
@@ -80,15 +60,13 @@ Result<void> create(const MakingFlags& flags) {
     if (!network) return unexpected{network.error()};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
-    SecretBuffer entropy(flags.words == few_words ? bytes_of_few_words : bytes_of_many_words);
-    system::fill_with_entropy(entropy);
-    const SecretBuffer shown = entropy;
-    if (auto made = make(flags, {std::move(entropy), std::move(*passphrase)}, *network); !made)
-        return made;
+    const NewWallet wallet =
+        wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, *network);
+    if (auto made = wallet.write(flags.path, *network, flags.password_file); !made) return made;
     if (flags.gap_limit > keys::gap_limit_default)
         fmt::print("Write down the gap limit, {}, with the words: restoring needs it.\n",
                    *flags.gap_limit);
-    show_words(shown);
+    wallet.show_words();
     return {};
 }
 
@@ -127,13 +105,17 @@ Result<void> restore(MakingFlags flags) {
         if (!limit) return unexpected{limit.error()};
         flags.gap_limit = *limit;
     }
-    auto made = make(flags, {std::move(*entropy), std::move(*passphrase)}, *network);
+    auto made = wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, *network)
+                    .write(flags.path, *network, flags.password_file);
     if (made && !flags.gap_limit) {
         fmt::print(
             "its gap limit is {}; if it had a higher one, set that with 'bezant wallet "
             "gap-limit'\n",
             keys::gap_limit_default);
     }
+    if (made)
+        fmt::print(
+            "until a node has read the chain for it, it hands out its old addresses again\n");
     return made;
 }
 

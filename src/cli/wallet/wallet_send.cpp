@@ -14,6 +14,7 @@
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 #include "core/crypto/hash.hpp"
+#include "node/wallet/payment_plan.hpp"
 #include "system/entropy.hpp"
 
 namespace bezant::cli {
@@ -99,7 +100,8 @@ Result<void> send(const SendOptions& options) {
     const auto passwords = passwords_for(*node, options.password_file);
     if (!passwords) return unexpected{passwords.error()};
     const std::string key = options.idempotency_key.empty()
-                                ? to_hex(system::random_bytes<Hash256>().view().first(16))
+                                ? std::string{node::random_key_prefix} +
+                                      to_hex(system::random_bytes<Hash256>().view().first(16))
                                 : options.idempotency_key;
     arguments->push_back("idempotency_key=" + key);
     arguments->emplace_back("verbose=true");
@@ -108,6 +110,8 @@ Result<void> send(const SendOptions& options) {
     if (!answer) return unexpected{with_key(answer.error(), key)};
     const auto cost = cost_in(*answer, "sendtoaddress");
     if (!cost) return unexpected{cost.error()};
+    if (member_of(json_or_null(*answer), "repeated") == json::value(true))
+        fmt::print(stderr, "this idempotency key was paid before, so nothing more is paid:\n");
     fmt::print("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost->fee), to_text(cost->amount),
                address, text_in(json_or_null(*answer), "txid"));
     return {};

@@ -4,6 +4,8 @@
 
 #include <memory>
 
+#include <algorithm>
+#include <utility>
 #include "cli/client/secret_input.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -43,9 +45,37 @@ Result<keys::UnsignedPayment> read_payment(const std::string& path) {
                     "it may be another kind of file, or damaged by a copy")};
 }
 
-void show_payment(const keys::UnsignedPayment& payment, const keys::WalletFile& file) {
+/// A signer sees no chain, so its file may lack keys that were used. It searches so far beyond the
+/// last that it finds, which takes about a second.
+constexpr std::size_t searched_keys = 2 * std::size_t{keys::gap_limit_max};
+
+constexpr std::string_view advice_on_keys =
+    "if this wallet has handed out more than 20,000 addresses, add keys with 'bezant wallet export "
+    "--keys'";
+
+std::size_t count_unknown(std::span<const Output> outputs, const keys::Keyring& keyring) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        outputs, [&](const Output& each) { return !keyring.path_of(each.owner); }));
+}
+
+/// Unlocks a wallet, and derives keys until it has the owners of these coins.
+Result<keys::Keyring> keyring_for(std::span<const Output> coins, const keys::WalletFile& file,
+                                  const std::string& password_file) {
+    constexpr std::size_t step = 1'000;
+    auto keyring = unlock_keyring(file, password_file);
+    if (!keyring) return keyring;
+    std::size_t unknown = count_unknown(coins, *keyring);
+    for (std::size_t searched = 0; unknown > 0 && searched < searched_keys;) {
+        keyring->derive_keys(keyring->keys().front().keys.size() + step);
+        const std::size_t before = std::exchange(unknown, count_unknown(coins, *keyring));
+        searched = unknown < before ? 0 : searched + step;
+    }
+    return keyring;
+}
+
+void show_payment(const keys::UnsignedPayment& payment, const keys::WalletFile& file,
+                  const keys::Keyring& keyring) {
     const WalletNetwork network = network_of(file);
-    const keys::Keyring keyring = file.keyring();
     const auto line = [&](std::string_view label, const Output& output) {
         fmt::print("  {:<9}{:>18} BZT  {}{}\n", label, to_text(output.amount),
                    address_of(output.owner, network.address_prefix),
@@ -67,14 +97,17 @@ Result<void> write_signed(const std::string& out, keys::UnsignedPayment payment,
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
         if (auto written = write_new_file(out, as_bytes(text)); !written) return written;
-        fmt::print("{}: the signed transaction; send it with 'bezant rpc sendrawtransaction'\n",
-                   out);
+        fmt::print(
+            "{0}: the signed transaction; send it with 'bezant rpc sendrawtransaction $(cat "
+            "{0})'\n",
+            out);
         return {};
     }
     payment.transaction = done.transaction;
     if (auto written = write_new_file(out, encoded(payment)); !written) return written;
     fmt::print("{}: signed for {} of {} coins; the owners of the others must sign it too\n", out,
                done.signed_inputs, payment.spent.size());
+    fmt::print("{}\n", advice_on_keys);
     return {};
 }
 
@@ -83,11 +116,19 @@ Result<void> sign(const SigningFlags& flags) {
     if (!file) return unexpected{file.error()};
     auto payment = read_payment(flags.payment);
     if (!payment) return unexpected{payment.error()};
-    show_payment(*payment, *file);
+    Result<keys::Keyring> keyring = file->keyring();
+    if (count_unknown(payment->spent, *keyring) > 0)
+        keyring = keyring_for(payment->spent, *file, flags.password_file);
+    if (!keyring) return unexpected{keyring.error()};
+    show_payment(*payment, *file, *keyring);
     if (!flags.yes && !confirm("Sign it? [y/N] ")) return refuse_unsigned();
-    const auto keyring = unlock_keyring(*file, flags.password_file);
+    if (!keyring->is_unlocked()) keyring = unlock_keyring(*file, flags.password_file);
     if (!keyring) return unexpected{keyring.error()};
     const auto done = keys::sign(*payment, *keyring, file->genesis);
+    if (!done && done.error() == keys::SigningError::nothing_ours)
+        return unexpected{input_error(
+            std::string{keys::to_text(done.error())},
+            fmt::format("check its words, passphrase and account; {}", advice_on_keys))};
     if (!done) {
         return unexpected{input_error(std::string{keys::to_text(done.error())},
                                       "ask for a new payment where this one was prepared")};
@@ -106,13 +147,13 @@ Result<void> sign_text(const SigningFlags& flags) {
     if (!file) return unexpected{file.error()};
     const auto owner = owner_from(flags.address, network_of(*file).address_prefix);
     if (!owner) return unexpected{owner.error()};
-    const auto path = file->keyring().path_of(*owner);
+    const auto keyring = keyring_for(std::array{Output{{}, *owner}}, *file, flags.password_file);
+    if (!keyring) return unexpected{keyring.error()};
+    const auto path = keyring->path_of(*owner);
     if (!path) {
         return unexpected{input_error("the address does not belong to this wallet",
                                       "'bezant wallet address FILE --list' lists its addresses")};
     }
-    const auto keyring = unlock_keyring(*file, flags.password_file);
-    if (!keyring) return unexpected{keyring.error()};
     fmt::print("{}\n", keys::to_hex_text(keys::sign_message(keyring->signing_key(*path), flags.text,
                                                             file->genesis)));
     return {};

@@ -16,11 +16,7 @@ namespace {
 /// the fee.
 constexpr std::size_t small_count_max = 252;
 
-void add(Amount& sum, Amount amount) {
-    const auto result = checked_add(sum, amount);
-    CHECK(result, "a wallet's coins do not exceed the money supply");
-    sum = *result;
-}
+void add(Amount& sum, Amount amount) { sum = at_most_largest(Wide{sum.value} + amount.value); }
 
 /// Computes what a transaction for this order costs.
 class Prices {
@@ -175,16 +171,18 @@ std::optional<CoinChoice> Chooser::at_random() {
 }
 
 Result<CoinChoice, ChoiceError> Chooser::largest() const {
-    std::vector<SpentCoin> coins;
+    std::vector<SpentCoin> coins = order_.required;
     Amount sum;
-    for (auto coin = coins_.begin(); coins.size() < worthwhile_; ++coin) {
+    for (const SpentCoin& coin : coins) add(sum, coin.output.amount);
+    const auto end = coins_.from(worthwhile_);
+    for (auto coin = coins_.begin(); sum < prices_.needed(coins.size(), 0); ++coin) {
+        if (coin == end) return unexpected{ChoiceError::insufficient_funds};
+        if (std::ranges::count(order_.required, coin->coin, &SpentCoin::coin) > 0) continue;
         coins.push_back(*coin);
         add(sum, coin->output.amount);
-        if (sum < prices_.needed(coins.size(), 0)) continue;
-        const Amount change = change_of(coins.size(), sum);
-        return choice_of(std::move(coins), sum, change);
     }
-    return unexpected{ChoiceError::insufficient_funds};
+    const Amount change = change_of(coins.size(), sum);
+    return choice_of(std::move(coins), sum, change);
 }
 
 /// Returns whether the order is valid and no price for these candidates can overflow 64 bits.
@@ -250,9 +248,11 @@ Result<CoinChoice, ChoiceError> choose_coins(const CoinsByAmount& candidates,
         if (all.amount == Amount{}) return unexpected{ChoiceError::insufficient_funds};
         return choose_coins(candidates, all, random);
     }
-    if (!is_in_range(order, candidates.size())) return unexpected{ChoiceError::out_of_range};
-    if (candidates.sum() < order.amount) return unexpected{ChoiceError::insufficient_funds};
+    if (!is_in_range(order, candidates.size() + order.required.size()))
+        return unexpected{ChoiceError::out_of_range};
     Chooser chooser{candidates, order, random};
+    if (!order.required.empty()) return chooser.largest();
+    if (candidates.sum() < order.amount) return unexpected{ChoiceError::insufficient_funds};
     if (auto choice = chooser.without_change()) return std::move(*choice);
     if (auto choice = chooser.at_random()) return std::move(*choice);
     return chooser.largest();

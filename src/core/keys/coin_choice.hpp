@@ -40,6 +40,8 @@ struct ChoiceOrder {
     std::size_t transaction_bytes_max = 0;  ///< of the network
     Amount fee_max = fee_max_default;
     AmountMeaning meaning = AmountMeaning::paid;
+    /// Coins that must be spent, whether they are candidates or not. The largest others follow.
+    std::vector<SpentCoin> required{};
 };
 
 /// Chosen coins, and how their value is divided.

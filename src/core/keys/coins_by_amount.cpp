@@ -1,15 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/keys/coins_by_amount.hpp"
 
-#include "core/base/check.hpp"
-
 namespace bezant::keys {
 
 bool CoinsByAmount::insert(const SpentCoin& coin) {
-    if (!coins_.insert(coin).second) return false;
-    const auto sum = checked_add(sum_, coin.output.amount);
-    CHECK(sum, "the coins of one ledger do not exceed the money supply");
-    sum_ = *sum;
+    const std::size_t before = size();
+    coins_.insert(coins_.end(), coin);
+    if (size() == before) return false;
+    sum_ += coin.output.amount.value;
     return true;
 }
 
@@ -17,7 +15,7 @@ bool CoinsByAmount::erase(const OutPoint& coin) {
     auto& by_name = coins_.get<ByName>();
     const auto found = by_name.find(coin);
     if (found == by_name.end()) return false;
-    sum_ = Amount{sum_.value - found->output.amount.value};
+    sum_ -= found->output.amount.value;
     by_name.erase(found);
     return true;
 }

@@ -8,12 +8,18 @@
 #include <boost/multi_index_container.hpp>
 #include <cstddef>
 
+#include "core/base/wide.hpp"
 #include "core/keys/unsigned_payment.hpp"
 
 namespace bezant::keys {
 
-/// A set of coins in descending order of their amounts, with access by position. Their sum must be
-/// a valid amount. Each operation is O(log n).
+/// Returns a sum of amounts, or the largest amount if it is more.
+[[nodiscard]] inline Amount at_most_largest(Wide sum) {
+    return Amount{sum > UINT64_MAX ? UINT64_MAX : static_cast<std::uint64_t>(sum)};
+}
+
+/// A set of coins in descending order of their amounts, with access by position. Each operation is
+/// O(log n).
 class CoinsByAmount {
 public:
     /// Adds a coin. Returns false if it is already there.
@@ -21,11 +27,13 @@ public:
     /// Removes a coin. Returns false if it is not there.
     bool erase(const OutPoint& coin);
     void clear();
+    void reserve(std::size_t count) { coins_.get<ByName>().reserve(count); }
 
     [[nodiscard]] bool contains(const OutPoint& coin) const;
     [[nodiscard]] std::size_t size() const { return coins_.size(); }
-    /// Returns the value of all coins.
-    [[nodiscard]] Amount sum() const { return sum_; }
+    /// Returns the value of all coins, or the largest amount: rivals can create the same money
+    /// twice.
+    [[nodiscard]] Amount sum() const { return at_most_largest(sum_); }
     [[nodiscard]] const SpentCoin& operator[](std::size_t position) const {
         return *coins_.get<ByAmount>().nth(position);
     }
@@ -65,7 +73,7 @@ private:
                   boost::multi_index::tag<ByName>,
                   boost::multi_index::member<SpentCoin, OutPoint, &SpentCoin::coin>, NameHasher>>
         coins_;
-    Amount sum_;
+    Wide sum_ = 0;
 };
 
 }  // namespace bezant::keys

@@ -30,8 +30,9 @@ bool is_valid(const AccountKeys& keys) {
 std::string_view to_text(KeyringError error) {
     switch (error) {
         case KeyringError::gap_limit:
-            return "the last addresses handed out were never paid, and a wallet restored from its "
-                   "words would not find further ones; allow more with 'bezant wallet gap-limit'";
+            return "the gap limit is reached: this wallet knows of no payment to the last "
+                   "addresses that it handed out, and a wallet restored from its words would not "
+                   "find further ones; allow more with 'bezant wallet gap-limit'";
         case KeyringError::no_key_left:
             return "no unused key is left; unlock the wallet to create more, or export a "
                    "watch-only "

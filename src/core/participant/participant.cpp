@@ -71,6 +71,33 @@ bool Participant::is_catching_up() const {
            state_->block_requests.is_asking();
 }
 
+bool Participant::lacks_blocks() const {
+    const BlockTree& blocks = state_->archive.blocks();
+    const BlockIndex best = chain().best_header();
+    const auto has_more_work = [&](BlockIndex block) {
+        return blocks[block].work > blocks[chain().tip()].work;
+    };
+    if (!has_peers()) return has_more_work(best);
+    bool has_answer = false;
+    for (const Peer& peer : state_->peers.greeted()) {
+        if (has_more_work(peer.known_branches.last_shared(best, blocks))) return true;
+        const bool is_first_answer_due = peer.known_branches.tips().empty() && peer.headers_asked &&
+                                         peer.headers_asked->stage != RequestStage::given_up;
+        if (peer.outbound && peer.height != Height{} && is_first_answer_due) return true;
+        // A peer that began with the genesis block alone announces all later ones.
+        has_answer =
+            has_answer || peer.height == Height{} || (peer.headers_seen && !peer.headers_asked);
+    }
+    return !has_answer;
+}
+
+std::vector<Amount> Participant::fee_floors_of_peers() const {
+    std::vector<Amount> floors;
+    for (const Peer& peer : state_->peers.greeted()) floors.push_back(peer.their_floor);
+    std::ranges::sort(floors);
+    return floors;
+}
+
 std::optional<BlockIndex> Participant::disputed_block() const {
     const BlockTree& blocks = state_->archive.blocks();
     for (const BlockIndex aside : chain().blocks_set_aside()) {

@@ -142,6 +142,11 @@ public:
     /// Whether it is fetching blocks of a chain that is ahead by more than `blocks_behind_max`. A
     /// block on its tip would then be stale.
     [[nodiscard]] bool is_catching_up() const;
+    /// Whether it knows that a chain with more work may exist: it has its headers, and a peer has
+    /// the blocks or none is connected; or no peer has answered its request for headers yet.
+    [[nodiscard]] bool lacks_blocks() const;
+    /// Returns the least fee for a kilobyte that each peer relays, from low to high.
+    [[nodiscard]] std::vector<Amount> fee_floors_of_peers() const;
     /// Returns a block that was set aside, if a peer follows it to more work than the tip has.
     [[nodiscard]] std::optional<BlockIndex> disputed_block() const;
     /// Whether any connected peer has sent its hello.

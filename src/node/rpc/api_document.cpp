@@ -155,6 +155,7 @@ differences:
 | password of the wallet | may be missing | always there: call walletpassphrase before you pay |
 | `confirmations` of a lost payment | minus those of its rival | -1 |
 | `listsinceblock` while the wallet scans | answers | error -4 |
+| `sendrawtransaction` without `maxfeerate` | refuses an absurd fee | warns of it |
 | `getbalance` without arguments | counts change that is not confirmed | does not; `getbalance "*" 0` does |
 | `listunspent` without arguments | only coins that can be spent | all coins, with `spendable`; with `minconf` as in bitcoind |
 | `listtransactions` | an entry for each output, the newest last | an object for each payment, the newest first; with `"*"` as first argument as in bitcoind |

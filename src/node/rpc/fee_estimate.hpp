@@ -26,7 +26,7 @@ struct WaitingPayment {
 [[nodiscard]] std::uint64_t highest_rate_left_out(std::vector<WaitingPayment> waiting,
                                                   std::uint64_t room);
 
-/// Returns `fee_rate_min`, or more if the pool demands that.
+/// Returns `fee_rate_min`, or more if the pool or all peers demand that.
 [[nodiscard]] std::uint64_t least_fee_rate(const node::RunningNode& node);
 
 /// Estimates the lowest fee for each byte with which a payment is confirmed within so many blocks,

@@ -24,6 +24,8 @@ json::object schema_of(ParameterType type) {
         case ParameterType::amount_or_all:
             return {{"oneOf", json::array{json::object{{"type", "number"}, {"exclusiveMinimum", 0}},
                                           json::object{{"type", "string"}}}}};
+        case ParameterType::amount_or_zero:
+            return {{"type", json::array{"number", "string"}}, {"minimum", 0}};
         case ParameterType::boolean:
             return {{"type", "boolean"}};
         case ParameterType::verbosity:

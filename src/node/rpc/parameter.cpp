@@ -174,6 +174,8 @@ bool has_type(const json::value& value, ParameterType type) {
             return payable_amount(value).has_value();
         case ParameterType::amount_or_all:
             return says_all(value) || payable_amount(value).has_value();
+        case ParameterType::amount_or_zero:
+            return amount_from_json(value).has_value();
         case ParameterType::boolean:
             return value.is_bool();
         case ParameterType::verbosity:
@@ -205,6 +207,8 @@ std::string_view to_text(ParameterType type) {
             return "a number of BZT above 0 with at most eight decimals";
         case ParameterType::amount_or_all:
             return "a number of BZT above 0 with at most eight decimals, or \"all\"";
+        case ParameterType::amount_or_zero:
+            return "a number of BZT with at most eight decimals";
         case ParameterType::boolean:
             return "true or false";
         case ParameterType::verbosity:
@@ -263,7 +267,7 @@ std::vector<const json::object*> Arguments::objects(std::size_t i) const {
 }
 
 Amount Arguments::amount(std::size_t i) const {
-    const auto amount = payable_amount(values_.at(i));
+    const auto amount = amount_from_json(values_.at(i));
     CHECK(amount, "an argument has the type of its parameter");
     return *amount;
 }

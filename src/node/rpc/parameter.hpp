@@ -27,13 +27,14 @@ enum class ParameterType : std::uint8_t {
     number,  ///< an integer from 0 to 4294967295
     amount,  ///< a number of BZT above 0 with at most eight decimals, or a string of one
     amount_or_all,  ///< an amount, or the string "all"
-    boolean,        ///< true or false
-    verbosity,      ///< a number, or false for 0 and true for 1
-    texts,          ///< an array of strings
-    object,         ///< an object
-    block,          ///< the height of a block, or its hash
-    objects,        ///< an array of objects, or one object
-    rate,           ///< a number that may have a fraction, which is rounded up
+    amount_or_zero,
+    boolean,    ///< true or false
+    verbosity,  ///< a number, or false for 0 and true for 1
+    texts,      ///< an array of strings
+    object,     ///< an object
+    block,      ///< the height of a block, or its hash
+    objects,    ///< an array of objects, or one object
+    rate,       ///< a number that may have a fraction, which is rounded up
 };
 /// A description for people, such as "a string of 64 hexadecimal digits".
 [[nodiscard]] std::string_view to_text(ParameterType type);

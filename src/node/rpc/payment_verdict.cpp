@@ -71,11 +71,13 @@ RpcError error_for(const Archive& archive, const Refusal& refusal) {
     return error;
 }
 
-std::optional<RpcError> submit(node::RunningNode& node, Transaction payment) {
+std::optional<RpcError> submit(node::RunningNode& node, Transaction payment,
+                               const FeeCheck& check_fee) {
     const TransactionId id = transaction_id(payment);
     const TransactionIndex index = node.add_transaction(std::move(payment));
     const Participant& participant = node.participant();
     const auto fee = participant.mempool().consider(index, participant.chain().tip());
+    if (auto too_high = fee && check_fee ? check_fee(*fee) : std::nullopt) return too_high;
     std::optional<RpcError> refused;
     if (!fee && !std::holds_alternative<AlreadyHeld>(fee.error()))
         refused = error_for(node.archive(), fee.error());

@@ -2,10 +2,10 @@
 #include "node/wallet/live_wallet.hpp"
 
 #include <algorithm>
-#include <cstdio>
-#include <cstdlib>
 
+#include <boost/container_hash/hash.hpp>
 #include "core/ledger/codec.hpp"
+#include "core/ledger/target.hpp"
 #include "node/kept_pool.hpp"
 #include "node/store/stored_block.hpp"
 
@@ -28,12 +28,6 @@ std::vector<Output> coins_spent(const TransactionFact& fact, const Archive& arch
     return spent;
 }
 
-/// Ends the program as a store does that cannot be written (docs/output.md, "Exit codes").
-[[noreturn]] void exit_with(const Error& error) {
-    std::fprintf(stderr, "bezant: error: %s\n", to_text(error).c_str());
-    std::_Exit(error.kind == ErrorKind::environment ? 4 : 3);
-}
-
 }  // namespace
 
 LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Keyring& keyring,
@@ -44,19 +38,57 @@ LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Ke
       driver_(driver),
       limits_(limits),
       on_notice_(std::move(on_notice)),
-      books_(content_.graph, keyring, driver),
-      saved_progress_(content_.progress) {}
+      ledger_(driver),
+      books_(content_.graph, keyring, ledger_),
+      saved_progress_(content_.progress) {
+    const BlockTree& blocks = ledger_.blocks();
+    WalletProgress& progress = content_.progress;
+    const auto told = blocks.find(progress.reported_tip);
+    books_.mark_changed(told ? next(blocks.height_of(blocks.fork_point(*told, ledger_.tip())))
+                             : Height{});
+    // Released programs stored only a height. No block has less work than the easiest target asks.
+    const Uint256 least =
+        work_of_target(target_from_compact(driver.archive().parameters().target_limit).value());
+    progress.work = std::max(
+        progress.work,
+        checked_multiply(least, std::uint64_t{progress.reach.value} + 1).value_or(Uint256{}));
+}
 
 // The chain.
 
-bool LiveWallet::is_complete() const {
-    const Archive& archive = driver_.archive();
-    return content_.progress.tip == archive.blocks()[archive.stored_tip()].hash &&
-           !must_read_again();
+WalletState LiveWallet::state() const {
+    const BlockNode& tip = ledger_.blocks()[ledger_.tip()];
+    if (content_.progress.tip != tip.hash || must_read_again()) return WalletState::scanning;
+    return tip.work < content_.progress.work ? WalletState::unsure : WalletState::up_to_date;
 }
 
-bool LiveWallet::is_behind() const {
-    return !is_complete() || scanned_height() < content_.progress.reach;
+void LiveWallet::rescan() {
+    content_.progress = {.tip = {},
+                         .reach = {},
+                         .gap_limit = keyring_.gap_limit(),
+                         .genesis = content_.progress.genesis};
+    audit_ = Audit::due;
+}
+
+/// Coins are named by hashes, so the sums of two different sets agree only by a chance of 2^-64.
+void LiveWallet::compare_with_ledger() {
+    std::size_t difference = 0;
+    const auto mark_of = [](const OutPoint& coin) {
+        std::size_t mark = DigestHasher{}(coin.transaction);
+        boost::hash_combine(mark, coin.index);
+        return mark;
+    };
+    books_.each_coin([&](const OutPoint& coin) { difference += mark_of(coin); });
+    driver_.ledger().each_coin([&](const OutPoint& outpoint, const Coin& coin) {
+        if (is_ours(coin.output, keyring_)) difference -= mark_of(outpoint);
+        return true;
+    });
+    if (audit_ == Audit::mending) {
+        audit_ = difference == 0 ? Audit::mended : Audit::failed;
+    } else {
+        audit_ = difference == 0 ? Audit::passed : Audit::mending;
+    }
+    if (audit_ == Audit::mending) content_.progress.tip = {};
 }
 
 Height LiveWallet::scanned_height() const {
@@ -85,7 +117,8 @@ void LiveWallet::note_watched_keys() {
 void LiveWallet::read_blocks(Time now) {
     const BlockTree& blocks = driver_.archive().blocks();
     std::size_t transactions = 0;
-    for (std::size_t count = 0; count < limits_.portion_blocks && !is_complete(); ++count) {
+    for (std::size_t count = 0; count < limits_.portion_blocks && state() == WalletState::scanning;
+         ++count) {
         const auto last = blocks.find(content_.progress.tip);
         if (last && !blocks.is_ancestor(*last, driver_.archive().stored_tip())) {
             step_back(*last, now);
@@ -93,6 +126,7 @@ void LiveWallet::read_blocks(Time now) {
             transactions += step_forward(next(blocks.height_of(*last)), now);
         } else {
             step_forward(Height{}, now);
+            content_.progress.reported_tip = {};
             content_.progress.genesis = content_.progress.tip;
             content_.progress.gap_limit = keyring_.gap_limit();
             for (const TransactionIndex payment : driver_.participant().mempool().payments())
@@ -116,8 +150,10 @@ void LiveWallet::step_back(BlockIndex block, Time now) {
     }
     content_.progress.tip = stale.header.previous;
     // The wallet does not wait for blocks that the operator has set aside.
-    if (driver_.participant().chain().is_set_aside(block))
+    if (driver_.participant().chain().is_set_aside(block)) {
         content_.progress.reach = Height{stale.height.value - 1};
+        content_.progress.work = ledger_.blocks()[stale.parent].work;
+    }
 }
 
 /// Reads a block of the stored chain, and returns the number of its transactions.
@@ -134,7 +170,11 @@ std::size_t LiveWallet::step_forward(Height height, Time now) {
         for (const Output& output : transaction.outputs) keyring_.mark_used(output.owner);
     }
     content_.progress.tip = stored.hash;
-    content_.progress.reach = std::max(content_.progress.reach, height);
+    const BlockNode& block = ledger_.blocks()[ledger_.blocks().ancestor(ledger_.tip(), height)];
+    if (block.work >= content_.progress.work) {
+        content_.progress.reach = height;
+        content_.progress.work = block.work;
+    }
     note_watched_keys();
     return stored.block.transactions.size();
 }
@@ -156,20 +196,29 @@ bool LiveWallet::is_known_or_rival(const Transaction& transaction) const {
 }
 
 /// A payment that is seen again gets a new time in the pool only if its last one is over.
-void LiveWallet::take(PaymentFacts facts, Time now) {
+void LiveWallet::take(PaymentFacts facts, Time now, bool is_submitted) {
     const PaymentFacts* const known = graph().find(facts.id);
     if (known != nullptr && !has_expired(*known, now)) facts.offered_at = known->offered_at;
+    if (known == nullptr && !is_submitted && concerns({}, facts.spent, keyring_))
+        content_.found.insert(facts.id);
+    learn(std::move(facts));
+}
+
+void LiveWallet::learn(PaymentFacts facts) {
+    const PaymentFacts* const known = graph().find(facts.id);
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
     if (changed != nullptr) unsaved_.insert(changed);
     // One that was given up depends on whether the pool has it.
-    if (changed != nullptr || known->is_given_up) books_.note(changed != nullptr ? changed : known);
+    if (changed != nullptr || known->is_given_up)
+        books_.note(changed != nullptr ? changed : known, known == nullptr);
 }
 
 // The pool.
 
 bool LiveWallet::noticed(const Notice& notice, Time now) {
+    // Before the first update, a local payment is one of the saved pool.
     if (const auto* accepted = std::get_if<PaymentAccepted>(&notice))
-        return take_waiting(accepted->payment, now);
+        return take_waiting(accepted->payment, now, !accepted->from && audit_ != Audit::due);
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         for (const TransactionIndex payment : moved->pool.returned) take_waiting(payment, now);
     if (const auto* attempt = std::get_if<DoubleSpendAttempted>(&notice))
@@ -185,13 +234,18 @@ PaymentFacts LiveWallet::facts_in_archive(TransactionIndex payment, Time now) co
 }
 
 /// Takes a payment that the pool has accepted, with its ancestors there, if it matters.
-bool LiveWallet::take_waiting(TransactionIndex payment, Time now) {
+bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submitted) {
     const Archive& archive = driver_.archive();
     const TransactionFact& fact = archive.transactions()[payment];
     const std::vector<Output> spent = coins_spent(fact, archive);
     if (!concerns(fact.transaction, spent, keyring_) && !is_known_or_rival(fact.transaction) &&
         !graph().has_child(fact.id))
         return false;
+    // It may never be confirmed, so its addresses count as handed out, but not as used.
+    for (const Output& output : fact.transaction.outputs)
+        if (const auto path = keyring_.path_of(output.owner);
+            path && path->branch == keys::KeyBranch::receiving)
+            keyring_.note_issued(path->index + 1);
     const bool is_own = concerns({}, spent, keyring_);
     const Mempool& pool = driver_.participant().mempool();
     std::vector<TransactionIndex> family =
@@ -208,8 +262,8 @@ bool LiveWallet::take_waiting(TransactionIndex payment, Time now) {
         if (bytes > limits_.waiting_bytes && !is_own) return false;
         waiting_bytes_ = bytes;
     }
-    for (const TransactionIndex each : family) take(facts_in_archive(each, now), now);
-    if (is_own && !unsaved_.empty()) add({});  // it was signed elsewhere
+    for (const TransactionIndex each : family) take(facts_in_archive(each, now), now, is_submitted);
+    if (is_own && !unsaved_.empty()) (void)add({});  // it was signed elsewhere
     return true;
 }
 
@@ -223,78 +277,13 @@ std::vector<WalletBooks::Payment> LiveWallet::offered(Time now) {
     return payments;
 }
 
-// The owner.
-
 void LiveWallet::update(Time now) {
+    const bool is_audit_due = audit_ == Audit::due || audit_ == Audit::mending;
+    if (is_audit_due) driver_.flush();
     read_blocks(now);
-    books_.update(is_behind());
-    if (!is_behind()) report_changes();
-}
-
-void LiveWallet::report_changes() {
-    std::vector<WalletNotice> notices;
-    for (const PaymentFacts* payment : books_.take_changed()) {
-        auto item = books_.item_of(payment);
-        if (!item) continue;
-        const Reported state{item->status, item->block ? item->block->block : BlockHash{}};
-        const auto [entry, is_new] = content_.reported.try_emplace(payment->id, state);
-        if (!is_new && entry->second == state) continue;
-        const auto before = is_new ? std::nullopt : std::optional{entry->second.first};
-        notices.push_back({WalletNotice::Kind::changed, *std::move(item), before});
-        entry->second = state;
-        unsaved_reports_.insert(payment->id);
-    }
-    std::ranges::sort(notices, {}, [](const WalletNotice& notice) {
-        return std::tie(notice.item.block, notice.item.time, notice.item.payment.id);
-    });
-    // After a kill between the two, the owner is told again.
-    for (const WalletNotice& notice : notices) on_notice_(notice);
-    save();
-}
-
-void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
-    PaymentFacts ours = facts_in_archive(attempt.held, {});
-    PaymentFacts rival = facts_in_archive(attempt.offered, {});
-    if (!concerns(ours.transaction, ours.spent, keyring_)) std::swap(ours, rival);
-    if (!concerns(ours.transaction, ours.spent, keyring_)) return;
-    on_notice_({.kind = WalletNotice::Kind::double_spend_attempted,
-                .item = {.payment = meaning_of(ours, graph(), keyring_), .rivals = {rival.id}}});
-}
-
-void LiveWallet::add(Deeds deeds) {
-    for (PaymentFacts& facts : deeds.payments) {
-        const PaymentFacts* const changed = content_.graph.add(std::move(facts));
-        if (changed == nullptr) continue;
-        unsaved_.insert(changed);
-        books_.note(changed);
-    }
-    for (const Invoice& invoice : deeds.invoices) content_.invoices.emplace(invoice.key, invoice);
-    for (const auto& [subject, label] : deeds.labels) content_.labels[subject] = label;
-    save(&deeds);
-}
-
-/// Waits for the disk unless all that is new comes again by itself: the progress, and payments of
-/// the pool.
-void LiveWallet::save(const Deeds* deeds) {
-    const bool has_moved = saved_progress_ != content_.progress;
-    if (deeds == nullptr && !has_moved && unsaved_.empty() && unsaved_reports_.empty()) return;
-    const bool was_seen = std::ranges::any_of(
-        unsaved_, [](const PaymentFacts* payment) { return !payment->sightings.empty(); });
-    database_.begin(deeds != nullptr || was_seen);
-    if (deeds != nullptr || has_moved) database_.put(keyring_.keys());
-    if (has_moved) database_.put(saved_progress_ = content_.progress);
-    // The order of the set is that of addresses in memory, which no two runs share.
-    std::vector<const PaymentFacts*> payments{unsaved_.begin(), unsaved_.end()};
-    unsaved_.clear();
-    std::ranges::sort(payments, {}, &PaymentFacts::id);
-    for (const PaymentFacts* payment : payments) database_.put(*payment);
-    for (const TransactionId& id : std::exchange(unsaved_reports_, {}))
-        database_.put(id, content_.reported.at(id));
-    if (deeds != nullptr) {
-        for (const Invoice& invoice : deeds->invoices) database_.put(invoice);
-        for (const auto& [subject, label] : deeds->labels) database_.put(subject, label);
-    }
-    if (const auto written = database_.commit(); !written) exit_with(written.error());
+    books_.update(state() != WalletState::up_to_date);
+    if (is_audit_due && state() != WalletState::scanning) compare_with_ledger();
+    if (state() == WalletState::up_to_date) report_changes();
 }
 
 }  // namespace bezant::node

@@ -6,8 +6,10 @@
 #include <string>
 #include <vector>
 
+#include "node/wallet/node_ledger_view.hpp"
 #include "node/wallet/wallet_books.hpp"
 #include "node/wallet/wallet_database.hpp"
+#include "node/wallet/wallet_state.hpp"
 
 namespace bezant::node {
 
@@ -23,7 +25,7 @@ struct WalletLimits {
 
 /// Gathers a wallet's facts from the node's stored chain and its pool, and keeps them in the
 /// wallet's database. Reports how the state of payments differs from what it reported last. It
-/// lives on the participant's thread, and ends the program if its database cannot be written.
+/// lives on the participant's thread, and ends the program if the disk refuses a write.
 class LiveWallet {
 public:
     using OnNotice = std::function<void(const WalletNotice&)>;
@@ -39,10 +41,16 @@ public:
     /// Does the same, brings the books up to date, and reports changes.
     void update(Time now);
 
-    /// Returns whether all blocks of the stored chain were read, for all keys.
-    [[nodiscard]] bool is_complete() const;
-    /// Returns whether it is not complete, or has seen a longer chain than the node has now.
-    [[nodiscard]] bool is_behind() const;
+    /// Reads the chain again from its beginning, and forgets that it has seen a better one.
+    void rescan();
+
+    /// Returns the state if the node's stored chain is the network's: it is unsure if it has
+    /// seen one with more work.
+    [[nodiscard]] WalletState state() const;
+    /// The result of comparing its coins with the ledger's, which it does once it has read all
+    /// blocks. After a difference it reads them again.
+    enum class Audit : std::uint8_t { due, passed, mending, mended, failed };
+    [[nodiscard]] Audit audit() const { return audit_; }
     /// The height of the last block that was read.
     [[nodiscard]] Height scanned_height() const;
 
@@ -57,8 +65,11 @@ public:
         std::vector<Invoice> invoices{};
         std::vector<std::pair<LabelSubject, std::string>> labels{};
     };
-    /// Adds these facts, and the keyring's keys. They are on the disk when this returns.
-    void add(Deeds deeds);
+    /// Adds these facts, and the keyring's keys. They are on the disk when this succeeds. While
+    /// another program has locked the database, nothing is added.
+    [[nodiscard]] Result<void> add(Deeds deeds);
+    /// Adds facts that are stored with the next write.
+    void learn(PaymentFacts facts);
 
     /// Returns the payments that the pool should have, parents first: those that have not waited
     /// too long, and their ancestors. Counts the room for other people's payments anew.
@@ -71,13 +82,16 @@ private:
     void note_watched_keys();
     void take_confirmed(const Transaction& transaction, std::vector<Output> spent,
                         const Sighting& sighting, Time now);
-    bool take_waiting(TransactionIndex payment, Time now);
+    bool take_waiting(TransactionIndex payment, Time now, bool is_submitted = false);
     [[nodiscard]] PaymentFacts facts_in_archive(TransactionIndex payment, Time now) const;
     [[nodiscard]] bool is_known_or_rival(const Transaction& transaction) const;
-    void take(PaymentFacts facts, Time now);
+    void take(PaymentFacts facts, Time now, bool is_submitted = false);
     void report_double_spend(const DoubleSpendAttempted& attempt);
+    [[nodiscard]] std::optional<Reported> last_report(const PaymentFacts* payment);
     void report_changes();
-    void save(const Deeds* deeds = nullptr);
+    void compare_with_ledger();
+    void save();
+    void write(const Deeds* deeds);
 
     WalletContent content_;
     WalletDatabase& database_;
@@ -85,12 +99,15 @@ private:
     Driver& driver_;
     WalletLimits limits_;
     OnNotice on_notice_;
+    NodeLedgerView ledger_;
     WalletBooks books_;
+    Audit audit_ = Audit::due;
     std::size_t waiting_bytes_ = 0;
+    std::map<WalletBooks::Payment, Reported> reported_;  ///< of unconfirmed payments, as a cache
 
     // What the database lacks.
     std::set<WalletBooks::Payment> unsaved_;
-    std::set<TransactionId> unsaved_reports_;
+    std::map<TransactionId, Reported> unsaved_reports_;
     WalletProgress saved_progress_;
 };
 

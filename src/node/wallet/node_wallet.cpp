@@ -1,39 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/wallet/node_wallet.hpp"
 
-#include <unistd.h>
-
 #include <algorithm>
 #include <utility>
 
-#include "core/base/hex.hpp"
 #include "node/spawn.hpp"
 #include "node/wallet/store_records.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::node {
-
-std::string_view to_text(Shortfall shortfall) {
-    switch (shortfall) {
-        case Shortfall::blocks_missing:
-            return "there may be more money, or less: the node has not downloaded all blocks yet; "
-                   "ask again later";
-        case Shortfall::blocks_unread:
-            return "there may be more money, or less: blocks are still being read; ask again later";
-        case Shortfall::keys_locked:
-            return "there may be more money: keys are missing that this wallet may have used; "
-                   "unlock it with walletpassphrase to find them";
-        case Shortfall::keys_unknown:
-            return "there may be more money: keys are missing that this wallet may have used, and "
-                   "it has no secret; export it again with 'bezant wallet export --keys' and more "
-                   "keys than it has used and its gap limit together";
-        case Shortfall::payment_expired:
-            return "there may be more money: a payment that has waited for two weeks is no longer "
-                   "submitted, but reserves its coins; find it with listtransactions, and give it "
-                   "up with abandontransaction";
-    }
-    CHECK(false, "every shortfall has a text");
-}
 
 void NodeWallet::report_wrong_password() {
     for (NodeListener* const listener : driver_.listeners()) listener->wallet_password_refused();
@@ -71,7 +46,7 @@ NodeWallet::NodeWallet(const boost::asio::any_io_executor& executor, Driver& dri
       file_(std::move(source.file)),
       keyring_(file_.keyring()),
       id_(public_key_hash(file_.keys.front().keys.front())),
-      database_path_(find_database()),
+      database_path_(find_database(path_, file_, options_.spare_folder)),
       random_(options_.seed),
       next_choice_(random_.next()),
       following_(executor, [this] { return follow(); }),
@@ -81,18 +56,8 @@ NodeWallet::~NodeWallet() {
     driver_.remove_listener(*this);
     if (!live_) return;
     if (stamp_of(path_) != file_stamp_) read_file();
-    live_->add({});
+    (void)live_->add({});
     update_store();
-}
-
-/// A database that exists stays in use when the rights of the wallet's folder change.
-std::filesystem::path NodeWallet::find_database() const {
-    const std::filesystem::path beside = database_beside(path_);
-    const std::filesystem::path spare =
-        options_.spare_folder / ("wallet-" + to_hex(id_.view().first(8)) + ".db");
-    const bool is_writable = access((beside.parent_path() / ".").c_str(), W_OK) == 0;
-    const bool is_spare = !system::is_taken(beside) && (system::is_taken(spare) || !is_writable);
-    return is_spare ? spare : beside;
 }
 
 Result<void> NodeWallet::open_database() {
@@ -121,7 +86,8 @@ Result<void> NodeWallet::open_database() {
     live_.emplace(*std::move(content), *database_, keyring_, driver_, options_.limits,
                   [this](const WalletNotice& notice) { tell(notice); });
     is_database_old_ = stored && (is_missing || stored->texts > text_count());
-    live_->add({});
+    if (const auto warning = database_warning()) options_.warn(*warning);
+    (void)live_->add({});
     update_store();
     return {};
 }
@@ -144,7 +110,7 @@ void NodeWallet::tell(const WalletNotice& notice) {
 
 void NodeWallet::noticed(const Notice& notice, Time /*now*/) {
     const bool has_moved = std::holds_alternative<TipMoved>(notice);
-    has_tip_moved_ = has_tip_moved_ || has_moved;
+    is_pool_due_ = is_pool_due_ || has_moved;
     if (live_->noticed(notice, options_.clock()) || has_moved) following_.begin();
 }
 
@@ -154,81 +120,93 @@ void NodeWallet::update() {
     if (locks_at_ && now >= *locks_at_) lock();
     if (stamp_of(path_) != file_stamp_) read_file();
     live_->update(now);
-    if (!live_->is_complete()) following_.begin();
+    if (std::exchange(told_audit_, live_->audit()) != live_->audit())
+        if (const auto warning = audit_warning()) options_.warn(*warning);
+    const WalletState present = state();
+    if (present == WalletState::catching_up) was_up_to_date_ = false;
+    if (present == WalletState::up_to_date && driver_.participant().has_peers())
+        was_up_to_date_ = true;
+    if (present == WalletState::scanning) following_.begin();
 }
 
-/// Does a part of the work that follows a change. Returns true when all is done. While the wallet
-/// is behind, its books are brought up to date only on request.
+void NodeWallet::watch() {
+    if (state() != tended_state_ || driver_.participant().fee_floors_of_peers() != tended_floors_)
+        is_pool_due_ = true;
+    if (is_pool_due_ || database_->is_locked()) following_.begin();
+    if (!std::exchange(has_told_of_lock_, database_->is_locked()) && has_told_of_lock_)
+        options_.warn("another program has locked " + database_path_.string() +
+                      ", so the wallet neither pays nor hands out addresses; end that program");
+    // So a database that is copied or moved without its log lacks only the last second.
+    if (!std::exchange(has_new_deeds_, false)) return;
+    database_->checkpoint();
+    update_store();
+}
+
+void NodeWallet::rescan() {
+    live_->rescan();
+    is_pool_due_ = true;
+    following_.begin();
+}
+
+/// Does a part of the work that follows a change. Returns true when all is done. While the node has
+/// less work than the wallet has seen, the books are brought up to date only on request.
 bool NodeWallet::follow() {
+    const auto is_level = [&] { return live_->state() == WalletState::up_to_date; };
+    if (database_->is_locked()) (void)live_->add({});
     live_->read_blocks(options_.clock());
-    if (!live_->is_complete()) return false;
-    if (!live_->is_behind()) update();  // which may find new keys in the file
-    if (!live_->is_behind() && std::exchange(has_tip_moved_, false)) {
+    if (live_->state() == WalletState::scanning) return false;
+    if (is_level()) update();  // which may find new keys in the file
+    if (is_level() && std::exchange(is_pool_due_, false)) {
         tend_pool();
         update();
     }
     share_keys();
-    return live_->is_complete() && (!has_tip_moved_ || live_->is_behind());
+    return is_level() ? !is_pool_due_ : live_->state() != WalletState::scanning;
 }
 
 /// Submits the waiting payments that the pool lacks, and removes those that have waited too long.
-/// The pool alone would count their time anew after each start.
+/// The pool alone would count their time anew after each start. Unless the wallet is up to date,
+/// they may have been confirmed.
 void NodeWallet::tend_pool() {
     const Mempool& pool = driver_.participant().mempool();
     const std::vector<WalletBooks::Payment> offered = live_->offered(options_.clock());
-    const std::set<WalletBooks::Payment> kept{offered.begin(), offered.end()};
-    for (const PaymentFacts* payment : books().waiting()) {
-        const auto held = kept.contains(payment) ? std::nullopt : pool.find(payment->id);
-        if (held) driver_.handle(PaymentExpired{*held});
-        if (kept.contains(payment) || !expired_.insert(payment).second) continue;
-        tell({.kind = WalletNotice::Kind::expired, .item = *books().item_of(payment)});
+    tended_state_ = state();
+    tended_floors_ = driver_.participant().fee_floors_of_peers();
+    if (tended_state_ == WalletState::up_to_date) {
+        const std::set<WalletBooks::Payment> kept{offered.begin(), offered.end()};
+        const Stuck before = stuck_;
+        std::erase_if(stuck_,
+                      [](const auto& each) { return each.second.kind == Obstacle::Kind::expired; });
+        for (const PaymentFacts* payment : books().waiting()) {
+            if (kept.contains(payment)) continue;
+            if (const auto held = pool.find(payment->id)) driver_.handle(PaymentExpired{*held});
+            note_stuck(*payment, {Obstacle::Kind::expired}, before);
+        }
     }
-    std::erase_if(expired_, [&](const PaymentFacts* payment) { return kept.contains(payment); });
     update_store();
-    for (const PaymentFacts* payment : offered)
+    for (const PaymentFacts* payment : offered) {
         if (!pool.find(payment->id)) (void)submit(payment->transaction);
+        if (const auto obstacle = tended_state_ == WalletState::up_to_date
+                                      ? refusal_by_peers(*payment)
+                                      : std::nullopt)
+            note_stuck(*payment, *obstacle, stuck_);
+    }
 }
 
-/// Submits a payment to the node, and returns nothing if the pool has it now. A payment that would
-/// be refused is not submitted, because the pool would keep an orphan and accept it later. `before`
-/// is called just before one is.
-std::optional<Refusal> NodeWallet::submit(Transaction payment,
-                                          const std::function<void()>& before) {
+/// Submits a payment to the node, and succeeds if the pool has it now. A payment that would be
+/// refused is not submitted, because the pool would keep an orphan and accept it later. The deeds
+/// are stored just before one is.
+Result<void, PaymentError> NodeWallet::submit(Transaction payment,
+                                              std::optional<LiveWallet::Deeds> deeds) {
     const TransactionId id = transaction_id(payment);
     const TransactionIndex index = driver_.add_transaction(std::move(payment));
     const Participant& participant = driver_.participant();
     const auto fee = participant.mempool().consider(index, participant.chain().tip());
-    if (!fee) return fee.error();
-    if (before) before();
+    if (!fee) return unexpected{fee.error()};
+    if (deeds && !live_->add(*std::move(deeds))) return unexpected{SendError::database_locked};
     driver_.handle(PaymentSubmitted{index});
-    if (participant.mempool().find(id)) return std::nullopt;
-    return PoolFull{};
-}
-
-std::vector<Shortfall> NodeWallet::shortfalls() const {
-    const LocalChain& chain = driver_.participant().chain();
-    std::vector<Shortfall> all;
-    if (chain.tip() != chain.best_header() || chain.height() < live_->content().progress.reach)
-        all.push_back(Shortfall::blocks_missing);
-    if (!live_->is_complete()) {
-        all.push_back(Shortfall::blocks_unread);
-    } else if (keyring_.lacks_keys()) {
-        all.push_back(has_secret() ? Shortfall::keys_locked : Shortfall::keys_unknown);
-    }
-    const auto reserves_coins = [&](const PaymentFacts* payment) {
-        return books().status_of(payment) == PaymentStatus::waiting &&
-               concerns({}, payment->spent, keyring_);
-    };
-    if (std::ranges::any_of(expired_, reserves_coins)) all.push_back(Shortfall::payment_expired);
-    return all;
-}
-
-std::optional<std::string> NodeWallet::database_warning() const {
-    if (!is_database_old_) return std::nullopt;
-    return "the wallet's database was missing, or is an old copy, so idempotency keys, labels and "
-           "waiting payments may be unknown; if you have a later one, stop the node and put it "
-           "at " +
-           database_path_.string();
+    if (participant.mempool().find(id)) return {};
+    return unexpected{Refusal{PoolFull{}}};
 }
 
 Result<void> NodeWallet::unlock(const SecretBytes<64>& seed, Duration length) {
@@ -270,10 +248,19 @@ void NodeWallet::share_keys() {
 }
 
 Result<PublicKeyHash> NodeWallet::issue_address() {
-    CHECK(live_->is_complete(), "the wallet knows which keys the chain has used");
+    has_new_deeds_ = true;
+    CHECK(state() <= WalletState::unsure, "the wallet knows which keys the chain has used");
     auto owner = node::issue_address(path_, &*database_, keyring_, issued_in_store());
     update_store();
     return owner;
+}
+
+void NodeWallet::skip_forgotten_addresses() {
+    const keys::BranchKeys& known = keyring_.keys().front();
+    const std::uint32_t count = std::max(known.used, known.issued);
+    if (count > 0 &&
+        label({LabelKind::address, public_key_hash(known.keys[count - 1]).bytes}).empty())
+        keyring_.note_issued(known.used + keyring_.gap_limit() / 2);
 }
 
 std::string NodeWallet::label(const LabelSubject& subject) const {
@@ -281,8 +268,20 @@ std::string NodeWallet::label(const LabelSubject& subject) const {
     return found == live_->content().labels.end() ? std::string{} : found->second;
 }
 
-void NodeWallet::set_label(const LabelSubject& subject, std::string text) {
-    if (label(subject) != text) live_->add({.labels = {{subject, std::move(text)}}});
+std::optional<PublicKeyHash> NodeWallet::address_with(std::string_view label) const {
+    std::map<std::uint32_t, PublicKeyHash> found;
+    for (const auto& [subject, text] : live_->content().labels) {
+        if (subject.first != LabelKind::address || text != label) continue;
+        const PublicKeyHash owner{subject.second};
+        if (const auto path = keyring_.path_of(owner)) found.emplace(path->index, owner);
+    }
+    return found.empty() ? std::nullopt : std::optional{found.begin()->second};
+}
+
+Result<void> NodeWallet::set_label(const LabelSubject& subject, std::string text) {
+    if (label(subject) == text) return {};
+    has_new_deeds_ = true;
+    return live_->add({.labels = {{subject, std::move(text)}}});
 }
 
 }  // namespace bezant::node

@@ -12,6 +12,7 @@
 
 #include "core/mempool/refusal.hpp"
 #include "node/lifetime.hpp"
+#include "node/node_status.hpp"
 #include "node/portioned_work.hpp"
 #include "node/wallet/live_wallet.hpp"
 #include "node/wallet/payment_plan.hpp"
@@ -34,21 +35,13 @@ struct WalletOptions {
     WalletLimits limits{};
     std::uint64_t seed = system::fresh_number();  ///< for the choice of coins
     std::function<Time()> clock = system::time_of_day;
+    /// Returns whether the node was told to dial a peer, and so is not meant to be alone.
+    std::function<bool()> expects_peers = [] { return false; };
+    std::function<void(const std::string&)> warn = [](const std::string&) {};
 };
 
 /// Why a payment is not made: the wallet cannot make it, or the node's pool refuses it.
 using PaymentError = std::variant<SendError, Refusal>;
-
-/// Why the wallet may own more than its balance shows.
-enum class Shortfall : std::uint8_t {
-    blocks_missing,  ///< the node, or the wallet, knows of blocks that the node lacks
-    blocks_unread,
-    keys_locked,   ///< keys are missing that the wallet derives when it is unlocked
-    keys_unknown,  ///< keys are missing, and the wallet has no secret to derive them
-    payment_expired,
-};
-/// Returns a sentence that says what to do, without a full stop.
-[[nodiscard]] std::string_view to_text(Shortfall shortfall);
 
 /// The wallet of a running node, with all that it needs to work by itself: it reads new blocks,
 /// submits waiting payments again, locks itself in time, and updates its file. It tells the node's
@@ -64,12 +57,32 @@ public:
     /// Brings the wallet up to date, but reads only a portion of the blocks that it lacks. Call it
     /// before each of the functions below, and not from a listener.
     void update();
+    /// Does what no notice of the participant asks for. Call it about once a second.
+    void watch();
+    /// Reads the chain again, in the background.
+    void rescan();
 
     [[nodiscard]] const LiveWallet& live() const { return *live_; }
     [[nodiscard]] const WalletBooks& books() const { return live_->books(); }
     [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
     [[nodiscard]] bool has_secret() const { return file_.secret.has_value(); }
-    [[nodiscard]] std::vector<Shortfall> shortfalls() const;
+
+    // What the wallet knows, and advises (node_wallet_advice.cpp).
+
+    [[nodiscard]] WalletState state() const;
+    /// Says why the wallet is not up to date, and what to do.
+    [[nodiscard]] std::optional<std::string> doubt() const;
+    /// Returns whether it knows which of its addresses were paid: it is up to date, or has been
+    /// with a peer, and has heard of no missing block since.
+    [[nodiscard]] bool knows_its_addresses() const;
+    /// Returns sentences that say why the balance may be wrong, and what to do.
+    [[nodiscard]] std::vector<std::string> warnings() const;
+    /// Returns the fee rate that a stuck payment lacked, if a peer still demands it; otherwise 0.
+    [[nodiscard]] std::uint64_t missed_fee_rate() const;
+    using Stuck = std::map<TransactionId, Obstacle>;
+    /// Returns the payments that the owner is advised to give up.
+    [[nodiscard]] Stuck stuck() const;
+    [[nodiscard]] std::optional<Obstacle> obstacle_of(const TransactionId& payment) const;
     /// Returns a warning if the store showed at the start that the database is missing or old.
     [[nodiscard]] std::optional<std::string> database_warning() const;
 
@@ -85,11 +98,16 @@ public:
     [[nodiscard]] std::optional<Time> locks_at() const { return locks_at_; }
 
     /// Returns a new address that is given to one payer only. When this succeeds, the wallet's
-    /// file, its database and the store record it. The wallet must have read all blocks.
+    /// file, its database and the store record it. The wallet must lack no block that it knows of.
     [[nodiscard]] Result<PublicKeyHash> issue_address();
+    /// If the last address that the wallet knows of has no label, it may have been restored, and
+    /// have handed out further ones. Then this skips half of the gap limit.
+    void skip_forgotten_addresses();
     /// Returns a label; an empty one if there is none.
     [[nodiscard]] std::string label(const LabelSubject& subject) const;
-    void set_label(const LabelSubject& subject, std::string text);
+    /// Returns the first address of the wallet that has this label.
+    [[nodiscard]] std::optional<PublicKeyHash> address_with(std::string_view label) const;
+    [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
 
     // Paying (node_wallet_paying.cpp). When a payment is made, it is in the database and in the
     // node's pool, and the wallet submits it again for `pool_time_max`. After an error it was not
@@ -97,7 +115,11 @@ public:
 
     using Paid = Result<Receipt, PaymentError>;
     /// Makes a payment, unless one was made for the order's idempotency key and not given up.
+    /// If it repeats one that is lost or abandoned, no chain can have both.
     [[nodiscard]] Paid pay(const SendOrder& order);
+    /// Returns the newest payment that may have been made for this order, although the database
+    /// lacks its idempotency key; null if there is none, or the owner has given it a comment.
+    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;
     /// Makes the payment of PaymentPlanner::bump.
     [[nodiscard]] Paid bump(const TransactionId& payment, const FeeOrder& fee);
     /// Makes the payment of PaymentPlanner::merge.
@@ -108,15 +130,14 @@ public:
     [[nodiscard]] Amount payable(const SendOrder& order) { return planner().payable(order); }
     /// Makes a payment for another machine to sign. Its coins are not reserved.
     [[nodiscard]] Result<keys::UnsignedPayment, SendError> prepare(const SendOrder& order);
-    /// Gives up a payment that is neither confirmed nor in the pool, and all that depend on it, and
-    /// frees their coins. It may still be confirmed if other nodes have it.
+    /// Gives up a payment that is neither confirmed nor on its way to a block, and all that depend
+    /// on it, and frees their coins. It may still be confirmed if other nodes have it.
     [[nodiscard]] Result<void> give_up(const TransactionId& payment);
 
 private:
     NodeWallet(const boost::asio::any_io_executor& executor, Driver& driver, WalletSource source,
                WalletOptions options, system::FileLock use);
     [[nodiscard]] Result<void> open_database();
-    [[nodiscard]] std::filesystem::path find_database() const;
 
     void noticed(const Notice& notice, Time now) override;
     void peer_connected(const PeerReport&) override {}
@@ -124,8 +145,14 @@ private:
 
     [[nodiscard]] bool follow();
     void tend_pool();
-    [[nodiscard]] std::optional<Refusal> submit(Transaction payment,
-                                                const std::function<void()>& before = {});
+    [[nodiscard]] NodeStatus node_status() const;
+    [[nodiscard]] std::optional<Obstacle> refusal_by_peers(const PaymentFacts& payment,
+                                                           bool by_all = false) const;
+    [[nodiscard]] bool is_reasonable(std::uint64_t fee_rate) const;
+    void note_stuck(const PaymentFacts& payment, const Obstacle& obstacle, const Stuck& before);
+    [[nodiscard]] std::optional<std::string> audit_warning() const;
+    [[nodiscard]] Result<void, PaymentError> submit(Transaction payment,
+                                                    std::optional<LiveWallet::Deeds> deeds = {});
     void share_keys();
     void read_file();
     void update_store();
@@ -133,10 +160,14 @@ private:
     [[nodiscard]] std::uint64_t text_count() const;
     void tell(const WalletNotice& notice);
 
-    [[nodiscard]] PaymentPlanner planner() { return {live_->books(), driver_}; }
+    [[nodiscard]] PaymentPlanner planner() {
+        return {live_->books(), driver_.archive(), driver_.participant().mempool()};
+    }
     [[nodiscard]] Result<keys::UnsignedPayment, SendError> draw_up(keys::CoinChoice choice,
                                                                    const SendOrder& order);
     [[nodiscard]] Paid carry_out(PaymentPlanner::Plan plan, const SendOrder& order);
+    [[nodiscard]] Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
+        const SendOrder& order, bool of_any_amount) const;
     [[nodiscard]] Hash256 invoice_key(const SendOrder& order) const;
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const;
@@ -153,8 +184,15 @@ private:
     std::optional<WalletDatabase> database_;
     std::optional<LiveWallet> live_;
     bool is_database_old_ = false;
-    std::set<WalletBooks::Payment> expired_;  ///< of which the owner was told
-    bool has_tip_moved_ = true;               ///< since the pool was last tended
+    bool was_up_to_date_ = false;  ///< see knows_its_addresses
+    LiveWallet::Audit told_audit_{};
+    bool has_told_of_lock_ = false;
+    bool has_new_deeds_ = false;  ///< since the last call of `watch`
+    bool is_pool_due_ = true;
+    // From when the pool was last tended
+    Stuck stuck_;
+    WalletState tended_state_{};
+    std::vector<Amount> tended_floors_;
     std::vector<std::size_t>
         shared_counts_;  ///< of keys and used keys, when the file last got them
     std::optional<Time> locks_at_;

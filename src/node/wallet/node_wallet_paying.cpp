@@ -5,6 +5,7 @@
 #include "core/base/check.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/keys/signing.hpp"
+#include "node/wallet/exclusion.hpp"
 #include "node/wallet/node_wallet.hpp"
 
 namespace bezant::node {
@@ -23,19 +24,89 @@ Hash256 digest_of(const SendOrder& order) {
     return sha256(bytes);
 }
 
+/// Returns whether a payment gives one of an order's payees what the order gives them. An amount
+/// from which a fee is taken may differ.
+bool repeats(const SendOrder& order, const PaymentFacts& payment) {
+    return std::ranges::any_of(payment.transaction.outputs, [&](const Output& paid) {
+        return std::ranges::any_of(order.outputs, [&](const Output& wanted) {
+            return paid.owner == wanted.owner &&
+                   (paid.amount == wanted.amount || order.meaning != keys::AmountMeaning::paid);
+        });
+    });
+}
+
+/// Returns whether a payment pays any of these owners.
+bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners) {
+    return std::ranges::any_of(payment.transaction.outputs,
+                               [&](const Output& paid) { return owners.contains(paid.owner); });
+}
+
 }  // namespace
 
+/// An order repeats each failed payment of its idempotency key, and each of the same amount to one
+/// of its payees.
+Result<std::vector<keys::SpentCoin>, SendError> NodeWallet::coins_to_exclude_repeats(
+    const SendOrder& order, bool of_any_amount) const {
+    std::set<PublicKeyHash> payees;
+    for (const Output& output : order.outputs) payees.insert(output.owner);
+    const auto [first, end] = live_->content().invoices.equal_range(invoice_key(order));
+    std::vector<keys::SpentCoin> coins;
+    for (const PaymentFacts* failed : books().failed()) {
+        const bool has_key = std::any_of(first, end, [&](const auto& each) {
+            return each.second.receipt.payment == failed->id;
+        });
+        if (!has_key && !pays_any(*failed, payees)) continue;
+        const bool is_repeated = has_key || repeats(order, *failed);
+        if (!is_repeated && !of_any_amount) continue;
+        const Exclusion exclusion = exclusion_of(*failed, books());
+        if (exclusion.coin) {
+            if (std::ranges::count(coins, exclusion.coin->coin, &keys::SpentCoin::coin) == 0)
+                coins.push_back(*exclusion.coin);
+        } else if (is_repeated &&
+                   exclusion.depth < (state() == WalletState::up_to_date ? safe_confirmations
+                                                                         : final_confirmations)) {
+            return unexpected{SendError::cannot_exclude};
+        }
+    }
+    return coins;
+}
+
+const PaymentFacts* NodeWallet::may_have_paid(const SendOrder& order) const {
+    if (order.idempotency_key.starts_with(random_key_prefix)) return nullptr;
+    const PaymentFacts* newest = nullptr;
+    for (const TransactionId& id : live_->content().found) {
+        const PaymentFacts* const payment = live_->graph().find(id);
+        if (payment == nullptr || books().status_of(payment) >= PaymentStatus::lost ||
+            !repeats(order, *payment))
+            continue;
+        if (newest == nullptr || payment->seen_height > newest->seen_height) newest = payment;
+    }
+    if (newest == nullptr || !label({LabelKind::payment, newest->id.bytes}).empty()) return nullptr;
+    const auto is_its_key = [&](const auto& each) {
+        return each.second.receipt.payment == newest->id;
+    };
+    return std::ranges::any_of(live_->content().invoices, is_its_key) ? nullptr : newest;
+}
+
+/// Failed payments of another amount to the same payee are excluded, too, if that is possible.
 PaymentPlanner::Plan NodeWallet::quote(const SendOrder& order) {
-    if (!live_->is_complete()) return unexpected{SendError::scanning};
-    Random random{next_choice_};
-    return planner().choose(order, random);
+    if (state() > WalletState::unsure) return unexpected{SendError::scanning};
+    for (bool of_any_amount = true;; of_any_amount = false) {
+        const auto required = coins_to_exclude_repeats(order, of_any_amount);
+        if (!required) return unexpected{required.error()};
+        Random random{next_choice_};
+        auto plan = planner().choose(order, random, *required);
+        if (plan && !required->empty() && !planner().fits_pool(*plan))
+            plan = unexpected{SendError::chain_too_long};
+        if (plan || required->empty() || !of_any_amount) return plan;
+    }
 }
 
 Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& order) {
     auto plan = quote(order);
     if (!plan) return unexpected{plan.error()};
     auto payment = draw_up(*std::move(plan), order);
-    live_->add({});  // the key for its change
+    (void)live_->add({});  // the key for its change
     return payment;
 }
 
@@ -47,6 +118,10 @@ NodeWallet::Paid NodeWallet::pay(const SendOrder& order) {
 }
 
 NodeWallet::Paid NodeWallet::bump(const TransactionId& payment, const FeeOrder& fee) {
+    if (const auto* const known = live_->graph().find(payment);
+        known != nullptr && driver_.participant().mempool().find(payment) &&
+        refusal_by_peers(*known, true))
+        return unexpected{SendError::not_relayed};
     return carry_out(planner().bump(payment, fee, keyring_), {});
 }
 
@@ -79,7 +154,7 @@ Result<keys::UnsignedPayment, SendError> NodeWallet::draw_up(keys::CoinChoice ch
 
 NodeWallet::Paid NodeWallet::carry_out(PaymentPlanner::Plan plan, const SendOrder& order) {
     if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
-    if (!live_->is_complete()) return unexpected{SendError::scanning};
+    if (state() > WalletState::unsure) return unexpected{SendError::scanning};
     if (!plan) return unexpected{plan.error()};
     const auto payment = draw_up(*plan, order);
     if (!payment) return unexpected{payment.error()};
@@ -96,16 +171,19 @@ NodeWallet::Paid NodeWallet::carry_out(PaymentPlanner::Plan plan, const SendOrde
         deeds.labels.push_back({{LabelKind::payment, receipt.payment.bytes}, order.label});
     if (!order.payee.empty())
         deeds.labels.push_back({{LabelKind::payee, receipt.payment.bytes}, order.payee});
-    const auto refusal = submit(done->transaction, [&] { live_->add(std::move(deeds)); });
+    has_new_deeds_ = true;
+    const auto sent = submit(done->transaction, std::move(deeds));
+    const PaymentFacts* const stored = live_->graph().find(receipt.payment);
     // A full pool can evict a payment at once, after it was stored.
-    if (const PaymentFacts* const stored = live_->graph().find(receipt.payment);
-        refusal && stored != nullptr) {
+    if (!sent && stored != nullptr) {
         PaymentFacts withdrawn = *stored;
         withdrawn.is_given_up = true;
-        live_->add({.payments = {withdrawn}});
+        live_->learn(withdrawn);
+        (void)live_->add({});
     }
     update();
-    if (refusal) return unexpected{*refusal};
+    if (!sent) return unexpected{sent.error()};
+    if (const auto obstacle = refusal_by_peers(*stored)) note_stuck(*stored, *obstacle, stuck_);
     return receipt;
 }
 
@@ -130,8 +208,9 @@ Result<std::optional<Receipt>, SendError> NodeWallet::made_before(const SendOrde
         made = &each->second;
     }
     // One that was given up may be in a block that the wallet lacks.
-    if (made == nullptr && first != end && live_->is_behind())
+    if (made == nullptr && first != end && live_->state() != WalletState::up_to_date)
         return unexpected{SendError::scanning};
+    if (first == end && may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
     if (made == nullptr) return std::nullopt;
     if (made->order != digest_of(order)) return unexpected{SendError::key_of_another};
     return made->receipt;
@@ -147,15 +226,13 @@ Result<void> NodeWallet::give_up(const TransactionId& payment) {
         return refusal("the payment is confirmed, or a reward: it cannot be given up");
     if (books().status_of(first) == PaymentStatus::abandoned)
         return refusal("the payment was given up already");
-    if (!live_->is_complete()) return refusal(to_text(SendError::scanning));
+    if (state() > WalletState::unsure) return refusal(to_text(SendError::scanning));
     const Mempool& pool = driver_.participant().mempool();
-    if (const auto held = pool.find(payment)) {
-        if (std::ranges::count(live_->offered(options_.clock()), first) > 0) {
-            return refusal(
-                "the payment waits for a block in this node's pool: speed it up with "
-                "bumppayment, or give it up when it has waited for two weeks");
-        }
-        driver_.handle(PaymentExpired{*held});
+    if (pool.find(payment) && !refusal_by_peers(*first) &&
+        std::ranges::count(live_->offered(options_.clock()), first) > 0) {
+        return refusal(
+            "the payment waits for a block in this node's pool: speed it up with "
+            "bumppayment, or give it up when it has waited for two weeks");
     }
     LiveWallet::Deeds deeds{.payments = {*first}};
     std::set<TransactionId> listed{payment};
@@ -165,7 +242,9 @@ Result<void> NodeWallet::give_up(const TransactionId& payment) {
             for (const PaymentFacts* child : live_->graph().spenders({deeds.payments[next].id, i}))
                 if (listed.insert(child->id).second) deeds.payments.push_back(*child);
     }
-    live_->add(std::move(deeds));
+    if (auto added = live_->add(std::move(deeds)); !added) return added;
+    has_new_deeds_ = true;
+    if (const auto held = pool.find(payment)) driver_.handle(PaymentExpired{*held});
     update();
     return {};
 }

@@ -2,6 +2,7 @@
 #include "node/wallet/payment_facts.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <utility>
 
 namespace bezant::node {
@@ -22,6 +23,11 @@ void merge_into(PaymentFacts& known, const PaymentFacts& more) {
     known.is_given_up = known.is_given_up || more.is_given_up;
 }
 
+bool is_earlier(const PaymentGraph::Position& left, const PaymentGraph::Position& right) {
+    return std::tie(left.height, left.position, left.payment->id) <
+           std::tie(right.height, right.position, right.payment->id);
+}
+
 }  // namespace
 
 PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent, Height height, Time now) {
@@ -39,24 +45,44 @@ PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent, Height
 }
 
 const PaymentFacts* PaymentGraph::add(PaymentFacts facts) {
-    const auto [entry, is_new] = payments_.try_emplace(facts.id);
-    PaymentFacts& known = entry->second;
-    for (const Sighting& sighting : facts.sightings)
-        if (!known.sightings.contains(sighting)) seen_[sighting.block].push_back(&known);
+    const auto found = by_id_.find(facts.id);
+    const bool is_new = found == by_id_.end();
+    PaymentFacts& known = is_new ? payments_.emplace_back() : **found;
+    known.id = facts.id;
+    for (const Sighting& sighting : facts.sightings) {
+        const Position position{sighting.height, sighting.position, &known};
+        const auto next = std::ranges::lower_bound(seen_, position, is_earlier);
+        if (next == seen_.end() || *next != position) seen_.insert(next, position);
+    }
     if (!is_new) {
         const PaymentFacts before = known;
         merge_into(known, facts);
         return known == before ? nullptr : &known;
     }
     known = std::move(facts);
+    by_id_.insert(&known);
     if (known.transaction.is_coinbase()) return &known;
     for (const Input& input : known.transaction.inputs) spenders_[input.previous].push_back(&known);
     return &known;
 }
 
+bool PaymentGraph::add(std::span<const std::pair<TransactionId, Sighting>> sightings) {
+    seen_.reserve(seen_.size() + sightings.size());
+    for (const auto& [id, sighting] : sightings) {
+        const auto found = by_id_.find(id);
+        if (found == by_id_.end()) return false;
+        (*found)->sightings.insert(sighting);
+        seen_.push_back({sighting.height, sighting.position, *found});
+    }
+    std::ranges::sort(
+        seen_, [](const Position& left, const Position& right) { return is_earlier(left, right); });
+    seen_.erase(std::ranges::unique(seen_).begin(), seen_.end());
+    return true;
+}
+
 const PaymentFacts* PaymentGraph::find(const TransactionId& id) const {
-    const auto found = payments_.find(id);
-    return found == payments_.end() ? nullptr : &found->second;
+    const auto found = by_id_.find(id);
+    return found == by_id_.end() ? nullptr : *found;
 }
 
 PaymentGraph::Payments PaymentGraph::spenders(const OutPoint& coin) const {
@@ -69,9 +95,12 @@ bool PaymentGraph::has_child(const TransactionId& id) const {
     return first != spenders_.end() && first->first.transaction == id;
 }
 
-PaymentGraph::Payments PaymentGraph::seen_in(const BlockHash& block) const {
-    const auto found = seen_.find(block);
-    return found == seen_.end() ? Payments{} : found->second;
+std::span<const PaymentGraph::Position> PaymentGraph::seen(Height first, Height end,
+                                                           std::uint32_t end_position) const {
+    const auto from = std::ranges::lower_bound(seen_, first, {}, &Position::height);
+    return {from, std::partition_point(from, seen_.end(), [&](const Position& each) {
+                return std::tie(each.height, each.position) < std::tie(end, end_position);
+            })};
 }
 
 }  // namespace bezant::node

@@ -4,11 +4,13 @@
 #include <compare>
 #include <cstdint>
 #include <map>
-#include <ranges>
-#include <set>
 #include <span>
 #include <vector>
 
+#include <boost/container/deque.hpp>
+#include <boost/container/flat_set.hpp>
+#include <boost/container/small_vector.hpp>
+#include <boost/unordered/unordered_flat_set.hpp>
 #include "core/base/time.hpp"
 #include "core/ledger/transaction.hpp"
 
@@ -24,17 +26,21 @@ struct Sighting {
     friend auto operator<=>(const Sighting&, const Sighting&) = default;
 };
 
+/// Nearly all transactions are seen in one block.
+using Sightings =
+    boost::container::flat_set<Sighting, std::less<>, boost::container::small_vector<Sighting, 1>>;
+
 /// What a wallet has learned about a transaction. None of it becomes false when the chain changes.
 struct PaymentFacts {
     TransactionId id;
     Transaction transaction;
     /// The coins of its inputs, in order; none for a coinbase. An amount is 0 if it is unknown.
     std::vector<Output> spent;
-    std::set<Sighting> sightings{};
+    Sightings sightings{};
     Time seen_at;        ///< when it was first seen, or the time of its first block
     Height seen_height;  ///< of its first block, or of the next one when it was first seen
-    Time offered_at;     ///< when its time in the pool began; the latest, if there were several
     bool is_given_up = false;
+    Time offered_at;  ///< when its time in the pool began; the latest, if there were several
 
     friend bool operator==(const PaymentFacts&, const PaymentFacts&) = default;
 };
@@ -51,25 +57,51 @@ public:
     /// Valid until facts are added.
     using Payments = std::span<const PaymentFacts* const>;
 
+    /// Where a transaction was seen, in any block of that height.
+    struct Position {
+        Height height;
+        std::uint32_t position = 0;
+        const PaymentFacts* payment = nullptr;
+
+        friend bool operator==(const Position&, const Position&) = default;
+    };
+
+    PaymentGraph() = default;
+    PaymentGraph(PaymentGraph&&) = default;
+    PaymentGraph& operator=(PaymentGraph&&) = default;
+
     /// Adds facts. Returns all facts of their transaction, or null if none was new.
     const PaymentFacts* add(PaymentFacts facts);
+    /// Adds many sightings in O(n log n). Returns false if one is of an unknown transaction.
+    [[nodiscard]] bool add(std::span<const std::pair<TransactionId, Sighting>> sightings);
 
     [[nodiscard]] const PaymentFacts* find(const TransactionId& id) const;
-    [[nodiscard]] auto all() const { return std::views::values(payments_); }
+    [[nodiscard]] const auto& all() const { return payments_; }
     /// The transactions that spend a coin. Each is a rival of the others.
     [[nodiscard]] Payments spenders(const OutPoint& coin) const;
     /// Returns whether a known transaction spends a coin that this one creates.
     [[nodiscard]] bool has_child(const TransactionId& id) const;
-    /// The transactions that were seen in a block.
-    [[nodiscard]] Payments seen_in(const BlockHash& block) const;
+    /// Returns the positions from a height up to before a height and a position, in their order.
+    [[nodiscard]] std::span<const Position> seen(Height first, Height end,
+                                                 std::uint32_t end_position = 0) const;
 
 private:
-    template <class Key>
-    using Index = std::map<Key, std::vector<const PaymentFacts*>>;
+    /// Hashes and compares facts by their id.
+    struct ById {
+        using is_transparent = void;
+        static const TransactionId& of(const TransactionId& id) { return id; }
+        static const TransactionId& of(const PaymentFacts* payment) { return payment->id; }
+        std::size_t operator()(const auto& key) const { return DigestHasher{}(of(key)); }
+        bool operator()(const auto& left, const auto& right) const { return of(left) == of(right); }
+    };
 
-    std::map<TransactionId, PaymentFacts> payments_;
-    Index<OutPoint> spenders_;
-    Index<BlockHash> seen_;
+    boost::container::deque<
+        PaymentFacts, void,
+        boost::container::deque_options_t<boost::container::block_bytes<16'384>>>
+        payments_;
+    boost::unordered_flat_set<PaymentFacts*, ById, ById> by_id_;
+    std::map<OutPoint, std::vector<const PaymentFacts*>> spenders_;
+    std::vector<Position> seen_;  ///< sorted
 };
 
 }  // namespace bezant::node

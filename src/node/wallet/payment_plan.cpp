@@ -155,7 +155,7 @@ std::string_view to_text(SendError error) {
                    "again after the next block";
         case SendError::change_not_held:
             return "the money is change of a payment that is not in the node's pool; wait until "
-                   "that is confirmed, or give it up with abandontransaction";
+                   "that is confirmed, or do what 'bezant wallet balance' advises";
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
         case SendError::key_of_another:
@@ -170,6 +170,19 @@ std::string_view to_text(SendError error) {
                    "it";
         case SendError::fee_is_enough:
             return "the payment pays this fee rate already; name a higher one";
+        case SendError::not_relayed:
+            return "peers refuse this payment, so a child cannot speed it up; give it up with "
+                   "abandontransaction, and pay again with a higher fee";
+        case SendError::cannot_exclude:
+            return "this repeats a payment that was lost or given up but could still be confirmed, "
+                   "and none of its coins is free; try again after six more blocks, on a node that "
+                   "is up to date";
+        case SendError::may_be_paid:
+            return "this may have been paid already: the wallet was restored, or used elsewhere, "
+                   "and has a payment of this amount to this payee whose idempotency key it does "
+                   "not know";
+        case SendError::database_locked:
+            return "another program has locked the wallet's database; end it, and try again";
         case SendError::nothing_to_merge:
             return "there are fewer than two such coins that are confirmed and worth their fee";
     }
@@ -185,10 +198,12 @@ keys::ChoiceOrder PaymentPlanner::choice_order(const SendOrder& order, Amount am
             .meaning = order.meaning};
 }
 
-PaymentPlanner::Plan PaymentPlanner::choose(const SendOrder& order, Random& random) {
+PaymentPlanner::Plan PaymentPlanner::choose(const SendOrder& order, Random& random,
+                                            std::vector<keys::SpentCoin> required) {
     const auto amount = whole_amount(order);
     if (!amount) return unexpected{SendError::out_of_range};
-    const keys::ChoiceOrder wanted = choice_order(order, *amount);
+    keys::ChoiceOrder wanted = choice_order(order, *amount);
+    wanted.required = std::move(required);
     if (wanted.meaning == keys::AmountMeaning::all && books_.free_change().size() > 0)
         return choose_with_change(wanted, SendError::insufficient_funds, random);
     auto choice = keys::choose_coins(books_.free_coins(), wanted, random);
@@ -221,6 +236,13 @@ PaymentPlanner::Plan PaymentPlanner::choose_with_change(const keys::ChoiceOrder&
     };
     return unexpected{std::ranges::any_of(later->coins, is_outside) ? SendError::change_not_held
                                                                     : SendError::chain_too_long};
+}
+
+bool PaymentPlanner::fits_pool(const keys::CoinChoice& choice) const {
+    std::vector<TransactionIndex> parents;
+    for (const keys::SpentCoin& coin : choice.coins)
+        if (const auto parent = pool_.find(coin.coin.transaction)) parents.push_back(*parent);
+    return is_within_chain_limits(parents, pool_);
 }
 
 Amount PaymentPlanner::payable(const SendOrder& order) {

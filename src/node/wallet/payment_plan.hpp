@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/keys/coin_choice.hpp"
+#include "core/mempool/mempool.hpp"
 #include "node/wallet/wallet_books.hpp"
 
 namespace bezant::node {
@@ -15,6 +16,17 @@ struct FeeOrder {
     std::uint64_t units_per_byte = 0;
     Amount fee_max = keys::fee_max_default;
 };
+
+/// Returns the least whole fee rate for each byte that reaches a fee for each kilobyte.
+[[nodiscard]] inline std::uint64_t fee_rate_to_reach(Amount per_kilobyte) {
+    return per_kilobyte.value / 1'000 + (per_kilobyte.value % 1'000 == 0 ? 0 : 1);
+}
+
+/// Peers cannot raise a fee by more than this factor, unless the payer agrees.
+inline constexpr std::uint64_t peers_factor_max = 50;
+
+/// An idempotency key that begins so was drawn at random, so no older payment can have had it.
+inline constexpr std::string_view random_key_prefix = "random-";
 
 /// An order to pay.
 struct SendOrder {
@@ -29,7 +41,7 @@ struct SendOrder {
 };
 
 enum class SendError : std::uint8_t {
-    scanning,            ///< some blocks have not been read yet, so coins may be missing
+    scanning,            ///< the wallet lacks blocks, so coins may be missing or spent
     out_of_range,        ///< as ChoiceError
     insufficient_funds,  ///< as ChoiceError
     too_many_coins,      ///< as ChoiceError
@@ -44,6 +56,10 @@ enum class SendError : std::uint8_t {
     no_coin_to_bump,   ///< it has no coin that a child could spend
     fee_is_enough,     ///< it pays the fee rate already
     nothing_to_merge,  ///< there are fewer than two such coins
+    not_relayed,       ///< peers refuse the payment to speed up, whatever its child pays
+    cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two rivals
+    may_be_paid,       ///< see NodeWallet::may_have_paid
+    database_locked,
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 
@@ -54,12 +70,16 @@ public:
     using Plan = Result<keys::CoinChoice, SendError>;
 
     /// The books must be up to date.
-    PaymentPlanner(WalletBooks& books, const Driver& driver)
-        : books_(books), archive_(driver.archive()), pool_(driver.participant().mempool()) {}
+    PaymentPlanner(WalletBooks& books, const Archive& archive, const Mempool& pool)
+        : books_(books), archive_(archive), pool_(pool) {}
 
     /// Chooses confirmed coins or, if they are not enough, also change of the wallet's own waiting
     /// payments, as far as the pool allows chains of payments.
-    [[nodiscard]] Plan choose(const SendOrder& order, Random& random);
+    /// The `required` coins are spent in any case.
+    [[nodiscard]] Plan choose(const SendOrder& order, Random& random,
+                              std::vector<keys::SpentCoin> required = {});
+    /// Returns whether a payment of these coins depends on no more payments than the pool allows.
+    [[nodiscard]] bool fits_pool(const keys::CoinChoice& choice) const;
     /// Returns the most that one payment can pay now under this order's conditions, whatever its
     /// amount.
     [[nodiscard]] Amount payable(const SendOrder& order);

@@ -6,7 +6,9 @@
 
 #include <utility>
 
+#include <unistd.h>
 #include "core/base/check.hpp"
+#include "core/base/hex.hpp"
 #include "system/file_lock.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
@@ -38,6 +40,19 @@ std::filesystem::path database_beside(const std::filesystem::path& wallet_file) 
     return system::resolve_links(wallet_file) += ".db";
 }
 
+/// A database that exists stays in use when the rights of the wallet's folder change.
+std::filesystem::path find_database(const std::filesystem::path& path, const keys::WalletFile& file,
+                                    const std::filesystem::path& spare_folder) {
+    std::filesystem::path beside = database_beside(path);
+    if (system::is_taken(beside) || spare_folder.empty() || file.keys.front().keys.empty())
+        return beside;
+    const PublicKeyHash id = public_key_hash(file.keys.front().keys.front());
+    const std::filesystem::path spare =
+        spare_folder / ("wallet-" + to_hex(id.view().first(8)) + ".db");
+    const bool is_writable = access((beside.parent_path() / ".").c_str(), W_OK) == 0;
+    return system::is_taken(spare) || !is_writable ? spare : beside;
+}
+
 Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, WalletDatabase* database,
                                        keys::Keyring& keyring, const WalletChange& change) {
     const auto lock = system::FileLock::to_change(path);
@@ -53,14 +68,15 @@ Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, Wallet
     file->keys = keyring.keys();
     file->gap_limit = keyring.gap_limit();
     if (done && change) done = change(*file);
-    if (done && *file != before) {
+    if (done && database != nullptr) done = database->begin(true);
+    if (!done) return unexpected{done.error()};
+    if (*file != before) {
         done = system::write_private_file(system::resolve_links(path), encoded(*file),
                                           system::Existing::replace, path);
     }
-    if (done && database != nullptr) {
-        database->begin(true);
-        database->put(file->keys);
-        done = database->commit();
+    if (database != nullptr) {
+        if (done) database->put(file->keys);
+        if (auto committed = database->commit(); done) done = std::move(committed);
     }
     if (!done) return unexpected{done.error()};
     CHECK(keyring.merge(file->keys, file->gap_limit), "a change keeps the keys");

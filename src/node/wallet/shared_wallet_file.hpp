@@ -22,6 +22,11 @@ using FileStamp = std::array<std::int64_t, 3>;
 /// Returns the path of the database beside a wallet's file.
 [[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);
 
+/// Returns that path, or one in the spare folder if there is one and the wallet's is not writable.
+[[nodiscard]] std::filesystem::path find_database(const std::filesystem::path& path,
+                                                  const keys::WalletFile& file,
+                                                  const std::filesystem::path& spare_folder);
+
 /// Changes the counts or the secret of a file. The keyring follows only if the file is written.
 using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
 

@@ -114,7 +114,7 @@ Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet
     const BlockTree& blocks = driver.archive().blocks();
     const Height height = blocks.height_of(blocks.find(position.tip).value_or(genesis_index));
     const Bytes pending = record_key(wallet, WalletRecord::pending);
-    database.begin(true);
+    if (const auto begun = database.begin(true); !begun) return unexpected{begun.error()};
     store.scan(Family::wallet, [&](ByteView key, ByteView value) {
         // A key does not say whose idempotency key it is, but another wallet's never matches.
         if (key.size() == Hash256::size_bytes) {

@@ -3,40 +3,101 @@
 #include "node/wallet/wallet_books.hpp"
 
 #include <algorithm>
+#include "core/base/prefetch.hpp"
 
 namespace bezant::node {
 
-WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring, Driver& driver)
+namespace {
+
+struct FreeCoin {
+    std::uint64_t inverted_amount = 0;
+    std::uint32_t start_of_id = 0;
+    std::uint32_t index = 0;
+    const PaymentFacts* creator = nullptr;
+};
+
+std::uint32_t start_of(const TransactionId& id) {
+    std::uint32_t start = 0;
+    for (const Byte byte : id.view().first(sizeof start)) start = start << 8U | byte;
+    return start;
+}
+
+/// Sorts the coins first, and fetches their facts ahead. That saves a fifth of the start of a node
+/// with 200,000 coins.
+void insert_all(std::vector<FreeCoin>& found, keys::CoinsByAmount& coins) {
+    constexpr std::size_t ahead = 8;
+    std::ranges::sort(found, {}, [](const FreeCoin& coin) {
+        return std::pair{coin.inverted_amount, coin.start_of_id};
+    });
+    coins.reserve(found.size());
+    for (std::size_t i = 0; i < found.size(); ++i) {
+        if (i + 2 * ahead < found.size()) {
+            prefetch(found[i + 2 * ahead].creator, sizeof(TransactionId) + sizeof(Transaction));
+            prefetch(found[i + ahead].creator->transaction.outputs.data(), sizeof(Output));
+        }
+        const FreeCoin& coin = found[i];
+        coins.insert(
+            {{coin.creator->id, coin.index}, coin.creator->transaction.outputs[coin.index]});
+    }
+}
+
+}  // namespace
+
+WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring,
+                         const LedgerView& ledger)
     : graph_(graph),
       keyring_(keyring),
-      driver_(driver),
-      blocks_(driver.archive().blocks()),
-      tip_(driver.archive().stored_tip()) {
+      ledger_(ledger),
+      blocks_(ledger.blocks()),
+      tip_(ledger.tip()) {
     (void)has_keys_of_known_owners();
     start_over();
 }
 
-void WalletBooks::note(Payment payment) {
-    const bool is_new = !unconfirmed_.contains(payment) && payment->sightings.empty();
+void WalletBooks::note(Payment payment, bool is_new) {
+    if (is_new) unconfirmed_.insert(payment);
     file(payment);
-    if (!is_new || are_verdicts_stale_ || !judge_alone(payment)) are_verdicts_stale_ = true;
+    if (!is_new || !payment->sightings.empty() || are_verdicts_stale_ || !judge_alone(payment))
+        are_verdicts_stale_ = true;
+}
+
+void WalletBooks::mark_changed(Height first) {
+    for (const auto& seen : graph_.seen(first, next_height())) changed_.insert(seen.payment);
 }
 
 void WalletBooks::update(bool is_behind) {
-    if (tip_ != driver_.archive().stored_tip()) move_to(driver_.archive().stored_tip());
-    if (has_keys_of_known_owners()) start_over();
+    if (tip_ != ledger_.tip()) move_to(ledger_.tip());
+    if (has_keys_of_known_owners()) {
+        start_over();
+        mark_changed({});
+    }
     const bool was_behind = std::exchange(is_behind_, is_behind);
     const bool are_revived_held =
         std::ranges::all_of(revived_, [&](Payment payment) { return is_held(payment); });
     if (are_verdicts_stale_ || was_behind != is_behind || !are_revived_held) judge_all();
 }
 
+/// Keys are only added, so no coin has to go.
 void WalletBooks::start_over() {
     other_owners_.clear();
-    history_.clear();
-    places_.clear();
     received_.clear();
-    for (const PaymentFacts& payment : graph_.all()) file(&payment);
+    lost_rewards_.clear();
+    std::vector<FreeCoin> found;
+    found.reserve(graph_.all().size());
+    for (const PaymentFacts& payment : graph_.all()) {
+        note_other_owners(&payment);
+        const Sighting* const block = on_chain(&payment);
+        if (block == nullptr) {
+            unconfirmed_.insert(&payment);
+            continue;
+        }
+        count(&payment, true);
+        for (std::uint32_t i = 0; i < payment.transaction.outputs.size(); ++i)
+            if (enter_coin(&payment, *block, i))
+                found.push_back({~payment.transaction.outputs[i].amount.value, start_of(payment.id),
+                                 i, &payment});
+    }
+    insert_all(found, free_);
     are_verdicts_stale_ = true;
 }
 
@@ -53,64 +114,77 @@ bool WalletBooks::has_keys_of_known_owners() {
 
 void WalletBooks::move_to(BlockIndex tip) {
     const Height immature_before = first_immature();
-    const BlockIndex old_tip = std::exchange(tip_, tip);
-    const BlockIndex fork = blocks_.fork_point(old_tip, tip);
-    for (BlockIndex block : {old_tip, tip}) {
-        for (; block != fork; block = blocks_[block].parent)
-            for (const Payment payment : graph_.seen_in(blocks_[block].hash)) file(payment);
-    }
-    const Height first = std::min(immature_before, first_immature());
-    const std::vector recent(rewards_.lower_bound({first, {}}), rewards_.end());
-    for (const auto& [height, reward] : recent) update_coin(reward);
+    const Height end_before = next_height();
+    const Height fork = blocks_.height_of(blocks_.fork_point(std::exchange(tip_, tip), tip));
+    for (const auto& seen : graph_.seen(next(fork), std::max(end_before, next_height())))
+        file(seen.payment);
+    const Height immature = first_immature();
+    for (const auto& seen :
+         graph_.seen(std::min(immature_before, immature), std::max(immature_before, immature)))
+        if (seen.position == 0) file(seen.payment);
     are_verdicts_stale_ = true;
 }
 
 /// Brings all that depends on a payment's block up to date.
 void WalletBooks::file(Payment payment) {
     changed_.insert(payment);
-    if (const auto old = places_.extract(payment)) {
-        history_.erase(old.mapped());
-        count(payment, UINT64_MAX);
-    }
-    if (on_chain(payment) == nullptr) {
-        unconfirmed_.insert(payment);
-    } else {
-        unconfirmed_.erase(payment);
-        if (concerns(payment->transaction, payment->spent, keyring_)) {
-            history_.emplace(places_[payment] = place_of(payment), payment);
-            count(payment, 1);
-        }
-    }
-    const auto update_if_ours = [&](const OutPoint& outpoint, const Output& output) {
-        if (is_ours(output, keyring_)) return update_coin(outpoint);
-        other_owners_.insert(DigestHasher{}(output.owner));
-    };
+    const bool was_confirmed = unconfirmed_.erase(payment) + lost_rewards_.erase(payment) == 0;
+    const bool is_confirmed = on_chain(payment) != nullptr;
+    if (!is_confirmed) unconfirmed_.insert(payment);
+    if (is_confirmed != was_confirmed) count(payment, is_confirmed);
+    note_other_owners(payment);
     for (std::size_t i = 0; i < payment->spent.size(); ++i)
-        update_if_ours(payment->transaction.inputs[i].previous, payment->spent[i]);
+        if (is_ours(payment->spent[i], keyring_))
+            update_coin(payment->transaction.inputs[i].previous);
     for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
-        update_if_ours({payment->id, i}, payment->transaction.outputs[i]);
+        if (is_ours(payment->transaction.outputs[i], keyring_)) update_coin({payment->id, i});
 }
 
-/// Adds a payment's outputs to what their owners received, or subtracts them if `sign` is -1.
-void WalletBooks::count(Payment payment, std::uint64_t sign) {
-    for (const Output& output : payment->transaction.outputs)
-        if (is_ours(output, keyring_)) received_[output.owner] += sign * output.amount.value;
+void WalletBooks::note_other_owners(Payment payment) {
+    for (const auto* outputs : {&payment->spent, &payment->transaction.outputs})
+        for (const Output& output : *outputs)
+            if (!is_ours(output, keyring_)) other_owners_.insert(DigestHasher{}(output.owner));
 }
 
-/// Moves a coin into the sets that it belongs to now.
+/// Adds a payment's outputs to what their owners received, or subtracts them.
+void WalletBooks::count(Payment payment, bool is_confirmed) {
+    for (const Output& output : payment->transaction.outputs) {
+        const Wide amount = output.amount.value;
+        if (is_ours(output, keyring_)) received_[output.owner] += is_confirmed ? amount : -amount;
+    }
+}
+
+/// Moves a coin into the set that it belongs to now.
 void WalletBooks::update_coin(const OutPoint& outpoint) {
-    if (const auto old = coins_.extract(outpoint)) rewards_.erase({old.mapped().height, outpoint});
+    immature_.erase(outpoint);
+    mature_and_reserved_.erase(outpoint);
     free_.erase(outpoint);
     const Payment creator = graph_.find(outpoint.transaction);
     const Sighting* const block = creator == nullptr ? nullptr : on_chain(creator);
-    if (block == nullptr || confirmed_spender(outpoint) != nullptr) return;
-    const Output& output = creator->transaction.outputs.at(outpoint.index);
-    if (!is_ours(output, keyring_)) return;
-    const bool is_reward = creator->transaction.is_coinbase() && block->height > Height{};
-    coins_.emplace(outpoint, Coin{output, block->height, is_reward});
-    if (is_reward) rewards_.emplace(block->height, outpoint);
-    if (!reserved_.contains(outpoint) && (!is_reward || block->height < first_immature()))
-        free_.insert({outpoint, output});
+    if (block != nullptr && enter_coin(creator, *block, outpoint.index))
+        free_.insert({outpoint, creator->transaction.outputs[outpoint.index]});
+}
+
+/// Enters an output of a confirmed payment if it is an immature or reserved coin of the wallet.
+/// Returns whether it is a free one.
+bool WalletBooks::enter_coin(Payment creator, const Sighting& block, std::uint32_t index) {
+    const OutPoint outpoint{creator->id, index};
+    const Output& output = creator->transaction.outputs.at(index);
+    if (!is_ours(output, keyring_) || confirmed_spender(outpoint) != nullptr) return false;
+    if (is_mature(block) && !reserved_.contains(outpoint)) return true;
+    (is_mature(block) ? mature_and_reserved_ : immature_).emplace(outpoint, output);
+    return false;
+}
+
+bool WalletBooks::is_mature(const Sighting& block) const {
+    return block.position != 0 || block.height == Height{} || block.height < first_immature();
+}
+
+/// Returns whether a payment concerns the wallet, and has this position on the chain.
+bool WalletBooks::is_in_history(const PaymentGraph::Position& seen) const {
+    const Sighting* const block = on_chain(seen.payment);
+    return block != nullptr && block->height == seen.height && block->position == seen.position &&
+           concerns(seen.payment->transaction, seen.payment->spent, keyring_);
 }
 
 const Sighting* WalletBooks::on_chain(Payment payment) const {
@@ -133,7 +207,7 @@ Height WalletBooks::next_height() const { return next(blocks_.height_of(tip_)); 
 /// Returns the lowest height whose reward the next block cannot spend (rule immature_coinbase).
 Height WalletBooks::first_immature() const {
     const std::uint32_t end = next_height().value + 1;
-    return Height{end - std::min(end, driver_.archive().parameters().coinbase_maturity)};
+    return Height{end - std::min(end, ledger_.coinbase_maturity())};
 }
 
 }  // namespace bezant::node

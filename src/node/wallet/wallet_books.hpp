@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "core/keys/coins_by_amount.hpp"
-#include "node/driver/driver.hpp"
+#include "node/wallet/ledger_view.hpp"
 #include "node/wallet/wallet_meaning.hpp"
 
 namespace bezant::node {
@@ -38,7 +38,7 @@ struct UnspentCoin {
     friend bool operator==(const UnspentCoin&, const UnspentCoin&) = default;
 };
 
-/// What follows from a wallet's facts, its keys, and the node's stored chain and pool: the status
+/// What follows from a wallet's facts, its keys, a chain and a pool: the status
 /// of each payment, the coins, the balance and the history. All members are caches of that
 /// function, so nothing depends on the order in which things happened. The tests have its plain
 /// form (tests/unit/node/wallet/naive_wallet.hpp).
@@ -49,10 +49,13 @@ public:
     using Payment = const PaymentFacts*;
 
     /// All three must outlive the books.
-    WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring, Driver& driver);
+    WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring, const LedgerView& ledger);
 
     /// Notes that the graph has new facts of this payment. O(log n) for each of its coins.
-    void note(Payment payment);
+    /// `is_new` says that they are its first.
+    void note(Payment payment, bool is_new);
+    /// Lets `take_changed` also return the payments that are confirmed from this height on.
+    void mark_changed(Height first);
     /// Follows the chain and the keys. After a new block this also costs a pass over the
     /// unconfirmed payments. `is_behind` says that the wallet lacks blocks, or knows of later ones
     /// than the node has. A missing coin then proves nothing, and only rivals make a payment lost.
@@ -79,17 +82,35 @@ public:
     [[nodiscard]] bool is_trusted(Payment payment) const {
         return is_waiting(payment) && counts(payment) && verdict_of(payment)->is_trusted;
     }
+    [[nodiscard]] const PaymentGraph& graph() const { return graph_; }
+    /// Returns whether a coin, of any owner, is unspent on the chain, or of a waiting payment.
+    [[nodiscard]] bool exists(const OutPoint& coin) const {
+        return is_waiting(graph_.find(coin.transaction)) || ledger_.has_coin(coin);
+    }
+    /// Returns whether a new payment of the wallet can spend a coin.
+    [[nodiscard]] bool is_usable(const OutPoint& coin) const {
+        return free_.contains(coin) ||
+               (change_.contains(coin) && ledger_.allows_child_of(coin.transaction));
+    }
     /// Returns whether a waiting payment spends this coin of the wallet.
     [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
     /// Returns the payments that are news to a caller who knows the chain up to a height: those
     /// confirmed above it, and the unconfirmed ones, unless a rival up to it made them lost. The
     /// newest comes first.
-    [[nodiscard]] std::vector<Payment> since(Height known) const;
+    /// Lost rewards above the tip are news only up to `ahead` blocks after that height.
+    [[nodiscard]] std::vector<Payment> since(Height known, std::uint32_t ahead = 1) const;
+    /// Returns the lost and the abandoned payments that spend the wallet's coins, oldest first.
+    [[nodiscard]] std::vector<Payment> failed() const;
     /// Returns these payments, which wait, and their waiting ancestors, each after its parents.
     [[nodiscard]] std::vector<Payment> with_ancestors(std::vector<Payment> payments) const;
     /// Returns the waiting payments that concern the wallet, oldest first.
     [[nodiscard]] std::vector<Payment> waiting() const;
 
+    /// Visits the confirmed, unspent coins, in no order.
+    void each_coin(const std::function<void(const OutPoint&)>& visit) const;
+    /// Returns the block of a payment on the chain, or null.
+    [[nodiscard]] const Sighting* on_chain(Payment payment) const;
+    [[nodiscard]] Height next_height() const;
     /// Returns all unspent coins, ordered by outpoint.
     [[nodiscard]] std::vector<UnspentCoin> unspent() const;
     /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
@@ -121,12 +142,14 @@ private:
     void start_over();
     void move_to(BlockIndex tip);
     void file(Payment payment);
-    void count(Payment payment, std::uint64_t sign);
+    void count(Payment payment, bool is_confirmed);
+    void note_other_owners(Payment payment);
     void update_coin(const OutPoint& outpoint);
-    [[nodiscard]] const Sighting* on_chain(Payment payment) const;
+    [[nodiscard]] bool enter_coin(Payment creator, const Sighting& block, std::uint32_t index);
+    [[nodiscard]] bool is_mature(const Sighting& block) const;
+    [[nodiscard]] bool is_in_history(const PaymentGraph::Position& seen) const;
     [[nodiscard]] Payment confirmed_spender(const OutPoint& coin) const;
     [[nodiscard]] bool has_keys_of_known_owners();
-    [[nodiscard]] Height next_height() const;
     [[nodiscard]] Height first_immature() const;
 
     // Payments that are not on the chain (wallet_books_unconfirmed.cpp).
@@ -134,6 +157,7 @@ private:
     [[nodiscard]] bool judge_alone(Payment payment);
     [[nodiscard]] Verdict judge(Payment payment) const;
     void note_missing_coin(Verdict& verdict, const OutPoint& coin) const;
+    void apply_verdict(Payment payment);
     void reserve_coins(Payment payment);
     [[nodiscard]] const Verdict* verdict_of(Payment payment) const;
     [[nodiscard]] bool is_waiting(Payment payment) const;
@@ -150,24 +174,26 @@ private:
 
     const PaymentGraph& graph_;
     const keys::Keyring& keyring_;
-    Driver& driver_;
+    const LedgerView& ledger_;
     const BlockTree& blocks_;
     BlockIndex tip_;
     bool is_behind_ = true;
     std::set<Payment> changed_;
 
     std::array<std::size_t, keys::key_branches.size()> key_counts_{};
-    std::set<std::size_t> other_owners_;  ///< the first bytes of owners that were not ours
-    std::map<Place, Payment> history_;    ///< confirmed payments that concern the wallet
-    std::map<Payment, Place> places_;     ///< the same, by payment
-    std::map<PublicKeyHash, std::uint64_t> received_;  ///< by them; modulo 2^64
-    std::map<OutPoint, Coin> coins_;                   ///< unspent on the chain
-    std::set<std::pair<Height, OutPoint>> rewards_;    ///< those of them that coinbases created
+    std::set<std::size_t> other_owners_;      ///< the first bytes of owners that were not ours
+    std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments
+    // Each coin that is unspent on the chain is in one of these.
+    std::map<OutPoint, Output> immature_;
+    std::map<OutPoint, Output> mature_and_reserved_;
     keys::CoinsByAmount free_;
 
+    /// Only the return of its block changes a lost reward, so it leaves `unconfirmed_`.
+    std::map<Payment, Verdict> lost_rewards_;
     std::set<Payment> unconfirmed_;
     bool are_verdicts_stale_ = true;
     std::map<Payment, Verdict> verdicts_;
+    std::vector<Payment> failed_;
     std::vector<Payment> revived_;  ///< given up, but waiting because the pool holds them
     std::set<OutPoint> reserved_;   ///< spent by waiting payments
     keys::CoinsByAmount change_;

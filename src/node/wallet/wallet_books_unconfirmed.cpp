@@ -10,16 +10,21 @@ void WalletBooks::judge_all() {
     are_verdicts_stale_ = false;
     verdicts_.clear();
     revived_.clear();
+    failed_.clear();
     change_.clear();
     const std::set<OutPoint> reserved_before = std::exchange(reserved_, {});
     const auto all = parents_first({unconfirmed_.begin(), unconfirmed_.end()},
                                    [&](Payment parent) { return unconfirmed_.contains(parent); });
     for (const Payment payment : all) verdicts_.emplace(payment, judge(payment));
-    for (const Payment payment : all)
-        if (is_waiting(payment)) reserve_coins(payment);
+    for (const Payment payment : all) apply_verdict(payment);
     for (const OutPoint& coin : reserved_before)
         if (!reserved_.contains(coin)) update_coin(coin);
     changed_.insert(all.begin(), all.end());
+    for (const Payment payment : all) {
+        if (!payment->transaction.is_coinbase() || is_waiting(payment)) continue;
+        unconfirmed_.erase(payment);
+        lost_rewards_.insert(verdicts_.extract(payment));
+    }
 }
 
 /// Judges a new payment if that changes no other verdict, and returns whether it did. So a payment
@@ -32,7 +37,7 @@ bool WalletBooks::judge_alone(Payment payment) {
         std::ranges::any_of(payment->transaction.inputs, has_rival))
         return false;
     verdicts_.emplace(payment, judge(payment));
-    if (is_waiting(payment)) reserve_coins(payment);
+    apply_verdict(payment);
     return true;
 }
 
@@ -70,12 +75,17 @@ void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) cons
     const Payment parent = graph_.find(coin.transaction);
     const Verdict* const of_parent = verdict_of(parent);
     if (is_waiting(parent)) return;
-    if (is_behind_ ? of_parent == nullptr : driver_.ledger().coin(coin).has_value()) return;
+    if (is_behind_ ? of_parent == nullptr : ledger_.has_coin(coin)) return;
     verdict.status = PaymentStatus::lost;
     if (of_parent == nullptr) return;
     verdict.rivals =
         parent->transaction.is_coinbase() ? std::vector{parent->id} : of_parent->rivals;
     verdict.lost_at = of_parent->lost_at;
+}
+
+void WalletBooks::apply_verdict(Payment payment) {
+    if (is_waiting(payment)) return reserve_coins(payment);
+    if (concerns({}, payment->spent, keyring_)) failed_.push_back(payment);
 }
 
 /// Completes the verdict of a waiting payment, reserves its coins and notes its change. Its parents
@@ -101,7 +111,7 @@ void WalletBooks::reserve_coins(Payment payment) {
             continue;
         }
         reserved_.insert(coin);
-        free_.erase(coin);
+        if (free_.contains(coin)) update_coin(coin);
         change_.erase(coin);
     }
     std::ranges::sort(verdict.rivals);
@@ -111,8 +121,9 @@ void WalletBooks::reserve_coins(Payment payment) {
 }
 
 const WalletBooks::Verdict* WalletBooks::verdict_of(Payment payment) const {
-    const auto found = verdicts_.find(payment);
-    return found == verdicts_.end() ? nullptr : &found->second;
+    for (const auto* all : {&verdicts_, &lost_rewards_})
+        if (const auto found = all->find(payment); found != all->end()) return &found->second;
+    return nullptr;
 }
 
 bool WalletBooks::is_waiting(Payment payment) const {
@@ -124,9 +135,7 @@ PaymentStatus WalletBooks::status_of(Payment payment) const {
     return verdict == nullptr ? PaymentStatus::confirmed : verdict->status;
 }
 
-bool WalletBooks::is_held(Payment payment) const {
-    return driver_.participant().mempool().find(payment->id).has_value();
-}
+bool WalletBooks::is_held(Payment payment) const { return ledger_.holds(payment->id); }
 
 bool WalletBooks::counts(Payment payment) const {
     const Verdict* const verdict = verdict_of(payment);

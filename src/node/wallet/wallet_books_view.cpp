@@ -2,7 +2,7 @@
 // Balance, coins and history.
 #include <algorithm>
 
-#include "core/mempool/chain_limits.hpp"
+#include <ranges>
 #include "node/wallet/wallet_books.hpp"
 
 namespace bezant::node {
@@ -10,9 +10,8 @@ namespace bezant::node {
 WalletBalance WalletBooks::balance() const {
     WalletBalance balance;
     balance.spendable = free_.sum();
-    for (auto each = rewards_.lower_bound({first_immature(), {}}); each != rewards_.end(); ++each)
-        if (!reserved_.contains(each->second))
-            add(balance.immature, coins_.at(each->second).output.amount);
+    for (const auto& [coin, output] : immature_)
+        if (!reserved_.contains(coin)) add(balance.immature, output.amount);
     for (const UnspentCoin& coin : waiting_coins()) {
         if (coin.is_reserved) continue;
         add(coin.is_change ? balance.waiting_change : balance.waiting_incoming, coin.output.amount);
@@ -32,29 +31,29 @@ Amount WalletBooks::spendable(std::uint32_t confirmations) const {
 Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                 bool with_immature) const {
     const auto found = received_.find(owner);
-    Amount sum{found == received_.end() ? 0 : found->second};
+    Wide sum = found == received_.end() ? 0 : found->second;
     std::map<OutPoint, Output> too_young;
     visit_recent(confirmations, [&](const OutPoint& coin, const Output& output) {
         if (output.owner == owner) too_young.emplace(coin, output);
     });
-    auto reward = with_immature ? rewards_.end() : rewards_.lower_bound({first_immature(), {}});
-    for (; reward != rewards_.end(); ++reward) {
-        const Output& output = coins_.at(reward->second).output;
-        if (output.owner == owner) too_young.emplace(reward->second, output);
-    }
-    for (const auto& [coin, output] : too_young) sum.value -= output.amount.value;
-    if (confirmations > 0) return sum;
+    for (const auto& [coin, output] : immature_)
+        if (!with_immature && output.owner == owner) too_young.emplace(coin, output);
+    for (const auto& [coin, output] : too_young) sum -= output.amount.value;
+    if (confirmations > 0) return keys::at_most_largest(sum);
     for (const UnspentCoin& coin : waiting_coins())
-        if (coin.output.owner == owner) add(sum, coin.output.amount);
-    return sum;
+        if (coin.output.owner == owner) sum += coin.output.amount.value;
+    return keys::at_most_largest(sum);
 }
 
 /// Visits the outputs of the confirmed payments that have fewer confirmations than these.
 void WalletBooks::visit_recent(
     std::uint32_t confirmations,
     const std::function<void(const OutPoint&, const Output&)>& visit) const {
-    for (const auto& [place, payment] : std::views::reverse(history_)) {
-        if (next_height().value - std::get<Height>(place).value >= confirmations) return;
+    const std::uint32_t end = next_height().value + 1;
+    for (const auto& seen :
+         graph_.seen(Height{end - std::min(end, confirmations)}, next_height())) {
+        if (!is_in_history(seen)) continue;
+        const Payment payment = seen.payment;
         for (std::uint32_t i = 0; i < payment->transaction.outputs.size(); ++i)
             visit({payment->id, i}, payment->transaction.outputs[i]);
     }
@@ -78,22 +77,24 @@ std::vector<UnspentCoin> WalletBooks::waiting_coins() const {
     return coins;
 }
 
+void WalletBooks::each_coin(const std::function<void(const OutPoint&)>& visit) const {
+    for (const keys::SpentCoin& coin : free_) visit(coin.coin);
+    for (const auto* coins : {&immature_, &mature_and_reserved_})
+        for (const auto& [coin, output] : *coins) visit(coin);
+}
+
 std::vector<UnspentCoin> WalletBooks::unspent() const {
-    const Mempool& pool = driver_.participant().mempool();
     std::vector<UnspentCoin> coins = waiting_coins();
-    for (UnspentCoin& coin : coins) {
-        const auto parent = pool.find(coin.outpoint.transaction);
-        coin.is_usable = coin.is_change && !coin.is_reserved && parent &&
-                         is_within_chain_limits(std::span{&*parent, 1}, pool);
-    }
-    for (const auto& [outpoint, coin] : coins_) {
+    for (UnspentCoin& coin : coins) coin.is_usable = is_usable(coin.outpoint);
+    each_coin([&](const OutPoint& outpoint) {
+        const Payment creator = graph_.find(outpoint.transaction);
         coins.push_back({.outpoint = outpoint,
-                         .output = coin.output,
-                         .confirmations = next_height().value - coin.height.value,
-                         .is_mature = !coin.coinbase || coin.height < first_immature(),
+                         .output = creator->transaction.outputs[outpoint.index],
+                         .confirmations = next_height().value - on_chain(creator)->height.value,
+                         .is_mature = !immature_.contains(outpoint),
                          .is_reserved = reserved_.contains(outpoint),
                          .is_usable = free_.contains(outpoint)});
-    }
+    });
     std::ranges::sort(coins, {}, &UnspentCoin::outpoint);
     return coins;
 }
@@ -109,8 +110,8 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.time = block->time;
         item.confirmations = next_height().value - block->height.value;
     } else {
-        item.rivals = verdicts_.at(payment).rivals;
-        item.is_impossible = verdicts_.at(payment).is_impossible;
+        item.rivals = verdict_of(payment)->rivals;
+        item.is_impossible = verdict_of(payment)->is_impossible;
     }
     return item;
 }
@@ -131,22 +132,32 @@ std::map<WalletBooks::Place, WalletBooks::Payment> WalletBooks::unconfirmed_hist
 }
 
 void WalletBooks::visit_history(Payment after, const std::function<bool(Payment)>& visit) const {
-    const std::map<Place, Payment> unconfirmed = unconfirmed_history();
-    const auto start_in = [&](const std::map<Place, Payment>& all) {
-        return std::reverse_iterator{after == nullptr ? all.end()
-                                                      : all.lower_bound(place_of(after))};
-    };
-    auto off = start_in(unconfirmed);
-    auto on = start_in(history_);
-    while (off != unconfirmed.rend() || on != history_.rend()) {
-        const bool is_off_newer =
-            on == history_.rend() || (off != unconfirmed.rend() && off->first > on->first);
-        if (!visit((is_off_newer ? off : on)++->second)) return;
+    std::map<Place, Payment> unconfirmed = unconfirmed_history();
+    for (const auto& [reward, verdict] : lost_rewards_)
+        if (concerns(reward->transaction, {}, keyring_))
+            unconfirmed.emplace(place_of(reward), reward);
+    const Place end = after == nullptr ? Place{next_height(), 0, {}, {}} : place_of(after);
+    std::reverse_iterator off{after == nullptr ? unconfirmed.end() : unconfirmed.lower_bound(end)};
+    for (const auto& seen :
+         std::views::reverse(graph_.seen({}, std::get<0>(end), std::get<1>(end)))) {
+        if (!is_in_history(seen)) continue;
+        for (; off != unconfirmed.rend() && off->first > place_of(seen.payment); ++off)
+            if (!visit(off->second)) return;
+        if (!visit(seen.payment)) return;
     }
+    while (off != unconfirmed.rend() && visit(off->second)) ++off;
 }
 
-std::vector<WalletBooks::Payment> WalletBooks::since(Height known) const {
-    std::map<Place, Payment> news(history_.lower_bound({next(known), 0, {}, {}}), history_.end());
+std::vector<WalletBooks::Payment> WalletBooks::since(Height known, std::uint32_t ahead) const {
+    const Height first = next(known);
+    const Height end{first.value + std::min(ahead, UINT32_MAX - first.value)};
+    std::map<Place, Payment> news;
+    for (const auto& seen : graph_.seen(first, std::max(end, next_height()))) {
+        const Payment payment = seen.payment;
+        if (is_in_history(seen) ||
+            (lost_rewards_.contains(payment) && concerns(payment->transaction, {}, keyring_)))
+            news.emplace(place_of(payment), payment);
+    }
     for (const auto& [payment, verdict] : verdicts_) {
         const bool is_old_loss = verdict.lost_at && *verdict.lost_at <= known;
         if (!is_old_loss && concerns(payment->transaction, payment->spent, keyring_))
@@ -161,6 +172,12 @@ std::vector<WalletBooks::Payment> WalletBooks::waiting() const {
     std::vector<Payment> payments;
     for (const auto& [place, payment] : unconfirmed_history())
         if (is_waiting(payment)) payments.push_back(payment);
+    return payments;
+}
+
+std::vector<WalletBooks::Payment> WalletBooks::failed() const {
+    std::vector<Payment> payments = failed_;
+    std::ranges::sort(payments, {}, [&](Payment payment) { return place_of(payment); });
     return payments;
 }
 

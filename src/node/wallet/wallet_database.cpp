@@ -6,81 +6,11 @@
 #include <algorithm>
 
 #include "core/ledger/codec.hpp"
-#include "system/private_file.hpp"
+#include "node/wallet/database_rows.hpp"
 
 namespace bezant::node {
 
 namespace {
-
-constexpr std::int64_t application_id = 0x425a5744;  // "BZWD"
-
-constexpr std::string_view tables = R"(
-CREATE TABLE public_keys (branch INTEGER PRIMARY KEY, keys BLOB NOT NULL);
-CREATE TABLE key_counts (branch INTEGER PRIMARY KEY, used INTEGER NOT NULL, issued INTEGER NOT NULL);
-CREATE TABLE transactions (id BLOB PRIMARY KEY, bytes BLOB NOT NULL, spent BLOB NOT NULL,
-    seen_at INTEGER NOT NULL, seen_height INTEGER NOT NULL, offered_at INTEGER NOT NULL,
-    given_up INTEGER NOT NULL);
-CREATE TABLE sightings (id BLOB, block BLOB, height INTEGER NOT NULL, position INTEGER NOT NULL,
-    time INTEGER NOT NULL, PRIMARY KEY (id, block)) WITHOUT ROWID;
-CREATE TABLE invoices (key BLOB, id BLOB, order_hash BLOB NOT NULL, paid INTEGER NOT NULL,
-    fee INTEGER NOT NULL, PRIMARY KEY (key, id)) WITHOUT ROWID;
-CREATE TABLE labels (number INTEGER PRIMARY KEY, kind INTEGER NOT NULL, subject BLOB NOT NULL,
-    label TEXT NOT NULL);
-CREATE TABLE imports (hash BLOB PRIMARY KEY) WITHOUT ROWID;
-CREATE TABLE reported (id BLOB PRIMARY KEY, status INTEGER NOT NULL, block BLOB NOT NULL)
-    WITHOUT ROWID;
-CREATE TABLE progress (one INTEGER PRIMARY KEY, tip BLOB NOT NULL, reach INTEGER NOT NULL,
-    watched_receiving INTEGER NOT NULL, watched_change INTEGER NOT NULL,
-    gap_limit INTEGER NOT NULL, genesis BLOB NOT NULL);
-)";
-
-/// Reads the columns of the rows of a query in their order, and notes whether all were valid.
-class Rows {
-public:
-    Rows(sqlite::Database& database, const std::string& query) : row_(database.prepare(query)) {}
-
-    [[nodiscard]] bool step() {
-        column_ = 0;
-        return is_valid && row_.step();
-    }
-    [[nodiscard]] std::int64_t integer() { return row_.integer(column_++); }
-    [[nodiscard]] Amount amount() { return Amount{static_cast<std::uint64_t>(integer())}; }
-    [[nodiscard]] std::uint32_t number(std::uint32_t most = UINT32_MAX) {
-        const std::int64_t value = integer();
-        is_valid = is_valid && value >= 0 && value <= most;
-        return is_valid ? static_cast<std::uint32_t>(value) : 0;
-    }
-    [[nodiscard]] std::string text() { return row_.text(column_++); }
-    /// Reads bytes that are a whole number of items.
-    template <class Item>
-    [[nodiscard]] std::vector<Item> list(Item (*decode)(Decoder&)) {
-        Decoder in{row_.bytes(column_++)};  // NOLINT(misc-const-correctness): `decode` changes it
-        std::vector<Item> items;
-        while (in.left() > 0 && !in.failed()) items.push_back(decode(in));
-        is_valid = is_valid && !in.failed();
-        return items;
-    }
-    template <class Value>
-    [[nodiscard]] Value one(Value (*decode)(Decoder&)) {
-        auto value = whole(row_.bytes(column_++), decode);
-        is_valid = is_valid && value;
-        return std::move(value).value_or(Value{});
-    }
-    template <class Fixed>
-    [[nodiscard]] Fixed fixed() {
-        return one(decode_fixed<Fixed>);
-    }
-    template <class Fixed>
-    [[nodiscard]] static Fixed decode_fixed(Decoder& in) {
-        return in.fixed<Fixed>("hash");
-    }
-
-    bool is_valid = true;
-
-private:
-    sqlite::Statement row_;
-    int column_ = 0;
-};
 
 Output decode_spent_coin(Decoder& in) {
     return {.amount = Amount{in.u64("amount")}, .owner = in.fixed<PublicKeyHash>("owner")};
@@ -88,70 +18,7 @@ Output decode_spent_coin(Decoder& in) {
 
 std::int64_t as_integer(std::uint64_t number) { return static_cast<std::int64_t>(number); }
 
-std::int64_t first_integer(sqlite::Database& database, const std::string& query) {
-    Rows rows{database, query};
-    return rows.step() ? rows.integer() : 0;
-}
-
 }  // namespace
-
-Result<WalletDatabase> WalletDatabase::open(const std::filesystem::path& path,
-                                            const std::filesystem::path& wallet_file) {
-    // SQLite takes an empty file for a new database, and gives its other files the same rights.
-    if (!system::is_taken(path)) {
-        const auto made = system::write_private_file(path, {}, system::Existing::keep, wallet_file);
-        if (!made) return unexpected{made.error()};
-    }
-    // A relative name could be taken for a URI.
-    std::error_code ignored;
-    const std::string name = std::filesystem::absolute(path, ignored).string();
-    WalletDatabase database{sqlite::Database::open_existing(name), path};
-    if (const auto ready = database.prepare_tables(); !ready) return unexpected{ready.error()};
-    return database;
-}
-
-Result<void> WalletDatabase::prepare_tables() {
-    database_.run("PRAGMA busy_timeout = 10000");
-    const std::int64_t id = first_integer(database_, "PRAGMA application_id");
-    const std::int64_t version = first_integer(database_, "PRAGMA user_version");
-    const bool is_new = first_integer(database_, "SELECT count(*) FROM sqlite_master") == 0;
-    if (database_.failed()) return failure();
-    if (!is_new && id != application_id)
-        return unexpected{input_error(path_.string() + " is no wallet database", "move it away")};
-    if (version > wallet_database_version) {
-        return unexpected{
-            input_error(fmt::format("{} has version {}, and this program knows only version {}",
-                                    path_.string(), version, wallet_database_version),
-                        "use a later release of Bezant")};
-    }
-    if (!is_new) return {};
-    database_.run("PRAGMA journal_mode = WAL");
-    begin(true);
-    database_.run(fmt::format("{} PRAGMA application_id = {}; PRAGMA user_version = {}", tables,
-                              application_id, wallet_database_version));
-    return commit();
-}
-
-/// Without a failure of SQLite, the content is what is wrong.
-unexpected<Error> WalletDatabase::failure() const {
-    const std::string name = "the wallet's database " + path_.string();
-    if (database_.failed() && !database_.is_damaged()) {
-        return unexpected{environment_error(name + " cannot be used: " + database_.error(),
-                                            "check its owner, and the free space on the disk")};
-    }
-    return unexpected{input_error(name + " is damaged",
-                                  "put a backup in its place, or move it away: the money stays, "
-                                  "but labels, idempotency keys and waiting payments are lost")};
-}
-
-Result<void> WalletDatabase::make_durable() {
-    database_.run("PRAGMA synchronous = FULL");
-    const bool is_busy = first_integer(database_, "PRAGMA wal_checkpoint(FULL)") != 0;
-    if (database_.failed()) return failure();
-    if (!is_busy) return {};
-    return unexpected{environment_error(
-        "another program uses the wallet's database " + path_.string(), "end it, and start again")};
-}
 
 Result<WalletContent> WalletDatabase::read() {
     WalletContent content;
@@ -162,30 +29,44 @@ Result<WalletContent> WalletDatabase::read() {
 }
 
 bool WalletDatabase::read_payments(PaymentGraph& graph) {
-    std::map<TransactionId, std::set<Sighting>> sightings;
-    Rows seen{database_, "SELECT id, height, position, block, time FROM sightings"};
-    while (seen.step()) {
-        std::set<Sighting>& of_payment = sightings[seen.fixed<TransactionId>()];
-        of_payment.insert(
-            {Height{seen.number()}, seen.number(), seen.fixed<BlockHash>(), seen.number()});
-    }
-    Rows rows{database_, "SELECT * FROM transactions"};
+    Rows rows{
+        database_,
+        "SELECT id, bytes, spent, seen_at, seen_height, given_up, offered_at FROM transactions"};
     while (rows.step()) {
         PaymentFacts facts{.id = rows.fixed<TransactionId>(),
                            .transaction = rows.one(decode_transaction),
                            .spent = rows.list(decode_spent_coin),
                            .seen_at = Time{rows.integer()},
                            .seen_height = Height{rows.number()},
-                           .offered_at = Time{rows.integer()},
-                           .is_given_up = rows.number(1) == 1};
+                           .is_given_up = rows.number(1) == 1,
+                           .offered_at = Time{rows.integer()}};
         const Transaction& transaction = facts.transaction;
         if (facts.id != transaction_id(transaction) ||
             facts.spent.size() != (transaction.is_coinbase() ? 0 : transaction.inputs.size()))
             return false;
-        if (auto found = sightings.extract(facts.id)) facts.sightings = std::move(found.mapped());
         graph.add(std::move(facts));
     }
-    return seen.is_valid && rows.is_valid && sightings.empty();
+    std::vector<std::pair<TransactionId, Sighting>> sightings;
+    sightings.reserve(graph.all().size());
+    Rows seen{database_, "SELECT id, height, position, block, time FROM sightings"};
+    while (seen.step())
+        sightings.push_back(
+            {seen.fixed<TransactionId>(),
+             {Height{seen.number()}, seen.number(), seen.fixed<BlockHash>(), seen.number()}});
+    return seen.is_valid && rows.is_valid && graph.add(sightings);
+}
+
+/// A row that cannot be right counts as none, so the owner is told again.
+std::optional<Reported> WalletDatabase::reported(const TransactionId& payment) {
+    sqlite::Statement& row =
+        statement("SELECT status, block FROM reported WHERE id = ? AND status IN (0, 1, 2, 3)");
+    std::optional<Reported> told;
+    if (row.bind_bytes(payment.view()).step()) {
+        told = {static_cast<PaymentStatus>(row.integer(0)),
+                whole(row.bytes(1), Rows::decode_fixed<BlockHash>).value_or(BlockHash{})};
+    }
+    row.run();
+    return told;
 }
 
 bool WalletDatabase::read_remarks(WalletContent& content) {
@@ -210,13 +91,6 @@ bool WalletDatabase::read_remarks(WalletContent& content) {
 bool WalletDatabase::read_progress(WalletContent& content) {
     Rows imports{database_, "SELECT hash FROM imports"};
     while (imports.step()) content.imports.insert(imports.fixed<Hash256>());
-    Rows told{database_, "SELECT id, status, block FROM reported"};
-    while (told.step()) {
-        Reported& reported = content.reported[told.fixed<TransactionId>()];
-        reported.first =
-            static_cast<PaymentStatus>(told.number(std::to_underlying(PaymentStatus::abandoned)));
-        reported.second = told.fixed<BlockHash>();
-    }
     Rows row{
         database_,
         "SELECT tip, reach, watched_receiving, watched_change, gap_limit, genesis FROM progress"};
@@ -227,7 +101,16 @@ bool WalletDatabase::read_progress(WalletContent& content) {
                             row.number(),
                             row.fixed<BlockHash>()};
     }
-    return imports.is_valid && told.is_valid && row.is_valid;
+    if (!imports.is_valid || !row.is_valid) return false;
+    if (!has_table("marks")) return true;
+    Rows marks{database_, "SELECT work, reported_tip FROM marks"};
+    if (marks.step()) {
+        content.progress.work = Uint256::from_little_endian(marks.fixed<Hash256>().bytes);
+        content.progress.reported_tip = marks.fixed<BlockHash>();
+    }
+    Rows found{database_, "SELECT id FROM found"};
+    while (found.step()) content.found.insert(found.fixed<TransactionId>());
+    return marks.is_valid && found.is_valid;
 }
 
 Result<void> WalletDatabase::merge_keys_into(keys::Keyring& keyring) {
@@ -253,9 +136,14 @@ sqlite::Statement& WalletDatabase::statement(const char* text) {
     return statements_.emplace(text, database_.prepare(text)).first->second;
 }
 
-void WalletDatabase::begin(bool is_durable) {
-    database_.run(is_durable ? "PRAGMA synchronous = FULL; BEGIN IMMEDIATE"
-                             : "PRAGMA synchronous = NORMAL; BEGIN IMMEDIATE");
+Result<void> WalletDatabase::begin(bool is_durable) {
+    is_locked_ = !database_.run_unless_locked(
+        fmt::format("PRAGMA synchronous = {}; PRAGMA busy_timeout = {}; BEGIN IMMEDIATE",
+                    is_durable ? "FULL" : "NORMAL", is_durable && !has_waited_ ? 2'000 : 0));
+    has_waited_ = is_locked_ && (has_waited_ || is_durable);
+    database_.run("PRAGMA busy_timeout = 10000");
+    if (is_locked_) return failure();
+    return {};
 }
 
 Result<void> WalletDatabase::commit() {
@@ -346,6 +234,14 @@ void WalletDatabase::put(const WalletProgress& progress) {
         .bind(as_integer(progress.gap_limit))
         .bind_bytes(progress.genesis.view())
         .run();
+    statement("REPLACE INTO marks VALUES (1, ?, ?)")
+        .bind_bytes(progress.work.to_little_endian())
+        .bind_bytes(progress.reported_tip.view())
+        .run();
+}
+
+void WalletDatabase::put_found(const TransactionId& payment) {
+    statement("INSERT OR IGNORE INTO found VALUES (?)").bind_bytes(payment.view()).run();
 }
 
 void WalletDatabase::put_import(const Hash256& hash) {

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "core/base/hex.hpp"
+#include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
 
 namespace bezant::node {
@@ -49,6 +50,30 @@ std::string_view to_text(PaymentStatus status) {
     return names.at(static_cast<std::size_t>(status));
 }
 
+std::string_view to_text(Obstacle::Kind kind) {
+    constexpr std::array names{"expired", "fee_too_low", "dust"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
+std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
+    const std::string give_up =
+        fmt::format("give it up with 'bezant rpc abandontransaction {}' and the node's --data",
+                    to_hex_reversed(payment.view()));
+    if (obstacle.kind == Obstacle::Kind::expired)
+        return "a payment has waited for two weeks, and is no longer submitted; " + give_up +
+               "; its payer can then pay the same address again";
+    if (obstacle.kind == Obstacle::Kind::dust) {
+        return fmt::format(
+            "peers may refuse a payment with an output below {} BZT; if it is not confirmed, {}, "
+            "and pay at least that much to the same address",
+            to_text(keys::dust_limit(obstacle.fee_rate)), give_up);
+    }
+    return fmt::format(
+        "peers refuse a payment, because they demand {0} units a byte (is there a newer network "
+        "file?); {1}, and pay the same address again with a fee rate of {0}",
+        obstacle.fee_rate, give_up);
+}
+
 std::optional<std::string> warning_of(const WalletNotice& notice, std::string_view address_prefix) {
     using enum PaymentStatus;
     const HistoryItem& item = notice.item;
@@ -59,11 +84,16 @@ std::optional<std::string> warning_of(const WalletNotice& notice, std::string_vi
         return warning("ATTEMPTED DOUBLE SPEND", "another payment tries to spend the same coins, " +
                                                      to_hex_reversed(item.rivals.front().view()));
     }
-    if (notice.kind == WalletNotice::Kind::expired) {
-        return warning("PAYMENT EXPIRED",
-                       "it has waited for two weeks, and is no longer submitted; give it up with "
-                       "abandontransaction");
+    if (notice.kind == WalletNotice::Kind::stuck) {
+        return warning(
+            notice.obstacle.kind == Obstacle::Kind::expired ? "PAYMENT EXPIRED" : "PAYMENT STUCK",
+            advice_on(item.payment.id, notice.obstacle));
     }
+    if (notice.lost_rewards == 0) return std::nullopt;
+    if (notice.lost_rewards > 1)
+        return warning("PAYMENT LOST",
+                       fmt::format("it is one of {} rewards whose blocks have left the chain",
+                                   notice.lost_rewards));
     if (item.status == lost) return warning("PAYMENT LOST", why_lost(item));
     if (notice.before == confirmed && item.status != confirmed)
         return warning("PAYMENT UNDONE", "its block has left the chain");

@@ -2,6 +2,7 @@
 #include "system/sqlite/database.hpp"
 
 #include <sqlite3.h>
+#include <utility>
 
 namespace bezant::sqlite {
 
@@ -35,6 +36,14 @@ void Database::run(const std::string& statements) {
     if (failed()) return;
     if (sqlite3_exec(state_->handle, statements.c_str(), nullptr, nullptr, nullptr) != SQLITE_OK)
         note_failure(*state_);
+}
+
+bool Database::run_unless_locked(const std::string& statements) {
+    if (failed()) return true;
+    run(statements);
+    if (!std::exchange(state_->is_locked, false)) return true;
+    state_->error.clear();
+    return false;
 }
 
 Statement Database::prepare(const std::string& statement) {

@@ -30,6 +30,8 @@ public:
 
     /// Runs one or more statements that have no results.
     void run(const std::string& statements);
+    /// Does the same, but returns false, and goes on working, if another process has a lock.
+    [[nodiscard]] bool run_unless_locked(const std::string& statements);
     /// Prepares a single statement.
     [[nodiscard]] Statement prepare(const std::string& statement);
 

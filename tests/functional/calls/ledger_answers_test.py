@@ -100,7 +100,7 @@ class LedgerAnswers(WalletNodesTest):
     def test_the_fee_follows_what_the_network_demands(self):
         self.run_good("network", "create", "club.toml", "--hash-rate", 0.1, "--least-fee-rate", 9, "--maturity-blocks", 2)
         node = self.bare("--network", self.folder / "club.toml")
-        self.assertEqual(self.ask(node, "estimatesmartfee", 1)["feerate"], Decimal(1_000 * (9 + 1)) / 10**8)
+        self.assertEqual(self.ask(node, "estimatesmartfee", 1)["feerate"], Decimal(1_000 * 9) / 10**8)
         miner = self.ask(node, "getblock", *self.ask(node, "generatetoaddress", 1, STRANGER))["miner"]
         self.ask(node, "generatetoaddress", 3, miner)
         self.assert_fails("^-26: .*fee_too_low", node, "collectrewards", STRANGER, 8)

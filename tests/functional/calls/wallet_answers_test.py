@@ -151,7 +151,7 @@ class WalletAnswers(WalletNodesTest):
         self.node = self.start("ada")
         (warning,) = self.get("getwalletinfo")["warnings"]
         self.assertIn(warning, self.node.log())
-        answer = self.named("sendtoaddress", address=STRANGER, amount=1, idempotency_key="one", passphrase="correct horse")
+        answer = self.named("sendtoaddress", address=STRANGER, amount=3, idempotency_key="one", passphrase="correct horse")
         self.assertIn(warning, answer["warning"])
 
 

@@ -200,7 +200,7 @@ TEST_F(NodeLogTest, SaysWhatBecameOfThePoolTheStoreAndABannedHost) {
 }
 
 TEST_F(NodeLogTest, WarnsOfMoneyAtRiskAndOfAWrongPassword) {
-    written_.wallet_noticed({.kind = WalletNotice::Kind::expired, .item = {}});
+    written_.wallet_noticed({.kind = WalletNotice::Kind::stuck, .item = {}});
     written_.wallet_password_refused();
     EXPECT_THAT(lines(), ElementsAre(StartsWith("warning wallet  PAYMENT EXPIRED"),
                                      StartsWith("warning wallet  a call had a wrong password")));

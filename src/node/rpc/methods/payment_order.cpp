@@ -40,6 +40,10 @@ ErrorCode code_of(node::SendError error) {
         case no_coin_to_bump:
         case fee_is_enough:
         case nothing_to_merge:
+        case not_relayed:
+        case cannot_exclude:
+        case may_be_paid:
+        case database_locked:
             return ErrorCode::wallet_error;
     }
     return ErrorCode::wallet_error;
@@ -68,23 +72,30 @@ bool is_set(const Arguments& arguments, std::string_view name) {
 
 /// The id of the payment, or, if `verbose` is set, an object with amount and fee, too.
 Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet,
-                       const node::Receipt& receipt) {
+                       const node::Receipt& receipt, bool is_repeated) {
     const node::PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
     const node::PaymentStatus status = wallet.books().status_of(payment);
-    if (status != node::PaymentStatus::confirmed &&
-        !call.node.participant().mempool().find(payment->id)) {
+    if (const auto obstacle = wallet.obstacle_of(payment->id)) {
+        call.afterwards.warn(advice_on(payment->id, *obstacle));
+    } else if (status != node::PaymentStatus::confirmed &&
+               wallet.state() == node::WalletState::up_to_date &&
+               !call.node.participant().mempool().find(payment->id)) {
         call.afterwards.warn(
             fmt::format("the payment of this idempotency key is {}, and not in the node's pool; to "
                         "pay again with the key, give it up with abandontransaction",
                         to_text(status)));
     }
+    if (status != node::PaymentStatus::confirmed)
+        warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
     if (const auto warning = wallet.database_warning();
         warning && call.arguments.find("idempotency_key"))
         call.afterwards.warn(*warning);
     const std::string id = shown_hash(receipt.payment);
     if (!is_set(call.arguments, "verbose")) return json::value(id);
-    return json::object{
-        {"txid", id}, {"amount", in_json(receipt.paid)}, {"fee", in_json(receipt.fee)}};
+    return json::object{{"txid", id},
+                        {"amount", in_json(receipt.paid)},
+                        {"fee", in_json(receipt.fee)},
+                        {"repeated", is_repeated}};
 }
 
 }  // namespace
@@ -147,7 +158,7 @@ Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
     if (given) return node::FeeOrder{arguments.rate(*given), fee_max};
     const auto rate = fee_rate_within(call.node, target ? arguments.number(*target) : 1);
     if (!rate) return unexpected{rate.error()};
-    return node::FeeOrder{*rate, fee_max};
+    return node::FeeOrder{std::max(*rate, call.node.wallet()->missed_fee_rate()), fee_max};
 }
 
 Result<node::SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
@@ -182,36 +193,49 @@ Result<node::SendOrder, RpcError> order_of(const Call& call) {
     return order_of(call, {{amount, *owner}}, meaning_of(arguments));
 }
 
-/// No other call can run between unlocking and locking, so this neither uses nor changes what other
-/// callers have unlocked.
+/// Unlocks and pays in one step, so this neither uses nor changes what other callers have unlocked.
+/// Only if unlocking adds keys, for which blocks must be read, does it lock again, and wait.
 boost::asio::awaitable<Answer> with_passphrase(const Call& call, const Paying& paying) {
-    const auto found = wallet_of(call);
+    auto found = wallet_of(call);
     if (!found) co_return unexpected{found.error()};
     node::NodeWallet& wallet = **found;
-    if (!call.arguments.find("passphrase")) co_return paying(wallet);
-    if (wallet.keyring().is_unlocked()) {
+    std::optional<Result<SecretBytes<64>>> seed;
+    if (call.arguments.find("passphrase") && wallet.keyring().is_unlocked()) {
         call.afterwards.warn("'passphrase' was not checked, because the wallet is unlocked");
-        co_return paying(wallet);
+    } else if (call.arguments.find("passphrase")) {
+        const keys::WalletFile file = wallet.file();
+        const std::string password = text_named(call.arguments, "passphrase");
+        seed = co_await call.watch.run_in_background(
+            [&] { return node::unsealed_seed(file, password); });
+        if (!seed) co_return json::value(nullptr);
+        if (!*seed) co_return refuse_password(wallet, seed->error());
     }
-    const keys::WalletFile file = wallet.file();
-    const std::string password = text_named(call.arguments, "passphrase");
-    const auto seed =
-        co_await call.watch.run_in_background([&] { return node::unsealed_seed(file, password); });
-    if (!seed) co_return json::value(nullptr);
-    if (!*seed) co_return refuse_password(wallet, seed->error());
-    if (call.node.wallet()->keyring().is_unlocked()) co_return paying(wallet);
-    const auto unlocked = wallet.unlock(**seed, seconds(60));
-    if (!unlocked) co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
-    Answer answer = paying(wallet);
-    wallet.lock();
-    co_return answer;
+    for (;;) {
+        found = co_await awaited_wallet(call);
+        if (!found) co_return unexpected{found.error()};
+        if (!seed || wallet.keyring().is_unlocked()) co_return paying(wallet);
+        const std::size_t key_count = wallet.keyring().key_count();
+        const auto unlocked = wallet.unlock(**seed, seconds(60));
+        if (!unlocked)
+            co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
+        std::optional<Answer> answer;
+        if (wallet.state() != node::WalletState::scanning ||
+            wallet.keyring().key_count() == key_count)
+            answer = paying(wallet);
+        wallet.lock();
+        if (answer) co_return *std::move(answer);
+    }
 }
 
 boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& order) {
     const Paying paying = [&](node::NodeWallet& wallet) -> Answer {
-        const auto receipt = wallet.pay(order);
-        if (!receipt) return unexpected{payment_error(call, receipt.error(), order)};
-        return receipt_in_json(call, wallet, *receipt);
+        // Peers may have told their least fees while the call waited.
+        node::SendOrder present = order;
+        present.fee = fee_order_of(call).value_or(order.fee);
+        const std::size_t known = wallet.live().graph().all().size();
+        const auto receipt = wallet.pay(present);
+        if (!receipt) return unexpected{payment_error(call, receipt.error(), present)};
+        return receipt_in_json(call, wallet, *receipt, known == wallet.live().graph().all().size());
     };
     co_return co_await with_passphrase(call, paying);
 }
@@ -221,6 +245,7 @@ RpcError payment_error(const Call& call, const node::PaymentError& error,
     if (const auto* refusal = std::get_if<Refusal>(&error))
         return error_for(call.node.archive(), *refusal);
     const node::SendError why = std::get<node::SendError>(error);
+    if (why == node::SendError::scanning) return not_up_to_date(*call.node.wallet());
     std::string message{to_text(why)};
     if (why == node::SendError::locked) {
         message +=
@@ -241,6 +266,14 @@ RpcError payment_error(const Call& call, const node::PaymentError& error,
         why != nullptr && asks_for_too_much(*why)) {
         refusal.message += fmt::format("; at most {} BZT can be paid now",
                                        to_text(call.node.wallet()->payable(order)));
+    }
+    if (const auto* why = std::get_if<node::SendError>(&error);
+        why != nullptr && *why == node::SendError::may_be_paid) {
+        if (const node::PaymentFacts* const paid = call.node.wallet()->may_have_paid(order))
+            refusal.message += fmt::format(
+                "; if you want a second one, first note what that one was for: 'bezant rpc "
+                "setcomment {} TEXT'",
+                shown_hash(paid->id));
     }
     return refusal;
 }
@@ -265,7 +298,8 @@ std::vector<ErrorCase> payment_errors() {
              "the money is change from too long a chain of unconfirmed payments, or from one that "
              "is not in the pool"},
             {ErrorCode::wallet_error,
-             "the wallet is still scanning blocks, the payment needs too many coins, or the fee is "
+             "the node is catching up, the payment [could pay twice](wallet.md#paying-again), the "
+             "database is locked, the payment needs too many coins, or the fee is "
              "above `max_fee`"}};
 }
 

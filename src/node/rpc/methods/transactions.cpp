@@ -3,7 +3,9 @@
 
 #include <boost/json.hpp>
 
+#include "core/base/wide.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/codec.hpp"
 #include "node/rpc/chain_lookup.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
@@ -63,11 +65,29 @@ Answer decode_raw_transaction(const Call& call) {
     return transaction_in_json(*transaction, call.node.archive().parameters());
 }
 
+/// Released programs took any fee, so without `maxfeerate` there is only a warning.
+std::optional<RpcError> check_fee(const Call& call, Amount fee, std::size_t bytes) {
+    constexpr Amount absurd{units_per_bezant / 10};  // bitcoind's default
+    const Amount most = call.arguments.has(1) ? call.arguments.amount(1) : absurd;
+    if (most == Amount{} || Wide{fee.value} * 1'000 <= Wide{most.value} * bytes)
+        return std::nullopt;
+    const std::string text =
+        fmt::format("the fee is {} BZT for {} bytes, which is more than {} BZT a kilobyte",
+                    to_text(fee), bytes, to_text(most));
+    if (call.arguments.has(1))
+        return RpcError{ErrorCode::verify_error,
+                        text + "; add an output for change, or raise maxfeerate"};
+    call.afterwards.warn(text + "; with maxfeerate such a payment is refused");
+    return std::nullopt;
+}
+
 Answer send_raw_transaction(const Call& call) {
     auto transaction = transaction_from_hex(call.arguments.text(0));
     if (!transaction) return unexpected{transaction.error()};
     const TransactionId id = transaction_id(*transaction);
-    if (const auto refused = submit(call.node, *std::move(transaction)))
+    const std::size_t bytes = encoded_size(*transaction);
+    if (const auto refused = submit(call.node, *std::move(transaction),
+                                    [&](Amount fee) { return check_fee(call, fee, bytes); }))
         return unexpected{*refused};
     return json::value(shown_hash(id));
 }
@@ -170,10 +190,15 @@ std::vector<Method> transaction_methods() {
         {"sendrawtransaction",
          group,
          "Submits a signed payment and relays it to the network",
-         {{"hexstring", text, "the bytes of the transaction in hexadecimal digits"}},
+         {{"hexstring", text, "the bytes of the transaction in hexadecimal digits"},
+          {"maxfeerate", amount_or_zero,
+           "highest fee for a kilobyte, in BZT; 0: any. Without it, more than 0.1 gets a warning",
+           "null"}},
          submitted,
          {not_decoded,
-          {ErrorCode::verify_error, "the payment spends a coin that the node does not know"},
+          {ErrorCode::verify_error,
+           "the payment spends a coin that the node does not know, or its fee is above "
+           "`maxfeerate`"},
           {ErrorCode::verify_rejected,
            "the payment breaks a rule, pays too low a fee, or spends a coin that another payment "
            "spends"},

@@ -25,11 +25,15 @@ Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
     const node::WalletBalance balance = (*wallet)->books().balance();
+    Amount usable;
+    for (const keys::SpentCoin& coin : (*wallet)->books().free_change())
+        if ((*wallet)->books().is_usable(coin.coin)) node::add(usable, coin.output.amount);
     return json::object{
         {"mine", json::object{{"trusted", in_json(balance.spendable)},
                               {"change", in_json(balance.waiting_change)},
                               {"untrusted_pending", in_json(balance.waiting_incoming)},
                               {"immature", in_json(balance.immature)}}},
+        {"spendable_change", in_json(usable)},
         {"warnings", warnings_of(**wallet)}};
 }
 
@@ -147,7 +151,8 @@ std::vector<Method> wallet_methods() {
          group,
          "Returns the wallet's money, by when it can be spent",
          {},
-         "An object: `mine` and `warnings`. `mine` has amounts in BZT: `trusted` (can be spent "
+         "An object: `mine`, `spendable_change` (the part of `change` that a payment can spend "
+         "now) and `warnings`. `mine` has amounts in BZT: `trusted` (can be spent "
          "now, as in getbalance), `change` (of own payments that are not confirmed), "
          "`untrusted_pending` (from payments of others in the pool, and from own ones that depend "
          "on them) and `immature` "

@@ -21,9 +21,30 @@ using boost::asio::awaitable;
 
 constexpr std::string_view address_kind = "bech32m";
 
-/// Waits until the wallet has read the chain, which may show that addresses are in use.
+/// Hands out an address, with the first argument as its label.
+Answer new_address(const Call& call, node::NodeWallet& wallet) {
+    const auto owner = wallet.issue_address();
+    if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, to_text(owner.error()));
+    const Answer kept =
+        keep_label(wallet, {node::LabelKind::address, owner->bytes}, call.arguments.text(0));
+    return kept ? json::value(shown_address(call, *owner)) : kept;
+}
+
+awaitable<Answer> get_label_address(const Call& call) {
+    if (call.arguments.text(0).empty())
+        co_return fail(ErrorCode::wallet_invalid_label_name,
+                       "parameter 'label': got an empty string");
+    const auto wallet = co_await awaited_wallet(call);
+    if (!wallet) co_return unexpected{wallet.error()};
+    if (const auto known = (*wallet)->address_with(call.arguments.text(0)))
+        co_return json::value(shown_address(call, *known));
+    if (!(*wallet)->knows_its_addresses()) co_return unexpected{not_up_to_date(**wallet)};
+    (*wallet)->skip_forgotten_addresses();
+    co_return new_address(call, **wallet);
+}
+
 awaitable<Answer> get_new_address(const Call& call) {
-    auto wallet = wallet_of(call);
+    const auto wallet = co_await awaited_wallet(call);
     if (!wallet) co_return unexpected{wallet.error()};
     if (call.arguments.has(1) && call.arguments.text(1) != address_kind) {
         co_return fail(
@@ -31,15 +52,12 @@ awaitable<Answer> get_new_address(const Call& call) {
             fmt::format("parameter 'address_type': there are only addresses of the type {}",
                         address_kind));
     }
-    while (!(*wallet)->live().is_complete()) {
-        const bool is_open = co_await call.watch.yield();
-        if (!is_open) co_return json::value(nullptr);
-        wallet = wallet_of(call);
-    }
-    const auto owner = (*wallet)->issue_address();
-    if (!owner) co_return fail(ErrorCode::wallet_keypool_ran_out, to_text(owner.error()));
-    (*wallet)->set_label({node::LabelKind::address, owner->bytes}, call.arguments.text(0));
-    co_return json::value(shown_address(call, *owner));
+    if ((*wallet)->state() > node::WalletState::unsure)
+        co_return unexpected{not_up_to_date(**wallet)};
+    if (!(*wallet)->knows_its_addresses())
+        warn_of_doubt(call, **wallet,
+                      "a restored wallet may hand out an address that was paid before");
+    co_return new_address(call, **wallet);
 }
 
 Answer set_label(const Call& call) {
@@ -47,8 +65,7 @@ Answer set_label(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto owner = owner_named(call.node, call.arguments.text(0));
     if (!owner) return unexpected{owner.error()};
-    (*wallet)->set_label({node::LabelKind::address, owner->bytes}, call.arguments.text(1));
-    return json::value(nullptr);
+    return keep_label(**wallet, {node::LabelKind::address, owner->bytes}, call.arguments.text(1));
 }
 
 Answer get_addresses_by_label(const Call& call) {
@@ -168,6 +185,9 @@ constexpr Parameter counted_confirmations{"minconf", ParameterType::number,
 constexpr Parameter counts_immature{"include_immature_coinbase", ParameterType::boolean,
                                     "whether coinbases count that cannot be spent yet", "false"};
 
+constexpr ErrorCase no_new_address{ErrorCode::wallet_keypool_ran_out,
+                                   "the [gap limit](wallet.md#receive) is reached, no key is left, "
+                                   "or the wallet's file or database cannot be written"};
 constexpr ErrorCase no_address{ErrorCode::invalid_address_or_key,
                                "`address` is not an address of this network"};
 
@@ -195,11 +215,11 @@ std::vector<Method> wallet_address_methods() {
          {{"label", text, "a text to keep with the address, such as the number of an order",
            "\"\""},
           {"address_type", text, "only `bech32m`", "null"}},
-         "The address. If the wallet is still reading blocks, the call waits for that.",
+         "The address. The call waits, fails or warns unless the wallet is [up to "
+         "date](wallet.md#is-it-up-to-date).",
          {no_wallet,
-          {ErrorCode::wallet_keypool_ran_out,
-           "the [gap limit](wallet.md#receive) is reached, no key is left, or the wallet's file "
-           "cannot be written"},
+          no_new_address,
+          {ErrorCode::wallet_error, "the node is catching up"},
           {ErrorCode::invalid_address_or_key, "there are no addresses of this type"}},
          "",
          get_new_address},
@@ -229,6 +249,20 @@ std::vector<Method> wallet_label_methods() {
          {no_wallet, {ErrorCode::wallet_invalid_label_name, "no address has this label"}},
          "'order 17'",
          get_addresses_by_label},
+        {"getlabeladdress",
+         group,
+         "Returns the wallet's address that has a label, or else hands out a new one with it. So "
+         "an order has one address, however often a shop asks",
+         {{"label", text, "the label, such as the number of an order"}},
+         "The address. A new one was not paid in any block.",
+         {no_wallet,
+          no_new_address,
+          {ErrorCode::wallet_invalid_label_name, "the label is empty"},
+          {ErrorCode::wallet_error,
+           "the wallet is not [up to date](wallet.md#is-it-up-to-date), so it cannot know which "
+           "addresses were paid"}},
+         "'order 17'",
+         get_label_address},
         {"listreceivedbyaddress",
          group,
          "Lists what the addresses of the wallet received, in the order in which they were handed "

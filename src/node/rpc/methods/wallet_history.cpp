@@ -150,8 +150,8 @@ Answer set_comment(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto payment = payment_named(call, **wallet, 0);
     if (!payment) return unexpected{payment.error()};
-    (*wallet)->set_label({node::LabelKind::payment, (*payment)->id.bytes}, call.arguments.text(1));
-    return json::value(nullptr);
+    return keep_label(**wallet, {node::LabelKind::payment, (*payment)->id.bytes},
+                      call.arguments.text(1));
 }
 
 constexpr ErrorCase no_such_payment{ErrorCode::invalid_address_or_key,

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/rpc/methods/wallet_lookup.hpp"
 
+#include <fmt/format.h>
+#include <chrono>
 #include "core/ledger/address.hpp"
 
 namespace bezant::rpc {
@@ -19,9 +21,47 @@ std::string shown_address(const Call& call, const PublicKeyHash& owner) {
 Result<node::NodeWallet*, RpcError> wallet_to_show(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return wallet;
-    for (const node::Shortfall shortfall : (*wallet)->shortfalls())
-        call.afterwards.warn(to_text(shortfall));
+    for (const std::string& warning : (*wallet)->warnings()) call.afterwards.warn(warning);
     return wallet;
+}
+
+boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const Call& call) {
+    using enum node::WalletState;
+    constexpr std::chrono::seconds patience{30};
+    const auto end = std::chrono::steady_clock::now() + patience;
+    for (bool is_open = true; is_open;) {
+        const auto wallet = wallet_of(call);
+        const Participant& participant = call.node.participant();
+        const Duration age = call.node.now() - call.node.about().started_at;
+        const bool is_dialling = age >= Duration{} && age < seconds(5) &&
+                                 !participant.has_peers() && !call.node.dialled().empty();
+        if (!wallet || ((*wallet)->state() <= unsure && !is_dialling)) co_return wallet;
+        if (participant.lacks_blocks() &&
+            (!participant.has_peers() || std::chrono::steady_clock::now() >= end))
+            co_return wallet;
+        if ((*wallet)->state() == scanning) {
+            is_open = co_await call.watch.yield();
+        } else {
+            is_open = co_await call.watch.wait_for_tip(milliseconds(50));
+        }
+    }
+    co_return fail(ErrorCode::wallet_error, "the node is stopping");
+}
+
+RpcError not_up_to_date(const node::NodeWallet& wallet) {
+    return {ErrorCode::wallet_error,
+            wallet.doubt().value_or("the wallet was not up to date") + "; call again later"};
+}
+
+void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string_view risk) {
+    if (const auto doubt = wallet.doubt())
+        call.afterwards.warn(fmt::format("{}, because {}", risk, *doubt));
+}
+
+Answer keep_label(node::NodeWallet& wallet, const node::LabelSubject& subject, std::string text) {
+    const auto kept = wallet.set_label(subject, std::move(text));
+    if (kept) return json::value(nullptr);
+    return fail(ErrorCode::wallet_error, to_text(kept.error()));
 }
 
 std::string label_of(const node::NodeWallet& wallet, const PublicKeyHash& owner) {
@@ -37,8 +77,7 @@ std::optional<RpcError> refuse_account(const Call& call) {
 
 json::array warnings_of(const node::NodeWallet& wallet) {
     json::array warnings;
-    for (const node::Shortfall shortfall : wallet.shortfalls())
-        warnings.emplace_back(to_text(shortfall));
+    for (const std::string& warning : wallet.warnings()) warnings.emplace_back(warning);
     return warnings;
 }
 

@@ -15,6 +15,19 @@ namespace bezant::rpc {
 /// The same for a method that shows money. The call gets a warning if there may be more.
 [[nodiscard]] Result<node::NodeWallet*, RpcError> wallet_to_show(const Call& call);
 
+/// The same for a method that acts. Waits while the wallet scans, while a node dials in its first
+/// five seconds, and for at most 30 s while the node downloads blocks. After an error the node must
+/// not be used.
+[[nodiscard]] boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(
+    const Call& call);
+/// The refusal of a wallet that is not up to date.
+[[nodiscard]] RpcError not_up_to_date(const node::NodeWallet& wallet);
+/// Names a risk in the call's warning, unless the wallet is up to date.
+void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string_view risk);
+/// Stores a label, and answers with null.
+[[nodiscard]] Answer keep_label(node::NodeWallet& wallet, const node::LabelSubject& subject,
+                                std::string text);
+
 /// The owner's address on the node's network.
 [[nodiscard]] std::string shown_address(const Call& call, const PublicKeyHash& owner);
 

@@ -18,12 +18,19 @@ boost::asio::awaitable<Answer> send_to_address(const Call& call) {
     co_return co_await pay(call, *order);
 }
 
-Answer abandon_transaction(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
+boost::asio::awaitable<Answer> abandon_transaction(const Call& call) {
+    const auto wallet = co_await awaited_wallet(call);
+    if (!wallet) co_return unexpected{wallet.error()};
+    if ((*wallet)->state() > node::WalletState::unsure)
+        co_return unexpected{not_up_to_date(**wallet)};
     const auto given_up = (*wallet)->give_up(call.arguments.hash<TransactionId>(0));
-    if (given_up) return json::value(nullptr);
-    return fail(ErrorCode::invalid_address_or_key, given_up.error().what);
+    if (!given_up)
+        co_return fail(given_up.error().kind == ErrorKind::environment
+                           ? ErrorCode::wallet_error
+                           : ErrorCode::invalid_address_or_key,
+                       to_text(given_up.error()));
+    warn_of_doubt(call, **wallet, "the payment may have been confirmed");
+    co_return json::value(nullptr);
 }
 
 std::vector<Parameter> sending_parameters() {
@@ -51,10 +58,12 @@ std::vector<Method> wallet_paying_methods() {
          group,
          "Abandons a payment of the wallet that is neither confirmed nor in this node's pool, and "
          "the payments that build on it: their coins can be spent again, and the node no longer "
-         "submits them. A payment leaves the pool after two weeks",
+         "submits them. A payment leaves the pool after two weeks, or by this call if peers refuse "
+         "it",
          {{"txid", hash, "id of the payment; it may still be confirmed if other nodes have it"}},
          "Null.",
          {no_wallet,
+          {ErrorCode::wallet_error, "the node is catching up, or the database is locked"},
           {ErrorCode::invalid_address_or_key,
            "the wallet has no such payment, or the payment is confirmed or in this node's pool"}},
          "00000000000000000000000000000000000000000000000000000000000000ff",
@@ -65,7 +74,8 @@ std::vector<Method> wallet_paying_methods() {
          "wallet",
          sending_parameters(),
          "The id of the payment, or, if `verbose` is true, an object: `txid`, `amount` (paid, in "
-         "BZT), `fee` (BZT). The node submits the payment again for two weeks, until it is "
+         "BZT), `fee` (BZT), `repeated` (whether an earlier call with this idempotency key has "
+         "made it). The node submits the payment again for two weeks, until it is "
          "confirmed or abandoned. If the call returns an error, nothing is paid.",
          sending_errors(),
          "tbzt1example 1.5",

@@ -34,9 +34,13 @@ WalletPayments removed_since(const Call& call, const node::NodeWallet& wallet, B
     const BlockTree& blocks = call.node.archive().blocks();
     WalletPayments payments;
     for (; !call.node.participant().chain().is_on_best_chain(block); block = blocks[block].parent) {
-        for (const auto* payment :
-             std::views::reverse(wallet.live().graph().seen_in(blocks[block].hash)))
-            if (wallet.books().item_of(payment)) payments.push_back(payment);
+        const BlockNode& stale = blocks[block];
+        for (const auto& seen :
+             std::views::reverse(wallet.live().graph().seen(stale.height, next(stale.height)))) {
+            const node::Sighting here{stale.height, seen.position, stale.hash, stale.header.time};
+            if (seen.payment->sightings.contains(here) && wallet.books().item_of(seen.payment))
+                payments.push_back(seen.payment);
+        }
     }
     return payments;
 }
@@ -72,19 +76,18 @@ Answer list_since_block(const Call& call) {
     const bool is_elsewhere =
         known ? *known && !call.node.participant().chain().is_on_best_chain(**known)
               : known.error().code == ErrorCode::invalid_address_or_key;
-    if (!wallet.live().is_complete() || (wallet.live().is_behind() && is_elsewhere)) {
-        return fail(
-            ErrorCode::wallet_error,
-            fmt::format("the wallet has read the chain only up to height {}; call again later",
-                        wallet.live().scanned_height().value));
-    }
+    const node::WalletState state = wallet.state();
+    const bool lacks_blocks = state == node::WalletState::catching_up ||
+                              wallet.live().state() == node::WalletState::unsure;
+    if (state == node::WalletState::scanning || (lacks_blocks && is_elsewhere))
+        return unexpected{not_up_to_date(wallet)};
     if (!known) return unexpected{known.error()};
     WalletPayments recent;
     WalletPayments removed;
     if (*known) {
         const BlockTree& blocks = call.node.archive().blocks();
         const BlockIndex fork = blocks.fork_point(**known, call.node.participant().chain().tip());
-        recent = wallet.books().since(blocks.height_of(fork));
+        recent = wallet.books().since(blocks.height_of(fork), call.arguments.number(1));
         if (call.arguments.flag(3)) removed = removed_since(call, wallet, **known);
     } else {
         wallet.books().visit_history(nullptr, [&](const node::PaymentFacts* payment) {

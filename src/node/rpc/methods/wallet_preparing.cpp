@@ -9,14 +9,14 @@ namespace bezant::rpc {
 
 namespace {
 
-Answer quote_payment(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
+boost::asio::awaitable<Answer> quote_payment(const Call& call) {
+    const auto wallet = co_await awaited_wallet(call);
+    if (!wallet) co_return unexpected{wallet.error()};
     const auto order = order_of(call);
-    if (!order) return unexpected{order.error()};
+    if (!order) co_return unexpected{order.error()};
     const auto choice = (*wallet)->quote(*order);
-    if (!choice) return unexpected{payment_error(call, choice.error(), *order)};
-    return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
+    if (!choice) co_return unexpected{payment_error(call, choice.error(), *order)};
+    co_return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
 }
 
 /// The sum that the unsigned payment pays to this owner.
@@ -27,16 +27,17 @@ Amount paid_to(const PublicKeyHash& owner, const keys::UnsignedPayment& payment)
     return sum;
 }
 
-Answer prepare_payment(const Call& call) {
-    const auto wallet = wallet_of(call);
-    if (!wallet) return unexpected{wallet.error()};
+boost::asio::awaitable<Answer> prepare_payment(const Call& call) {
+    const auto wallet = co_await awaited_wallet(call);
+    if (!wallet) co_return unexpected{wallet.error()};
     const auto order = order_of(call);
-    if (!order) return unexpected{order.error()};
+    if (!order) co_return unexpected{order.error()};
     const auto payment = (*wallet)->prepare(*order);
-    if (!payment) return unexpected{payment_error(call, payment.error(), *order)};
-    return json::object{{"amount", in_json(paid_to(order->outputs.front().owner, *payment))},
-                        {"fee", in_json(keys::fee_of(*payment).value_or(Amount{}))},
-                        {"payment", keys::to_hex_text(*payment)}};
+    if (!payment) co_return unexpected{payment_error(call, payment.error(), *order)};
+    warn_of_doubt(call, **wallet, "its coins may have been spent");
+    co_return json::object{{"amount", in_json(paid_to(order->outputs.front().owner, *payment))},
+                           {"fee", in_json(keys::fee_of(*payment).value_or(Amount{}))},
+                           {"payment", keys::to_hex_text(*payment)}};
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include <boost/json.hpp>
 
+#include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -14,6 +15,30 @@ namespace {
 /// bitcoind's MAX_SLEEP_TIME of walletpassphrase.
 constexpr std::uint32_t unlocked_seconds_max = 100'000'000;
 
+json::array stuck_in_json(const node::NodeWallet& wallet) {
+    json::array list;
+    for (const auto& [id, obstacle] : wallet.stuck()) {
+        list.emplace_back(json::object{{"txid", shown_hash(id)},
+                                       {"reason", to_text(obstacle.kind)},
+                                       {"fee_rate", obstacle.fee_rate},
+                                       {"advice", advice_on(id, obstacle)}});
+    }
+    return list;
+}
+
+boost::asio::awaitable<Answer> rescan_blockchain(const Call& call) {
+    const auto wallet = wallet_of(call);
+    if (!wallet) co_return unexpected{wallet.error()};
+    (*wallet)->rescan();
+    while (call.node.wallet()->state() == node::WalletState::scanning) {
+        const bool is_open = co_await call.watch.yield();
+        if (!is_open) co_return json::value(nullptr);
+    }
+    for (const std::string& warning : (*wallet)->warnings()) call.afterwards.warn(warning);
+    co_return json::object{{"start_height", 0},
+                           {"stop_height", (*wallet)->live().scanned_height().value}};
+}
+
 Answer get_wallet_info(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
@@ -23,7 +48,9 @@ Answer get_wallet_info(const Call& call) {
                         {"gap_limit", (*wallet)->keyring().gap_limit()},
                         {"private_keys_enabled", (*wallet)->has_secret()},
                         {"scanned_height", live.scanned_height().value},
-                        {"scanning", !live.is_complete()},
+                        {"scanning", (*wallet)->state() == node::WalletState::scanning},
+                        {"state", to_text((*wallet)->state())},
+                        {"stuck", stuck_in_json(**wallet)},
                         {"warnings", warnings_of(**wallet)}};
     if (const auto warning = (*wallet)->database_warning())
         object["warnings"].get_array().emplace_back(*warning);
@@ -71,12 +98,24 @@ std::vector<Method> wallet_secret_methods() {
          "An object: `keypoolsize` (number of keys that the wallet watches), `gap_limit`, "
          "`private_keys_enabled` (false: a watch-only wallet, which has no secrets), "
          "`scanned_height` (height of the last block that was scanned), `scanning` (whether there "
-         "are blocks left to scan), `warnings` (as in getbalances, and whether the database was "
+         "are blocks left to scan), [`state`](wallet.md#is-it-up-to-date), `stuck` (the payments "
+         "to give up, each with `txid`, `reason`: `expired`, `fee_too_low` or `dust`, the "
+         "`fee_rate` that peers demand or 0, and `advice`), `warnings` (as in getbalances, and "
+         "whether the database was "
          "missing or old at the start), `unlocked_until` (seconds "
          "since 1970; 0: locked).",
          {no_wallet},
          "",
          get_wallet_info},
+        {"rescanblockchain",
+         group,
+         "Reads the whole chain again for the wallet's payments, and compares its coins with the "
+         "ledger's. Calls that pay or hand out an address wait meanwhile",
+         {},
+         "An object: `start_height` and `stop_height` of the blocks that were read.",
+         {no_wallet},
+         "",
+         rescan_blockchain},
         {"walletlock",
          group,
          "Locks the wallet: wipes its secret from memory",

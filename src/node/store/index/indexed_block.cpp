@@ -61,14 +61,13 @@ IndexedBlock indexed(const ChainStep& step) {
 
 AddressEntry entry_after(const AddressEntry& last, const AddressTouch& touch,
                          const TransactionId& id) {
-    const auto sum = checked_add(last.balance, touch.received);
-    const auto balance = sum ? checked_subtract(*sum, touch.spent) : std::nullopt;
-    CHECK(balance,
-          "an address spends only what it has, and its balance does not exceed the money supply");
+    // A coinbase comes before the payments whose fees it claims, so within a block an address can
+    // seem to have the same money twice. The sum is modulo 2^64, and right at the end of the block.
+    const Amount balance{last.balance.value + touch.received.value - touch.spent.value};
     return {.id = id,
             .received = touch.received,
             .spent = touch.spent,
-            .balance = *balance,
+            .balance = balance,
             .number = last.number + 1};
 }
 

@@ -195,7 +195,7 @@ TEST_F(Events, ReportOnlyChangesOfTheWalletsPayments) {
         for (node::NodeListener* each : node.listeners) each->wallet_noticed(notice);
     };
     node::WalletNotice notice;
-    notice.kind = Kind::expired;
+    notice.kind = Kind::stuck;
     notice.item.status = node::PaymentStatus::lost;
     tell(notice);
     notice.kind = Kind::changed;

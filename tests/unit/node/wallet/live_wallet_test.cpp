@@ -80,9 +80,9 @@ TEST_F(LiveWalletAlone, ReadsTheChainAgainOnlyForNewKeysWithinTheGapLimit) {
     keyring = keys::Keyring{keys::test_account, keys::gap_limit_default, few};
     host.grow(host.tip(), {}, keys::owner_at(WalletHost::all_keys(), keys::change(2)));
     start();
-    EXPECT_TRUE(live->is_complete());
+    EXPECT_NE(live->state(), WalletState::scanning);
     ASSERT_TRUE(keyring.merge(all, keys::gap_limit_default));
-    EXPECT_FALSE(live->is_complete());
+    EXPECT_EQ(live->state(), WalletState::scanning);
     live->update(now);
     EXPECT_EQ(live->books().unspent().size(), 2U);
 }
@@ -95,7 +95,7 @@ TEST_F(LiveWalletAlone, DoesNotWaitForBlocksThatWereSetAside) {
     host.run();
     live->update(now);
     EXPECT_EQ(live->scanned_height(), Height{1});
-    EXPECT_FALSE(live->is_behind());
+    EXPECT_EQ(live->state(), WalletState::up_to_date);
 }
 
 TEST_F(LiveWalletAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
@@ -113,7 +113,7 @@ TEST_F(LiveWalletAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
         EXPECT_THAT(known(deposits[i])->spent,
                     ElementsAre(Output{bezants(1), host.stranger().owner}));
     }
-    EXPECT_EQ(stored().reported.size(), 7U);
+    for (const WalletNotice& each : told) EXPECT_TRUE(database.reported(each.item.payment.id));
     told.clear();
     now = host.now - seconds(400'000'000);
     const BlockHash later = host.mine();
@@ -148,7 +148,7 @@ TEST_F(LiveWalletAlone, OffersAPaymentForTwoWeeksAndAsLongAsItsChild) {
 TEST_F(LiveWalletAlone, CountsEachWaitingPaymentOnceAgainstItsRoom) {
     start({.waiting_bytes = 3 * encoded_size(deposit(0))});
     const Transaction parent = host.strangers_payment(0, host.stranger().owner);
-    live->add({.payments = {facts_of(parent, {}, {}, now)}});
+    EXPECT_TRUE(live->add({.payments = {facts_of(parent, {}, {}, now)}}));
     host.hand_in(parent);
     EXPECT_TRUE(announce(host.passed_on(parent, 0, WalletHost::address(1))));
     EXPECT_TRUE(announce(deposit(1)));
@@ -167,7 +167,7 @@ TEST_F(LiveWalletAlone, StoresAtOnceWhatItsOwnerHasSignedElsewhere) {
     const Transaction own = host.paid_elsewhere(live->books().unspent().front());
     announce(own);
     EXPECT_TRUE(stored().graph.find(transaction_id(own)));
-    live->add({.payments = {*known(own)}, .labels = {{{}, "rent"}}});
+    EXPECT_TRUE(live->add({.payments = {*known(own)}, .labels = {{{}, "rent"}}}));
     EXPECT_EQ(live->content().labels.at({}), "rent");
     EXPECT_EQ(stored().labels, live->content().labels);
 }
@@ -189,7 +189,7 @@ TEST_F(LiveWalletAlone, ReportsADoubleSpendThatPaysItEvenIfOneOfItsCoinsIsUnknow
 TEST_F(LiveWalletAlone, SeesAKnownRewardOfAStrangerInItsBlock) {
     start();
     const Transaction reward = host.branches().block(host.mine()).transactions.front();
-    live->add({.payments = {facts_of(reward, {}, Height{1}, now)}});
+    EXPECT_TRUE(live->add({.payments = {facts_of(reward, {}, Height{1}, now)}}));
     live->update(now);
     EXPECT_EQ(live->books().status_of(known(reward)), PaymentStatus::confirmed);
 }
@@ -211,7 +211,7 @@ TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
     LiveWallet::Deeds deeds;
     for (std::uint64_t fee = 0; fee < 12; ++fee)
         deeds.payments.push_back(facts_of(host.strangers_payment(0, {}, fee), {}, {}, Time{1}));
-    live->add(deeds);
+    EXPECT_TRUE(live->add(deeds));
     auto plain = sqlite::Database::open_existing(database_path);
     auto rows = plain.prepare("SELECT hex(id) FROM transactions WHERE seen_at = 1 ORDER BY rowid");
     std::vector<std::string> ids;
@@ -237,7 +237,7 @@ TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
     const LiveWallet::Deeds deeds{.labels = {{{}, "rent"}}};
     const test::DeathInNewProcess death;
-    EXPECT_EXIT(live->add(deeds), testing::ExitedWithCode(4),
+    EXPECT_EXIT((void)live->add(deeds), testing::ExitedWithCode(4),
                 "bezant: error: the wallet's database .* cannot be used");
 }
 
@@ -255,8 +255,8 @@ protected:
             payment.inputs.push_back({coin, keyring.public_key(keys::receiving(0)), {}});
         payment.outputs = {{Amount{++count}, to}};
         PaymentFacts facts = facts_of(payment, {}, {}, now);
-        facts.sightings = sightings;
-        live->add({.payments = {facts}});
+        facts.sightings.insert(sightings.begin(), sightings.end());
+        EXPECT_TRUE(live->add({.payments = {facts}}));
         live->update(now);
         return known(payment);
     }
@@ -359,7 +359,7 @@ protected:
         live->update(now);
         return coin.coin.transaction;
     }
-    PaymentPlanner planner() { return {live->books(), host.driver()}; }
+    PaymentPlanner planner() { return {live->books(), host.driver().archive(), host.pool()}; }
     PaymentPlanner::Plan plan(Amount amount, keys::AmountMeaning meaning = {}) {
         SendOrder order = host.order_of(amount, 0);
         order.meaning = meaning;
@@ -420,7 +420,7 @@ protected:
 };
 
 TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
-    PaymentPlanner planner{live->books(), host.driver()};
+    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
     const std::size_t merged = planner.merge(bezants(10), {1}).value().coins.size();
     EXPECT_LE(encoded_size_of_transaction(merged, 1), host.parameters().transaction_bytes_max);
     EXPECT_GT(encoded_size_of_transaction(merged + 1, 1), host.parameters().transaction_bytes_max);
@@ -435,7 +435,7 @@ protected:
 };
 
 TEST_F(PlansWithSmallPayments, FillAPaymentToItsLastByte) {
-    PaymentPlanner planner{live->books(), host.driver()};
+    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
     EXPECT_EQ(planner.merge(bezants(10), {1}).value().coins.size(), 7U);
 }
 
@@ -445,7 +445,7 @@ TEST_F(PlansWithSmallPayments, SpeedUpAPaymentWithTheFirstOfEqualCoins) {
     const Output half{Amount{bezants(1).value / 2 - 500}, WalletHost::address(1)};
     const TransactionId id =
         host.hand_in(test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters()));
-    PaymentPlanner planner{live->books(), host.driver()};
+    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
     EXPECT_EQ(planner.bump(id, {50}, keyring).value().coins.front().coin, (OutPoint{id, 0}));
 }
 

@@ -156,13 +156,14 @@ TEST_F(NodeWalletOnAChain, NothingIsLostOrSentWhileTheNodeDownloadsALostStore) {
     host.notices.clear();
     host.restart();
     for (const Block* block : chain) {
-        EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::blocks_missing));
+        EXPECT_THAT(host.wallet().warnings(),
+                    ElementsAre(testing::HasSubstr("a chain with more work")));
         EXPECT_EQ(host.books().spendable(1), Amount{}) << "later blocks spend these coins";
         EXPECT_EQ(host.pool().size(), 0U);
         host.take(*block);
     }
     EXPECT_EQ(host.books().balance(), balance);
-    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty());
+    EXPECT_THAT(host.wallet().warnings(), IsEmpty());
     EXPECT_THAT(host.notices, IsEmpty());
 }
 
@@ -170,19 +171,19 @@ TEST_F(NodeWalletOnAChain, ReportsAnIncompleteBalanceWhileKeysAreMissing) {
     host.lose_database();
     host.restart(host.words());
     pay_reward_to(90);
-    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty());
+    EXPECT_THAT(host.wallet().warnings(), IsEmpty());
     pay_reward_to(110);
     pay_reward_to(200);
-    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::keys_locked));
+    EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("unlock it")));
     EXPECT_NE(host.books().balance(), host.confirmed_balance());
     host.restart(keys::watch_only(host.words()));
-    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::keys_unknown));
+    EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("export it again")));
     host.restart(host.words());
     host.unlock();
     pay_reward_to(220);
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
     host.restart(host.words());
-    EXPECT_THAT(host.wallet().shortfalls(), IsEmpty()) << "the database has the keys";
+    EXPECT_THAT(host.wallet().warnings(), IsEmpty()) << "the database has the keys";
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 
@@ -219,11 +220,11 @@ TEST(NodeWallet, ReadsTheChainInPortionsAndOnlyOnce) {
     for (int i = 0; i < 9; ++i) host.mine();
     host.is_lazy = true;
     host.restart();
-    EXPECT_THAT(host.wallet().shortfalls(), ElementsAre(Shortfall::blocks_unread));
+    EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("still being read")));
     EXPECT_EQ(host.wallet().quote(host.order_of(bezants(1))).error(), SendError::scanning);
-    while (!host.wallet().live().is_complete()) continue;
+    while (host.wallet().state() == WalletState::scanning) continue;
     host.restart();
-    EXPECT_TRUE(host.wallet().live().is_complete());
+    EXPECT_NE(host.wallet().live().state(), WalletState::scanning);
 }
 
 TEST(NodeWallet, KeepsOnlySoManyWaitingPaymentsOfOthers) {
@@ -273,8 +274,12 @@ TEST(PaymentGraph, DoesNotDependOnTheOrderOrRepetitionOfFacts) {
         PaymentGraph other;
         for (const PaymentFacts& facts : all) other.add(facts);
         for (const PaymentFacts& facts : all) EXPECT_EQ(other.add(facts), nullptr);
-        EXPECT_TRUE(std::ranges::equal(first.all(), other.all()));
-        EXPECT_EQ(other.seen_in({}).size(), first.seen_in({}).size());
+        EXPECT_TRUE(std::ranges::is_permutation(first.all(), other.all()));
+        EXPECT_TRUE(std::ranges::equal(first.seen({}, Height{5}), other.seen({}, Height{5}),
+                                       [](const auto& left, const auto& right) {
+                                           return left.height == right.height &&
+                                                  *left.payment == *right.payment;
+                                       }));
     }
 }
 

@@ -125,7 +125,7 @@ TEST_F(WalletFiles, AnOldCopyOfTheDatabaseIsNoticed) {
     host.stop();
     std::filesystem::copy(database, host.path() + ".old");
     host.restart();
-    host.wallet().set_label({}, "later");
+    EXPECT_TRUE(host.wallet().set_label({}, "later"));
     host.restart();
     EXPECT_FALSE(host.wallet().database_warning());
     host.stop();
@@ -137,11 +137,11 @@ TEST_F(WalletFiles, AnOldCopyOfTheDatabaseIsNoticed) {
 TEST_F(WalletFiles, LabelsSurviveARestartAndTheLatestCounts) {
     const LabelSubject subject{LabelKind::address, WalletHost::address(1).bytes};
     const std::string odd{"o'\0; DROP TABLE labels", 22};
-    host.wallet().set_label(subject, "first");
-    host.wallet().set_label(subject, odd);
+    EXPECT_TRUE(host.wallet().set_label(subject, "first"));
+    EXPECT_TRUE(host.wallet().set_label(subject, odd));
     host.restart();
     EXPECT_EQ(host.wallet().label(subject), odd);
-    host.wallet().set_label(subject, "");
+    EXPECT_TRUE(host.wallet().set_label(subject, ""));
     host.restart();
     EXPECT_EQ(host.wallet().label(subject), "");
 }
@@ -155,7 +155,7 @@ TEST_F(WalletFiles, ADamagedOrLaterDatabaseIsRefused) {
              {"UPDATE public_keys SET keys = x'01'", "is damaged"},
              {"UPDATE sightings SET height = -1", "is damaged"},
              {"UPDATE key_counts SET issued = 5000", "is damaged"},
-             {"UPDATE reported SET status = 9", "is damaged"},
+             {"UPDATE marks SET work = x'01'", "is damaged"},
              {"UPDATE progress SET genesis = randomblob(32)", "for another network"},
              {"PRAGMA application_id = 1", "is no wallet database"},
              {"PRAGMA user_version = 2", "has version 2"}}) {

@@ -114,7 +114,7 @@ TEST_F(ReleasedRecords, KeepTheHistoryOfABranchThatLeftWhileTheWalletWasAway) {
     host.replace(1, {host.strangers_payment(0, {})});
     host.restart();
     EXPECT_EQ(host.status_of(deposit), PaymentStatus::lost);
-    EXPECT_EQ(host.wallet().live().graph().seen_in(tip).size(), 1U);
+    EXPECT_EQ(host.wallet().live().graph().find(deposit)->sightings.begin()->block, tip);
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 

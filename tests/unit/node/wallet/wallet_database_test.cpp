@@ -42,7 +42,7 @@ protected:
     void fill() {
         std::filesystem::remove(path);
         WalletDatabase database = opened();
-        database.begin(false);
+        EXPECT_TRUE(database.begin(false));
         database.put(keyring_with(3, 2).keys());
         database.put(payment);
         database.put(payment.id, reported);
@@ -64,7 +64,7 @@ protected:
     const std::string path = folder.file("my.db");
     PaymentFacts payment;
     const Reported reported{PaymentStatus::abandoned, {{13}}};
-    const WalletProgress progress{{{14}}, Height{15}, {16, 17}, 18, {{19}}};
+    const WalletProgress progress{{{14}}, Height{15}, {16, 17}, 18, {{19}}, Uint256{21}, {{22}}};
 };
 
 TEST_F(WalletDatabaseOnDisk, GivesBackAllThatWasCommitted) {
@@ -72,7 +72,7 @@ TEST_F(WalletDatabaseOnDisk, GivesBackAllThatWasCommitted) {
     const WalletContent content = opened().read().value();
     ASSERT_TRUE(content.graph.find(payment.id));
     EXPECT_EQ(*content.graph.find(payment.id), payment);
-    EXPECT_EQ(content.reported.at(payment.id), reported);
+    EXPECT_EQ(opened().reported(payment.id), reported);
     EXPECT_EQ(content.progress, progress);
     EXPECT_EQ(content.imports, std::set{Hash256{{20}}});
     auto plain = sqlite::Database::open_existing(path);
@@ -84,7 +84,7 @@ TEST_F(WalletDatabaseOnDisk, GivesBackAllThatWasCommitted) {
 TEST_F(WalletDatabaseOnDisk, KeepsTheMostKeysAndTheHighestCountsThatAnyoneStored) {
     WalletDatabase database = opened();
     for (const Byte count : {Byte{2}, Byte{5}, Byte{3}}) {
-        database.begin(false);
+        EXPECT_TRUE(database.begin(false));
         database.put(keyring_with(count, count - 1U).keys());
         ASSERT_TRUE(database.commit());
     }
@@ -130,7 +130,7 @@ TEST_F(WalletDatabaseOnDisk, IsNeitherCommittedNorDurableAfterAFailedWrite) {
     fill();
     alter("DROP TABLE imports");
     WalletDatabase database = opened();
-    database.begin(false);
+    EXPECT_TRUE(database.begin(false));
     database.put_import({});
     const Error error = error_of(database.commit()).value();
     EXPECT_EQ(error.kind, ErrorKind::environment);
@@ -153,7 +153,7 @@ TEST_F(WalletDatabaseOnDisk, SharesKeysAndGapLimitWithTheWalletsFile) {
                 HasSubstr("is not a whole wallet file"));
 
     ASSERT_TRUE(system::write_private_file(name, encoded(file)));
-    database.begin(false);
+    EXPECT_TRUE(database.begin(false));
     database.put(progress);
     ASSERT_TRUE(database.commit());
     ASSERT_TRUE(change_wallet(name, &database, keyring, {}));

@@ -100,7 +100,8 @@ public:
                              {.spare_folder = folder_.path(),
                               .limits = settings_.limits,
                               .seed = settings_.seed + ++lives_,
-                              .clock = [this] { return now = now + microseconds(1); }});
+                              .clock = [this] { return now = now + microseconds(1); },
+                              .expects_peers = [this] { return expects_peers; }});
         if (!opened) return unexpected{opened.error()};
         wallet_ = *std::move(opened);
         run();
@@ -243,6 +244,7 @@ public:
 
     Time now = from_unix_seconds(1'800'000'000);  ///< goes on a little whenever the wallet asks
     bool is_lazy = false;                         ///< the event loop does not run
+    bool expects_peers = false;
     std::vector<WalletNotice> notices;
 
 private:

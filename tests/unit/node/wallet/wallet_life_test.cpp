@@ -89,7 +89,7 @@ private:
         ++rarities_["lost store"];
         for (const Block* block : chain) {
             if (random_.chance(1, 10)) {
-                EXPECT_EQ(host_.wallet().shortfalls().at(0), Shortfall::blocks_missing);
+                EXPECT_EQ(host_.wallet().state(), WalletState::unsure);
                 repeat_an_order();
             }
             host_.take(*block);
@@ -109,7 +109,7 @@ private:
             const std::uint64_t most = random_.chance(1, 4) ? payable - least_payment : payable / 4;
             order.outputs.front().amount = Amount{least_payment + random_.below(most)};
             order.idempotency_key = std::to_string(random_.next());
-            const bool can_pay = host_.wallet().live().is_complete() && !is_pool_small_;
+            const bool can_pay = host_.wallet().state() != WalletState::scanning && !is_pool_small_;
             const auto paid = note_made(host_.wallet().pay(order));
             EXPECT_TRUE(paid || !can_pay) << "the wallet must be able to pay what it says";
             if (paid) orders_.emplace_back(order, *paid);
@@ -156,7 +156,8 @@ private:
 
     [[nodiscard]] PublicKeyHash payee() {
         if (random_.chance(1, 2)) return host_.stranger().owner;
-        if (!has_wallet_ || !host_.wallet().live().is_complete()) return WalletHost::address(0);
+        if (!has_wallet_ || host_.wallet().state() == WalletState::scanning)
+            return WalletHost::address(0);
         const auto issued = host_.wallet().issue_address();
         if (issued) {
             EXPECT_TRUE(issued_.insert(*issued).second) << "an address was given out twice";
@@ -240,7 +241,7 @@ private:
     void expect_right() {
         ASSERT_FALSE(testing::Test::HasFailure());
         const LiveWallet& live = host_.wallet().live();
-        ASSERT_FALSE(live.is_behind());
+        ASSERT_EQ(live.state(), WalletState::up_to_date);
         NaiveWallet::Inputs inputs = host_.chain_alone();
         inputs.owners = owners_of(host_.wallet().keyring().keys());
         for (const Transaction& payment : host_.waiting())
@@ -319,7 +320,7 @@ private:
         host_.lose_database();
         host_.restart(host_.words());
         host_.unlock();
-        ASSERT_TRUE(host_.wallet().shortfalls().empty());
+        ASSERT_TRUE(host_.wallet().warnings().empty());
         ASSERT_EQ(host_.books().balance(), host_.confirmed_balance());
     }
 

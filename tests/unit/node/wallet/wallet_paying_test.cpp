@@ -150,10 +150,10 @@ TEST_F(WalletPaying, APaymentLeavesThePoolAfterTwoWeeksInSpiteOfRestarts) {
     host.unlock();
     EXPECT_EQ(host.pool().size(), 0U);
     EXPECT_EQ(host.books().balance().spendable, Amount{}) << "others may still confirm it";
-    EXPECT_EQ(host.wallet().shortfalls(), std::vector{Shortfall::payment_expired});
+    EXPECT_THAT(host.wallet().warnings(), testing::ElementsAre(testing::HasSubstr("two weeks")));
     EXPECT_EQ(error(host.order_of(bezants(1))), SendError::change_not_held);
     ASSERT_TRUE(host.wallet().give_up(id));
-    EXPECT_TRUE(host.wallet().shortfalls().empty());
+    EXPECT_TRUE(host.wallet().warnings().empty());
     EXPECT_EQ(host.books().balance().spendable, bezants(30));
 }
 

@@ -49,10 +49,10 @@ TEST_F(WalletUpkeep, TheStoreFollowsItsCountsOfAddressesAndTexts) {
     write(file);
     wallet.update();
     EXPECT_EQ(counts(), (WalletCounts{5, 0}));
-    wallet.set_label({}, "one");
+    EXPECT_TRUE(wallet.set_label({}, "one"));
     host.mine();
     EXPECT_EQ(counts(), (WalletCounts{5, 1}));
-    wallet.set_label({LabelKind::payee, {}}, "two");
+    EXPECT_TRUE(wallet.set_label({LabelKind::payee, {}}, "two"));
     host.restart_without_wallet();
     EXPECT_EQ(counts(), (WalletCounts{5, 2}));
 
@@ -81,9 +81,9 @@ TEST_F(WalletUpkeep, TakesANewPasswordAndGapLimitFromItsFileAndReadsOnByItself) 
     write(file);
     const NodeWallet& wallet = host.wallet();
     EXPECT_TRUE(unsealed_seed(wallet.file(), "another"));
-    EXPECT_FALSE(wallet.live().is_complete());
+    EXPECT_EQ(wallet.live().state(), WalletState::scanning);
     host.run();
-    EXPECT_TRUE(wallet.live().is_complete());
+    EXPECT_NE(wallet.live().state(), WalletState::scanning);
 }
 
 TEST_F(WalletUpkeep, NeitherPaysNorGivesUpWhileItReadsBlocks) {
@@ -97,7 +97,7 @@ TEST_F(WalletUpkeep, NeitherPaysNorGivesUpWhileItReadsBlocks) {
               SendError::scanning);
     EXPECT_THAT(error_of(wallet.give_up(id)).value().what, HasSubstr("has not read all blocks"));
     ASSERT_TRUE(wallet.unlock(keys::secret_of(7).seed(), seconds(1'000)));
-    EXPECT_TRUE(wallet.live().is_complete()) << "unlocking brings it up to date";
+    EXPECT_NE(wallet.live().state(), WalletState::scanning) << "unlocking brings it up to date";
 }
 
 TEST_F(WalletUpkeep, HasLabelledAndReportedAPaymentWhenTheCallReturns) {
@@ -143,7 +143,7 @@ TEST_F(WalletUpkeep, ReportsEachExpiryOnceAndRemovesThePaymentFromThePool) {
         EXPECT_THAT(host.take_warnings(), ElementsAre(HasSubstr("PAYMENT EXPIRED")));
         host.hand_in(payment);
         host.grow(host.tip(), {}, {});
-        EXPECT_THAT(host.wallet().shortfalls(), IsEmpty());
+        EXPECT_THAT(host.wallet().warnings(), IsEmpty());
     }
 }
 
@@ -265,6 +265,64 @@ TEST_F(WalletUpkeep, GivesUpThePaymentsThatDependOnOneThatIsGivenUp) {
     host.evict(parent);
     ASSERT_TRUE(host.wallet().give_up(parent));
     EXPECT_EQ(host.status_of(child), PaymentStatus::abandoned);
+}
+
+TEST_F(WalletUpkeep, HandsOutNoAddressWhosePaymentWaitsInThePool) {
+    host.hand_in(host.strangers_payment(0, WalletHost::address(3)));
+    EXPECT_EQ(host.wallet().issue_address().value(), WalletHost::address(4));
+}
+
+TEST_F(WalletUpkeep, MendsADatabaseThatLacksADepositOrASpending) {
+    const TransactionId deposit = host.hand_in(host.strangers_payment(0, WalletHost::address(1)));
+    const TransactionId spending = host.hand_in(
+        host.paid_elsewhere({{transaction_id(host.parameters().genesis.transactions.front()), 0},
+                             {bezants(10), WalletHost::address(0)}}));
+    host.mine();
+    for (const TransactionId& id : {deposit, spending}) {
+        host.stop();
+        for (const std::string table : {"sightings", "transactions"})
+            sqlite::Database::open_existing(database_beside(host.path()))
+                .prepare("DELETE FROM " + table + " WHERE id = ?")
+                .bind_bytes(id.view())
+                .run();
+        host.restart();
+        EXPECT_EQ(host.wallet().live().audit(), LiveWallet::Audit::mended);
+        EXPECT_EQ(host.books().balance(), host.confirmed_balance());
+    }
+    host.restart();
+    EXPECT_EQ(host.wallet().live().audit(), LiveWallet::Audit::passed);
+}
+
+TEST_F(WalletUpkeep, NamesADifferenceFromTheLedgerThatReadingAgainDoesNotMend) {
+    host.hand_in(host.strangers_payment(0, WalletHost::address(1)));
+    host.stop();
+    sqlite::Database::open_existing(database_beside(host.path()))
+        .run(
+            "INSERT OR IGNORE INTO sightings SELECT id, genesis, 0, 1, 0 FROM transactions, "
+            "progress");
+    host.restart();
+    EXPECT_THAT(host.wallet().warnings(), ElementsAre(HasSubstr("the balance is wrong")));
+}
+
+TEST_F(WalletUpkeep, WarnsOnceOfRewardsThatAreLostTogetherAndPollsOnlyTheNextOnes) {
+    const BlockHash first = host.grow(host.tip(), {}, WalletHost::address(1));
+    for (int i = 0; i < 4; ++i) host.grow(host.tip(), {}, WalletHost::address(1));
+    host.driver().handle(BlockSetAside{host.driver().archive().blocks().find(first).value()});
+    host.run();
+    EXPECT_THAT(host.take_warnings(), ElementsAre(HasSubstr("one of 5 rewards")));
+    EXPECT_EQ(host.books().since({}, 2).size(), 2U);
+    EXPECT_EQ(host.history().size(), 6U);
+}
+
+TEST_F(WalletUpkeep, ForgetsAChainThatIsGoneWhenItRescans) {
+    host.mine();
+    host.lose_store();
+    host.restart();
+    EXPECT_EQ(host.wallet().state(), WalletState::unsure);
+    host.wallet().rescan();
+    host.run();
+    host.restart();
+    EXPECT_EQ(host.wallet().state(), WalletState::up_to_date);
 }
 
 }  // namespace

@@ -1,0 +1,113 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a live wallet tells its owner, and writes to its database.
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+
+#include "node/wallet/live_wallet.hpp"
+
+namespace bezant::node {
+
+namespace {
+
+void count_lost_rewards(std::vector<WalletNotice>& notices) {
+    WalletNotice* first = nullptr;
+    for (WalletNotice& notice : notices) {
+        if (notice.item.status != PaymentStatus::lost ||
+            notice.item.payment.kind != PaymentKind::coinbase)
+            continue;
+        if (first == nullptr) first = &notice;
+        notice.lost_rewards = 0;
+        ++first->lost_rewards;
+    }
+}
+
+/// Ends the program as a store does that cannot be written (docs/output.md, "Exit codes").
+[[noreturn]] void exit_with(const Error& error) {
+    std::fprintf(stderr, "bezant: error: %s\n", to_text(error).c_str());
+    std::_Exit(error.kind == ErrorKind::environment ? 4 : 3);
+}
+
+}  // namespace
+
+std::optional<Reported> LiveWallet::last_report(const PaymentFacts* payment) {
+    if (const auto cached = reported_.extract(payment)) return cached.mapped();
+    const auto unsaved = unsaved_reports_.find(payment->id);
+    return unsaved == unsaved_reports_.end() ? database_.reported(payment->id) : unsaved->second;
+}
+
+void LiveWallet::report_changes() {
+    std::vector<WalletNotice> notices;
+    const std::set<WalletBooks::Payment> changed = books_.take_changed();
+    std::vector<WalletBooks::Payment> payments{changed.begin(), changed.end()};
+    std::ranges::sort(payments, {}, &PaymentFacts::id);  // as in the database
+    for (const PaymentFacts* payment : payments) {
+        auto item = books_.item_of(payment);
+        if (!item) continue;
+        const Reported state{item->status, item->block ? item->block->block : BlockHash{}};
+        const std::optional<Reported> before = last_report(payment);
+        if (!item->block) reported_.emplace(payment, state);
+        if (item->block || before != state) content_.progress.reported_tip = content_.progress.tip;
+        if (before == state) continue;
+        notices.push_back({WalletNotice::Kind::changed, *std::move(item),
+                           before ? std::optional{before->first} : std::nullopt});
+        unsaved_reports_[payment->id] = state;
+    }
+    std::ranges::sort(notices, {}, [](const WalletNotice& notice) {
+        return std::tie(notice.item.block, notice.item.time, notice.item.payment.id);
+    });
+    count_lost_rewards(notices);
+    // After a kill between the two, the owner is told again.
+    for (const WalletNotice& notice : notices) on_notice_(notice);
+    save();
+}
+
+void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
+    PaymentFacts ours = facts_in_archive(attempt.held, {});
+    PaymentFacts rival = facts_in_archive(attempt.offered, {});
+    if (!concerns(ours.transaction, ours.spent, keyring_)) std::swap(ours, rival);
+    if (!concerns(ours.transaction, ours.spent, keyring_)) return;
+    on_notice_({.kind = WalletNotice::Kind::double_spend_attempted,
+                .item = {.payment = meaning_of(ours, graph(), keyring_), .rivals = {rival.id}}});
+}
+
+Result<void> LiveWallet::add(Deeds deeds) {
+    if (auto begun = database_.begin(true); !begun) return begun;
+    for (PaymentFacts& facts : deeds.payments) learn(std::move(facts));
+    for (const Invoice& invoice : deeds.invoices) content_.invoices.emplace(invoice.key, invoice);
+    for (const auto& [subject, label] : deeds.labels) content_.labels[subject] = label;
+    write(&deeds);
+    return {};
+}
+
+/// Waits for the disk unless all that is new comes again by itself: the progress, and payments of
+/// the pool. While another program has locked the database, all stays for the next call.
+void LiveWallet::save() {
+    if (saved_progress_ == content_.progress && unsaved_.empty() && unsaved_reports_.empty())
+        return;
+    const bool was_seen = std::ranges::any_of(
+        unsaved_, [](const PaymentFacts* payment) { return !payment->sightings.empty(); });
+    if (database_.begin(was_seen)) write(nullptr);
+}
+
+void LiveWallet::write(const Deeds* deeds) {
+    const bool has_moved = saved_progress_ != content_.progress;
+    if (deeds != nullptr || has_moved) database_.put(keyring_.keys());
+    if (has_moved) database_.put(saved_progress_ = content_.progress);
+    // The order of the set is that of addresses in memory, which no two runs share.
+    std::vector<const PaymentFacts*> payments{unsaved_.begin(), unsaved_.end()};
+    unsaved_.clear();
+    std::ranges::sort(payments, {}, &PaymentFacts::id);
+    for (const PaymentFacts* payment : payments) {
+        database_.put(*payment);
+        if (content_.found.contains(payment->id)) database_.put_found(payment->id);
+    }
+    for (const auto& [id, state] : std::exchange(unsaved_reports_, {})) database_.put(id, state);
+    if (deeds != nullptr) {
+        for (const Invoice& invoice : deeds->invoices) database_.put(invoice);
+        for (const auto& [subject, label] : deeds->labels) database_.put(subject, label);
+    }
+    if (const auto written = database_.commit(); !written) exit_with(written.error());
+}
+
+}  // namespace bezant::node

@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a node's wallet knows of the network, and what it advises its owner.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/ledger/codec.hpp"
+#include "node/wallet/node_wallet.hpp"
+
+namespace bezant::node {
+
+NodeStatus NodeWallet::node_status() const {
+    return status_of(driver_.participant(), driver_.archive(), system::time_of_day());
+}
+
+/// A node on a network for tests is the whole network, unless it was told of another.
+WalletState NodeWallet::state() const {
+    if (driver_.participant().lacks_blocks())
+        return std::max(live_->state(), WalletState::catching_up);
+    const NodeStatus node = node_status();
+    const bool is_unsure =
+        node.needs_operator || (node.state == NodeState::alone && options_.expects_peers());
+    return std::max(live_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
+}
+
+std::optional<std::string> NodeWallet::doubt() const {
+    const WalletState present = state();
+    if (present == WalletState::up_to_date) return std::nullopt;
+    const std::string start = "the wallet is not up to date: ";
+    if (present == WalletState::scanning)
+        return fmt::format("{}blocks are still being read, now at height {}", start,
+                           live_->scanned_height().value);
+    if (present == WalletState::catching_up)
+        return start + "the node has not downloaded all blocks yet; " + node_status().advice;
+    if (live_->state() == WalletState::up_to_date) return start + node_status().advice;
+    return start +
+           "it has seen a chain with more work than the node has; wait until the node has "
+           "downloaded it or, if that chain is gone for good, run 'bezant wallet rescan'";
+}
+
+bool NodeWallet::knows_its_addresses() const {
+    return state() <= (was_up_to_date_ ? WalletState::unsure : WalletState::up_to_date);
+}
+
+std::vector<std::string> NodeWallet::warnings() const {
+    std::vector<std::string> all;
+    if (auto text = doubt()) all.push_back(*std::move(text));
+    if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
+        all.emplace_back(
+            has_secret() ? "there may be more money: keys are missing that this wallet may have "
+                           "used; unlock it with walletpassphrase to find them"
+                         : "there may be more money: keys are missing that this wallet may have "
+                           "used, and it has no secret; export it again with 'bezant wallet export "
+                           "--keys' and more keys than it has used and its gap limit together");
+    }
+    if (auto text = audit_warning(); text && live_->audit() != LiveWallet::Audit::mended)
+        all.push_back(*std::move(text));
+    Stuck own = stuck();
+    std::erase_if(own, [&](const auto& each) {
+        return !concerns({}, live_->graph().find(each.first)->spent, keyring_);
+    });
+    if (!own.empty()) all.push_back(advice_on(own.begin()->first, own.begin()->second));
+    if (own.size() > 1)
+        all.push_back(
+            fmt::format("{} payments are stuck in all; getwalletinfo lists them", own.size()));
+    return all;
+}
+
+std::optional<std::string> NodeWallet::audit_warning() const {
+    using enum LiveWallet::Audit;
+    if (live_->audit() == mending)
+        return "the wallet's coins differ from the ledger's, as when its database is an old copy; "
+               "it reads the chain again";
+    if (live_->audit() == mended) return "the wallet's coins agree with the ledger again";
+    if (live_->audit() != failed) return std::nullopt;
+    return fmt::format(
+        "the balance is wrong: the wallet's coins differ from the ledger's, although it has read "
+        "the chain again; stop the node, move {} away, and put a backup back with 'bezant wallet "
+        "recover' if you have one",
+        database_path_.string());
+}
+
+std::optional<std::string> NodeWallet::database_warning() const {
+    if (!is_database_old_) return std::nullopt;
+    return "the wallet's database " + database_path_.string() +
+           " was missing, or is an old copy, so idempotency keys, labels and waiting payments may "
+           "be unknown; if you have a later backup, stop the node and run 'bezant wallet recover'";
+}
+
+NodeWallet::Stuck NodeWallet::stuck() const {
+    Stuck present;
+    for (const auto& [id, told] : stuck_)
+        if (const auto obstacle = obstacle_of(id)) present.emplace(id, *obstacle);
+    return present;
+}
+
+/// Returns what the owner was told of a payment, if it still holds.
+std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) const {
+    const auto told = stuck_.find(payment);
+    const PaymentFacts* const facts = live_->graph().find(payment);
+    if (told == stuck_.end() || books().status_of(facts) != PaymentStatus::waiting)
+        return std::nullopt;
+    if (told->second.kind != Obstacle::Kind::expired) return refusal_by_peers(*facts);
+    if (state() != WalletState::up_to_date || driver_.participant().mempool().find(payment))
+        return std::nullopt;
+    return told->second;
+}
+
+void NodeWallet::note_stuck(const PaymentFacts& payment, const Obstacle& obstacle,
+                            const Stuck& before) {
+    const auto told = before.find(payment.id);
+    const bool is_news = told == before.end() || told->second.kind != obstacle.kind;
+    stuck_[payment.id] = obstacle;
+    if (is_news)
+        tell({.kind = WalletNotice::Kind::stuck,
+              .item = *books().item_of(&payment),
+              .obstacle = obstacle});
+}
+
+bool NodeWallet::is_reasonable(std::uint64_t fee_rate) const {
+    return fee_rate <= peers_factor_max *
+                           std::max<std::uint64_t>(
+                               2, fee_rate_to_reach(driver_.participant().mempool().fee_floor()));
+}
+
+std::uint64_t NodeWallet::missed_fee_rate() const {
+    std::uint64_t missed = 0;
+    for (const auto& [id, obstacle] : stuck_)
+        if (obstacle.kind == Obstacle::Kind::fee_too_low && is_reasonable(obstacle.fee_rate))
+            missed = std::max(missed, obstacle.fee_rate);
+    return std::ranges::count(tended_floors_, missed, fee_rate_to_reach) > 0 ? missed : 0;
+}
+
+/// Says why peers refuse a payment of the wallet. One that some of them take is stuck only when it
+/// has missed several blocks: the others may be the miners.
+std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment,
+                                                     bool by_all) const {
+    constexpr std::uint32_t missed_blocks_max = 6;
+    constexpr std::uint64_t kilobyte = 1'000;
+    if (!concerns({}, payment.spent, keyring_)) return std::nullopt;
+    const MempoolLimits& own = driver_.participant().mempool().limits();
+    const WalletPayment meaning = meaning_of(payment, live_->graph(), keyring_);
+    if (meaning.kind != PaymentKind::ours) return std::nullopt;
+    const Amount smallest =
+        std::ranges::min(payment.transaction.outputs, {}, &Output::amount).amount;
+    std::vector<Amount> floors = driver_.participant().fee_floors_of_peers();
+    if (floors.empty()) floors.emplace_back();
+    for (Amount& floor : floors) floor = std::max(floor, own.fee_per_kilobyte_min);
+    for (const Amount floor : floors) {
+        const std::uint64_t rate = fee_rate_to_reach(floor);
+        if (floor != floors.front() && !is_reasonable(rate)) break;
+        if (Wide{meaning.fee.value} * kilobyte <
+            Wide{floor.value} * encoded_size(payment.transaction))
+            return Obstacle{Obstacle::Kind::fee_too_low, rate};
+        // The least fee of a network file also sets the dust limit.
+        if (own.dust_limit > Amount{} && smallest < keys::dust_limit(rate))
+            return Obstacle{Obstacle::Kind::dust, rate};
+        if (by_all || books().next_height().value < payment.seen_height.value + missed_blocks_max)
+            break;
+    }
+    return std::nullopt;
+}
+
+}  // namespace bezant::node

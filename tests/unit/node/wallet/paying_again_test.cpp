@@ -1,0 +1,123 @@
+// SPDX-License-Identifier: Apache-2.0
+// A payment that repeats a failed one is never confirmed together with it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "tests/support/error_of.hpp"
+#include "tests/unit/node/wallet/wallet_host.hpp"
+
+namespace bezant::node {
+namespace {
+
+class PayingAgain : public testing::Test {
+protected:
+    static SendOrder order_for(Byte payee, Amount amount, const std::string& key = {}) {
+        return {
+            .outputs = {{amount, {{payee}}}}, .fee = {.units_per_byte = 1}, .idempotency_key = key};
+    }
+    static Transaction pay(WalletHost& host, const SendOrder& order) {
+        const TransactionId id = host.wallet().pay(order).value().payment;
+        return host.wallet().live().graph().find(id)->transaction;
+    }
+    static void give_up(WalletHost& host, const Transaction& payment) {
+        host.evict(transaction_id(payment));
+        ASSERT_TRUE(host.wallet().give_up(transaction_id(payment)));
+    }
+};
+
+// Orders are made, given up and repeated. Then a miner confirms all that it can, in any order.
+TEST_F(PayingAgain, NoChainPaysAnOrderTwice) {
+    std::size_t repeats = 0;
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+        WalletHost host{{.seed = seed, .coins = 2 * seed}};
+        Random random{seed};
+        std::vector<Transaction> all;
+        std::map<Byte, TransactionId> last;
+        for (int step = 0; step < 40; ++step) {
+            const auto payee = static_cast<Byte>(1 + random.below(8));
+            if (last.contains(payee) && host.status_of(last[payee]) < PaymentStatus::lost) {
+                if (const auto waiting = host.waiting(); !waiting.empty())
+                    give_up(host, random.pick(waiting));
+                continue;
+            }
+            const auto paid = host.wallet().pay(
+                order_for(payee, bezants(1), payee % 2 == 0 ? std::to_string(payee) : ""));
+            if (!paid) continue;
+            repeats += last.count(payee);
+            last[payee] = paid->payment;
+            all.push_back(host.wallet().live().graph().find(paid->payment)->transaction);
+            if (random.chance(1, 12)) host.mine();
+        }
+        for (int chain = 0; chain < 10; ++chain) {
+            std::vector<Transaction> offered = all;
+            std::erase_if(offered, [&](const Transaction&) { return random.chance(1, 5); });
+            const BlockHash block =
+                host.branches().grow(host.parameters().genesis_hash, offered, {});
+            std::set<PublicKeyHash> paid;
+            for (const Transaction& payment : host.branches().block(block).transactions)
+                for (const Output& output : payment.outputs)
+                    ASSERT_TRUE(output.amount != bezants(1) || paid.insert(output.owner).second)
+                        << seed;
+        }
+    }
+    EXPECT_GT(repeats, 30U);
+}
+
+TEST_F(PayingAgain, WaitsWhileAnotherPaymentWithoutChangeHasItsCoin) {
+    WalletHost host{{}};
+    const SendOrder order = order_for(1, Amount{5'000}, "dues");
+    give_up(host, pay(host, order));
+    host.hand_in(host.paid_elsewhere(host.books().unspent().front()));
+    host.grow(host.tip(), {host.strangers_payment(0, WalletHost::address(1))}, {});
+    for (int block = 0; block < 6; ++block) {
+        ASSERT_EQ(std::get<SendError>(error_of(host.wallet().pay(order)).value()),
+                  SendError::cannot_exclude);
+        host.mine();
+    }
+    EXPECT_TRUE(host.wallet().pay(order));
+}
+
+TEST_F(PayingAgain, IsNotAdvisedWhileTheNodeMissesItsPeers) {
+    WalletHost host{{}};
+    pay(host, order_for(1, bezants(1)));
+    host.now = host.now + pool_time_max;
+    host.expects_peers = true;
+    host.restart();
+    EXPECT_THAT(host.take_warnings(), testing::IsEmpty());
+    EXPECT_TRUE(host.wallet().stuck().empty());
+    EXPECT_FALSE(host.wallet().knows_its_addresses());
+    host.expects_peers = false;
+    host.wallet().watch();
+    host.run();
+    EXPECT_EQ(host.wallet().stuck().size(), 1U) << "the advice needs no new block";
+}
+
+TEST_F(PayingAgain, IsRefusedAcrossRestartsIfTheKeyWasLost) {
+    WalletHost host{{}};
+    const TransactionId id = transaction_id(pay(host, order_for(1, bezants(1), "dues")));
+    host.mine();
+    host.lose_database();
+    host.restart();
+    host.restart();
+    host.unlock();
+    EXPECT_EQ(std::get<SendError>(host.wallet().pay(order_for(1, bezants(1), "dues")).error()),
+              SendError::may_be_paid);
+    EXPECT_TRUE(host.wallet().pay(order_for(2, bezants(1), "rent")));
+    EXPECT_TRUE(host.wallet().pay(order_for(1, bezants(1), "random-1")));
+    EXPECT_TRUE(host.wallet().set_label({LabelKind::payment, id.bytes}, "May"));
+    EXPECT_TRUE(host.wallet().pay(order_for(1, bezants(1), "June")));
+}
+
+TEST_F(PayingAgain, WaitsWhileAShallowReorganisationCouldBringTheLostPaymentBack) {
+    WalletHost host{{.coins = 0}};
+    host.grow(host.tip(), {host.strangers_payment(0, WalletHost::address(1))}, {});
+    const SendOrder order = order_for(1, Amount{5'000});
+    pay(host, order);
+    host.replace(
+        1, {host.strangers_payment(0, {}), host.strangers_payment(1, WalletHost::address(2))});
+    EXPECT_EQ(std::get<SendError>(error_of(host.wallet().pay(order)).value()),
+              SendError::cannot_exclude);
+}
+
+}  // namespace
+}  // namespace bezant::node
