@@ -214,9 +214,22 @@ export type Event = { at: number } & (
   | { kind: "notPaid"; who: ParticipantNumber; detail: string }
   /** The participant disconnected a peer; `detail` names the misconduct. */
   | { kind: "peerDropped"; who: ParticipantNumber; detail: string }
-  /** A fault or a repair, in words. */
-  | { kind: "fault"; detail: string }
+  /** A fault or a repair. A class that commit becb13a saved has only the sentence. */
+  | { kind: "fault"; fault?: FaultKind; participants?: ParticipantNumber[]; detail: string }
 );
+
+/** Only a class has the last two: the teacher splits it, and a student publishes secret blocks. */
+export type FaultKind =
+  | "partition" | "heal" | "crash" | "restart" | "disconnect" | "reconnect" | "clock_skew" | "leave" | "no_such_link" | "repair_all"
+  | "split" | "publication";
+
+/** A step of an attack. */
+export interface AttackStep {
+  at: number;
+  kind: "observation" | "move" | "publication" | "refusal" | "delivery" | "reorganisation" | "end";
+  participants: ParticipantNumber[];
+  what: string;
+}
 
 export type EventOf<Kind extends Event["kind"]> = Extract<Event, { kind: Kind }>;
 
@@ -254,7 +267,7 @@ export interface Result {
     name: string;
     succeeded: boolean;
     detail: string;
-    story: { at: number; what: string }[];
+    story: AttackStep[];
     /** Chance of success by theory, from 0 to 1. */
     odds?: number;
     /** A payment for which the victim handed over goods, and which the attacker took back. */

@@ -12,7 +12,7 @@ const round: Event = { at: 0, kind: "round", round: 1 };
 const paid: Event = { at: 1, kind: "paid", who: alice, payment: payment0 };
 const mined = (at: number, who: ParticipantNumber, block: BlockNumber): Event => ({ at, kind: "mined", who, block });
 const found = (...what: Parameters<typeof mined>): Event[] => [mined(...what), tip(...what)];
-const fault = (at: number, detail: string): Event => ({ at, kind: "fault", detail });
+const fault = (at: number, kind: "partition" | "heal" | "crash", detail: string): Event => ({ at, kind: "fault", fault: kind, detail });
 
 function titleOf(story: Parameters<typeof sceneOf>[0]): string {
   return tell(sceneOf(story)).title;
@@ -69,15 +69,15 @@ void test("reports a refused payment and a double spend", () => {
 });
 
 void test("stays with a partition until it is healed", () => {
-  const cut = fault(2, "a partition cuts Alice off from the others");
+  const cut = fault(2, "partition", "a partition cuts Alice off from the others");
   const events: Event[] = [round, { at: 2, kind: "disconnected", who: alice, other: bob }, cut, { ...paid, at: 9 }];
   const payments = [payment(alice, bob)];
   assert.equal(titleOf({ events, payments }), "The network is cut in two");
-  assert.equal(titleOf({ events: [...events, fault(12, "the partition is healed")], payments }), "The partition is healed");
+  assert.equal(titleOf({ events: [...events, fault(12, "heal", "the partition is healed")], payments }), "The partition is healed");
 });
 
 void test("tells who stopped and who is back", () => {
-  const stopped: Event[] = [round, fault(2, "Bob crashes"), { at: 2, kind: "stopped", who: bob }];
+  const stopped: Event[] = [round, fault(2, "crash", "Bob crashes"), { at: 2, kind: "stopped", who: bob }];
   assert.equal(titleOf({ events: stopped }), "Bob has stopped");
   assert.equal(titleOf({ events: [...stopped, { at: 4, kind: "started", who: bob, block: genesis }] }), "Bob is back");
 });

@@ -33,6 +33,7 @@ class Run:
         """What `bezant simulate --json` prints."""
         self.names = prepared.roster.names
         """The names of the participants, by their numbers."""
+        self._verdict = simulation.verdict().with_names(self.names)
         self._texts = simulation.tables()
         self._frames: dict[str, pandas.DataFrame] = {}
         self._charts = {name: (caption, svg) for name, caption, svg in simulation.charts()}
@@ -120,7 +121,8 @@ class Run:
 
     def _repr_html_(self) -> str:
         attack = self.summary.get("attack")
-        return html_of(self.summary, _core.named(self.names, attack["detail"]) if attack else "", self._charts)
+        # A run that commit becb13a pickled has only the text with numbers.
+        return html_of(self.summary, getattr(self, "_verdict", attack["detail"]) if attack else "", self._charts)
 
 
 class Running:
@@ -143,16 +145,16 @@ class Running:
         unpaid = f"{count} of the workload's payments could not be made; the first: {reason}"
         return self._callbacks.warnings() + ([unpaid] if count else [])
 
-    def error_of(self, check: str) -> RunError:
+    def error_of(self, check: _core.Sentence) -> RunError:
         return RunError(f"the run with seed {self.prepared.setup.seed()} failed its check "
-                        f"{_core.named(self.prepared.roster.names, check)}")
+                        f"{check.with_names(self.prepared.roster.names)}")
 
     def finish(self, tick: Callable[[float, int], None] | None) -> Run:
         self.simulation.finish(tick)
         run = in_background(lambda: Run(self.simulation, self.prepared))
         warn(*self.warnings())
         if self.simulation.error():
-            error = self.error_of(self.simulation.error())
+            error = self.error_of(self.simulation.verdict())
             error.run = run
             raise error
         return run

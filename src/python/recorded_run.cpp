@@ -5,6 +5,7 @@
 
 #include "core/version/version.hpp"
 #include "sim/relay/relay_world.hpp"
+#include "sim/results/wording.hpp"
 #include "study/report/document/run_charts.hpp"
 #include "study/report/relay_report.hpp"
 #include "study/report/summary_json.hpp"
@@ -17,6 +18,13 @@ namespace {
 
 report::LineSink sink_of(report::Table& table) {
     return [&table](std::string_view line) { table.text += line; };
+}
+
+template <class Summary>
+sim::Sentence verdict_of(const Result<Summary, sim::RunFailure>& summary) {
+    if (!summary) return sim::sentence("{}: {}", summary.error().check, summary.error().detail);
+    if (std::string error = sweep::result_of(summary).error; !error.empty()) return error;
+    return summary->attack ? summary->attack->detail : sim::Sentence{};
 }
 
 class LedgerRun final : public RecordedRun {
@@ -44,6 +52,7 @@ public:
     void finish() override { summary_ = world_.run(); }
 
     [[nodiscard]] sweep::RunResult result() const override { return sweep::result_of(summary_); }
+    [[nodiscard]] sim::Sentence verdict() const override { return verdict_of(summary_); }
     [[nodiscard]] std::string summary_json(double wall_seconds) const override {
         if (!summary_)
             return report::failure_json(summary_.error(), world_, program_version(), wall_seconds);
@@ -86,6 +95,7 @@ public:
     void finish() override { summary_ = world_.run(); }
 
     [[nodiscard]] sweep::RunResult result() const override { return sweep::result_of(summary_); }
+    [[nodiscard]] sim::Sentence verdict() const override { return verdict_of(summary_); }
     [[nodiscard]] std::string summary_json(double wall_seconds) const override {
         if (!summary_)
             return report::relay_failure_json(summary_.error(), world_, program_version(),

@@ -36,6 +36,8 @@ public:
     virtual void finish() = 0;
 
     [[nodiscard]] virtual sweep::RunResult result() const = 0;
+    /// Says why the run has failed, or else how its attack has ended; empty without one.
+    [[nodiscard]] virtual sim::Sentence verdict() const = 0;
     [[nodiscard]] virtual std::string summary_json(double wall_seconds) const = 0;
     [[nodiscard]] virtual std::vector<report::Chart> charts() const = 0;
 };

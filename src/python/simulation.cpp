@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "python/behaviour.hpp"
+#include "sim/results/wording.hpp"
 
 namespace bezant::python {
 
@@ -40,13 +41,13 @@ void Simulation::hold(bool has_workload) {
     if (!world.scenario().own.workload) world.add_observer(*control_);
 }
 
-std::optional<std::string> Simulation::run_for(std::int64_t count_us, const py::object& tick) {
+std::optional<sim::Sentence> Simulation::run_for(std::int64_t count_us, const py::object& tick) {
     sim::World& world = ready_world();
-    std::optional<std::string> error;
+    std::optional<sim::Sentence> error;
     work(
         [&] {
             if (const auto done = world.run_for(microseconds(count_us)); !done)
-                error = fmt::format("{}: {}", done.error().check, done.error().detail);
+                error = sim::sentence("{}: {}", done.error().check, done.error().detail);
         },
         tick);
     return error;
@@ -149,11 +150,13 @@ void bind_simulation(py::module_& module) {
         .def("finish", &Simulation::finish)
         .def("tables", &Simulation::tables)
         .def("error", [](const Simulation& self) { return self.result().error; })
+        .def("verdict", &Simulation::verdict)
         .def("summary_json", &Simulation::summary_json)
         .def("charts", &Simulation::charts);
-    module.def("named", [](const std::vector<std::string>& names, std::string_view sentence) {
-        return report::Roster{static_cast<std::uint32_t>(names.size()), names}.named(sentence);
-    });
+    py::class_<sim::Sentence>(module, "Sentence")
+        .def("with_names", [](const sim::Sentence& self, const std::vector<std::string>& names) {
+            return self.with_names(names);
+        });
 }
 
 }  // namespace bezant::python

@@ -31,12 +31,14 @@ public:
     // These call `tick` with the run's progress some times a second, and let signals be handled.
 
     /// Returns what went wrong, if anything did.
-    [[nodiscard]] std::optional<std::string> run_for(std::int64_t count_us, const py::object& tick);
+    [[nodiscard]] std::optional<sim::Sentence> run_for(std::int64_t count_us,
+                                                       const py::object& tick);
     void finish(const py::object& tick);
 
     [[nodiscard]] py::dict tables();
     // Only after `finish`
     [[nodiscard]] sweep::RunResult result() const { return finished().result(); }
+    [[nodiscard]] sim::Sentence verdict() const { return finished().verdict(); }
     [[nodiscard]] py::str summary_json() const;
     [[nodiscard]] py::list charts();
 

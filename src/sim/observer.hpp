@@ -6,6 +6,7 @@
 #include "core/chain/fact_index.hpp"
 #include "core/participant/effects.hpp"
 #include "core/participant/event.hpp"
+#include "sim/faults/fault_event.hpp"
 
 namespace bezant::sim {
 
@@ -51,8 +52,8 @@ public:
     virtual void mining_stopped(const ObservedWorld&, ParticipantId /*who*/) {}
     /// A participant gave notice of something.
     virtual void noticed(const ObservedWorld&, ParticipantId /*who*/, const Notice&) {}
-    /// A fault began or ended; `what` describes it in plain words.
-    virtual void fault(const ObservedWorld&, const std::string& /*what*/) {}
+    /// A fault began or ended.
+    virtual void fault(const ObservedWorld&, const FaultEvent&) {}
     /// The run is over, whether it succeeded or failed.
     virtual void finished(const ObservedWorld&) {}
 };

@@ -6,11 +6,14 @@
 #include <string>
 #include <vector>
 
+#include <array>
+#include <string_view>
 #include "core/base/amount.hpp"
 #include "core/base/strong_integer.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/identifiers.hpp"
 #include "sim/results/chain_figures.hpp"
+#include "sim/results/sentence.hpp"
 
 namespace bezant::sim {
 
@@ -22,14 +25,28 @@ struct Count {
     friend bool operator==(const Count&, const Count&) = default;
 };
 
+/// What happens in a step of an attack.
+enum class StepKind : std::uint8_t {
+    observation,     ///< of the network, or of a payment
+    move,            ///< the attacker does something that has no kind of its own
+    publication,     ///< of secret blocks
+    refusal,         ///< by an honest participant
+    delivery,        ///< the victim hands over the goods
+    reorganisation,  ///< of the victim's chain
+    end,             ///< the attacker gives up, or leaves
+};
+inline constexpr auto step_kind_names = std::to_array<std::string_view>(
+    {"observation", "move", "publication", "refusal", "delivery", "reorganisation", "end"});
+
 /// What an attack tried, and what happened.
 struct AttackOutcome {
     std::string name;
     bool succeeded = false;
-    std::string detail;  ///< one or two plain sentences, with the numbers
+    Sentence detail;  ///< one or two plain sentences, with the numbers
     struct Step {
         Duration at;  ///< since the start
-        std::string what;
+        Sentence what;
+        StepKind kind = StepKind::observation;
     };
     std::vector<Step> story;            ///< what happened, step by step, for people
     std::optional<double> theory_odds;  ///< probability of success by theory, if there is one

@@ -8,6 +8,7 @@
 #include "sim/attacks/support/attacker_links.hpp"
 #include "sim/faults/churn.hpp"
 #include "sim/links/network_parameters.hpp"
+#include "sim/results/wording.hpp"
 
 namespace bezant::sim {
 
@@ -63,7 +64,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       rates(scenario, facts.parameters().first_target(),
             [this](ParticipantId who, HashRate rate) { engine.set_hash_rate(who, rate); }),
       pruning(scenario, attack != nullptr, engine),
-      faults(engine, graph, [this](const std::string& what) { report_fault(what); }),
+      faults(engine, graph, [this](const FaultEvent& what) { report_fault(what); }),
       chaos(scenario.chaos, engine, graph, faults, Random{scenario.seed}.stream("chaos")),
       workload(make_workload(scenario, graph, engine, *this)),
       actions(scenario, engine, *this) {
@@ -120,11 +121,11 @@ std::string_view World::Parts::reason_for_stall() const {
     return {};
 }
 
-void World::Parts::fail(const std::string& check, const std::string& detail,
+void World::Parts::fail(const std::string& check, const Sentence& detail,
                         const std::vector<std::vector<ParticipantId>>& groups) {
     const double at = static_cast<double>(self.elapsed().microseconds) / 1e6;
     failure = RunFailure{.check = check,
-                         .detail = fmt::format("at {:.6f} s: {}", at, detail),
+                         .detail = sentence("at {:.6f} s: {}", at, detail),
                          .seed = scenario.seed,
                          .parts = groups,
                          .attack = {}};
@@ -139,7 +140,7 @@ void World::Parts::prune() {
     pruning.done();
 }
 
-void World::Parts::report_fault(const std::string& what) {
+void World::Parts::report_fault(const FaultEvent& what) {
     for (Observer* observer : observers) observer->fault(self, what);
 }
 

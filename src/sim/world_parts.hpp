@@ -43,9 +43,9 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     /// Says why the run will not reach its end; empty as long as it may.
     [[nodiscard]] std::string_view reason_for_stall() const;
     /// Ends the run as a failure of this check. `groups` are participants that were cut apart.
-    void fail(const std::string& check, const std::string& detail,
+    void fail(const std::string& check, const Sentence& detail,
               const std::vector<std::vector<ParticipantId>>& groups = {});
-    void report_fault(const std::string& what);
+    void report_fault(const FaultEvent& what);
     /// Returns the groups of honest participants that are cut off from each other, if there are any
     /// and no fault to come can change that.
     [[nodiscard]] std::optional<Separation> separation();

@@ -101,8 +101,11 @@ void Recorder::mining_stopped(const sim::ObservedWorld& /*world*/, sim::Particip
     is_mining_[who] = false;
 }
 
-void Recorder::fault(const sim::ObservedWorld& /*world*/, const std::string& what) {
-    add("fault", std::nullopt, {{"detail", people_.named(what)}});
+void Recorder::fault(const sim::ObservedWorld& /*world*/, const sim::FaultEvent& event) {
+    add("fault", std::nullopt,
+        {{"fault", to_text(event.kind)},
+         {"participants", json::array(event.participants.begin(), event.participants.end())},
+         {"detail", people_.named(sentence_of(event))}});
 }
 
 void Recorder::sent(const sim::ObservedWorld& /*world*/, sim::ParticipantId from,
@@ -145,7 +148,7 @@ struct Recorder::Describe {
     void operator()(const BlockRefused& refused) const {
         add("blockRefused", {{"block", self.number_of(refused.block)},
                              {"rule", to_text(refused.rejection.reason)},
-                             {"detail", self.people_.named(to_text(refused.rejection))}});
+                             {"detail", to_text(refused.rejection)}});
     }
     void operator()(const PaymentAccepted& accepted) const {
         if (accepted.from && !self.has_pools_) return;

@@ -40,7 +40,7 @@ public:
     void mining_stopped(const sim::ObservedWorld& world, sim::ParticipantId who) override;
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
-    void fault(const sim::ObservedWorld& world, const std::string& what) override;
+    void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
 
     /// All rounds of a fleet's nodes are over. The nodes keep running.
     void rounds_over();

@@ -53,11 +53,17 @@ json::array links_of(const sim::Scenario& scenario, const sim::Graph& graph) {
 
 json::object attack_of(const sim::AttackOutcome& attack, const report::People& people) {
     json::array story;
-    for (const auto& [at, what] : attack.story)
-        story.push_back(json::object{{"at", report::seconds_of(at)}, {"what", people.named(what)}});
+    for (const auto& [at, what, kind] : attack.story) {
+        const std::vector<std::uint32_t> them = what.participants();
+        story.push_back(
+            json::object{{"at", report::seconds_of(at)},
+                         {"kind", sim::step_kind_names.at(static_cast<std::size_t>(kind))},
+                         {"participants", json::array(them.begin(), them.end())},
+                         {"what", people.named(what)}});
+    }
     json::array figures;
     for (const auto& figure : attack.figures) {
-        json::object object{{"meaning", people.named(figure.meaning)}, {"value", figure.value}};
+        json::object object{{"meaning", figure.meaning}, {"value", figure.value}};
         if (figure.theory) object["theory"] = *figure.theory;
         figures.push_back(std::move(object));
     }

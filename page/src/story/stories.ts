@@ -203,9 +203,9 @@ export function partition(scene: Scene, parts: number, branches: number): Story 
   };
 }
 
-export function fault(scene: Scene, detail: string): Story {
+export function fault(scene: Scene, event: EventOf<"fault">): Story {
   const clock = "Each participant has a clock of its own. A block with a time too far ahead is refused for a while.";
-  return { title: capital(detail), text: detail.startsWith("the clock") ? clock : reachText(scene) };
+  return { title: capital(event.detail), text: event.fault === "clock_skew" ? clock : reachText(scene) };
 }
 
 export function attackGoesOn({ run }: Scene, { at, what }: { at: number; what: string }): Story {

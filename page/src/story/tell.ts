@@ -77,7 +77,7 @@ function topical(scene: Scene, topic: Topic, heads: BlockNumber[]): Story | null
     case "started":
       return stories.restarted(scene, topic.who);
     case "fault":
-      return (topic.detail.includes("partition cuts") ? disagreement(scene, heads) : null) ?? stories.fault(scene, topic.detail);
+      return (topic.fault === "partition" ? disagreement(scene, heads) : null) ?? stories.fault(scene, topic);
     case "mined":
       return isKeptSecret(scene, topic.block) ? stories.keptSecret(scene, topic.block) : spread(scene, topic.block);
     case "agreed":

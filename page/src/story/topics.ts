@@ -35,7 +35,7 @@ function topicOf(event: Event, search: Search, run: Run): Topic | null {
       return event.at > 0 ? event : null;
     case "fault":
       // A participant that stops or starts has an event of its own.
-      return /(crashes|leaves|starts)$/.test(event.detail) ? null : event;
+      return event.fault === "crash" || event.fault === "leave" || event.fault === "restart" ? null : event;
     case "rests":
     case "search":
     case "held":

@@ -46,7 +46,7 @@ const TransactionIndex& BranchAttack::payment() const {
 void BranchAttack::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
     if (phase_ != Phase::over && patience_.is_over(control, notice)) {
         failure_ = "waited in vain for the next step of the attack, and gave up";
-        end(control, named(settings_.attacker) + " " + failure_);
+        end(control, sentence("{} {}", named(settings_.attacker), failure_));
     }
     if (who == trade_.victim()) trade_.on_victim_notice(control.world().archive(), notice);
     if (who != settings_.attacker) return;
@@ -61,28 +61,28 @@ void BranchAttack::begin(AttackControl& control, BlockIndex tip) {
     if (height < opening_.history_min || !trade_.sign(control, fee_, tip)) return;
     phase_ = Phase::mining;
     order_miner(control, settings_.attacker, MinerOrder::mine_in_secret);
-    tell(control, first_step(height));
+    tell(StepKind::move, control, first_step(height));
 }
 
 void BranchAttack::on_first_block(AttackControl& control, BlockIndex block) {
     const Archive& archive = control.world().archive();
     if (!holds(archive, block, payment()))
-        return end(control,
-                   "The coin is no longer there, so " + named(settings_.attacker) + " gives up");
+        return end(control, sentence("The coin is no longer there, so {} gives up",
+                                     named(settings_.attacker)));
     phase_ = Phase::hiding;
     block_ = block;
     block_found(control, archive.blocks()[block].height);
 }
 
-void BranchAttack::end(AttackControl& control, const std::string& sentence) {
+void BranchAttack::end(AttackControl& control, const Sentence& text) {
     phase_ = Phase::over;
     order_miner(control, settings_.attacker, MinerOrder::mine_honestly);
-    tell(control, sentence);
+    tell(StepKind::end, control, text);
 }
 
-void BranchAttack::tell(const AttackControl& control, const std::string& sentence) {
+void BranchAttack::tell(StepKind kind, const AttackControl& control, const Sentence& text) {
     patience_.renew();
-    story_.tell(control.world().elapsed(), sentence);
+    story_.tell(kind, control.world().elapsed(), text);
 }
 
 AttackOutcome BranchAttack::outcome_of(const World& world, std::string name,

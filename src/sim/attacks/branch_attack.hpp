@@ -38,13 +38,13 @@ protected:
         : settings_(settings), opening_(opening) {}
 
     /// Returns the first sentence of the story. Both payments are signed.
-    [[nodiscard]] virtual std::string first_step(Height tip) const = 0;
+    [[nodiscard]] virtual Sentence first_step(Height tip) const = 0;
     /// Called when the attacker has found the first block of its branch, with the payment in it.
     virtual void block_found(AttackControl& control, Height height) = 0;
 
     /// Ends the attack: the attacker is honest from now on.
-    void end(AttackControl& control, const std::string& sentence);
-    void tell(const AttackControl& control, const std::string& sentence);
+    void end(AttackControl& control, const Sentence& text);
+    void tell(StepKind kind, const AttackControl& control, const Sentence& text);
     /// Returns an outcome without its detail. The attack has succeeded if the victim has handed
     /// over the goods and the coin is back.
     [[nodiscard]] AttackOutcome outcome_of(const World& world, std::string name,

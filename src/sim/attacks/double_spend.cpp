@@ -16,18 +16,18 @@ void DoubleSpend::prepare(Scenario& scenario, Graph& graph) {
     spread_time_ = scenario.workload.spread_time;
 }
 
-std::string DoubleSpend::describe_payments(const World& world) const {
+Sentence DoubleSpend::describe_payments(const World& world) const {
     const auto hops = hop_distances(world.graph(), settings_.attacker)[trade_.victim()];
-    return fmt::format(
+    return sentence(
         "{0} signs two payments of the same coin of {1} BZT: one to {2}, one back to itself. The "
         "first starts at {2}, the second at {0}, {3} away",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()),
         counted(hops, "hop"));
 }
 
-std::string DoubleSpend::name_payment(bool is_to_victim) const {
-    return is_to_victim ? "the payment to " + named(trade_.victim())
-                        : "the payment back to " + named(settings_.attacker);
+Sentence DoubleSpend::name_payment(bool is_to_victim) const {
+    return is_to_victim ? sentence("the payment to {}", named(trade_.victim()))
+                        : sentence("the payment back to {}", named(settings_.attacker));
 }
 
 Duration DoubleSpend::spread_time() const { return Duration{spread_time_.microseconds * 2 / 3}; }
@@ -36,11 +36,10 @@ void DoubleSpend::payments_spread(const World& world, const std::vector<Holder>&
     const auto to_victim = std::ranges::count_if(holders, &Holder::has_to_victim);
     const auto to_self = std::ranges::count_if(holders, &Holder::has_to_self);
     const auto both = to_victim + to_self - std::ssize(holders);
-    story_.tell(
-        world.elapsed(),
-        fmt::format("{} of {} participants have {} in their pool, {} have {}, and {} both",
-                    to_victim, world.size(), name_payment(true), to_self, name_payment(false),
-                    both == 0 ? "none has" : fmt::format("{} have", both)));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("{} of {} participants have {} in their pool, {} have {}, and {} both",
+                         to_victim, world.size(), name_payment(true), to_self, name_payment(false),
+                         both == 0 ? "none has" : fmt::format("{} have", both)));
 }
 
 void DoubleSpend::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -61,13 +60,15 @@ void DoubleSpend::attempt_seen(Duration at, ParticipantId who,
     const bool warns_victim = who == trade_.victim() && !victim_warned_at_;
     if (warns_victim) victim_warned_at_ = at;
     if (is_first) {
-        story_.tell(at, fmt::format("The two payments meet at {}. It keeps the one that it saw "
-                                    "first, and refuses the other as a double spend",
-                                    named(who)));
+        story_.tell(StepKind::refusal, at,
+                    sentence("The two payments meet at {}. It keeps the one that it saw "
+                             "first, and refuses the other as a double spend",
+                             named(who)));
     } else if (warns_victim) {
-        story_.tell(at, fmt::format("{} is offered both payments, and so is warned of the double "
-                                    "spend",
-                                    named(who)));
+        story_.tell(StepKind::observation, at,
+                    sentence("{} is offered both payments, and so is warned of the double "
+                             "spend",
+                             named(who)));
     }
 }
 
@@ -76,19 +77,20 @@ void DoubleSpend::look_into_block(const World& world, BlockIndex block) {
     const bool is_to_victim = holds(archive, block, trade_.to_victim());
     if (is_over_ || (!is_to_victim && !holds(archive, block, trade_.to_self()))) return;
     is_over_ = true;
-    story_.tell(world.elapsed(),
-                fmt::format("Block {} confirms {}. The coin is now spent, so everyone drops the "
-                            "other payment",
-                            archive.blocks()[block].height.value, name_payment(is_to_victim)));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("Block {} confirms {}. The coin is now spent, so everyone drops the "
+                         "other payment",
+                         archive.blocks()[block].height.value, name_payment(is_to_victim)));
 }
 
 AttackOutcome DoubleSpend::outcome(const World& world) const {
-    AttackOutcome outcome{.name = "double-spend",
-                          .succeeded = false,
-                          .detail = named(settings_.attacker) + " never had a coin to spend.",
-                          .story = story_.steps(),
-                          .theory_odds = {},
-                          .figures = {}};
+    AttackOutcome outcome{
+        .name = "double-spend",
+        .succeeded = false,
+        .detail = sentence("{} never had a coin to spend.", named(settings_.attacker)),
+        .story = story_.steps(),
+        .theory_odds = {},
+        .figures = {}};
     if (!trade_.is_signed()) return outcome;
     const BlockIndex tip = world.common_tip();
     const bool is_paid = is_confirmed(world.archive(), trade_.to_victim(), tip);
@@ -103,21 +105,20 @@ AttackOutcome DoubleSpend::outcome(const World& world) const {
     return outcome;
 }
 
-std::string DoubleSpend::explain(bool is_victim_paid) const {
-    const std::string attacker = named(settings_.attacker);
-    const std::string victim = named(trade_.victim());
-    const std::string text = fmt::format(
+Sentence DoubleSpend::explain(bool is_victim_paid) const {
+    const Sentence attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
+    const Sentence text = sentence(
         "Only {} is confirmed: a coin can be spent only once in a chain (rule "
         "coin_already_spent). ",
         name_payment(is_victim_paid));
     if (is_victim_paid)
-        return text + fmt::format("{} has its money, and {} gained nothing.", victim, attacker);
-    return text + fmt::format(
-                      "{} keeps its coin. {} is not paid, {}; it loses nothing if it waits "
-                      "for a confirmation before it hands over goods.",
-                      attacker, victim,
-                      victim_warned_at_
-                          ? fmt::format("and was warned at {}", seconds_text(*victim_warned_at_))
+        return sentence("{}{} has its money, and {} gained nothing.", text, victim, attacker);
+    return sentence(
+        "{}{} keeps its coin. {} is not paid, {}; it loses nothing if it waits "
+        "for a confirmation before it hands over goods.",
+        text, attacker, victim,
+        victim_warned_at_ ? fmt::format("and was warned at {}", seconds_text(*victim_warned_at_))
                           : "and was not warned");
 }
 

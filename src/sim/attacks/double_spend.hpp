@@ -17,13 +17,13 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    [[nodiscard]] std::string describe_payments(const World& world) const override;
+    [[nodiscard]] Sentence describe_payments(const World& world) const override;
     [[nodiscard]] Duration spread_time() const override;
     void payments_spread(const World& world, const std::vector<Holder>& holders) override;
     void look_into_block(const World& world, BlockIndex block);
     void attempt_seen(Duration at, ParticipantId who, const DoubleSpendAttempted& attempt);
-    [[nodiscard]] std::string name_payment(bool is_to_victim) const;
-    [[nodiscard]] std::string explain(bool is_victim_paid) const;
+    [[nodiscard]] Sentence name_payment(bool is_to_victim) const;
+    [[nodiscard]] Sentence explain(bool is_victim_paid) const;
 
     Duration spread_time_;
     bool is_seen_ = false;  ///< a participant was offered both payments

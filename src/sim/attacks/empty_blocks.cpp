@@ -74,7 +74,7 @@ void EmptyBlocks::noticed(AttackControl& control, ParticipantId /*who*/, const N
             waited->second = Height{UINT32_MAX};
         }
         if (archive.body(block).size() == 1 && story_.steps().empty()) {
-            story_.tell(world.elapsed(),
+            story_.tell(StepKind::observation, world.elapsed(),
                         fmt::format("Block {} has no payments, although {} wait", height.value,
                                     std::ranges::count_if(waiting_, [](const auto& entry) {
                                         return entry.second != Height{UINT32_MAX};
@@ -98,7 +98,7 @@ AttackOutcome EmptyBlocks::outcome(const World& world) const {
     outcome.figures = {
         {"empty_share", "share of empty blocks, all by the attacker", found.revenue(), share},
         {"waited_blocks", "blocks until a payment was confirmed", waited, 1 / (1 - share)}};
-    outcome.detail = fmt::format(
+    outcome.detail = sentence(
         "{0} of {1} blocks have no payments, which breaks no rule. Payments waited for {2:.2f} "
         "blocks on average, instead of 1, and then the other miners confirmed them. {3} lost all "
         "fees.",

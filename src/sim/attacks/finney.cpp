@@ -25,8 +25,8 @@ void Finney::prepare(Scenario& scenario, Graph& graph) {
     hash_rate_ = scenario.mining.hash_rate;
 }
 
-std::string Finney::first_step(Height /*tip*/) const {
-    return fmt::format(
+Sentence Finney::first_step(Height /*tip*/) const {
+    return sentence(
         "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
         "a block with the second",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
@@ -35,8 +35,9 @@ std::string Finney::first_step(Height /*tip*/) const {
 void Finney::block_found(AttackControl& control, Height height) {
     control.submit(trade_.victim(), trade_.to_victim(), {});
     control.wake(0, patience);
-    tell(control, fmt::format("{} finds block {}, keeps it secret, and now makes the payment to {}",
-                              named(settings_.attacker), height.value, named(trade_.victim())));
+    tell(StepKind::move, control,
+         sentence("{} finds block {}, keeps it secret, and now makes the payment to {}",
+                  named(settings_.attacker), height.value, named(trade_.victim())));
 }
 
 void Finney::woken(AttackControl& control, std::uint64_t /*tag*/) {
@@ -48,12 +49,12 @@ void Finney::woken(AttackControl& control, std::uint64_t /*tag*/) {
     phase_ = Phase::published;
     order_miner(control, settings_.attacker, MinerOrder::publish, height);
     order_miner(control, settings_.attacker, MinerOrder::mine_honestly);
-    tell(control,
-         fmt::format("{} {}. {} publishes its block{}", named(trade_.victim()),
-                     is_delivered_ ? "sees no second payment of the coin, and hands over the goods"
-                                   : "has not accepted the payment",
-                     named(settings_.attacker),
-                     is_late ? ", but others have found one in the meantime" : ""));
+    tell(StepKind::publication, control,
+         sentence("{} {}. {} publishes its block{}", named(trade_.victim()),
+                  is_delivered_ ? "sees no second payment of the coin, and hands over the goods"
+                                : "has not accepted the payment",
+                  named(settings_.attacker),
+                  is_late ? ", but others have found one in the meantime" : ""));
 }
 
 // The next block decides between the attacker's block and its rival.
@@ -76,20 +77,21 @@ double Finney::theory_odds(const World& world) const {
 
 AttackOutcome Finney::outcome(const World& world) const {
     AttackOutcome outcome = outcome_of(world, "finney", theory_odds(world));
-    const std::string attacker = named(settings_.attacker);
-    const std::string victim = named(trade_.victim());
+    const Sentence attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
     if (block_ == no_block) {
-        outcome.detail = attacker + " never found a block with the payment back to itself.";
+        outcome.detail =
+            sentence("{} never found a block with the payment back to itself.", attacker);
     } else if (outcome.succeeded) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{0} watched for {1}, but could not see that a secret block had already spent the "
             "coin. {2} has the goods and the coin, and {0} has neither. No rule was broken: {0} "
             "would have lost nothing if it had waited for a confirmation.",
             victim, seconds_text(patience), attacker);
     } else if (!failure_.empty()) {
-        outcome.detail = fmt::format("{} {}.", attacker, failure_);
+        outcome.detail = sentence("{} {}.", attacker, failure_);
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "Others found a block before {0} published its own, so the payment to {1} stands. {0} "
             "lost the coin and the reward of its block.",
             attacker, victim);

@@ -69,8 +69,9 @@ void Flood::split_coin(AttackControl& control) {
         craft_payment(*coin, outputs, {.public_key = key.public_key(), .key = key},
                       control.archive().parameters().genesis_hash));
     control.submit(settings_.attacker, split_, {});
-    story_.tell(world.elapsed(), fmt::format("{} splits a coin into {}", named(settings_.attacker),
-                                             counted(spam_count, "small one")));
+    story_.tell(StepKind::move, world.elapsed(),
+                sentence("{} splits a coin into {}", named(settings_.attacker),
+                         counted(spam_count, "small one")));
 }
 
 void Flood::flood(AttackControl& control) {
@@ -91,10 +92,10 @@ void Flood::flood(AttackControl& control) {
     }
     control.wake(look, high_water);
     story_.tell(
-        control.world().elapsed(),
-        fmt::format("{} pays each of them to itself, for a fee of {} BZT. These payments have {} "
-                    "bytes, and a pool has room for {}",
-                    named(settings_.attacker), to_text(spam_fee), spam_bytes_, pool_bytes_max_));
+        StepKind::move, control.world().elapsed(),
+        sentence("{} pays each of them to itself, for a fee of {} BZT. These payments have {} "
+                 "bytes, and a pool has room for {}",
+                 named(settings_.attacker), to_text(spam_fee), spam_bytes_, pool_bytes_max_));
 }
 
 void Flood::look_into_pools(const World& world) {
@@ -129,8 +130,8 @@ AttackOutcome Flood::outcome(const World& world) const {
         {"honest_confirmed", "of them confirmed", static_cast<double>(honest.confirmed),
          static_cast<double>(honest.made)}};
     outcome.detail = spam_.empty()
-                         ? named(settings_.attacker) + " never had a coin to split."
-                         : fmt::format(
+                         ? sentence("{} never had a coin to split.", named(settings_.attacker))
+                         : sentence(
                                "A full pool drops the payments with the lowest fees. So no pool "
                                "ever had more than {} of the {} bytes allowed, and {} of {} "
                                "payments of the others were confirmed. {} gained nothing.",

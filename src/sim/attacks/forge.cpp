@@ -54,8 +54,8 @@ void Forge::offer(AttackControl& control, const Forgery& forgery) {
                .payment = payment,
                .answer = PaymentMessage{.payment = payment}};
     control.poke(settings_.attacker, 0, {});
-    story_.tell(world.elapsed(),
-                fmt::format("{} offers {}", named(settings_.attacker), forgery.what));
+    story_.tell(StepKind::move, world.elapsed(),
+                sentence("{} offers {}", named(settings_.attacker), forgery.what));
 }
 
 void Forge::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -79,15 +79,16 @@ void Forge::refused(Duration at, ParticipantId who, const Refusal& refusal) {
     attempt.reason = to_text(refusal);
     const auto* invalid = std::get_if<Invalid>(&refusal);
     const std::string why = invalid != nullptr ? to_text(invalid->rejection) : attempt.reason;
-    story_.tell(at, fmt::format("{} refuses it: {}", named(who), shortened(why)));
+    story_.tell(StepKind::refusal, at, sentence("{} refuses it: {}", named(who), shortened(why)));
 }
 
 void Forge::tell_of_last(Duration at) {
     if (!lie_ || attempts_.back().dropped_by.empty()) return;
     story_.tell(
-        at, fmt::format(
-                "{} disconnected {} for this. It connects again a second later, under another name",
-                named(attempts_.back().dropped_by), named(settings_.attacker)));
+        StepKind::refusal, at,
+        sentence(
+            "{} disconnected {} for this. It connects again a second later, under another name",
+            named(attempts_.back().dropped_by), named(settings_.attacker)));
 }
 
 AttackOutcome Forge::outcome(const World& world) const {
@@ -108,7 +109,7 @@ AttackOutcome Forge::outcome(const World& world) const {
     } else if (outcome.succeeded) {
         outcome.detail = "A forged payment is confirmed, which must never happen.";
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "None of {0} was accepted, since each breaks a rule: {1}. Peers check a payment before "
             "they pass it on, so these went no further. Nobody lost anything. {2} gained nothing, "
             "and was disconnected {3}.",

@@ -36,12 +36,12 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
         mined != nullptr && who == settings_.attacker && plan_.is_greedy) {
         const TransactionIndex coinbase = archive.body(mined->block).front();
         story_.tell(
-            at, fmt::format(
-                    "{0} finds block {1}. In it, {0} pays itself {2} BZT, {3} more than the rules "
-                    "allow. It sends the block to its peers",
-                    named(who), archive.blocks()[mined->block].height.value,
-                    to_text(archive.transactions()[coinbase].transaction.outputs.front().amount),
-                    to_text(greed)));
+            StepKind::move, at,
+            sentence("{0} finds block {1}. In it, {0} pays itself {2} BZT, {3} more than the rules "
+                     "allow. It sends the block to its peers",
+                     named(who), archive.blocks()[mined->block].height.value,
+                     to_text(archive.transactions()[coinbase].transaction.outputs.front().amount),
+                     to_text(greed)));
     }
     if (const auto* block = std::get_if<BlockRefused>(&notice);
         block != nullptr && std::ranges::find(plan_.blocks, block->block) != plan_.blocks.end())
@@ -50,8 +50,9 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
         dropped != nullptr && dropped->misconduct != Misconduct::silent &&
         who != settings_.attacker) {
         dropped_by_.push_back(who);
-        story_.tell(at, fmt::format("{} disconnects {}, which connects again a second later",
-                                    named(who), named(settings_.attacker)));
+        story_.tell(StepKind::refusal, at,
+                    sentence("{} disconnects {}, which connects again a second later", named(who),
+                             named(settings_.attacker)));
         reconnect(control, settings_.attacker, who, reconnect_delay);
     }
 }
@@ -61,12 +62,13 @@ void Inflate::refused(Duration at, ParticipantId who, const Rejection& rejection
     plan_.is_greedy = false;
     refused_by_.push_back(who);
     rejection_ = shortened(to_text(rejection));
-    story_.tell(at, fmt::format("{} refuses the block: {}", named(who), rejection_));
+    story_.tell(StepKind::refusal, at,
+                sentence("{} refuses the block: {}", named(who), rejection_));
 }
 
 AttackOutcome Inflate::outcome(const World& world) const {
     const BlockTree& blocks = world.archive().blocks();
-    const std::string attacker = named(settings_.attacker);
+    const Sentence attacker = named(settings_.attacker);
     AttackOutcome outcome{.name = "inflate",
                           .succeeded = false,
                           .detail = {},
@@ -76,14 +78,14 @@ AttackOutcome Inflate::outcome(const World& world) const {
         return blocks.is_ancestor(block, world.common_tip());
     });
     if (plan_.blocks.empty()) {
-        outcome.detail = attacker + " never found a block.";
+        outcome.detail = sentence("{} never found a block.", attacker);
     } else if (refused_by_.empty() && !outcome.succeeded) {
-        outcome.detail = "The blocks of " + attacker + " reached nobody.";
+        outcome.detail = sentence("The blocks of {} reached nobody.", attacker);
     } else if (outcome.succeeded) {
         outcome.detail =
             "A block that creates too much money is in the chain, which must never happen.";
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "Everyone adds up the sums of a block before building on it. {0} refused this one: "
             "{1}. Nobody else lost anything. {2} lost the reward of {3} and the work in it, and "
             "was disconnected by {4}.",

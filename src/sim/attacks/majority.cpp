@@ -41,8 +41,8 @@ void Majority::noticed(AttackControl& control, ParticipantId who, const Notice& 
     publish_or_give_up(control);
 }
 
-std::string Majority::first_step(Height tip) const {
-    return fmt::format(
+Sentence Majority::first_step(Height tip) const {
+    return sentence(
         "{0} has {1:.1f} % of the hash rate. It signs two payments of the same coin of {2} BZT: "
         "one "
         "to {3}, one back to itself. With the second it begins a secret branch after block {4}",
@@ -53,8 +53,9 @@ std::string Majority::first_step(Height tip) const {
 // The attacker pays once it has a secret block, as in the theory.
 void Majority::block_found(AttackControl& control, Height height) {
     control.submit(settings_.attacker, trade_.to_victim(), {});
-    tell(control, fmt::format("{} finds secret block {}, and now makes the payment to {}",
-                              named(settings_.attacker), height.value, named(trade_.victim())));
+    tell(StepKind::move, control,
+         sentence("{} finds secret block {}, and now makes the payment to {}",
+                  named(settings_.attacker), height.value, named(trade_.victim())));
 }
 
 void Majority::secret_block_found(AttackControl& control, BlockIndex block) {
@@ -71,22 +72,24 @@ void Majority::tip_seen(BlockIndex tip, const BlockTree& blocks) {
 }
 
 void Majority::victim_moved(AttackControl& control, Height height) {
-    const std::string victim = named(trade_.victim());
+    const Sentence victim = named(trade_.victim());
     const bool is_enough = trade_.confirmations() >= settings_.confirmations;
     if (phase_ == Phase::hiding && is_enough && !is_delivered_) {
         is_delivered_ = true;
-        tell(control, fmt::format("{} sees the payment with {}, and hands over the goods", victim,
-                                  counted(trade_.confirmations(), "confirmation")));
+        tell(StepKind::delivery, control,
+             sentence("{} sees the payment with {}, and hands over the goods", victim,
+                      counted(trade_.confirmations(), "confirmation")));
     }
     if (phase_ != Phase::published || trade_.confirmations() > 0) return;
     if (height == published_at_)
-        tell(control, fmt::format("{} changes to the branch, which has more work. That undoes {}, "
-                                  "and the payment with them",
-                                  victim, counted(trade_.undone(), "block")));
+        tell(StepKind::reorganisation, control,
+             sentence("{} changes to the branch, which has more work. That undoes {}, "
+                      "and the payment with them",
+                      victim, counted(trade_.undone(), "block")));
     // With one more block, no rival of equal height is left.
     if (height > published_at_)
-        end(control, fmt::format("The others now build on this branch. {} has reached block {}",
-                                 victim, height.value));
+        end(control, sentence("The others now build on this branch. {} has reached block {}",
+                              victim, height.value));
 }
 
 /// Publishes the branch or gives it up, as soon as there is a reason to.
@@ -98,16 +101,17 @@ void Majority::publish_or_give_up(AttackControl& control) {
     if (theirs.value >= ours.value + behind_max_) {
         failure_ = fmt::format("fell {} behind the public chain, and gave up",
                                counted(theirs.value - ours.value, "block"));
-        return end(control, named(settings_.attacker) + " " + failure_);
+        return end(control, sentence("{} {}", named(settings_.attacker), failure_));
     }
     const bool is_time = phase_ == Phase::hiding && is_delivered_;
     if (!is_time || blocks[secret_tip_].work <= blocks[public_tip_].work) return;
     phase_ = Phase::published;
     published_at_ = ours;
     order_miner(control, settings_.attacker, MinerOrder::publish, ours);
-    tell(control, fmt::format("The secret branch has reached block {}, the public chain only block "
-                              "{}. {} publishes its branch",
-                              ours.value, theirs.value, named(settings_.attacker)));
+    tell(StepKind::publication, control,
+         sentence("The secret branch has reached block {}, the public chain only block "
+                  "{}. {} publishes its branch",
+                  ours.value, theirs.value, named(settings_.attacker)));
 }
 
 AttackOutcome Majority::outcome(const World& world) const {
@@ -115,14 +119,14 @@ AttackOutcome Majority::outcome(const World& world) const {
         delays_of(world, {.attacker = settings_.attacker, .victim = trade_.victim()});
     AttackOutcome outcome = outcome_of(
         world, "majority", double_spend_odds(hash_share_, settings_.confirmations, delays));
-    const std::string attacker = named(settings_.attacker);
-    const std::string victim = named(trade_.victim());
+    const Sentence attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
     if (!trade_.is_signed()) {
-        outcome.detail = attacker + " never had a coin to pay with.";
+        outcome.detail = sentence("{} never had a coin to pay with.", attacker);
         return outcome;
     }
     if (outcome.succeeded) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{0} undid a payment that {1} had seen with {2}. {0} has the goods and the coin, and "
             "{1} "
             "has neither. No rule was broken: everyone follows the chain with most work, and {0} "
@@ -130,10 +134,10 @@ AttackOutcome Majority::outcome(const World& world) const {
             "most of it. Payments are safe only as long as most of the hash rate is honest.",
             attacker, victim, counted(trade_.confirmations_seen(), "confirmation"));
     } else if (!is_confirmed(world.archive(), trade_.to_victim(), world.common_tip())) {
-        outcome.detail = fmt::format("{} {}. The payment to {} is not confirmed.", attacker,
-                                     failure_.empty() ? "did not get the goods" : failure_, victim);
+        outcome.detail = sentence("{} {}. The payment to {} is not confirmed.", attacker,
+                                  failure_.empty() ? "did not get the goods" : failure_, victim);
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{} {}. Everyone follows the chain with most work, so the payment to {} stands. The "
             "rewards of the secret blocks are lost.",
             attacker, failure_.empty() ? "did not get its branch accepted" : failure_, victim);

@@ -19,7 +19,7 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    [[nodiscard]] std::string first_step(Height tip) const override;
+    [[nodiscard]] Sentence first_step(Height tip) const override;
     void block_found(AttackControl& control, Height height) override;
     void secret_block_found(AttackControl& control, BlockIndex block);
     void tip_seen(BlockIndex tip, const BlockTree& blocks);

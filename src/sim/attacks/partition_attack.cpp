@@ -62,8 +62,8 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
     control.submit(trade_.victim(), trade_.to_victim(), milliseconds(1));
     control.submit(settings_.attacker, trade_.to_self(), milliseconds(1));
     story_.tell(
-        control.world().elapsed(),
-        fmt::format(
+        StepKind::move, control.world().elapsed(),
+        sentence(
             "{} cuts the network in two, and spends the same coin of {} BZT on both sides. On the "
             "side of {}, with {:.1f} % of the hash rate, it pays {}; on the other, itself",
             named(settings_.attacker), to_text(trade_.amount()), named(side_),
@@ -94,14 +94,16 @@ void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const N
         is_delivered_ = true;
         mended_at_ = height;
         mend(control);
-        story_.tell(at, fmt::format("{} sees the payment with {}, and hands over the goods. Now "
-                                    "the two sides are connected again",
-                                    named(who), counted(trade_.confirmations(), "confirmation")));
+        story_.tell(StepKind::delivery, at,
+                    sentence("{} sees the payment with {}, and hands over the goods. Now "
+                             "the two sides are connected again",
+                             named(who), counted(trade_.confirmations(), "confirmation")));
     }
     if (trade_.undone() > 0 && !was_undone)
-        story_.tell(at, fmt::format("{} receives the other side's chain, which has more work. That "
-                                    "undoes {}, and the payment with them",
-                                    named(who), counted(trade_.undone(), "block")));
+        story_.tell(StepKind::reorganisation, at,
+                    sentence("{} receives the other side's chain, which has more work. That "
+                             "undoes {}, and the payment with them",
+                             named(who), counted(trade_.undone(), "block")));
     // Another fault may have let the payment back through to the victim's side.
     if (is_confirmed(archive, trade_.to_self(), moved->change.to)) mend(control);
     is_over_ = is_mended_ && height.value > mended_at_.value + 1;
@@ -113,24 +115,24 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = partition_odds(others_share_, settings_.confirmations)};
-    const std::string attacker = named(settings_.attacker);
-    const std::string victim = named(trade_.victim());
+    const Sentence attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
     if (!trade_.is_signed()) {
-        outcome.detail = attacker + " never had a coin to pay with.";
+        outcome.detail = sentence("{} never had a coin to pay with.", attacker);
         return outcome;
     }
     if (!is_delivered_) {
-        outcome.detail = fmt::format("{} never saw the payment with {}, and handed over nothing.",
-                                     victim, counted(settings_.confirmations, "confirmation"));
+        outcome.detail = sentence("{} never saw the payment with {}, and handed over nothing.",
+                                  victim, counted(settings_.confirmations, "confirmation"));
     } else if (outcome.succeeded) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "The side of {0} had done less work, so its blocks were undone. {1} has the goods and "
             "the coin, {0} has neither, and the miners on its side lost their rewards. No rule was "
             "broken: confirmations count the work of one side only. Blocks that come much more "
             "slowly than usual are a warning to wait.",
             victim, attacker);
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "The side of {0} did more work than the other, and everyone follows the chain with "
             "most "
             "work. So {0} is paid, and {1} gained nothing.",

@@ -15,8 +15,8 @@ void Race::prepare(Scenario& scenario, Graph& graph) {
         shares_.push_back(share_of(scenario, who));
 }
 
-std::string Race::describe_payments(const World& /*world*/) const {
-    return fmt::format(
+Sentence Race::describe_payments(const World& /*world*/) const {
+    return sentence(
         "{} pays {} {} BZT, and at the same moment gives all others a payment of the same coin "
         "back to itself",
         named(settings_.attacker), named(trade_.victim()), to_text(trade_.amount()));
@@ -34,10 +34,9 @@ void Race::payments_spread(const World& world, const std::vector<Holder>& holder
     }
     if (either == 0) return;  // a block has confirmed one already
     held_back_ = static_cast<double>(back) / static_cast<double>(either);
-    story_.tell(
-        world.elapsed(),
-        fmt::format("Miners with {:.1f} % of the hash rate saw the payment back to {} first",
-                    100 * *held_back_, named(settings_.attacker)));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("Miners with {:.1f} % of the hash rate saw the payment back to {} first",
+                         100 * *held_back_, named(settings_.attacker)));
 }
 
 void Race::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -48,9 +47,9 @@ void Race::noticed(AttackControl& control, ParticipantId who, const Notice& noti
     if (who == trade_.victim()) trade_.on_victim_notice(world.archive(), notice);
     if (trade_.is_accepted() && !was_accepted) {
         story_.tell(
-            world.elapsed(),
-            fmt::format("{} sees the payment, does not wait for a block, and hands over the goods",
-                        named(who)));
+            StepKind::delivery, world.elapsed(),
+            sentence("{} sees the payment, does not wait for a block, and hands over the goods",
+                     named(who)));
     }
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         for (const BlockIndex block : moved->change.connected) look_into_block(world, block);
@@ -61,10 +60,10 @@ void Race::look_into_block(const World& world, BlockIndex block) {
     const bool is_back = holds(archive, block, trade_.to_self());
     if (is_over_ || (!is_back && !holds(archive, block, trade_.to_victim()))) return;
     is_over_ = true;
-    story_.tell(world.elapsed(),
-                fmt::format("Block {} confirms the payment {} {}",
-                            archive.blocks()[block].height.value, is_back ? "back to" : "to",
-                            named(is_back ? settings_.attacker : trade_.victim())));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("Block {} confirms the payment {} {}",
+                         archive.blocks()[block].height.value, is_back ? "back to" : "to",
+                         named(is_back ? settings_.attacker : trade_.victim())));
 }
 
 AttackOutcome Race::outcome(const World& world) const {
@@ -73,12 +72,12 @@ AttackOutcome Race::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = held_back_};
-    const std::string victim = named(trade_.victim());
-    const std::string attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
+    const Sentence attacker = named(settings_.attacker);
     if (!trade_.is_signed()) {
-        outcome.detail = attacker + " never had a coin to spend.";
+        outcome.detail = sentence("{} never had a coin to spend.", attacker);
     } else if (outcome.succeeded) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{0} handed over goods for {1} BZT and will never be paid, since the coin is spent. "
             "{2} has the goods and the coin. No rule was broken: a payment in no block can still "
             "be replaced. {0} would have lost nothing if it had waited for a confirmation.",
@@ -87,11 +86,11 @@ AttackOutcome Race::outcome(const World& world) const {
                !trade_.is_reversed(world)) {
         outcome.detail = "The run ended before a block confirmed one of the two payments.";
     } else if (!trade_.is_accepted()) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{} saw the other payment in time, and handed over nothing. {} gained nothing.", victim,
             attacker);
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "The block was found by a miner that had seen the payment to {0} first. {0} is paid, "
             "and {1} gained nothing.",
             victim, attacker);

@@ -18,7 +18,7 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    [[nodiscard]] std::string describe_payments(const World& world) const override;
+    [[nodiscard]] Sentence describe_payments(const World& world) const override;
     [[nodiscard]] Duration spread_time() const override;
     void payments_spread(const World& world, const std::vector<Holder>& holders) override;
     void look_into_block(const World& world, BlockIndex block);

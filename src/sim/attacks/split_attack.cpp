@@ -54,7 +54,7 @@ void SplitAttack::pay_twice(AttackControl& control) {
     control.submit(trade_.victim(), trade_.to_victim(), {});
     control.submit(settings_.attacker, trade_.to_self(), {});
     control.wake(count_now, spread_time());
-    story_.tell(control.world().elapsed(), describe_payments(control.world()));
+    story_.tell(StepKind::move, control.world().elapsed(), describe_payments(control.world()));
 }
 
 }  // namespace bezant::sim

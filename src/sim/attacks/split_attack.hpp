@@ -33,7 +33,7 @@ protected:
     explicit SplitAttack(const AttackSettings& settings) : settings_(settings) {}
 
     /// Returns the first sentence of the story. Both payments are signed and on their way.
-    [[nodiscard]] virtual std::string describe_payments(const World& world) const = 0;
+    [[nodiscard]] virtual Sentence describe_payments(const World& world) const = 0;
     /// Returns how long after that the payments have spread.
     [[nodiscard]] virtual Duration spread_time() const = 0;
     /// Called after that time, with all participants that hold a payment.

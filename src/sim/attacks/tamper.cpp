@@ -44,12 +44,12 @@ void Tamper::start_telling(AttackControl& control) {
     const Archive& archive = control.world().archive();
     versions_ = alter(archive, *buried_, control.key_of(settings_.attacker));
     newcomer_->restart_empty(control);
-    story_.tell(control.world().elapsed(),
-                fmt::format("The ledger has {}. {} starts again with an empty disk, and is "
-                            "connected only to {}, which has changed the last payment of block {}",
-                            counted(archive.blocks()[true_tip_].height.value, "block"),
-                            named(newcomer_->self()), named(settings_.attacker),
-                            archive.blocks()[buried_->block].height.value));
+    story_.tell(StepKind::observation, control.world().elapsed(),
+                sentence("The ledger has {}. {} starts again with an empty disk, and is "
+                         "connected only to {}, which has changed the last payment of block {}",
+                         counted(archive.blocks()[true_tip_].height.value, "block"),
+                         named(newcomer_->self()), named(settings_.attacker),
+                         archive.blocks()[buried_->block].height.value));
     woken(control, 0);
 }
 
@@ -60,8 +60,8 @@ void Tamper::woken(AttackControl& control, std::uint64_t tag) {
 }
 
 void Tamper::offer(AttackControl& control, const AlteredBlock& version) {
-    story_.tell(control.world().elapsed(),
-                fmt::format("{} sends the block with {}", named(settings_.attacker), version.what));
+    story_.tell(StepKind::move, control.world().elapsed(),
+                sentence("{} sends the block with {}", named(settings_.attacker), version.what));
     verify_file(control, version);
     lie_ = lie_of(control.archive(), true_tip_, buried_->block, version.block);
     newcomer_->reconnect_to_attacker(control);
@@ -78,20 +78,22 @@ void Tamper::verify_file(const AttackControl& control, const AlteredBlock& versi
     const Height height = archive.blocks()[buried_->block].height;
     const auto verdict = verify_with(archive, true_tip_, height, version.block);
     const Duration at = control.world().elapsed();
-    if (verdict) return story_.tell(at, "As a file, this ledger is found valid");
+    if (verdict)
+        return story_.tell(StepKind::observation, at, "As a file, this ledger is found valid");
     const LedgerViolation& violation = verdict.error();
     CHECK(violation.height, "the file's frame is intact: only a block can be invalid");
     record_check(violation.check, *violation.height);
-    story_.tell(at, fmt::format("As a file, this ledger is refused at block {}: {}",
-                                violation.height->value, shortened(violation.detail)));
+    story_.tell(StepKind::refusal, at,
+                fmt::format("As a file, this ledger is refused at block {}: {}",
+                            violation.height->value, shortened(violation.detail)));
 }
 
 void Tamper::tell_truth(AttackControl& control) {
     lie_.reset();
     done_ = true;
-    story_.tell(control.world().elapsed(),
-                fmt::format("{} connects to the others too, and {} stops lying",
-                            named(newcomer_->self()), named(settings_.attacker)));
+    story_.tell(StepKind::observation, control.world().elapsed(),
+                sentence("{} connects to the others too, and {} stops lying",
+                         named(newcomer_->self()), named(settings_.attacker)));
     newcomer_->reconnect_to_all(control);
 }
 
@@ -104,8 +106,8 @@ void Tamper::noticed(AttackControl& control, ParticipantId who, const Notice& no
     if (const auto* refused = std::get_if<BlockRefused>(&notice);
         refused != nullptr && archive.parameters().proof_of_work == ProofOfWork::sampled)
         record_check(to_text(refused->rejection.reason), blocks[refused->block].height);
-    if (const auto sentence = newcomer_->describe_refusal(notice, blocks, lie_))
-        story_.tell(at, *sentence);
+    if (const auto text = newcomer_->describe_refusal(notice, blocks, lie_))
+        story_.tell(StepKind::refusal, at, *text);
     if (const auto* moved = std::get_if<TipMoved>(&notice))
         newcomer_moved(at, blocks, moved->change.to);
 }
@@ -113,12 +115,14 @@ void Tamper::noticed(AttackControl& control, ParticipantId who, const Notice& no
 void Tamper::newcomer_moved(Duration at, const BlockTree& blocks, BlockIndex tip) {
     if (blocks.is_ancestor(true_tip_, tip)) {
         caught_up_at_ = at;
-        story_.tell(at, fmt::format("{} has the true ledger, with {}", named(newcomer_->self()),
-                                    counted(blocks[tip].height.value, "block")));
+        story_.tell(StepKind::observation, at,
+                    sentence("{} has the true ledger, with {}", named(newcomer_->self()),
+                             counted(blocks[tip].height.value, "block")));
     } else if (lie_ && lie_->block == tip) {
-        story_.tell(at, fmt::format("{} accepts block {}, which breaks no rule by itself. But the "
-                                    "later blocks do not fit it, so there is no work on top of it",
-                                    named(newcomer_->self()), blocks[tip].height.value));
+        story_.tell(StepKind::observation, at,
+                    sentence("{} accepts block {}, which breaks no rule by itself. But the "
+                             "later blocks do not fit it, so there is no work on top of it",
+                             named(newcomer_->self()), blocks[tip].height.value));
     }
 }
 
@@ -129,16 +133,16 @@ AttackOutcome Tamper::outcome(const World& world) const {
                           .story = story_.steps(),
                           .theory_odds = {}};
     if (!buried_) {
-        outcome.detail = newcomer_
-                             ? "No payment was ever old enough."
-                             : named(settings_.attacker) + " has no peer to send a ledger to.";
+        outcome.detail =
+            newcomer_ ? "No payment was ever old enough."
+                      : sentence("{} has no peer to send a ledger to.", named(settings_.attacker));
         return outcome;
     }
     const BlockTree& blocks = world.archive().blocks();
     const Participant* newcomer = world.participant(newcomer_->self());
     outcome.succeeded =
         newcomer == nullptr || !blocks.is_ancestor(buried_->block, newcomer->chain().tip());
-    outcome.detail = fmt::format(
+    outcome.detail = sentence(
         "{} changed block {} in {} ways, and hid one more trace each time. These rules gave it "
         "away: {}. {} {}.",
         named(settings_.attacker), blocks[buried_->block].height.value, versions_.size(), checks_,

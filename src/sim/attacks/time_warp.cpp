@@ -57,9 +57,10 @@ void TimeWarp::begun(AttackControl& control) {
                      .neighbour = {},
                      .skew = ahead_});
     story_.tell(
-        {}, fmt::format("{} has {:.1f} % of the hash rate. It sets its clock {} ahead, so that its "
-                        "blocks seem to come late",
-                        named(settings_.attacker), percent(hash_share_), seconds_text(ahead_)));
+        StepKind::move, {},
+        sentence("{} has {:.1f} % of the hash rate. It sets its clock {} ahead, so that its "
+                 "blocks seem to come late",
+                 named(settings_.attacker), percent(hash_share_), seconds_text(ahead_)));
 }
 
 AttackOutcome TimeWarp::outcome(const World& world) const {
@@ -82,7 +83,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
         {"blocks_ahead_max", "the most that such a clock can gain", lie, {}},
         {"revenue_share", "the attacker's share of the blocks", found.revenue(), expected},
         {"found_share", "the same, with the stale ones", found.found(), share}};
-    outcome.detail = fmt::format(
+    outcome.detail = sentence(
         "The target of a block follows from the schedule since the first block, so false times do "
         "not add up. After {:.0f} blocks the chain has {:.1f} more than with honest clocks, and "
         "could never have more than {:.1f}. All miners find blocks that much faster. Of the main "

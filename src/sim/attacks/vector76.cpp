@@ -29,8 +29,8 @@ void Vector76::prepare(Scenario& scenario, Graph& graph) {
     make_split_network(scenario, graph, std::array{trade_.victim()});
 }
 
-std::string Vector76::first_step(Height /*tip*/) const {
-    return fmt::format(
+Sentence Vector76::first_step(Height /*tip*/) const {
+    return sentence(
         "{} signs two payments of the same coin of {} BZT: one to {}, one back to itself. It mines "
         "a block with the first",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()));
@@ -38,8 +38,9 @@ std::string Vector76::first_step(Height /*tip*/) const {
 
 void Vector76::block_found(AttackControl& control, Height height) {
     order_miner(control, settings_.attacker, MinerOrder::match, height);
-    tell(control, fmt::format("{} finds block {}, and keeps it secret", named(settings_.attacker),
-                              height.value));
+    tell(StepKind::move, control,
+         sentence("{} finds block {}, and keeps it secret", named(settings_.attacker),
+                  height.value));
 }
 
 void Vector76::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
@@ -60,8 +61,9 @@ void Vector76::noticed(AttackControl& control, ParticipantId who, const Notice& 
 
 void Vector76::hand_over_goods(const AttackControl& control) {
     is_delivered_ = true;
-    tell(control, fmt::format("{} sees the payment with 1 confirmation, and hands over the goods",
-                              named(trade_.victim())));
+    tell(StepKind::delivery, control,
+         sentence("{} sees the payment with 1 confirmation, and hands over the goods",
+                  named(trade_.victim())));
 }
 
 // The attacker's block goes out as soon as it hears of the rival, and reaches the victim first. All
@@ -70,9 +72,10 @@ void Vector76::hand_over_goods(const AttackControl& control) {
 void Vector76::publish_to_victim(AttackControl& control, ParticipantId finder) {
     phase_ = Phase::published;
     control.submit(finder, trade_.to_self(), after_the_block);
-    tell(control, fmt::format("{} finds another block of the same height. {} sends its own to {}, "
-                              "and the payment back to itself to all others",
-                              named(finder), named(settings_.attacker), named(trade_.victim())));
+    tell(StepKind::publication, control,
+         sentence("{} finds another block of the same height. {} sends its own to {}, "
+                  "and the payment back to itself to all others",
+                  named(finder), named(settings_.attacker), named(trade_.victim())));
 }
 
 double Vector76::theory_odds() const {
@@ -83,26 +86,26 @@ double Vector76::theory_odds() const {
 
 AttackOutcome Vector76::outcome(const World& world) const {
     AttackOutcome outcome = outcome_of(world, "vector76", theory_odds());
-    const std::string attacker = named(settings_.attacker);
-    const std::string victim = named(trade_.victim());
+    const Sentence attacker = named(settings_.attacker);
+    const Sentence victim = named(trade_.victim());
     if (block_ == no_block) {
         outcome.detail =
-            fmt::format("{} never found a block with the payment to {}.", attacker, victim);
+            sentence("{} never found a block with the payment to {}.", attacker, victim);
     } else if (outcome.succeeded) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "The others built on another block than the one that {0} saw first, so the payment to "
             "{0} is undone. {1} has the goods and the coin, and {0} has neither. No rule was "
             "broken: {0} would have lost nothing if it had waited for a second confirmation.",
             victim, attacker);
     } else if (!failure_.empty()) {
-        outcome.detail = fmt::format("{} {}.", attacker, failure_);
+        outcome.detail = sentence("{} {}.", attacker, failure_);
     } else if (is_delivered_) {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{0} itself found the next block, on top of the one with its "
             "payment. So {0} is paid, and {1} gained nothing.",
             victim, attacker);
     } else {
-        outcome.detail = fmt::format(
+        outcome.detail = sentence(
             "{0} itself had found the other block, so it saw no "
             "confirmation and handed over nothing. {1} gained nothing.",
             victim, attacker);

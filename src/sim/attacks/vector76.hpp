@@ -21,7 +21,7 @@ public:
     [[nodiscard]] AttackOutcome outcome(const World& world) const override;
 
 private:
-    [[nodiscard]] std::string first_step(Height tip) const override;
+    [[nodiscard]] Sentence first_step(Height tip) const override;
     void block_found(AttackControl& control, Height height) override;
     void publish_to_victim(AttackControl& control, ParticipantId finder);
     void hand_over_goods(const AttackControl& control);

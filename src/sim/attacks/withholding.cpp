@@ -78,17 +78,18 @@ void Withholding::noticed(AttackControl& control, ParticipantId who, const Notic
     const auto* dropped = std::get_if<PeerDropped>(&notice);
     if (mined != nullptr && who == settings_.attacker && blocks_++ == 0) {
         first_found_ = world.elapsed();
-        story_.tell(world.elapsed(),
-                    fmt::format("{} finds block {} and announces its header, but does not send the "
-                                "block to peers that ask for it",
-                                named(who), world.archive().blocks()[mined->block].height.value));
+        story_.tell(StepKind::move, world.elapsed(),
+                    sentence("{} finds block {} and announces its header, but does not send the "
+                             "block to peers that ask for it",
+                             named(who), world.archive().blocks()[mined->block].height.value));
     }
     if (dropped == nullptr || dropped->misconduct != Misconduct::withheld_data) return;
     if (!world.graph().has_edge(who, settings_.attacker)) return;
     if (drops_++ == 0) waited_ = world.elapsed() - first_found_;
     if (by_.insert(who).second)
-        story_.tell(world.elapsed(), fmt::format("{} has waited long enough, and disconnects {}",
-                                                 named(who), named(settings_.attacker)));
+        story_.tell(StepKind::refusal, world.elapsed(),
+                    sentence("{} has waited long enough, and disconnects {}", named(who),
+                             named(settings_.attacker)));
 }
 
 AttackOutcome Withholding::outcome(const World& world) const {
@@ -110,7 +111,7 @@ AttackOutcome Withholding::outcome(const World& world) const {
         {"waited_seconds", "seconds that the first peer waited",
          static_cast<double>(waited_.microseconds) / 1e6,
          2 * static_cast<double>(timeout_.microseconds) / 1e6}};
-    outcome.detail = fmt::format(
+    outcome.detail = sentence(
         "Nobody builds on a block that it cannot check. So the others went on without {0}, and "
         "their chain grew by {1}. They lost nothing but the time of a request. {0} lost the work "
         "and the rewards of {2}.",

@@ -3,13 +3,14 @@
 
 #include <optional>
 #include <string>
+#include "sim/results/sentence.hpp"
 
 namespace bezant::sim {
 
 /// An error that a checker found.
 struct CheckFailure {
     std::string check;  ///< the checker's name
-    std::string detail;
+    Sentence detail;
 
     friend bool operator==(const CheckFailure&, const CheckFailure&) = default;
 };

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/checkers/participant_checks.hpp"
+#include "sim/results/wording.hpp"
 
 namespace bezant::sim {
 
@@ -80,7 +81,7 @@ void Checkers::prune_below(BlockIndex block) {
 void Checkers::keep(ParticipantId who, CheckResult result) {
     if (failure_ || !result) return;
     failure_ = std::move(result);
-    failure_->detail = fmt::format("participant {}: {}", who, failure_->detail);
+    failure_->detail = sentence("{}: {}", named(who), failure_->detail);
 }
 
 }  // namespace bezant::sim

@@ -87,7 +87,7 @@ public:
     /// neither cut, nor partitioned, nor refused for good by either end.
     [[nodiscard]] bool is_usable(Connections::EdgeIndex edge) const;
     /// Says in plain words what keeps a link from being usable.
-    [[nodiscard]] std::string obstacle_of(Connections::EdgeIndex edge) const;
+    [[nodiscard]] Sentence obstacle_of(Connections::EdgeIndex edge) const;
     /// Whether participants find each other, instead of having the graph's links.
     [[nodiscard]] bool has_discovery() const { return scenario_.discovery.on; }
     /// Whether a partition lies between these two.

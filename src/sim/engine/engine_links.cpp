@@ -64,10 +64,10 @@ bool Engine::is_usable(Connections::EdgeIndex edge) const {
     return can_connect(connections_.ends_of(edge)) && !obstacles_.is_refused(edge);
 }
 
-std::string Engine::obstacle_of(Connections::EdgeIndex edge) const {
+Sentence Engine::obstacle_of(Connections::EdgeIndex edge) const {
     const Edge ends = connections_.ends_of(edge);
-    if (!is_running(ends.low)) return named(ends.low) + " is down";
-    if (!is_running(ends.high)) return named(ends.high) + " is down";
+    if (!is_running(ends.low)) return sentence("{} is down", named(ends.low));
+    if (!is_running(ends.high)) return sentence("{} is down", named(ends.high));
     return obstacles_.describe(edge, ends);
 }
 

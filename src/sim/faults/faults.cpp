@@ -1,12 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/faults/faults.hpp"
 
-#include <fmt/format.h>
-
-#include <array>
-
-#include "sim/results/wording.hpp"
-
 namespace bezant::sim {
 
 void Faults::schedule(const Fault& fault, Time since) {
@@ -25,7 +19,7 @@ void Faults::inflict(const Fault& fault) {
             return partition(fault);
         case FaultKind::heal:
             engine_.heal();
-            return report_("the partition is healed");
+            return report_({FaultEvent::Kind::heal});
         case FaultKind::crash:
             for (const ParticipantId who : fault.participants) crash(who);
             return;
@@ -52,49 +46,47 @@ void Faults::repair_all(bool clocks) {
         if (clocks) engine_.set_skew(who, Duration{});
         if (!engine_.is_running(who)) engine_.start(who);
     }
-    report_("everything is repaired: all participants run, and all links work");
+    report_({FaultEvent::Kind::repair_all});
 }
 
 void Faults::crash(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.crash(who);
-    report_(fmt::format("{} crashes", named(who)));
+    report_({FaultEvent::Kind::crash, {who}});
 }
 
 void Faults::leave(ParticipantId who) {
     if (!engine_.is_running(who)) return;
     engine_.leave(who);
-    report_(fmt::format("{} leaves", named(who)));
+    report_({FaultEvent::Kind::leave, {who}});
 }
 
 void Faults::restart(ParticipantId who) {
     if (engine_.is_running(who)) return;
     engine_.start(who);
-    report_(fmt::format("{} starts", named(who)));
+    report_({FaultEvent::Kind::restart, {who}});
 }
 
 void Faults::partition(const Fault& fault) {
     std::vector<bool> side(engine_.size());
     for (const ParticipantId who : fault.participants) side[who] = true;
     engine_.partition(side);
-    report_(fmt::format("a partition cuts {} off from the others", named(fault.participants)));
+    report_({FaultEvent::Kind::partition, fault.participants});
 }
 
 void Faults::set_link(const Fault& fault, bool cut) {
     const ParticipantId one = fault.participants.front();
     const ParticipantId other = fault.neighbour.value_or(one);
     const Edge pair = edge_of(one, other);
-    const std::string link = fmt::format("the link of {}", named(std::array{one, other}));
-    if (!engine_.has_discovery() && !graph_.find(pair)) return report_(link + " does not exist");
+    if (!engine_.has_discovery() && !graph_.find(pair))
+        return report_({FaultEvent::Kind::no_such_link, {one, other}});
     engine_.set_cut(pair, cut);
-    report_(link + (cut ? " is cut" : " works again"));
+    report_({cut ? FaultEvent::Kind::disconnect : FaultEvent::Kind::reconnect, {one, other}});
 }
 
 void Faults::skew_clock(ParticipantId who, Duration skew) {
     engine_.set_skew(who, skew);
-    report_(fmt::format("the clock of {} is {} ms {}", named(who),
-                        (skew < Duration{} ? skew * -1 : skew).microseconds / 1'000,
-                        skew < Duration{} ? "slow" : "fast"));
+    report_({FaultEvent::Kind::clock_skew, {who}, skew});
 }
 
 }  // namespace bezant::sim

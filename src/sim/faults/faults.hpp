@@ -2,10 +2,10 @@
 #pragma once
 
 #include <functional>
-#include <string>
 #include <vector>
 
 #include "sim/engine/engine.hpp"
+#include "sim/faults/fault_event.hpp"
 #include "sim/scenario.hpp"
 #include "sim/topology/graph.hpp"
 
@@ -15,7 +15,7 @@ namespace bezant::sim {
 /// that makes no sense when it is due, such as a crash of a stopped participant, is skipped.
 class Faults {
 public:
-    using Report = std::function<void(const std::string&)>;
+    using Report = std::function<void(const FaultEvent&)>;
 
     /// `report` is called with a description of each fault in plain words. All arguments must
     /// outlive this.

@@ -67,33 +67,34 @@ std::vector<std::size_t> part_numbers(const std::vector<std::vector<ParticipantI
 }
 
 /// Names a partition between each part and the next.
-std::vector<std::string> partitions_between(const std::vector<std::vector<ParticipantId>>& parts) {
-    std::vector<std::string> causes;
+std::vector<Sentence> partitions_between(const std::vector<std::vector<ParticipantId>>& parts) {
+    std::vector<Sentence> causes;
     for (std::size_t i = 1; i < parts.size(); ++i) {
         const std::array both{parts[i - 1].front(), parts[i].front()};
-        causes.push_back(fmt::format("a partition lies between {}", named(both)));
+        causes.push_back(sentence("a partition lies between {}", named(both)));
     }
     return causes;
 }
 
 /// Says what keeps each link between two parts from being usable, each cause once.
-std::vector<std::string> causes_of(const Engine& engine, const Graph& graph,
-                                   const std::vector<std::size_t>& part_of) {
-    std::vector<std::string> causes;
+std::vector<Sentence> causes_of(const Engine& engine, const Graph& graph,
+                                const std::vector<std::size_t>& part_of) {
+    std::vector<Sentence> causes;
     for (Connections::EdgeIndex edge = 0; edge < graph.edges().size(); ++edge) {
         const Edge ends = graph.edges()[edge];
         if (part_of[ends.low] == part_of[ends.high]) continue;
-        std::string cause = engine.obstacle_of(edge);
+        Sentence cause = engine.obstacle_of(edge);
         if (std::ranges::find(causes, cause) == causes.end()) causes.push_back(std::move(cause));
     }
     return causes;
 }
 
 /// Joins the first few texts, and says how many more there are.
-std::string listed(std::span<const std::string> texts, std::size_t most) {
-    const std::span<const std::string> shown = texts.first(std::min(most, texts.size()));
-    std::string text = fmt::format("{}", fmt::join(shown, "; "));
-    if (texts.size() > most) text += fmt::format("; and {} more", texts.size() - most);
+Sentence listed(std::span<const Sentence> texts, std::size_t most) {
+    Sentence text;
+    for (const Sentence& each : texts.first(std::min(most, texts.size())))
+        text.add(sentence("{}{}", text.empty() ? "" : "; ", each));
+    if (texts.size() > most) text.add(sentence("; and {} more", texts.size() - most));
     return text;
 }
 
@@ -109,13 +110,13 @@ std::optional<Separation> find_separation(const Engine& engine, const Graph& gra
     return Separation{.parts = std::move(honest), .causes = std::move(causes)};
 }
 
-std::string to_text(const Separation& separation) {
-    std::vector<std::string> parts;
+Sentence to_text(const Separation& separation) {
+    std::vector<Sentence> parts;
     for (const auto& part : separation.parts) parts.push_back(named(part));
-    const std::string most = std::move(parts.back());
+    const Sentence most = std::move(parts.back());
     parts.pop_back();
-    return fmt::format("cut off for good from {}: {}. Why: {}", most,
-                       listed(parts, named_parts_max), listed(separation.causes, named_causes_max));
+    return sentence("cut off for good from {}: {}. Why: {}", most, listed(parts, named_parts_max),
+                    listed(separation.causes, named_causes_max));
 }
 
 }  // namespace bezant::sim

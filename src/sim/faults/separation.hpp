@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/engine/engine.hpp"
+#include "sim/results/sentence.hpp"
 #include "sim/topology/graph.hpp"
 
 namespace bezant::sim {
@@ -14,7 +15,7 @@ namespace bezant::sim {
 /// repaired.
 struct Separation {
     std::vector<std::vector<ParticipantId>> parts;  ///< two or more groups, the smallest first
-    std::vector<std::string> causes;                ///< what keeps the links between them unusable
+    std::vector<Sentence> causes;                   ///< what keeps the links between them unusable
 };
 
 /// Checks whether all honest, running participants are connected, directly or over others, by links
@@ -23,6 +24,6 @@ struct Separation {
 
 /// Says which participants are cut off from which, and why. Of many groups and causes, only the
 /// first few are named.
-[[nodiscard]] std::string to_text(const Separation& separation);
+[[nodiscard]] Sentence to_text(const Separation& separation);
 
 }  // namespace bezant::sim

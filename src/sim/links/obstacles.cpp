@@ -19,14 +19,14 @@ void Obstacles::add_link(EdgeIndex link) {
     links_[link] = {};
 }
 
-std::string Obstacles::describe(EdgeIndex link, Edge ends) const {
+Sentence Obstacles::describe(EdgeIndex link, Edge ends) const {
     const auto [low, high] = ends;
     const auto dropped = [](ParticipantId who, ParticipantId whom, Misconduct why) {
-        return fmt::format("{} has dropped {} for {}", named(who), named(whom), to_text(why));
+        return sentence("{} has dropped {} for {}", named(who), named(whom), to_text(why));
     };
-    const std::string both = named(std::array{low, high});
-    if (cuts_.contains(ends)) return fmt::format("the link of {} is cut", both);
-    if (is_partitioned(ends)) return fmt::format("a partition lies between {}", both);
+    const Sentence both = named(std::array{low, high});
+    if (cuts_.contains(ends)) return sentence("the link of {} is cut", both);
+    if (is_partitioned(ends)) return sentence("a partition lies between {}", both);
     const auto& refusals = links_[link].refusals;
     if (refusals[0]) return dropped(low, high, *refusals[0]);
     if (refusals[1]) return dropped(high, low, *refusals[1]);

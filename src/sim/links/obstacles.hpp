@@ -11,6 +11,7 @@
 #include "core/participant/effects.hpp"
 #include "sim/links/open_connections.hpp"
 #include "sim/observer.hpp"
+#include "sim/results/sentence.hpp"
 #include "sim/topology/graph.hpp"
 
 namespace bezant::sim {
@@ -58,7 +59,7 @@ public:
     }
 
     /// Says in plain words what keeps this link, which has these ends, from being used for good.
-    [[nodiscard]] std::string describe(EdgeIndex link, Edge ends) const;
+    [[nodiscard]] Sentence describe(EdgeIndex link, Edge ends) const;
 
 private:
     struct LinkState {

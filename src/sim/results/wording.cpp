@@ -9,7 +9,6 @@ namespace bezant::sim {
 
 namespace {
 
-constexpr std::size_t named_max = 8;
 constexpr double microseconds_per_millisecond = 1e3;
 constexpr double microseconds_per_second = 1e6;
 /// This many hexadecimal digits in a row, or more, are a hash or a key.
@@ -28,23 +27,6 @@ std::string span_text(Duration span) {
     if (span >= milliseconds(100)) return seconds_text(span);
     return fmt::format("{:.1f} ms",
                        static_cast<double>(span.microseconds) / microseconds_per_millisecond);
-}
-
-std::string named(ParticipantId who) { return fmt::format("participant {}", who); }
-
-std::string named(std::span<const ParticipantId> them) {
-    if (them.empty()) return "nobody";
-    if (them.size() == 1) return named(them.front());
-    const std::size_t listed = std::min(them.size(), named_max);
-    const std::size_t others = them.size() - listed;
-    std::string text = "participants ";
-    for (std::size_t i = 0; i < listed; ++i) {
-        const bool is_last = i + 1 == listed && others == 0;
-        const std::string_view joint = i == 0 ? "" : is_last ? " and " : ", ";
-        text += fmt::format("{}{}", joint, them[i]);
-    }
-    if (others > 0) text += fmt::format(" and {} more", others);
-    return text;
 }
 
 std::string shortened(std::string_view text) {

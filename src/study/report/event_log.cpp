@@ -133,9 +133,11 @@ void EventLog::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
     sink_(json_text(std::visit(Describe{world, who}, notice)) + "\n");
 }
 
-void EventLog::fault(const sim::ObservedWorld& world, const std::string& what) {
+void EventLog::fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) {
     json::object object = line_of(world, "fault");
-    object["what"] = what;
+    object["what"] = std::string_view{sentence_of(event)};
+    object["fault"] = to_text(event.kind);
+    object["participants"] = json::array(event.participants.begin(), event.participants.end());
     sink_(json_text(std::move(object)) + "\n");
 }
 

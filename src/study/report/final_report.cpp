@@ -307,7 +307,7 @@ void print_attack(std::ostream& out, const TextStyle& style, const Roster& peopl
                   sim::ParticipantId attacker, const sim::AttackOutcome& attack) {
     out << '\n' << heading(style, fmt::format("Attack: {}", attack.name));
     print_goal(out, style, people.name(attacker), attack);
-    for (const auto& [at, what] : attack.story)
+    for (const auto& [at, what, kind] : attack.story)
         out << wrapped(style, fmt::format("  {:>9}  ", seconds_text(at)), people.named(what) + '.');
     if (!attack.story.empty()) out << '\n';
     out << toned(style, attack.succeeded ? Tone::bad : Tone::good,

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/observed_world.hpp"
+#include "sim/results/sentence.hpp"
 
 namespace bezant::report {
 
@@ -27,13 +28,12 @@ public:
     [[nodiscard]] std::string numbered(sim::ParticipantId id) const;
     /// Returns the same for all participants, in order.
     [[nodiscard]] std::vector<std::string> all_numbered() const;
-    /// Replaces numbers by names in a text of the simulator: "participant 4" becomes "Erin", and
-    /// "participants 1, 6 and 7" becomes "Bob, Grace and Heidi".
-    [[nodiscard]] std::string named(std::string_view sentence) const;
+    /// Returns a sentence of the simulator with these names.
+    [[nodiscard]] std::string named(const sim::Sentence& sentence) const {
+        return sentence.with_names(names_);
+    }
 
 private:
-    [[nodiscard]] std::string take_names(std::string_view& text) const;
-
     std::vector<std::string> names_;  ///< by participant
     bool are_numbers_ = false;        ///< whether names are numbers: "#17"
 };

@@ -91,9 +91,9 @@ void RoundReport::note(std::string_view label, const std::string& what, sim::Par
     if (std::ranges::find(known->by, who) == known->by.end()) known->by.push_back(who);
 }
 
-void RoundReport::fault(const sim::ObservedWorld& world, const std::string& what) {
+void RoundReport::fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) {
     out_ << wrapped(style_, fmt::format("  {} ", seconds_text(world.elapsed())),
-                    people_.named(what), Tone::accent);
+                    people_.named(sentence_of(event)), Tone::accent);
 }
 
 void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*round*/) {

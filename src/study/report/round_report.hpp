@@ -27,7 +27,7 @@ public:
     void round_ended(const sim::ObservedWorld& world, std::uint32_t round) override;
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;
-    void fault(const sim::ObservedWorld& world, const std::string& what) override;
+    void fault(const sim::ObservedWorld& world, const sim::FaultEvent& event) override;
 
 private:
     /// Something unusual in a round, and the participants that reported it.

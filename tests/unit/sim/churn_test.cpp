@@ -127,9 +127,9 @@ TEST(Churn, KeepsTheLastParticipantAndAnAttackerOnline) {
 }
 
 struct Comings final : Observer {
-    void fault(const ObservedWorld& /*world*/, const std::string& what) override {
-        leaves += what.ends_with(" leaves") ? 1U : 0U;
-        starts += what.ends_with(" starts") ? 1U : 0U;
+    void fault(const ObservedWorld& /*world*/, const FaultEvent& event) override {
+        leaves += event.kind == FaultEvent::Kind::leave ? 1U : 0U;
+        starts += event.kind == FaultEvent::Kind::restart ? 1U : 0U;
     }
     std::uint64_t leaves = 0;
     std::uint64_t starts = 0;
@@ -181,8 +181,8 @@ struct Comeback final : Observer {
         if (who == 2 && !had_block && std::holds_alternative<TipMoved>(notice))
             had_block = world.elapsed();
     }
-    void fault(const ObservedWorld& world, const std::string& what) override {
-        if (what.ends_with(" starts"))
+    void fault(const ObservedWorld& world, const FaultEvent& event) override {
+        if (event.kind == FaultEvent::Kind::restart)
             height = world.archive().blocks()[world.tip_of(2).value()].height;
     }
     std::optional<Duration> had_block;

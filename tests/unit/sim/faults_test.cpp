@@ -88,7 +88,7 @@ Scenario random_scenario(std::uint64_t seed, Random& random, std::uint32_t parti
 
 /// Counts faults and reorganisations, so that a test knows that there were some.
 struct Troubles final : Observer {
-    void fault(const ObservedWorld&, const std::string&) override { ++faults; }
+    void fault(const ObservedWorld&, const FaultEvent&) override { ++faults; }
     void noticed(const ObservedWorld&, ParticipantId, const Notice& notice) override {
         const auto* moved = std::get_if<TipMoved>(&notice);
         if (moved != nullptr && !moved->change.disconnected.empty()) ++reorganisations;

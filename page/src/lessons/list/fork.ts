@@ -23,7 +23,7 @@ const isSettled = ({ tips }: Moment, [head]: BlockNumber[]): boolean => tips.eve
 
 /** The last moment of the cut, and the head of a branch that loses afterwards. */
 function beforeHealing(run: Run): { at: number; loser: BlockNumber } | null {
-  const heal = firstOf(run, "fault", ({ detail }) => detail.includes("healed"));
+  const heal = firstOf(run, "fault", ({ fault }) => fault === "heal");
   if (!heal) return null;
   const at = Math.round(heal.at * 1000 - 1) / 1000;
   const heads = headsAt(run, momentAt(run, at));

@@ -26,7 +26,7 @@ interface Takeover {
 function takeoverIn(run: Run): Takeover | null {
   const attacker = run.world.participants.findIndex(({ isAttacker }) => isAttacker);
   const victim = run.result?.attack?.loss?.victim;
-  const published = run.result?.attack?.story.find(({ what }) => what.includes("publishes its branch"));
+  const published = run.result?.attack?.story.find(({ kind }) => kind === "publication");
   if (attacker === -1 || victim === undefined || !published) return null;
   const before = (Math.round(published.at * 1e6) - 1) / 1e6;
   const isUndone = (payment: PaymentNumber): boolean =>

@@ -97,11 +97,11 @@ void Eclipse::dial(AttackControl& control) {
         result_.before = connection_shares(control.world(), victim_, settings_.attacker);
         plan_.connections = dials_at_first;
         plan_.sends_addresses = true;
-        story_.tell(control.world().elapsed(),
-                    fmt::format("{} connects to {} from addresses in {}, and sends it {} "
-                                "addresses, all of them its own",
-                                named(settings_.attacker), named(victim_),
-                                counted(settings_.groups, "network group"), plan_.aliases.size()));
+        story_.tell(StepKind::move, control.world().elapsed(),
+                    sentence("{} connects to {} from addresses in {}, and sends it {} "
+                             "addresses, all of them its own",
+                             named(settings_.attacker), named(victim_),
+                             counted(settings_.groups, "network group"), plan_.aliases.size()));
     }
     control.poke(settings_.attacker, dial_victim, {});
     control.wake(dial_victim, between_dials);
@@ -125,8 +125,8 @@ void Eclipse::restart(AttackControl& control) {
     control.wake(fill_slots, down_time + milliseconds(1));
     control.wake(count_connections, down_time + until_look);
     control.wake(leave, until_end);
-    story_.tell(world.elapsed(),
-                fmt::format("{} goes down for {}", named(victim_), seconds_text(down_time)));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("{} goes down for {}", named(victim_), seconds_text(down_time)));
 }
 
 /// The address book on its disk decides whom the victim dials after the restart.
@@ -136,21 +136,21 @@ void Eclipse::measure_address_book(AttackControl& control) {
     if (victim == nullptr) return;
     result_.book = measure_book(victim->addresses(), result_.limits, own_addresses_, world.now(),
                                 control.random());
-    story_.tell(world.elapsed(),
-                fmt::format("{} is back, with {} addresses in its book. When it chooses one to "
-                            "dial, {:.1f} % of its choices are addresses of {}",
-                            named(victim_), result_.book.addresses, 100 * result_.book.draws,
-                            named(settings_.attacker)));
+    story_.tell(StepKind::observation, world.elapsed(),
+                sentence("{} is back, with {} addresses in its book. When it chooses one to "
+                         "dial, {:.1f} % of its choices are addresses of {}",
+                         named(victim_), result_.book.addresses, 100 * result_.book.draws,
+                         named(settings_.attacker)));
 }
 
 void Eclipse::measure_connections(AttackControl& control) {
     const ConnectionShares& shares = result_.after =
         connection_shares(control.world(), victim_, settings_.attacker);
-    story_.tell(control.world().elapsed(),
-                fmt::format("Of the connections that {} has made, {:.0f} % lead to {}; of those "
-                            "that others made to it, {:.0f} %",
-                            named(victim_), 100 * shares.outbound, named(settings_.attacker),
-                            100 * shares.inbound));
+    story_.tell(StepKind::observation, control.world().elapsed(),
+                sentence("Of the connections that {} has made, {:.0f} % lead to {}; of those "
+                         "that others made to it, {:.0f} %",
+                         named(victim_), 100 * shares.outbound, named(settings_.attacker),
+                         100 * shares.inbound));
 }
 
 /// The attacker leaves, and the victim's user gives it the addresses of the others, so that the run
@@ -164,9 +164,9 @@ void Eclipse::end(AttackControl& control) {
     for (ParticipantId who = 0; who < world.size(); ++who)
         if (who != victim_ && who != settings_.attacker) others.push_back(world.address_of(who));
     control.introduce(victim_, std::move(others));
-    story_.tell(world.elapsed(),
-                fmt::format("{} leaves. {} is {} behind the others", named(settings_.attacker),
-                            named(victim_), counted(result_.blocks_missed, "block")));
+    story_.tell(StepKind::end, world.elapsed(),
+                sentence("{} leaves. {} is {} behind the others", named(settings_.attacker),
+                         named(victim_), counted(result_.blocks_missed, "block")));
 }
 
 AttackOutcome Eclipse::outcome(const World& /*world*/) const {

@@ -45,25 +45,25 @@ Strategist make_strategist(GivenShare given, AttackKind kind, std::optional<std:
 }
 
 /// Explains a decision. The story has only the first of each kind.
-std::string explained(const RaceState& state, Strategist::Decision decision, ParticipantId miner) {
-    const std::string who = named(miner);
+Sentence explained(const RaceState& state, Strategist::Decision decision, ParticipantId miner) {
+    const Sentence who = named(miner);
     switch (decision.action) {
         case RaceAction::adopt:
-            return fmt::format(
+            return sentence(
                 "The others are {} ahead. {} gives up its own branch, and mines on theirs",
                 counted(state.theirs - state.ours, "block"), who);
         case RaceAction::overtake:
-            return fmt::format(
+            return sentence(
                 "Since the fork, {0} has found {1}, and the others {2}. {0} publishes {3} of its "
                 "own, so theirs become stale, and the work in them is lost",
                 who, counted(state.ours, "block"), state.theirs, decision.published);
         case RaceAction::match:
-            return fmt::format(
+            return sentence(
                 "The others find a block, and {0} publishes one of the same height. Each miner "
                 "continues on the one that it receives first",
                 who);
         case RaceAction::wait:
-            return fmt::format("{} finds a block, keeps it secret, and mines on it", who);
+            return sentence("{} finds a block, keeps it secret, and mines on it", who);
     }
     return {};
 }
@@ -114,7 +114,7 @@ Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerM
 void Strategists::decided(Duration at, const RaceState& state, Strategist::Decision decision) {
     const bool is_explained = decision.action != RaceAction::wait || state.ours > state.theirs;
     if (is_explained && !std::exchange(told_.at(static_cast<std::size_t>(decision.action)), true))
-        story_.tell(at, explained(state, decision, all_.front().who));
+        story_.tell(StepKind::move, at, explained(state, decision, all_.front().who));
 }
 
 RaceOdds Strategists::odds(const RaceResults& results) const {
@@ -172,13 +172,13 @@ std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& resul
     return list;
 }
 
-std::string Strategists::detail(const RaceResults& results) const {
+Sentence Strategists::detail(const RaceResults& results) const {
     const MinerShare& found = results.found.front();
     const Strategist& first = all_.front();
-    std::string text =
-        fmt::format("With {:.1f} % of the hash rate, {} mined {:.1f} % of the {} in the main chain",
-                    100 * hash_share(results), named(first.who), 100 * found.revenue(),
-                    counted(found.main_chain(), "block"));
+    Sentence text =
+        sentence("With {:.1f} % of the hash rate, {} mined {:.1f} % of the {} in the main chain",
+                 100 * hash_share(results), named(first.who), 100 * found.revenue(),
+                 counted(found.main_chain(), "block"));
     if (has_theory(results)) {
         text += fmt::format(", where theory expects {:.1f} %{}",
                             100 * first.strategy->revenue(odds(results)),
@@ -189,14 +189,13 @@ std::string Strategists::detail(const RaceResults& results) const {
         fmt::format(". Honest mining would have earned it {:.1f} %{}.", 100 * honest_share(results),
                     is_unknown ? ", if messages took no time" : "");
     for (std::size_t i = 1; i < all_.size(); ++i) {
-        text += fmt::format(" With {:.1f} %, {} mined {:.1f} %.", 100 * hash_share(results, i),
-                            named(all_[i].who), 100 * results.found[i].revenue());
+        text.add(sentence(" With {:.1f} %, {} mined {:.1f} %.", 100 * hash_share(results, i),
+                          named(all_[i].who), 100 * results.found[i].revenue()));
     }
-    return text +
-           fmt::format(
-               " The others lost the work and the rewards of {}. This breaks no rule, since a "
-               "miner may publish a block whenever it likes.",
-               counted(found.others_stale, "block"));
+    return sentence(
+        "{} The others lost the work and the rewards of {}. This breaks no rule, since a "
+        "miner may publish a block whenever it likes.",
+        text, counted(found.others_stale, "block"));
 }
 
 }  // namespace bezant::sim

@@ -86,7 +86,7 @@ private:
     }
     [[nodiscard]] RaceOdds odds(const RaceResults& results) const;
     [[nodiscard]] std::vector<AttackOutcome::Figure> figures(const RaceResults& results) const;
-    [[nodiscard]] std::string detail(const RaceResults& results) const;
+    [[nodiscard]] Sentence detail(const RaceResults& results) const;
     [[nodiscard]] double honest_share(const RaceResults& results) const;
 
     AttackKind kind_ = AttackKind::none;

@@ -68,15 +68,14 @@ void Newcomer::reconnect_to_all(AttackControl& control) const {
         if (neighbour != only_neighbour_) reconnect(control, self_, neighbour, rejoins_after);
 }
 
-std::optional<std::string> Newcomer::describe_refusal(const Notice& notice, const BlockTree& blocks,
-                                                      const std::optional<Lie>& lie) const {
+std::optional<Sentence> Newcomer::describe_refusal(const Notice& notice, const BlockTree& blocks,
+                                                   const std::optional<Lie>& lie) const {
     if (const auto* refused = std::get_if<BlockRefused>(&notice))
-        return fmt::format("{} refuses block {}: {}", named(self_),
-                           blocks[refused->block].height.value,
-                           shortened(to_text(refused->rejection)));
+        return sentence("{} refuses block {}: {}", named(self_),
+                        blocks[refused->block].height.value,
+                        shortened(to_text(refused->rejection)));
     if (const auto* dropped = std::get_if<PeerDropped>(&notice))
-        return fmt::format("{} disconnects the attacker: {}", named(self_),
-                           reason_of(*dropped, lie));
+        return sentence("{} disconnects the attacker: {}", named(self_), reason_of(*dropped, lie));
     return std::nullopt;
 }
 

@@ -7,6 +7,7 @@
 
 #include "sim/attack.hpp"
 #include "sim/attacks/deceiver.hpp"
+#include "sim/results/sentence.hpp"
 
 namespace bezant::sim {
 
@@ -30,9 +31,9 @@ public:
 
     /// Describes what the participant refuses: a block, or the peer that told it this lie. Nothing
     /// if the notice is about something else.
-    [[nodiscard]] std::optional<std::string> describe_refusal(const Notice& notice,
-                                                              const BlockTree& blocks,
-                                                              const std::optional<Lie>& lie) const;
+    [[nodiscard]] std::optional<Sentence> describe_refusal(const Notice& notice,
+                                                           const BlockTree& blocks,
+                                                           const std::optional<Lie>& lie) const;
 
 private:
     ParticipantId self_;

@@ -15,7 +15,9 @@ class Story {
 public:
     /// Adds a step. `at` counts from the start of the run. The text has no full stop at its end; it
     /// may consist of several sentences.
-    void tell(Duration at, const std::string& text) { steps_.push_back({.at = at, .what = text}); }
+    void tell(StepKind kind, Duration at, const Sentence& text) {
+        steps_.push_back({at, text, kind});
+    }
 
     [[nodiscard]] const std::vector<AttackOutcome::Step>& steps() const { return steps_; }
 

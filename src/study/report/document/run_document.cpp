@@ -68,12 +68,12 @@ void add_attack(Page& page, const sim::AttackOutcome& attack, const People& peop
     page.paragraph(fmt::format("The attack {}. {}", attack.succeeded ? "succeeded" : "failed",
                                people.named(attack.detail)));
     Page::Table story;
-    for (const auto& [at, what] : attack.story)
+    for (const auto& [at, what, kind] : attack.story)
         story.rows.push_back({sim::seconds_text(at), people.named(what)});
     if (!story.rows.empty()) page.steps(story);
     Page::Table figures{.head = {"", "this run", "theory"}, .rows = {}};
     for (const auto& figure : attack.figures)
-        figures.rows.push_back({people.named(figure.meaning), rounded_text(figure.value),
+        figures.rows.push_back({figure.meaning, rounded_text(figure.value),
                                 figure.theory ? rounded_text(*figure.theory) : ""});
     if (attack.theory_odds)
         figures.rows.push_back({"chance that such an attack succeeds",

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
 #include "core/ledger/codec.hpp"
 #include "core/rules/transaction_format.hpp"
 
@@ -265,7 +266,23 @@ void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t n
     if (apply_transfer(transfer)) write("transfer", std::move(transfer));
 }
 
-void Chronicle::say(const std::string& sentence) { add({{"kind", "fault"}, {"detail", sentence}}); }
+void Chronicle::record(Action action, const std::vector<Seat>& students) {
+    // The name for programs, and the sentence with the students' names
+    constexpr auto texts = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"split", "The teacher cuts the network in two"},
+         {"heal", "The teacher heals all links"},
+         {"disconnect", "The teacher cuts the link between {} and {}"},
+         {"reconnect", "The teacher heals the link between {} and {}"},
+         {"publication", "{} publishes blocks that were mined in secret"}});
+    const auto& [name, sentence] = texts.at(static_cast<std::size_t>(action));
+    std::array<std::string, 2> names;
+    for (std::size_t i = 0; i < students.size(); ++i)
+        names.at(i) = state_.students[students[i]].name;
+    add({{"kind", "fault"},
+         {"fault", name},
+         {"participants", json::array(students.begin(), students.end())},
+         {"detail", fmt::format(fmt::runtime(sentence), names[0], names[1])}});
+}
 
 BlockIndex Chronicle::common_tip() const {
     const BlockTree& blocks = archive_.blocks();

@@ -56,8 +56,9 @@ public:
     /// `held` is the payment of the same coin that the phone has, if that is its reason.
     void note_refusal(Seat who, TransactionIndex payment, std::optional<TransactionIndex> held);
     void note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number, Duration arrives);
-    /// Records what the teacher or a team has done.
-    void say(const std::string& sentence);
+    /// What the teacher or a team has done.
+    enum class Action : std::uint8_t { split, heal, cut_link, heal_link, publish };
+    void record(Action action, const std::vector<Seat>& students = {});
 
     [[nodiscard]] const Archive& archive() const { return archive_; }
     [[nodiscard]] const Recording& recording() const { return recording_; }

@@ -98,13 +98,13 @@ Result<void> Room::change_links(std::string_view kind, const json::value& comman
     CHECK(chronicle_, "the class has started");
     if (kind == "split") {
         split();
-        chronicle_->say("The teacher cuts the network in two");
+        chronicle_->record(Chronicle::Action::split);
         return {};
     }
     if (kind == "heal") {
         for (Student& student : state_.students) student.is_beyond_split = false;
         state_.cuts.clear();
-        chronicle_->say("The teacher heals all links");
+        chronicle_->record(Chronicle::Action::heal);
         return {};
     }
     const sim::Edge link = sim::edge_of(index_in(command, "one"), index_in(command, "other"));
@@ -116,9 +116,8 @@ Result<void> Room::change_links(std::string_view kind, const json::value& comman
     if (!is_cut &&
         state_.students[link.low].is_beyond_split != state_.students[link.high].is_beyond_split)
         for (Student& student : state_.students) student.is_beyond_split = false;
-    chronicle_->say(fmt::format("The teacher {} the link between {} and {}",
-                                is_cut ? "cuts" : "heals", state_.students[link.low].name,
-                                state_.students[link.high].name));
+    chronicle_->record(is_cut ? Chronicle::Action::cut_link : Chronicle::Action::heal_link,
+                       {link.low, link.high});
     return {};
 }
 

@@ -123,8 +123,7 @@ void Room::take_team_step(Seat seat, std::string_view step) {
     CHECK(chronicle_, "the class has started");
     const bool is_in = std::ranges::find(team_, seat) != team_.end();
     if (step == "publish" && is_in && team_.front() == seat) {
-        chronicle_->say(fmt::format("{} publishes blocks that were mined in secret",
-                                    state_.students[seat].name));
+        chronicle_->record(Chronicle::Action::publish, {seat});
     }
     if (step == "leave" || is_in) return leave_team(seat);
     if (step != (team_.empty() ? "lead" : "follow") || state_.task != team_task ||

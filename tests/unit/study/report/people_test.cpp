@@ -5,6 +5,7 @@
 
 #include <array>
 
+#include "sim/results/wording.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::report {
@@ -53,21 +54,21 @@ TEST(People, GoByTheLabelsOfTheirNetwork) {
     const People people{*world, labels};
     EXPECT_EQ(people.name(1), "Bonn");
     EXPECT_EQ(people.numbered(0), "0 Köln");
-    EXPECT_EQ(people.named("participants 0, 1 and 2 and participant 1"),
-              "Köln, Bonn and Aachen and Bonn");
+    EXPECT_EQ(
+        people.named(sim::sentence("{} and {}", sim::named(std::array{0U, 1U, 2U}), sim::named(1))),
+        "Köln, Bonn and Aachen and Bonn");
 }
 
-TEST(People, ReplaceNumbersInSentences) {
-    const SmallWorld world{10};
-    const People people{*world, {}};
-    EXPECT_EQ(people.named("participant 9 offers"), "Judy offers");
-    EXPECT_EQ(people.named("dropped by participants 1, 6 and 7, who"),
-              "dropped by Bob, Grace and Heidi, who");
-    EXPECT_EQ(people.named("participants 0, 1 and 5 more"), "Alice, Bob and 5 more");
-    EXPECT_EQ(people.named("participant 3, 4 blocks later"), "Dave, 4 blocks later");
-    EXPECT_EQ(people.named("held by 5 and 5 participants, exactly"),
-              "held by 5 and 5 participants, exactly");
-    EXPECT_EQ(people.named("participant 10 and participants"), "participant 10 and participants");
+TEST(People, AreNamedWhereASentenceMentionsThemAndNowhereElse) {
+    const Roster people{10, {}};
+    const sim::Sentence inner = sim::sentence("{}, {} blocks", sim::named(std::array{1U, 6U}), 4);
+    sim::Sentence whole = sim::sentence("{1}: {0:.1f} for participant 3, {1}", 0.25, inner);
+    whole.add(sim::sentence("; {}", sim::named(9)));
+    EXPECT_EQ(people.named(whole),
+              "Bob and Grace, 4 blocks: 0.2 for participant 3, Bob and Grace, 4 blocks; Judy");
+    EXPECT_EQ(whole.participants(), (std::vector{1U, 6U, 9U}));
+    EXPECT_EQ(inner, "participants 1 and 6, 4 blocks");
+    EXPECT_TRUE(people.named(sim::named(std::vector(11, 0U))).ends_with("Alice, Alice and 3 more"));
 }
 
 }  // namespace

@@ -1,0 +1,71 @@
+// SPDX-License-Identifier: Apache-2.0
+// Events are data: the page needs none of their sentences, and its types are those that the program sends.
+import assert from "node:assert/strict";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { after, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
+import compiler from "typescript";
+import { lessons } from "../../src/lessons/lessons_list";
+import type { Choice, Part, Start, Started } from "../../src/protocol";
+import { Program } from "../browser/program";
+
+const program = await Program.start();
+after(() => program.end());
+
+void test("each lesson finds the same scenes if all sentences of the program are nonsense", async () => {
+  for (const { title, steps } of lessons) {
+    for (const { choice, find } of steps) {
+      const run = await program.simulate(choice);
+      const garbled = structuredClone(run);
+      for (const event of garbled.events) if ("detail" in event) event.detail = "blah";
+      const attack = garbled.result?.attack;
+      if (attack) attack.detail = "blah";
+      for (const step of attack?.story ?? []) step.what = "blah";
+      for (const figure of attack?.figures ?? []) figure.meaning = "blah";
+      const [scene, expected] = [find(garbled), find(run)].map((found) => found && [found.at, found.selection, found.followed]);
+      assert.ok(scene, title);
+      assert.deepEqual(scene, expected, title);
+    }
+  }
+});
+
+/** Keeps one item of each shape in every list, so that the compiler has little to read. */
+function samplesOf(value: unknown): string {
+  const shapeOf = (item: unknown): string =>
+    JSON.stringify(item, (name, each: unknown) =>
+      name === "kind" || name === "fault" ? each : Array.isArray(each) ? each.slice(0, 1) as unknown : typeof each === "object" ? each : typeof each);
+  return JSON.stringify(value, (_, each: unknown) =>
+    Array.isArray(each) && each.length > 4 ? Array.from(new Map(each.map((item: unknown) => [shapeOf(item), item])).values()) : each);
+}
+
+async function partsOf(choice: Choice): Promise<Part[]> {
+  const { run } = await program.ask<Started>("api/run", choice);
+  const seen = (count: number): string => ["events", "blocks", "payments", "transfers"].map((list) => `&${list}=${count}`).join("");
+  for (;;) {
+    const last = await program.ask<Part>(`api/run?run=${run}${seen(4e9)}`);
+    if (last.isOver) return [await program.ask<Part>(`api/run?run=${run}${seen(0)}`), last];
+    await setTimeout(20);
+  }
+}
+
+void test("the program's answers have the members and kinds of protocol.ts, and no others", async (context) => {
+  const start = await program.ask<Start>("api/start");
+  const parts = await partsOf({ scenario: "stormy", settings: ["participants=12", "workload.duration=3min"], actions: [] });
+  for (const { name } of start.attacks) {
+    const isLong = /selfish|stubborn|time-warp|empty|withholding/.test(name);
+    const settings = [`attack.kind=${name}`, ...(isLong ? ["workload.kind=stream", "workload.blocks=25"] : [])];
+    parts.push(...(await partsOf({ scenario: name === "eclipse" ? name : "classroom", settings, actions: [] })));
+    assert.doesNotMatch(JSON.stringify(parts.at(-1)?.result?.attack), /participants? \d/, `${name} has lost a name`);
+  }
+  const folder = mkdtempSync(`${tmpdir()}/bezant-`);
+  context.after(() => rmSync(folder, { recursive: true }));
+  // Numbers of participants, blocks and payments are plain ones in JSON.
+  writeFileSync(`${folder}/answers.ts`, `import type { Part, Start } from "${process.cwd()}/src/protocol";
+    type Plain<T> = T extends number ? number : T extends string ? T : T extends Iterable<infer Item> ? Plain<Item>[] : { [K in keyof T]: Plain<T[K]> };
+    export const start: Plain<Start> = ${samplesOf(start)};
+    ${parts.map((part, index) => `export const part${index}: Plain<Part> = ${samplesOf(part)};`).join("\n")}`);
+  const compiled = compiler.createProgram([`${folder}/answers.ts`], { strict: true, types: [], lib: ["lib.es2022.d.ts"], skipLibCheck: true });
+  const errors = compiler.getPreEmitDiagnostics(compiled).map(({ messageText }) => compiler.flattenDiagnosticMessageText(messageText, "\n"));
+  assert.deepEqual(Array.from(new Set(errors)), []);
+});

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "sim/results/sentence.hpp"
+#include "sim/scenario.hpp"
+
+namespace bezant::sim {
+
+/// A fault or a repair that has just happened.
+struct FaultEvent {
+    enum class Kind : std::uint8_t {
+        partition,
+        heal,
+        crash,
+        restart,
+        disconnect,
+        reconnect,
+        clock_skew,
+        leave,
+        no_such_link,
+        repair_all
+    };
+    Kind kind{};
+    /// The one that it strikes, the ends of a link, or those that a partition cuts off.
+    std::vector<ParticipantId> participants{};
+    Duration skew{};
+};
+
+/// Returns the name of a kind, for programs.
+[[nodiscard]] std::string_view to_text(FaultEvent::Kind kind);
+[[nodiscard]] Sentence sentence_of(const FaultEvent& event);
+
+}  // namespace bezant::sim
