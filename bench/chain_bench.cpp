@@ -124,7 +124,7 @@ public:
 
     BlockIndex add_block(std::vector<Transaction> payments) {
         const BlockIndex block = *archive_.add_block(block_with(std::move(payments)));
-        CHECK(archive_.block_violation(block) == nullptr, "the block is good");
+        CHECK(archive_.validate_block(block) == nullptr, "the block is good");
         return block;
     }
 
@@ -195,7 +195,7 @@ void judge_block(benchmark::State& state) {
         }
         state.ResumeTiming();
         const BlockIndex index = *ledger->archive().add_block(block);
-        CHECK(ledger->archive().block_violation(index) == nullptr, "the block is good");
+        CHECK(ledger->archive().validate_block(index) == nullptr, "the block is good");
         state.PauseTiming();
         payments += payments_in_block;
         ledger.reset();

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # examples/NAME.cpp is the program example_NAME, and a test: it says what it found, and ends with 0 if
-# that is what docs/extending.md says.
+# that is what the documents say.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 foreach(source ${sources})
   cmake_path(GET source STEM name)
@@ -11,3 +11,10 @@ foreach(source ${sources})
   bezant_take_functions_of_layers(example_${name})
   add_test(NAME example.${name} COMMAND example_${name})
 endforeach()
+
+if(BEZANT_NODES)
+  add_test(NAME example.minimal_chain_verified
+           COMMAND sh -c "\"$0\" chain.bzt && \"$1\" verify chain.bzt" $<TARGET_FILE:example_minimal_chain> $<TARGET_FILE:bezant>)
+  set_tests_properties(example.minimal_chain_verified PROPERTIES PASS_REGULAR_EXPRESSION
+                       "double spend.*coin_already_spent.*longer branch.*10 of 10 agree on block 5.*intact")
+endif()

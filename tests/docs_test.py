@@ -100,6 +100,16 @@ class Documents(unittest.TestCase):
                     if anchor:
                         self.assertIn(anchor, anchors_of(led_to.read_text()), "no such heading")
 
+    def test_the_guide_to_the_code_names_and_quotes_what_is_there(self):
+        """An excerpt is from the file of the last link before it."""
+        found = re.findall(r"\[`([^`]+)`\]\(([^)]+)\)|```cpp\n(.*?)```", (ROOT / "docs/read-the-code.md").read_text(), re.DOTALL)
+        self.assertGreater(len(found), 20)
+        for name, path, excerpt in found:
+            if path:
+                source = (ROOT / "docs" / path).read_text()
+            for text in [name, *excerpt.splitlines()]:
+                self.assertTrue(text == "…" or text in source, text)
+
     def test_the_glossary_has_the_words_that_people_search_for(self):
         glossary = (ROOT / "docs/glossary.md").read_text()
         for word in ("mnemonic", "seed phrase", "watch-only wallet", "UTXO", "mempool"):

@@ -4,7 +4,7 @@
 tests/documents.py explains how their output is compared.
 
 Two commands are replaced, because `./check all` runs this test: `./check` itself does nothing, and `ctest --preset release`
-runs only one test.
+runs only one test. `./run --view` would wait for a visitor, so it only builds.
 """
 import os
 import shutil
@@ -19,7 +19,8 @@ from documents import Command, commands_of, first_mismatch
 from project_copy import ROOT, copy_project
 
 TIMEOUT_SECONDS = 1200
-INSTEAD = {"./check": "true", "ctest --preset release": "ctest --preset release -R '^unit.base$'"}
+INSTEAD = {"./check": "true", "./run --view": "./run --view --help",
+           "ctest --preset release": "ctest --preset release -R '^unit.base$'"}
 
 
 class Shell:

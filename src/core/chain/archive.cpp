@@ -225,7 +225,7 @@ bool Archive::has_body(BlockIndex block) const {
     return is_loaded(block) || stored_bodies_.contains(block.value);
 }
 
-const Rejection* Archive::block_violation(BlockIndex block) {
+const Rejection* Archive::validate_block(BlockIndex block) {
     const auto check = [this](BlockIndex next) -> Result<void, Rejection> {
         const BlockIndex parent = facts_.blocks[next].parent;
         load_coins_at(parent);

@@ -159,10 +159,11 @@ public:
         return headers_.violation(block);
     }
 
-    /// The rule that the block breaks on its parent; nullptr if it and all its ancestors are valid.
-    /// Checks all rules but the clock's. The bodies of the block and of its ancestors must be
+    /// Validates a block and its ancestors by `check_block`, once, and records the coins that they
+    /// create and spend. Returns the broken rule, or nullptr if all are valid. Checks all rules but
+    /// the clock's. The bodies of the block and of its ancestors must be
     /// known.
-    [[nodiscard]] const Rejection* block_violation(BlockIndex block);
+    [[nodiscard]] const Rejection* validate_block(BlockIndex block);
 
     /// The money of a valid block.
     struct Sums {

@@ -76,7 +76,7 @@ const LocalChain::Invalid* LocalChain::find_invalid(BlockIndex block) const {
 std::optional<Rejection> LocalChain::violation(BlockIndex block) const {
     const Invalid* invalid = find_invalid(block);
     if (invalid == nullptr) return std::nullopt;
-    if (invalid->culprit == block) return *archive_.block_violation(block);
+    if (invalid->culprit == block) return *archive_.validate_block(block);
     return invalid_parent(node(invalid->culprit).hash);
 }
 
@@ -121,7 +121,7 @@ void LocalChain::connect_waiting_from(BlockIndex block, TipChange& change) {
     while (!ready.empty()) {
         const BlockIndex next = ready.back();
         ready.pop_back();
-        if (archive_.block_violation(next) != nullptr) {
+        if (archive_.validate_block(next) != nullptr) {
             refuse(next);
             change.refused.push_back(next);
             continue;

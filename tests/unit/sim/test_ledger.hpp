@@ -77,7 +77,7 @@ public:
     /// Makes a block, and checks that it is valid.
     BlockIndex add_good_block(BlockIndex parent, std::vector<Transaction> payments = {}) {
         const BlockIndex block = add_block(parent, std::move(payments));
-        const Rejection* violation = archive.block_violation(block);
+        const Rejection* violation = archive.validate_block(block);
         EXPECT_EQ(violation, nullptr) << (violation == nullptr ? "" : to_text(*violation));
         return block;
     }

@@ -77,7 +77,7 @@ Result<void> ObservedFleet::add(const Block& block) {
     };
     const auto index = archive_.add_block(block);
     if (!index) return wrong(index.error());
-    if (const Rejection* violation = archive_.block_violation(*index)) return wrong(*violation);
+    if (const Rejection* violation = archive_.validate_block(*index)) return wrong(*violation);
     for (const TransactionIndex transaction : archive_.body(*index)) learn_owners(transaction);
     return {};
 }

@@ -186,7 +186,7 @@ void Chronicle::note_mining(Seat who, bool is_on) {
 }
 
 void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionIndex>& pool) {
-    if (archive_.block_violation(block) != nullptr) return;
+    if (archive_.validate_block(block) != nullptr) return;
     const std::uint32_t tip = show(block);
     std::set<std::uint32_t> held;
     for (const TransactionIndex payment : pool)
@@ -212,7 +212,7 @@ void Chronicle::note_payment(Seat who, TransactionIndex payment, bool is_own) {
 
 void Chronicle::note_refusal(Seat who, BlockIndex block) {
     const Rejection* rejection = archive_.header_violation(block);
-    if (rejection == nullptr) rejection = archive_.block_violation(block);
+    if (rejection == nullptr) rejection = archive_.validate_block(block);
     if (rejection == nullptr || !facts_.has(block)) return;
     const std::uint32_t number = facts_.number_of(block);
     if (!standings_[who].refused.emplace(true, number).second) return;

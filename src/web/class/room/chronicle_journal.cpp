@@ -48,7 +48,7 @@ bool Chronicle::apply(json::object event) {
     } else if (who >= state_.students.size() || !apply_to(standings_[who], value)) {
         return false;
     }
-    if (kind == "tip" && archive_.block_violation(facts_.blocks()[standings_[who].tip]) != nullptr)
+    if (kind == "tip" && archive_.validate_block(facts_.blocks()[standings_[who].tip]) != nullptr)
         return false;
     if (kind == "connected") links_.insert({who, index_in(value, "other")});
     if (kind == "disconnected") links_.erase({who, index_in(value, "other")});

@@ -78,7 +78,7 @@ TEST_F(ArchiveIntake, AssemblesABodyFromKnownAndNewTransactions) {
         EXPECT_TRUE(archive.add_body(index, parts)) << "the body is known already";
         EXPECT_EQ(archive.add_body(index, wrong).error().reason, Reason::merkle_root_mismatch);
         EXPECT_EQ(archive.body(index).data(), body) << "references stay valid";
-        EXPECT_EQ(archive.block_violation(index), nullptr);
+        EXPECT_EQ(archive.validate_block(index), nullptr);
     }
 }
 

@@ -49,7 +49,7 @@ TEST(ArchiveSettling, GivesTheSameVerdictsAfterForgetting) {
         for (int step = 0; step < 80; ++step) {
             const std::size_t grown = builder.grow(near(builder, tip, settled, random.below(4)));
             shared.add();
-            ASSERT_EQ(shared.archive().block_violation(shared.index(grown)), nullptr);
+            ASSERT_EQ(shared.archive().validate_block(shared.index(grown)), nullptr);
             expect_same_coins(builder, shared, grown);
             if (builder[grown].work > builder[tip].work) tip = grown;
             if (!random.chance(1, 8)) continue;
@@ -80,7 +80,7 @@ TEST(ArchiveSettling, KeepsHeldFactsAndNeverReusesAnIndex) {
     for (int i = 0; i < 30; ++i) tip = builder.grow(tip);
     SharedArchive shared{builder};
     Archive& archive = shared.archive();
-    ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
+    ASSERT_EQ(archive.validate_block(shared.index(tip)), nullptr);
     const TransactionIndex unconfirmed =
         archive.add_transaction(*builder.new_payment(builder[tip].coins, Height{31}));
     const std::size_t count = archive.transactions().size();
@@ -109,7 +109,7 @@ TEST(ArchiveSettling, KnowsWhetherAllBlocksWereChecked) {
     const std::size_t first = builder.grow(0);
     SharedArchive shared{builder};
     EXPECT_FALSE(shared.archive().all_judged());
-    ASSERT_EQ(shared.archive().block_violation(shared.index(first)), nullptr);
+    ASSERT_EQ(shared.archive().validate_block(shared.index(first)), nullptr);
     EXPECT_TRUE(shared.archive().all_judged());
 }
 
@@ -122,7 +122,7 @@ TEST(ArchiveSettling, ForgetsSpentCoinsAndTheCoinbaseOfAStaleBlock) {
     test::SharedArchive shared{builder};
     Archive& archive = shared.archive();
     for (const std::size_t block : {stale, settled})
-        ASSERT_EQ(archive.block_violation(shared.index(block)), nullptr);
+        ASSERT_EQ(archive.validate_block(shared.index(block)), nullptr);
     const TransactionIndex coinbase = archive.body(shared.index(stale)).front();
     archive.forget_settled(shared.index(settled), {});
     EXPECT_FALSE(archive.transactions().is_known(coinbase));

@@ -20,7 +20,7 @@ TEST(Archive, HasAValidGenesisFromTheStart) {
     ChainBuilder builder{1};
     SharedArchive shared{builder};
     Archive& archive = shared.archive();
-    EXPECT_EQ(archive.block_violation(genesis_index), nullptr);
+    EXPECT_EQ(archive.validate_block(genesis_index), nullptr);
     EXPECT_EQ(archive.header_violation(genesis_index), nullptr);
     EXPECT_EQ(archive.assemble(genesis_index), builder.parameters().genesis);
     EXPECT_EQ(archive.sums(genesis_index).supply, bezants(120));
@@ -121,7 +121,7 @@ TEST(Archive, RefusesAndForgetsABodyWithAnotherMerkleRoot) {
     EXPECT_EQ(archive.coins().size(), coins);
 
     shared.add();
-    EXPECT_EQ(archive.block_violation(shared.index(number)), nullptr);
+    EXPECT_EQ(archive.validate_block(shared.index(number)), nullptr);
 }
 
 TEST(Archive, RefusesAndForgetsABlockWithoutParent) {
@@ -156,7 +156,7 @@ TEST(Archive, GivesTheVerdictsOfTheRulesOnRandomTrees) {
         for (std::size_t left = builder.size(); left > 0; --left) {
             // In random order, since a block is checked after all its ancestors.
             const std::size_t i = builder.random().below(builder.size());
-            const Rejection* violation = archive.block_violation(shared.index(i));
+            const Rejection* violation = archive.validate_block(shared.index(i));
             ASSERT_EQ(violation == nullptr, builder[i].is_valid());
             if (violation == nullptr) {
                 EXPECT_EQ(archive.sums(shared.index(i)).supply, builder[i].coins.unspent_sum());
@@ -206,7 +206,7 @@ TEST(Archive, KeepsTheValidBlockWithMostWorkOnTheTrunk) {
     SharedArchive shared{builder};
     std::size_t best = 0;
     for (std::size_t i = 0; i < builder.size(); ++i) {
-        const bool valid = shared.archive().block_violation(shared.index(i)) == nullptr;
+        const bool valid = shared.archive().validate_block(shared.index(i)) == nullptr;
         if (valid && builder[i].work > builder[best].work) best = i;
         ASSERT_EQ(shared.archive().blocks().trunk_tip(), shared.index(best));
     }
@@ -220,11 +220,11 @@ TEST(Archive, WorksOutEachVerdictOnce) {
     std::vector<const Rejection*> first;
     for (std::size_t i = 0; i < builder.size(); ++i) {
         (void)archive.header_violation(shared.index(i));
-        first.push_back(archive.block_violation(shared.index(i)));
+        first.push_back(archive.validate_block(shared.index(i)));
     }
     const std::size_t verified = shared.verified();
     for (std::size_t i = 0; i < builder.size(); ++i)
-        ASSERT_EQ(archive.block_violation(shared.index(i)), first[i]) << "references stay valid";
+        ASSERT_EQ(archive.validate_block(shared.index(i)), first[i]) << "references stay valid";
     EXPECT_EQ(shared.verified(), verified);
 }
 
@@ -280,7 +280,7 @@ TEST(Archive, VerifiesASignatureOnceInPaymentsAndBlocks) {
     const auto offer_all = [&] {
         for (std::size_t i = 1; i < builder.size(); ++i) {
             const BlockIndex parent = shared.index(builder[i].parent);
-            ASSERT_EQ(archive.block_violation(parent), nullptr);
+            ASSERT_EQ(archive.validate_block(parent), nullptr);
             for (const TransactionIndex payment : archive.body(shared.index(i)).subspan(1))
                 (void)archive.check_payment_on(payment, builder[i].height,
                                                archive.coins_at(parent));
@@ -288,7 +288,7 @@ TEST(Archive, VerifiesASignatureOnceInPaymentsAndBlocks) {
     };
     offer_all();
     for (std::size_t i = 0; i < builder.size(); ++i)
-        ASSERT_EQ(archive.block_violation(shared.index(i)), nullptr);
+        ASSERT_EQ(archive.validate_block(shared.index(i)), nullptr);
     offer_all();
     EXPECT_EQ(shared.verified(), signatures_of(builder));
     EXPECT_EQ(archive.signatures_verified(), shared.verified());

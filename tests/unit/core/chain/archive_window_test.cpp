@@ -80,7 +80,7 @@ public:
 
     /// Adds a block whose parent is known, and checks it.
     const Rejection* judge(std::size_t block) {
-        return archive_->block_violation(*archive_->add_block(builder_[block].block));
+        return archive_->validate_block(*archive_->add_block(builder_[block].block));
     }
     /// Stores a valid block.
     void store(std::size_t block) {

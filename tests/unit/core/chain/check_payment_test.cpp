@@ -52,7 +52,7 @@ TEST(CheckPayment, GivesTheVerdictOfTheRulesOnAllTips) {
         for (int i = 0; i < 600; ++i) {
             const TransactionIndex payment = random.pick(payments);
             const std::size_t tip = random.below(builder.size());
-            ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
+            ASSERT_EQ(archive.validate_block(shared.index(tip)), nullptr);
             const Height height = next(builder[tip].height);
             const auto verdict =
                 archive.check_payment_on(payment, height, archive.coins_at(shared.index(tip)));
@@ -120,7 +120,7 @@ TEST(CheckPayment, AcceptsACoinbaseFromItsMaturityOn) {
     for (int i = 0; i < 5; ++i) tip = builder.grow(tip, 0);
     shared.add();
     Archive& archive = shared.archive();
-    ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
+    ASSERT_EQ(archive.validate_block(shared.index(tip)), nullptr);
 
     const Transaction& coinbase = builder[mined].block.transactions[0];
     const test::Spend spend = ChainBuilder::spend_of(coinbase, 0);

@@ -155,7 +155,7 @@ TEST(LocalChainProperty, EqualsTheNaiveChainInAnyOrderOfArrival) {
         first.expect_coins_of_tip();
         const BlockIndex tip = first.chain().tip();
         EXPECT_EQ(shared.archive().blocks()[tip].height.value + 1, best_valid_work(builder));
-        EXPECT_EQ(shared.archive().block_violation(tip), nullptr);
+        EXPECT_EQ(shared.archive().validate_block(tip), nullptr);
     }
 }
 

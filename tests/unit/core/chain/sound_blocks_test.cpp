@@ -80,7 +80,7 @@ public:
           checks_(builder.parameters()),
           archive_(builder.parameters(), verifier_, {.checks = &checks_}) {
         for (std::size_t i = 1; i < builder.size(); ++i)
-            CHECK(archive_.block_violation(*archive_.add_block(builder[i].block)) == nullptr,
+            CHECK(archive_.validate_block(*archive_.add_block(builder[i].block)) == nullptr,
                   "the builder's blocks are valid");
     }
 
@@ -91,7 +91,7 @@ public:
         const auto index = archive_.add_block(block, random_.chance(1, 2) ? &found : nullptr);
         ASSERT_TRUE(index);
         const std::size_t verified = archive_.signatures_verified();
-        const Rejection* violation = archive_.block_violation(*index);
+        const Rejection* violation = archive_.validate_block(*index);
         const auto plain = check_block(block, builder_.context_of(parent), builder_[parent].coins,
                                        builder_.parameters(), verifier_);
         ASSERT_EQ(said_of(violation), said_of(plain ? nullptr : &plain.error()));
@@ -178,7 +178,7 @@ TEST(SoundBlocks, MayHaveTheMaximumSizeAndNotAByteMore) {
             PlainChecks checks{parameters};
             DirectVerifier verifier;
             Archive archive{parameters, verifier, {.checks = &checks}};
-            const Rejection* violation = archive.block_violation(*archive.add_block(block));
+            const Rejection* violation = archive.validate_block(*archive.add_block(block));
             EXPECT_EQ(checks.count, payments);
             if (bytes_max == size) {
                 EXPECT_EQ(said_of(violation), "");
@@ -205,7 +205,7 @@ TEST(SoundBlocks, MayNotHaveALockedPayment) {
     PlainChecks checks{parameters};
     DirectVerifier verifier;
     Archive archive{parameters, verifier, {.checks = &checks}};
-    const Rejection* violation = archive.block_violation(*archive.add_block(block));
+    const Rejection* violation = archive.validate_block(*archive.add_block(block));
     EXPECT_EQ(checks.count, 1U);
     ASSERT_NE(violation, nullptr);
     EXPECT_EQ(violation->reason, Reason::locked);
@@ -218,7 +218,7 @@ TEST(SoundBlocks, HaveTheirPaymentsCheckedTogether) {
     DirectVerifier verifier;
     Archive archive{builder.parameters(), verifier, {.checks = &checks}};
     const BlockIndex index = *archive.add_block(builder[block].block);
-    EXPECT_EQ(archive.block_violation(index), nullptr);
+    EXPECT_EQ(archive.validate_block(index), nullptr);
     const std::size_t payments = builder[block].block.transactions.size() - 1;
     EXPECT_GT(payments, 0U);
     EXPECT_EQ(checks.count, payments);
@@ -237,7 +237,7 @@ TEST(SoundBlocks, DoNotHavePaymentsCheckedTwice) {
     for (std::size_t i = 1; i < block.transactions.size(); ++i)
         fees += (found.fees[i] = bezants(1'000))->value;
     const BlockIndex index = *archive.add_block(block, &found);
-    EXPECT_EQ(archive.block_violation(index), nullptr);
+    EXPECT_EQ(archive.validate_block(index), nullptr);
     EXPECT_EQ(checks.count, 0U);
     EXPECT_EQ(archive.sums(index).fees, Amount{fees}) << "the fees of the findings are taken";
 }

@@ -72,7 +72,7 @@ TEST(TipCoins, EqualTheCoinTableAtEveryTip) {
         Walker walker{builder};
         for (int move = 0; move < 60; ++move) {
             const std::size_t tip = builder.random().below(builder.size());
-            ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
+            ASSERT_EQ(archive.validate_block(shared.index(tip)), nullptr);
             walker.go(tip);
             const CoinsAtTip at_tip = archive.coins_at(shared.index(tip));
             const CoinTableView table{archive.coins(), at_tip};
@@ -130,7 +130,7 @@ TEST(TipCoins, LeadToTheSameVerdictsAndEffectsAsTheCoinTable) {
                                         ? builder[number].parent
                                         : builder.random().below(builder.size());
             const ParentContext parent = builder.context_of(builder[number].parent);
-            ASSERT_EQ(archive.block_violation(shared.index(tip)), nullptr);
+            ASSERT_EQ(archive.validate_block(shared.index(tip)), nullptr);
             walker.go(tip);
             const CoinsAtTip at_tip = archive.coins_at(shared.index(tip));
             const CoinTableView table{archive.coins(), at_tip};

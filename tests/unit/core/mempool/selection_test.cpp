@@ -182,7 +182,7 @@ TEST(BlockTemplate, IsValidOnceItsNonceIsFound) {
     EXPECT_EQ(block.header.time, unix_seconds(now));
     const auto index = world.archive.add_block(block);
     ASSERT_TRUE(index);
-    EXPECT_EQ(world.archive.block_violation(*index), nullptr);
+    EXPECT_EQ(world.archive.validate_block(*index), nullptr);
     EXPECT_EQ(world.archive.sums(*index).fees, Amount{700});
     EXPECT_EQ(world.archive.sums(*index).issued, world.archive.parameters().initial_subsidy);
 }
@@ -202,7 +202,7 @@ TEST(BlockTemplate, FillsTheBlockWithAndWithoutSubsidy) {
                                               world.miner.key, world.miner.owner, Time{});
             test::mine(block.header);
             const BlockIndex index = *world.archive.add_block(block);
-            const Rejection* violation = world.archive.block_violation(index);
+            const Rejection* violation = world.archive.validate_block(index);
             ASSERT_EQ(violation, nullptr) << to_text(*violation);
             EXPECT_EQ(world.archive.sums(index).destroyed, Amount{});
             // The rest is smaller than a payment and the longest encoding of the number of

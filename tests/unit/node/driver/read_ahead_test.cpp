@@ -179,7 +179,7 @@ TEST_F(ReadAheadTest, VerifiesPaymentsThatSpendCoinsOfWaitingBlocks) {
     for (std::size_t i = 0; i < path_.size(); ++i) {
         EXPECT_EQ(found_[i]->full_ids, identify(builder_[path_[i]].block).full_ids);
         EXPECT_EQ(found_[i]->ids, identify(builder_[path_[i]].block).ids);
-        EXPECT_EQ(archive_.block_violation(indices_[i]), nullptr);
+        EXPECT_EQ(archive_.validate_block(indices_[i]), nullptr);
         EXPECT_EQ(archive_.sums(indices_[i]).fees, builder_[path_[i]].effect.fees);
     }
     EXPECT_EQ(archive_.signatures_verified(), path_.size()) << "only the coinbases' signatures";
@@ -189,7 +189,7 @@ TEST_F(ReadAheadTest, SkipsPaymentsOfUnknownCoins) {
     for (std::size_t i = path_.size(); i-- > 0;) ahead_.arrived(alice, message_of(i));
     ASSERT_TRUE(until_taken(path_.size()));
     EXPECT_LT(sound(), payments_);
-    for (const BlockIndex block : indices_) EXPECT_EQ(archive_.block_violation(block), nullptr);
+    for (const BlockIndex block : indices_) EXPECT_EQ(archive_.validate_block(block), nullptr);
 }
 
 TEST_F(ReadAheadTest, DoesNotAcceptAnInvalidPayment) {
@@ -232,7 +232,7 @@ TEST_F(ReadAheadTest, FinishesAllMessagesOfAPeer) {
 std::vector<Transaction> ReadAheadTest::payments_to_come() {
     while (builder_[path_[next_]].block.transactions.size() < 4) {
         (void)archive_.add_block(builder_[path_[next_]].block);
-        EXPECT_EQ(archive_.block_violation(indices_[next_]), nullptr);
+        EXPECT_EQ(archive_.validate_block(indices_[next_]), nullptr);
         ++next_;
     }
     const std::vector<Transaction>& all = builder_[path_[next_]].block.transactions;
@@ -252,7 +252,7 @@ TEST_F(ReadAheadTest, VerifiesPaymentsTogetherThatArriveTogether) {
 
     const std::size_t verified = archive_.signatures_verified();
     (void)archive_.add_block(builder_[path_[next_]].block);
-    EXPECT_EQ(archive_.block_violation(indices_[next_]), nullptr);
+    EXPECT_EQ(archive_.validate_block(indices_[next_]), nullptr);
     EXPECT_EQ(archive_.signatures_verified(), verified + 1) << "only the coinbase's signature";
 }
 
@@ -411,7 +411,7 @@ TEST_F(ReadAheadTest, DoesNotVerifyAgainWhatWasValidInARivalBlock) {
     Block rival = builder_[path_[next_]].block;
     ahead_.arrived(alice, message_of(rival));
     ahead_.finish(alice);
-    ASSERT_EQ(archive_.block_violation(indices_[next_]), nullptr);
+    ASSERT_EQ(archive_.validate_block(indices_[next_]), nullptr);
     do {
         ++rival.header.nonce;
     } while (!archive_.add_header(rival.header));

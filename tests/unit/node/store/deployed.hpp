@@ -34,7 +34,7 @@ public:
     /// Adds a block to the archive, and to the next sync if it is valid.
     void take(std::size_t block) {
         const auto added = archive_.add_block(builder_[block].block);
-        if (!added || archive_.block_violation(*added) != nullptr) return;
+        if (!added || archive_.validate_block(*added) != nullptr) return;
         const BlockTree& blocks = archive_.blocks();
         CHECK(storage_.append(*added), "it fits");
         if (waiting_ == no_block || blocks[*added].work > blocks[waiting_].work) waiting_ = *added;

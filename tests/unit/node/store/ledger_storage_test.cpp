@@ -147,7 +147,7 @@ TEST(LedgerStorage, KnowsTheSameAfterARestart) {
     for (std::size_t block = 1; block < builder.size(); ++block) {
         const BlockIndex index = node.loaded()[block - 1];
         EXPECT_EQ(node.archive().blocks()[index].hash, builder[block].hash) << "in the same order";
-        EXPECT_EQ(node.archive().block_violation(index), nullptr);
+        EXPECT_EQ(node.archive().validate_block(index), nullptr);
         EXPECT_EQ(node.archive().sums(index).supply, builder[block].coins.unspent_sum());
         EXPECT_EQ(node.ledger().block(builder[block].hash), builder[block].block);
     }

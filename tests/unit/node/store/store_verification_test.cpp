@@ -38,7 +38,7 @@ protected:
         BlockIndex tip = genesis_index;
         for (std::size_t block = 1; block < builder.size(); ++block) {
             const auto added = archive.add_block(builder[block].block);
-            if (!added || archive.block_violation(*added) != nullptr) continue;
+            if (!added || archive.validate_block(*added) != nullptr) continue;
             ASSERT_TRUE(storage.append(*added));
             if (archive.blocks()[tip].work >= archive.blocks()[*added].work) continue;
             if (archive.blocks()[*added].parent != tip) storage.remove_companion(index);

@@ -35,7 +35,7 @@ public:
             const Block block = node_.archive().assemble(chain.block_at(Height{height}));
             const BlockIndex added = archive_.add_block(block).value();
             if (archive_.blocks().is_ancestor(added, archive_.stored_tip())) continue;
-            CHECK(archive_.block_violation(added) == nullptr, "it is good there, too");
+            CHECK(archive_.validate_block(added) == nullptr, "it is good there, too");
             CHECK(storage_.append(added) && storage_.sync(added), "it fits");
         }
     }
