@@ -7,6 +7,7 @@
 
 #include "core/text/json.hpp"
 #include "sim/world.hpp"
+#include "study/statistics/estimator.hpp"
 #include "study/statistics/sample_mean.hpp"
 
 namespace bezant::web {
@@ -19,6 +20,9 @@ struct RunMeasure {
     std::string unit;
     double value = 0;
     std::optional<double> theory{};
+    statistics::Distribution distribution = statistics::Distribution::number;
+    /// Of a share: the number of cases of which it is a share, if it is known.
+    std::optional<double> whole{};
 };
 using RunMeasures = std::vector<RunMeasure>;
 
@@ -31,14 +35,14 @@ public:
     /// `control` is null for a run without an attack.
     void add(const RunMeasures& run, const RunMeasures* control);
 
-    /// The page's list of `Measure`, with intervals of 95 % confidence.
+    /// The page's list of `Measure`, with the 95 % confidence intervals that `bezant sweep` gives.
     [[nodiscard]] json::array in_json() const;
 
 private:
     struct Row {
         RunMeasure first;
-        statistics::SampleMean shown{};
-        statistics::SampleMean control{};
+        statistics::Estimator shown;
+        statistics::Estimator control;
         statistics::SampleMean theory{};
     };
 

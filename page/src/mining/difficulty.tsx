@@ -47,7 +47,7 @@ export function Difficulty({ run, choice, restart }: ViewProps): ReactNode {
       {failure && <p role="alert">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
       <p className="soft small">
         Press a number to run with that difficulty. Each line is the mean of {seeds} runs of {blocks} blocks in this network, in
-        which all mine without a pause, with an interval of 95 % confidence.
+        which all mine without a pause, with an interval of 95 % confidence. The time counts lost blocks too.
       </p>
     </section>
   );

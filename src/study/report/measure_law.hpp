@@ -1,23 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include <cstdint>
 #include <string_view>
 
 #include "study/report/measures.hpp"
+#include "study/statistics/estimator.hpp"
 
 namespace bezant::report {
 
 /// How a measure differs between runs. This decides which interval its mean has.
 struct MeasureLaw {
-    enum class Kind : std::uint8_t {
-        number,  ///< any number
-        exact,   ///< follows from the scenario: equal values in all runs are no coincidence
-        truth,   ///< 1 or 0, independently in each run
-        share,   ///< from 0 to 1
-        events,  ///< how often something happened by chance
-        tally,   ///< how often something happened, for the most part not by chance
-    };
+    using Kind = statistics::Distribution;
     Kind kind = Kind::number;
     /// Of a share: the measure that counts the cases of which it is a share; empty if there is
     /// none. `stale_share` is a share of `blocks.mined`.

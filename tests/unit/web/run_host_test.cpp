@@ -150,6 +150,25 @@ TEST_F(Host, SweepsSeedsAndCountsThoseThatBreakOff) {
     EXPECT_EQ(sweep.at("measures").at(0).at("name"), "success");
 }
 
+TEST_F(Host, SweepWithoutStaleBlocksDoesNotSayZeroToZero) {
+    const json::array settings{"workload.kind=stream",
+                               "workload.blocks=10",
+                               "workload.payments_per_1000_seconds=0",
+                               "participant.ping_interval=0",
+                               "network.proof_of_work=sampled",
+                               "network.hashes_per_block=100000000"};
+    const json::object choice{{"scenario", "classroom"}, {"seeds", 4}, {"settings", settings}};
+    ASSERT_EQ(host_.answer("/api/run", json_text(choice)).status, 200U);
+    while (host_.advance()) {
+    }
+    const json::value stale = part().at("measures").at(0);
+    ASSERT_EQ(stale.at("name"), "stale_share");
+    const json::value& shown = stale.at("shown");
+    ASSERT_EQ(double_from_json(shown.at("mean")).value_or(-1), 0.0);
+    // Wilson's interval for none of 40 blocks ends at 1.96² / (40 + 1.96²).
+    EXPECT_NEAR(double_from_json(shown.at("interval").at(1)).value_or(-1), 0.0876, 0.01);
+}
+
 TEST_F(Host, SaysThatAFailedRunHasNoReport) {
     ASSERT_EQ(
         host_.answer("/api/run", choice_with("classroom", {"virtual_time_max=1s"}, {})).status,
