@@ -2,6 +2,7 @@
 // What the program and the page send each other. src/web/ in C++ is the other side. Times are in seconds since the start
 // of the run, and amounts in the smallest unit (100,000,000 of them are 1 BZT). Participants, blocks and payments are
 // named by their number: their index in `World.participants`, `Part.blocks` and `Part.payments`.
+import type { AttackRow } from "./attack_row";
 
 /** Only the compiler sees this member. It keeps the three kinds of numbers apart; numbers.ts makes them. */
 declare const kind: unique symbol;
@@ -80,7 +81,7 @@ export interface Start {
   version: string;
   choice: Choice;
   scenarios: Named[];
-  attacks: Named[];
+  attacks: AttackRow[];
   /** Keys of a scenario, such as "mining.hash_rate". */
   keys: { name: string; type: string; meaning: string; value: string }[];
 }

@@ -53,8 +53,8 @@ void test("files replace the settings that contradict them, and take their own w
 });
 
 void test("an attack keeps the visitor's network, and its attacker is in it", () => {
-  const named = (name: string): Start["attacks"] => [{ name, meaning: "" }];
-  const [scenarios, attacks] = [named("classroom"), named("race")];
+  const scenarios = [{ name: "classroom", meaning: "" }];
+  const attacks = [{ name: "race", meaning: "", group: "", usesHashShare: false, isStrategy: false }];
   const start: Start = { kind: "simulation", version: "", choice: choice("classroom"), scenarios, attacks, keys: [] };
   const shown = withNeededFiles(choice("race", "workload.rounds=1", "topology=net.edges"), [network]);
   const expected = choice("classroom", "topology=net.edges", "attack.kind=forge", "attack.attacker=1");

@@ -50,8 +50,13 @@ json::array scenarios() {
 
 json::array attacks() {
     json::array list;
-    for (const sim::AttackHelp& help : sim::attack_help())
-        list.push_back(json::object{{"name", help.name}, {"meaning", help.meaning}});
+    for (const sim::AttackHelp& help : sim::attack_help()) {
+        list.push_back(json::object{{"name", help.name},
+                                    {"meaning", help.meaning},
+                                    {"group", help.group},
+                                    {"usesHashShare", help.uses("attack.hash_share")},
+                                    {"isStrategy", sim::is_mining_strategy(help.kind)}});
+    }
     return list;
 }
 

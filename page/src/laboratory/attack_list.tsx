@@ -1,56 +1,17 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useState } from "react";
+import type { AttackRow } from "../attack_row";
 import { sentence } from "../texts";
-import type { Choice, Named } from "../protocol";
+import type { Choice } from "../protocol";
 import type { ViewProps } from "../view";
 import { attackChoice, settingOf, titled } from "./settings";
 
-const groups: { title: string; attacks: string[] }[] = [
-  { title: "Spend a coin twice", attacks: ["double-spend", "race", "finney", "vector76", "majority", "partition"] },
-  { title: "Break the rules", attacks: ["forge", "tamper", "inflate"] },
-  {
-    title: "Earn more than one's share",
-    attacks: [
-      "selfish",
-      "lead-stubborn",
-      "equal-fork-stubborn",
-      "stubborn",
-      "trail-stubborn",
-      "optimal-selfish",
-      "time-warp",
-    ],
-  },
-  { title: "Hinder others", attacks: ["withholding", "empty-blocks", "flood", "eclipse"] },
-];
-
-const strategies = new Set([
-  "selfish",
-  "lead-stubborn",
-  "equal-fork-stubborn",
-  "stubborn",
-  "trail-stubborn",
-  "optimal-selfish",
-]);
-const minersAttacks = new Set([
-  ...strategies,
-  "finney",
-  "vector76",
-  "majority",
-  "time-warp",
-  "withholding",
-  "empty-blocks",
-]);
 const shares = ["0.1", "0.2", "0.3", "0.4", "0.51", "0.6", "0.8"];
 
-/** Attacks that the program has and this list does not know come last. */
-function grouped(attacks: Named[]): { title: string; members: Named[] }[] {
-  const known = new Set(groups.flatMap((group) => group.attacks));
-  const found = groups.map(({ title, attacks: names }) => ({
-    title,
-    members: names.flatMap((name) => attacks.filter((attack) => attack.name === name)),
-  }));
-  found.push({ title: "Others", members: attacks.filter(({ name }) => !known.has(name) && name !== "none") });
-  return found.filter(({ members }) => members.length > 0);
+/** The groups, in the order of their first attacks. */
+function grouped(attacks: AttackRow[]): { title: string; members: AttackRow[] }[] {
+  const titles = new Set(attacks.map(({ group }) => group));
+  return Array.from(titles, (title) => ({ title, members: attacks.filter(({ group }) => group === title) }));
 }
 
 export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (choice: Choice) => void }): ReactNode {
@@ -59,6 +20,7 @@ export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (
     return start.attacks.some(({ name }) => name === current) ? (current ?? "") : "double-spend";
   });
   const [share, setShare] = useState("");
+  const attack = start.attacks.find(({ name }) => name === chosen);
   const ownScenario = start.scenarios.find(({ name }) => name === chosen);
   const choose = (name: string): void => {
     setChosen(name);
@@ -87,13 +49,13 @@ export function AttackList({ start, run, choice, begin }: ViewProps & { begin: (
         ))}
       </div>
       <footer>
-        {minersAttacks.has(chosen) && (
+        {attack?.usesHashShare && (
           <label>
             The attacker has
             <select value={share} onChange={(event) => setShare(event.target.value)}>
               <option value="">the usual share</option>
               {shares
-                .filter((one) => !strategies.has(chosen) || Number(one) < 0.5)
+                .filter((one) => !attack.isStrategy || Number(one) < 0.5)
                 .map((one) => (
                   <option key={one} value={one}>
                     {Math.round(Number(one) * 100)} %

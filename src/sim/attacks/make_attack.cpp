@@ -23,87 +23,182 @@
 
 namespace bezant::sim {
 
-std::span<const AttackHelp> attack_help() {
-    static constexpr std::array<AttackHelp, 20> attacks{{
-        {AttackKind::double_spend, "double-spend", "spend one coin in two payments"},
-        {AttackKind::race, "race", "take back a payment that is in no block yet"},
-        {AttackKind::finney, "finney", "take back a payment with a block that was mined before it"},
-        {AttackKind::vector76, "vector76", "take back a payment that has one confirmation"},
-        {AttackKind::majority, "majority", "take back a payment that has several confirmations"},
-        {AttackKind::forge, "forge", "spend coins of others, and more money than there is"},
-        {AttackKind::tamper, "tamper", "change an old payment in the ledger"},
-        {AttackKind::inflate, "inflate", "create money in a block"},
-        {AttackKind::selfish, "selfish",
-         "earn more than its share of the blocks, by keeping blocks secret"},
-        {AttackKind::lead_stubborn, "lead-stubborn",
-         "earn more by secret blocks, with more risk while it is ahead"},
-        {AttackKind::fork_stubborn, "equal-fork-stubborn",
-         "earn more by secret blocks, with more risk in a tie"},
-        {AttackKind::stubborn, "stubborn",
-         "earn more by secret blocks, with more risk both ahead and in a tie"},
-        {AttackKind::trail_stubborn, "trail-stubborn",
-         "earn more by secret blocks, with more risk while it is behind"},
-        {AttackKind::optimal_selfish, "optimal-selfish",
-         "earn more by secret blocks, with the best possible strategy"},
-        {AttackKind::withholding, "withholding", "make others wait for blocks that never arrive"},
-        {AttackKind::empty_blocks, "empty-blocks",
-         "leave payments unconfirmed, by mining empty blocks"},
-        {AttackKind::flood, "flood", "fill all pools with worthless payments"},
-        {AttackKind::partition, "partition",
-         "spend one coin on both sides of a network that is cut in two"},
-        {AttackKind::time_warp, "time-warp", "make mining easier by false times"},
-        {AttackKind::eclipse, "eclipse", "control all connections of a participant"},
-    }};
-    return attacks;
+namespace {
+
+constexpr std::string_view double_spending_group = "Spend a coin twice";
+constexpr std::string_view rule_breaking_group = "Break the rules";
+constexpr std::string_view revenue_group = "Earn more than one's share";
+constexpr std::string_view disruption_group = "Hinder others";
+
+template <class Class>
+std::unique_ptr<Attack> construct_attack(const AttackSettings& settings) {
+    return std::make_unique<Class>(settings);
 }
 
-std::string_view to_text(AttackKind kind) {
-    const auto help = std::ranges::find(attack_help(), kind, &AttackHelp::kind);
-    CHECK(help != attack_help().end(), "every attack has a name");
-    return help->name;
+constexpr auto attack_table = std::to_array<AttackHelp>({
+    {.kind = AttackKind::double_spend,
+     .name = "double-spend",
+     .meaning = "spend one coin in two payments",
+     .group = double_spending_group,
+     .keys = {"attack.victim"},
+     .makes_payments = true,
+     .make = construct_attack<DoubleSpend>},
+    {.kind = AttackKind::race,
+     .name = "race",
+     .meaning = "take back a payment that is in no block yet",
+     .group = double_spending_group,
+     .keys = {"attack.victim"},
+     .makes_payments = true,
+     .make = construct_attack<Race>},
+    {.kind = AttackKind::finney,
+     .name = "finney",
+     .meaning = "take back a payment with a block that was mined before it",
+     .group = double_spending_group,
+     .keys = {"attack.victim", "attack.hash_share"},
+     .workload = AttackWorkload::stream,
+     .makes_payments = true,
+     .make = construct_attack<Finney>},
+    {.kind = AttackKind::vector76,
+     .name = "vector76",
+     .meaning = "take back a payment that has one confirmation",
+     .group = double_spending_group,
+     .keys = {"attack.victim", "attack.hash_share"},
+     .workload = AttackWorkload::stream,
+     .makes_payments = true,
+     .make = construct_attack<Vector76>},
+    {.kind = AttackKind::majority,
+     .name = "majority",
+     .meaning = "take back a payment that has several confirmations",
+     .group = double_spending_group,
+     .keys = {"attack.victim", "attack.hash_share", "attack.confirmations"},
+     .workload = AttackWorkload::stream,
+     .makes_payments = true,
+     .make = construct_attack<Majority>},
+    {.kind = AttackKind::forge,
+     .name = "forge",
+     .meaning = "spend coins of others, and more money than there is",
+     .group = rule_breaking_group,
+     .keys = {"attack.victim"},
+     .makes_payments = true,
+     .make = construct_attack<Forge>},
+    {.kind = AttackKind::tamper,
+     .name = "tamper",
+     .meaning = "change an old payment in the ledger",
+     .group = rule_breaking_group,
+     .keys = {"attack.victim"},
+     .workload = AttackWorkload::rounds,
+     .make = construct_attack<Tamper>},
+    {.kind = AttackKind::inflate,
+     .name = "inflate",
+     .meaning = "create money in a block",
+     .group = rule_breaking_group,
+     .make = construct_attack<Inflate>},
+    {.kind = AttackKind::selfish,
+     .name = "selfish",
+     .meaning = "earn more than its share of the blocks, by keeping blocks secret",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max", "attack.trail"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::lead_stubborn,
+     .name = "lead-stubborn",
+     .meaning = "earn more by secret blocks, with more risk while it is ahead",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max", "attack.trail"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::fork_stubborn,
+     .name = "equal-fork-stubborn",
+     .meaning = "earn more by secret blocks, with more risk in a tie",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max", "attack.trail"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::stubborn,
+     .name = "stubborn",
+     .meaning = "earn more by secret blocks, with more risk both ahead and in a tie",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max", "attack.trail"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::trail_stubborn,
+     .name = "trail-stubborn",
+     .meaning = "earn more by secret blocks, with more risk while it is behind",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max", "attack.trail"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::optimal_selfish,
+     .name = "optimal-selfish",
+     .meaning = "earn more by secret blocks, with the best possible strategy",
+     .group = revenue_group,
+     .keys = {"attack.hash_share", "attack.gamma", "attack.branch_max"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<StrategicMining>},
+    {.kind = AttackKind::withholding,
+     .name = "withholding",
+     .meaning = "make others wait for blocks that never arrive",
+     .group = disruption_group,
+     .keys = {"attack.hash_share"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<Withholding>},
+    {.kind = AttackKind::empty_blocks,
+     .name = "empty-blocks",
+     .meaning = "leave payments unconfirmed, by mining empty blocks",
+     .group = disruption_group,
+     .keys = {"attack.hash_share"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<EmptyBlocks>},
+    {.kind = AttackKind::flood,
+     .name = "flood",
+     .meaning = "fill all pools with worthless payments",
+     .group = disruption_group,
+     .workload = AttackWorkload::stream,
+     .makes_payments = true,
+     .make = construct_attack<Flood>},
+    {.kind = AttackKind::partition,
+     .name = "partition",
+     .meaning = "spend one coin on both sides of a network that is cut in two",
+     .group = double_spending_group,
+     .keys = {"attack.victim", "attack.confirmations"},
+     .workload = AttackWorkload::stream,
+     .makes_payments = true,
+     .make = construct_attack<PartitionAttack>},
+    {.kind = AttackKind::time_warp,
+     .name = "time-warp",
+     .meaning = "make mining easier by false times",
+     .group = revenue_group,
+     .keys = {"attack.hash_share"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<TimeWarp>},
+    {.kind = AttackKind::eclipse,
+     .name = "eclipse",
+     .meaning = "control all connections of a participant",
+     .group = disruption_group,
+     .keys = {"attack.victim", "attack.groups"},
+     .workload = AttackWorkload::stream,
+     .make = construct_attack<Eclipse>},
+});
+
+}  // namespace
+
+bool AttackHelp::uses(std::string_view key) const {
+    return !key.empty() && std::ranges::find(keys, key) != keys.end();
 }
+
+std::span<const AttackHelp> attack_help() { return attack_table; }
+
+const AttackHelp& attack_help(AttackKind kind) {
+    const auto row = std::ranges::find(attack_help(), kind, &AttackHelp::kind);
+    CHECK(row != attack_help().end(), "every attack has a row in attack_table");
+    return *row;
+}
+
+std::string_view to_text(AttackKind kind) { return attack_help(kind).name; }
 
 std::unique_ptr<Attack> make_attack(const AttackSettings& settings) {
-    switch (settings.kind) {
-        case AttackKind::none:
-            return nullptr;
-        case AttackKind::double_spend:
-            return std::make_unique<DoubleSpend>(settings);
-        case AttackKind::race:
-            return std::make_unique<Race>(settings);
-        case AttackKind::finney:
-            return std::make_unique<Finney>(settings);
-        case AttackKind::vector76:
-            return std::make_unique<Vector76>(settings);
-        case AttackKind::withholding:
-            return std::make_unique<Withholding>(settings);
-        case AttackKind::empty_blocks:
-            return std::make_unique<EmptyBlocks>(settings);
-        case AttackKind::flood:
-            return std::make_unique<Flood>(settings);
-        case AttackKind::partition:
-            return std::make_unique<PartitionAttack>(settings);
-        case AttackKind::time_warp:
-            return std::make_unique<TimeWarp>(settings);
-        case AttackKind::eclipse:
-            return std::make_unique<Eclipse>(settings);
-        case AttackKind::forge:
-            return std::make_unique<Forge>(settings);
-        case AttackKind::inflate:
-            return std::make_unique<Inflate>(settings);
-        case AttackKind::tamper:
-            return std::make_unique<Tamper>(settings);
-        case AttackKind::majority:
-            return std::make_unique<Majority>(settings);
-        case AttackKind::selfish:
-        case AttackKind::lead_stubborn:
-        case AttackKind::fork_stubborn:
-        case AttackKind::stubborn:
-        case AttackKind::trail_stubborn:
-        case AttackKind::optimal_selfish:
-            return std::make_unique<StrategicMining>(settings);
-    }
-    CHECK(false, "all attacks are listed above");
+    if (settings.kind == AttackKind::none) return nullptr;
+    return attack_help(settings.kind).make(settings);
 }
 
 }  // namespace bezant::sim

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/support/tie_network.hpp"
 #include "sim/links/network_parameters.hpp"
 
@@ -17,12 +18,18 @@ struct Situation {
     Runner runner;
 };
 
+bool is_under_attack(const Situation& at) { return at.scenario.attack.kind != AttackKind::none; }
+const AttackHelp& attack_row(const Situation& at) { return attack_help(at.scenario.attack.kind); }
+bool does_attack_force(const Situation& at, AttackWorkload workload) {
+    return is_under_attack(at) && attack_row(at).workload == workload;
+}
+
 bool is_relay(const Situation& at) { return at.scenario.model == Model::relay; }
 bool has_real_nodes(const Situation& at) { return at.runner == Runner::real_nodes; }
 bool is_ledger(const Situation& at) { return !is_relay(at); }
 bool is_stream(const Situation& at) {
     return at.scenario.workload.kind == WorkloadKind::stream &&
-           at.scenario.attack.kind != AttackKind::tamper;
+           !does_attack_force(at, AttackWorkload::rounds);
 }
 
 template <class Wanted>
@@ -51,17 +58,11 @@ bool has_no_restart(const Situation& at) {
            std::ranges::count(scenario.faults, FaultKind::restart, &Fault::kind) == 0;
 }
 
-bool is_attack_among(const Situation& at, std::initializer_list<AttackKind> kinds) {
-    return std::ranges::find(kinds, at.scenario.attack.kind) != kinds.end();
-}
-
 bool is_strategy(const Situation& at) { return is_mining_strategy(at.scenario.attack.kind); }
 
 /// Whether the attack turns rounds into a stream with as many payments.
 bool are_rounds_replaced(const Situation& at) {
-    return !is_stream(at) &&
-           !is_attack_among(at, {AttackKind::none, AttackKind::double_spend, AttackKind::race,
-                                 AttackKind::forge, AttackKind::tamper, AttackKind::inflate});
+    return !is_stream(at) && does_attack_force(at, AttackWorkload::stream);
 }
 
 bool has_tie_network(const Situation& at) {
@@ -75,7 +76,7 @@ bool do_rates_change_too_late(const Situation& at) {
            std::ranges::min(changes, {}, &HashRateChange::at).at > end;
 }
 
-bool is_vector76(const Situation& at) { return is_attack_among(at, {AttackKind::vector76}); }
+bool is_vector76(const Situation& at) { return at.scenario.attack.kind == AttackKind::vector76; }
 
 template <TargetSchedule schedule>
 bool lacks_schedule(const Situation& at) {
@@ -93,9 +94,7 @@ bool makes_payments(const Situation& at) {
 /// Whether nobody pays, not even an attacker, a program or the user of an [[action]] table.
 bool has_no_payment_at_all(const Situation& at) {
     return !makes_payments(at) && at.scenario.actions.empty() && at.runner != Runner::program &&
-           !is_attack_among(at, {AttackKind::double_spend, AttackKind::race, AttackKind::finney,
-                                 AttackKind::vector76, AttackKind::majority, AttackKind::partition,
-                                 AttackKind::forge, AttackKind::flood});
+           !(is_under_attack(at) && attack_row(at).makes_payments);
 }
 
 bool has_no_compact_blocks(const Situation& at) { return at.scenario.relay.compact_share == 0; }
@@ -292,39 +291,13 @@ constexpr std::array rules{
                     !at.scenario.attack.further.empty();
          },
          "there is no attack without attack.kind"},
-    Rule{"attack.victim",
-         [](const Situation& at) {
-             return !is_attack_among(
-                 at, {AttackKind::double_spend, AttackKind::race, AttackKind::finney,
-                      AttackKind::vector76, AttackKind::majority, AttackKind::partition,
-                      AttackKind::forge, AttackKind::tamper, AttackKind::eclipse});
-         },
-         not_this_attack},
-    Rule{"attack.hash_share",
-         [](const Situation& at) {
-             return !is_strategy(at) &&
-                    !is_attack_among(at, {AttackKind::finney, AttackKind::vector76,
-                                          AttackKind::majority, AttackKind::withholding,
-                                          AttackKind::empty_blocks, AttackKind::time_warp});
-         },
-         not_this_attack},
-    Rule{"attack.gamma", [](const Situation& at) { return !is_strategy(at); }, not_this_attack},
-    Rule{"attack.branch_max", [](const Situation& at) { return !is_strategy(at); },
-         not_this_attack},
-    Rule{"attack.trail",
-         [](const Situation& at) {
-             return !is_strategy(at) || is_attack_among(at, {AttackKind::optimal_selfish});
-         },
-         not_this_attack},
-    Rule{"attack.confirmations",
-         [](const Situation& at) {
-             return !is_attack_among(at, {AttackKind::majority, AttackKind::partition});
-         },
-         not_this_attack},
-    Rule{"attack.groups",
-         [](const Situation& at) { return !is_attack_among(at, {AttackKind::eclipse}); },
-         not_this_attack},
 };
+
+/// Whether some attack lists the key as its own, but the scenario's attack does not.
+bool is_for_other_attacks(const Situation& at, std::string_view key) {
+    return is_under_attack(at) && !attack_row(at).uses(key) &&
+           std::ranges::any_of(attack_help(), [&](const AttackHelp& row) { return row.uses(key); });
+}
 
 bool concerns(const Rule& rule, std::string_view key) {
     return rule.keys.ends_with('.') || rule.keys.ends_with('_') ? key.starts_with(rule.keys)
@@ -344,6 +317,7 @@ std::string_view reason_for_idleness(std::string_view key, const Scenario& scena
     const Situation at{scenario, topology, runner};
     for (const Rule& rule : rules)
         if (concerns(rule, key) && rule.is_idle(at)) return rule.reason;
+    if (is_for_other_attacks(at, key)) return not_this_attack;
     return {};
 }
 

@@ -4,6 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
+#include "sim/attacks/make_attack.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"
 
@@ -29,6 +32,26 @@ TEST(IdleKeys, AreMoreWithRealNodes) {
     const auto scenario = scenario_from_toml(rounds + "link.jitter = 5\n", "x.toml");
     EXPECT_TRUE(idle_keys(*scenario, topology_of(*scenario)).empty());
     EXPECT_EQ(idle_keys(*scenario, topology_of(*scenario), Runner::real_nodes).size(), 1U);
+}
+
+TEST(IdleKeys, AreNotThoseThatTheAttackUses) {
+    const auto scenario = scenario_from_toml(
+        rounds + "[attack]\nkind = 'empty-blocks'\nattacker = 1\nhash_share = 0.3\nvictim = 2\n",
+        "x.toml");
+    const auto idle = idle_keys(*scenario, topology_of(*scenario));
+    ASSERT_EQ(idle.size(), 1U);
+    EXPECT_EQ(idle[0].key, "attack.victim");
+}
+
+TEST(AttackTable, HasNoMisspeltKey) {
+    const auto known = scenario_keys();
+    for (const AttackHelp& attack : attack_help()) {
+        for (const std::string_view key : attack.keys) {
+            if (key.empty()) continue;
+            EXPECT_EQ(std::ranges::count(known, key, &ScenarioKey::path), 1)
+                << attack.name << ": " << key;
+        }
+    }
 }
 
 }  // namespace

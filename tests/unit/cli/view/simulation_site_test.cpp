@@ -227,6 +227,19 @@ TEST_F(Site, ServesThePageWithStrictRules) {
     EXPECT_GE(start.at("attacks").as_array().size(), 19U);
 }
 
+TEST_F(Site, LeavesNoAttackWithoutAGroupOrItsChoiceOfHashShare) {
+    const json::value start = json::parse(get("/api/start").body);
+    json::object by_name;
+    for (const json::value& attack : start.at("attacks").as_array()) {
+        EXPECT_FALSE(attack.at("group").as_string().empty());
+        by_name[attack.at("name").as_string()] = attack;
+    }
+    EXPECT_FALSE(by_name.at("forge").at("usesHashShare").as_bool());
+    EXPECT_TRUE(by_name.at("majority").at("usesHashShare").as_bool());
+    EXPECT_FALSE(by_name.at("majority").at("isStrategy").as_bool());
+    EXPECT_TRUE(by_name.at("selfish").at("isStrategy").as_bool());
+}
+
 TEST_F(Site, RefusesPagesOfOthers) {
     const auto status = [&](std::string_view host, std::optional<std::string_view> origin) {
         return ask({.method = "POST", .target = "/api/run", .host = host, .origin = origin}, "{}")
