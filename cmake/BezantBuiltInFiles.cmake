@@ -15,10 +15,10 @@ function(bezant_embed target output script comment argument)
   target_sources(${target} PRIVATE ${output})
 endfunction()
 
-# bezant_embed_files(target): scenarios and networks.
+# bezant_embed_files(target): scenarios, networks and the table of rules.
 function(bezant_embed_files target)
   file(GLOB inputs CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*.toml ${PROJECT_SOURCE_DIR}/data/*.toml
-       ${PROJECT_SOURCE_DIR}/data/*.edges)
+       ${PROJECT_SOURCE_DIR}/data/*.edges ${PROJECT_SOURCE_DIR}/data/rules.json)
   bezant_embed(${target} built_in_files.cpp embed_files.cmake "Embedding scenarios and networks" INPUTS ${inputs})
 endfunction()
 

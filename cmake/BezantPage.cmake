@@ -7,7 +7,7 @@ set(BEZANT_NODE_PATH /usr/share/nodejs CACHE PATH "The folder that holds react a
 if(DEFINED ENV{BEZANT_NODE_PATH})
   set_property(CACHE BEZANT_NODE_PATH PROPERTY VALUE $ENV{BEZANT_NODE_PATH})
 endif()
-file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/src/*)
+file(GLOB_RECURSE page_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/src/* ${PROJECT_SOURCE_DIR}/data/rules.json)
 set(page_folder ${PROJECT_BINARY_DIR}/page)
 file(MAKE_DIRECTORY ${page_folder})
 set(page_bundler ${CMAKE_COMMAND} -E env NODE_PATH=${BEZANT_NODE_PATH} ${ESBUILD} --bundle --minify --target=es2022

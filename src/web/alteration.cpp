@@ -3,40 +3,29 @@
 
 #include <fmt/format.h>
 
-#include <array>
+#include <algorithm>
 
 #include "core/chain/indexed_coins.hpp"
 #include "core/rules/block_rules.hpp"
+#include "core/text/json.hpp"
 #include "sim/attacks/support/altered_block.hpp"
+#include "sim/scenario_file.hpp"
 #include "sim/workload/keys.hpp"
 
 namespace bezant::web {
 
 namespace {
 
-/// Rules that are one check to a reader: all up to `last`, after those of the check before.
-struct CheckGroup {
-    Reason last;
-    std::string_view what;
-};
-constexpr auto check_groups = std::to_array<CheckGroup>({
-    {Reason::malformed_target, "The block has the right format and size"},
-    {Reason::insufficient_work, "The hash proves the work"},
-    {Reason::time_too_late, "Previous block, target and time are right"},
-    {Reason::merkle_root_mismatch, "The header names exactly these payments"},
-    {Reason::coinbase_bad_signature, "The miner has signed the block"},
-    {Reason::unexpected_coinbase, "All payments have the right format"},
-    {Reason::immature_coinbase, "All coins exist and are unspent"},
-    {Reason::bad_signature, "The owners of the coins have signed"},
-    {Reason::outputs_exceed_inputs, "No payment creates money"},
-    {Reason::coinbase_overclaims, "The miner takes no more than it may"},
-});
-
 std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>& verdict) {
     std::vector<AlteredChain::Check> checks;
-    for (const CheckGroup& group : check_groups) {
-        const bool passed = verdict || verdict.error().reason > group.last;
-        checks.push_back({.what = group.what,
+    static const json::value table = json_or_null(sim::built_in_file("rules.json").value());
+    for (const json::value& step : items_of(member_of(table, "steps"))) {
+        const bool passed =
+            verdict ||
+            std::ranges::none_of(items_of(member_of(step, "rules")), [&](const json::value& rule) {
+                return text_in(rule, "name") == to_text(verdict.error().reason);
+            });
+        checks.push_back({.what = member_of(step, "what").get_string(),
                           .passed = passed,
                           .detail = passed ? std::string{} : to_text(verdict.error())});
         if (!passed) break;

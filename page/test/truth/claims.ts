@@ -255,7 +255,7 @@ const rules = new Set([
   "Everybody knows it from the start",
   "It gives the participants their first coins",
 ]);
-const ledgerRules = readFileSync("src/chain/rules.ts", "utf8").replace(/" \+\s+"/g, "");
+const ledgerRules = readFileSync("../data/rules.json", "utf8");
 
 const holes: Record<string, string> = {
   "*": "(.+?)",

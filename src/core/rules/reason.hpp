@@ -56,8 +56,6 @@ inline constexpr std::size_t reason_count =
 
 /// The reason's name in messages and JSON, such as "coin_already_spent".
 [[nodiscard]] std::string_view to_text(Reason reason);
-/// One sentence that says what the rule is and which attack it stops.
-[[nodiscard]] std::string_view explanation(Reason reason);
 
 /// Why a block or transaction is refused: the first broken rule, its location, and what was found.
 struct Rejection {
