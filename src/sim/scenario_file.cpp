@@ -8,10 +8,8 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
-#include "core/base/suggestion.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/scenario/scenario_keys.hpp"
-#include "sim/scenario/toml_parser.hpp"
-#include "sim/scenario/toml_text.hpp"
 #include "sim/topology/foreign_text.hpp"
 
 namespace bezant::sim {
@@ -25,7 +23,7 @@ std::string join(std::string_view prefix, std::string_view key) {
 /// Reads a text into a scenario, key by key. Stops at the first error.
 class Reader {
 public:
-    Reader(Scenario& scenario, std::string_view source) : scenario_(scenario), source_(source) {}
+    explicit Reader(Scenario& scenario) : scenario_(scenario) {}
 
     Result<void> read(const toml::table& table, std::string_view prefix = {}) {
         for (const auto& [key, node] : table) {
@@ -60,8 +58,8 @@ private:
                              const std::vector<TableKeyEntry<Item>>& entries,
                              std::vector<Item>& list) {
         const auto wrong = [&](const toml::node& where) {
-            return error(where, fmt::format("'{}' must be a list of tables", name),
-                         fmt::format("write [[{0}]] above each {0}", name));
+            return error_at(where, fmt::format("'{}' must be a list of tables", name),
+                            fmt::format("write [[{0}]] above each {0}", name));
         };
         const toml::array* tables = node.as_array();
         if (tables == nullptr) return wrong(node);
@@ -80,8 +78,8 @@ private:
                             const std::vector<TableKeyEntry<Item>>& entries, Item& item) {
         for (const TableKeyEntry<Item>& entry : entries) {
             if (!entry.is_needed || table.contains(entry.path)) continue;
-            return error(table, fmt::format("this {} has no '{}'", name, entry.path),
-                         fmt::format("add {} = …: {}", entry.path, entry.type));
+            return error_at(table, fmt::format("this {} has no '{}'", name, entry.path),
+                            fmt::format("add {} = …: {}", entry.path, entry.type));
         }
         for (const auto& [key, node] : table) {
             const std::string path = join(name, key.str());
@@ -92,10 +90,10 @@ private:
         return {};
     }
 
-    Result<void> take(const Result<void>& outcome, std::string_view path,
-                      const toml::node& node) const {
+    static Result<void> take(const Result<void>& outcome, std::string_view path,
+                             const toml::node& node) {
         if (outcome) return {};
-        return error(node, fmt::format("wrong value for '{}'", path), outcome.error().advice);
+        return wrong_value_at(node, path, outcome.error().advice);
     }
 
     Result<void> unknown(std::string_view path, const toml::node& node) const {
@@ -104,22 +102,11 @@ private:
         for_each_table(scenario_, [&](std::string_view name, const auto& entries, auto& /*items*/) {
             for (const auto& entry : entries) names.push_back(join(name, entry.path));
         });
-        const std::vector<std::string_view> candidates{names.begin(), names.end()};
-        const auto near = nearest(path, candidates);
-        return error(node, fmt::format("unknown key '{}'", path),
-                     near ? fmt::format("did you mean '{}'?", *near)
-                          : "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'");
-    }
-
-    [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,
-                                               std::string_view advice) const {
-        return unexpected(Error{.where = location_of(node, source_),
-                                .what = std::move(what),
-                                .advice = std::string{advice}});
+        return unknown_key_at(node, path, names,
+                              "docs/scenarios.md lists all keys; so does 'bezant simulate --keys'");
     }
 
     Scenario& scenario_;
-    std::string_view source_;
 };
 
 template <class Item>
@@ -152,10 +139,9 @@ std::span<const ScenarioKey> scenario_keys() {
 }
 
 Result<Scenario> scenario_from_toml(std::string_view text, std::string_view source) {
-    const auto table = table_from_toml(text, source);
-    if (!table) return unexpected(table.error());
     Scenario scenario;
-    if (auto done = Reader{scenario, source}.read(*table); !done) return unexpected(done.error());
+    const auto read = [&](const toml::table& table) { return Reader{scenario}.read(table); };
+    if (auto done = read_toml(text, source, read); !done) return unexpected(done.error());
     return scenario;
 }
 
@@ -198,18 +184,18 @@ Result<void> set_scenario_key(Scenario& scenario, std::string_view key, std::str
                         .what = "this is not KEY=VALUE",
                         .advice = "write for example --set link.loss=0.01"});
     }
-    auto done = Reader{scenario, where}.read(*table);
+    auto done = Reader{scenario}.read(*table);
     if (!done) done.error().where = where;
     return done;
 }
 
 bool has_bare_number(std::string_view text, std::string_view key) {
-    const auto table = table_from_toml(text, {});
+    const auto table = parse_toml(text);
     return table && table->at_path(key).is_number();
 }
 
 std::optional<std::size_t> line_of_key(std::string_view text, std::string_view key) {
-    const auto table = table_from_toml(text, {});
+    const auto table = parse_toml(text);
     if (!table) return std::nullopt;
     const auto node = table->at_path(key);
     if (!node) return std::nullopt;

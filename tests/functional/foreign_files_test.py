@@ -95,6 +95,17 @@ class ForeignFilesTest(ProgramTest):
         self.assertEqual([" ".join(warning.split()[:3]) for warning in run["warnings"]],
                          ["snap.txt:3: merged 1", "snap.txt:5: dropped 1", "snap.txt:2: renumbered 3"])
 
+    def test_a_misspelt_key_of_regions_is_not_ignored_in_silence(self):
+        self.write("r.toml", "pool_region = ['a']\nregions = ['a']\nregion_share = [1]\nlatency_ms = [[10]]\n"
+                             "download_bps = [1e7]\nupload_bps = [1e7]\noutbound_degree_cdf = [0, 0, 1]\n")
+        self.write("x.toml", RING.replace('"ring"', '"geographic"') + "topology.regions = 'r.toml'\n")
+        self.write("p.toml", "scenario = 'x.toml'\nseeds = 2\n")
+        warning = "r.toml:1: unknown key 'pool_region' is ignored; did you mean 'pool_regions'?"
+        self.assertEqual(self.summary("x.toml")["warnings"], [warning])
+        for command in (("simulate", "x.toml"), ("sweep", "p.toml")):
+            done = bezant(*command, folder=self.folder)
+            self.assertEqual((done.returncode, done.stderr.count(warning)), (0, 1), done.stderr)
+
     def test_the_largest_part_is_advised_and_kept(self):
         self.write("parts.edges", "0 1\n2 3\n3 4\n")
         self.assert_refused(INPUT, "--set topology.largest_part=true", "simulate", "--topology", "parts.edges")

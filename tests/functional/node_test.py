@@ -130,16 +130,21 @@ class NodeTest(ProgramTest):
 
     def test_a_wrong_configuration_file_is_refused_with_its_line(self):
         for text, message in (
-                ('\nnetwork = \n', "line 2"),
-                ('log = "info"\nnetwrok = "local"\n', "line 2: there is no flag --netwrok"),
+                ('\nnetwork = \n', "bad.toml:2"),
+                ('log = "info"\nnetwrok = "local"\n', "bad.toml:2: there is no flag --netwrok"),
                 ('config = "other.toml"\n', "there is no flag --config"),
-                ('network = "moon"\n', "line 1: --network"),
-                ('mine = "many"\n', "line 1: "),
-                ('[network]\nname = "local"\n', "line 1: network is a table")):
+                ('network = "moon"\n', "bad.toml:1: --network"),
+                ('mine = "many"\n', "bad.toml:1: "),
+                ('[network]\nname = "local"\n', "bad.toml:1: network is a table")):
             (self.folder / "bad.toml").write_text(text)
             self.assert_refused(INPUT, message, "node", "--data", self.folder / "x", "--config", "bad.toml")
         self.assert_refused(INPUT, "missing.toml", "node", "--config", "missing.toml")
         self.assertFalse((self.folder / "x").exists())
+
+    def test_a_misspelt_key_of_the_configuration_gets_a_suggestion(self):
+        for key, advice in (("outbond", "did you mean 'outbound'?"), ("confi", "lists all flags")):
+            (self.folder / "bad.toml").write_text(f"{key} = 3\n")
+            self.assert_refused(INPUT, advice, "node", "--data", self.folder / "x", "--config", "bad.toml")
 
     def test_sighup_reopens_the_log(self):
         log, moved = self.folder / "node.log", self.folder / "node.log.1"

@@ -12,11 +12,11 @@
 #include <utility>
 
 #include "core/base/hex.hpp"
-#include "core/base/suggestion.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"
+#include "core/text/toml_reader.hpp"
+#include "core/text/toml_value.hpp"
 #include "sim/links/network_parameters.hpp"
-#include "sim/scenario/toml_parser.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
@@ -50,24 +50,16 @@ std::string amount_text_in(const toml::node* node) {
 
 class NetworkFileReader {
 public:
-    explicit NetworkFileReader(std::string path) : path_(std::move(path)) {}
-
-    Result<NetworkFile> read() {
-        const auto text = read_text(system::read_file, path_, sim::toml_bytes_max);
-        if (!text) return unexpected{input_error(text.error().what)};
-        const auto table = sim::parse_toml(*text);
-        if (!table) return at(table.error().line, table.error());
-        for (const auto& [key, node] : *table) {
-            if (const auto taken = take(key.str(), node); !taken)
-                return at(node.source().begin.line, taken.error());
+    Result<NetworkFile> read(const toml::table& table) {
+        for (const auto& [key, node] : table) {
+            if (const auto taken = take(key.str(), node); !taken) return unexpected{taken.error()};
         }
         for (const char* key : {"name", "start", "hashes_per_block"}) {
-            if (!table->contains(key)) {
-                return unexpected{input_error(fmt::format("{} lacks the key {}", path_, key),
-                                              "'bezant network create' writes a network file")};
-            }
+            if (table.contains(key)) continue;
+            return unexpected{input_error(fmt::format("it lacks the key {}", key),
+                                          "'bezant network create' writes a network file")};
         }
-        return finish(*table);
+        return finish(table);
     }
 
 private:
@@ -77,97 +69,82 @@ private:
         const toml::array* const peers = table["peers"].as_array();
         for (const toml::node& node : peers != nullptr ? *peers : none) {
             const auto peer = peer_named(node.value_or(std::string{}), file_.port);
-            if (!peer) return at(node.source().begin.line, peer.error());
+            if (!peer) return error_at(node, peer.error().what, peer.error().advice);
             file_.peers.push_back(*peer);
         }
         const auto rules = parameters_of(file_);
-        if (!rules)
-            return unexpected{input_error(path_ + ": " + rules.error().what, rules.error().advice)};
+        if (!rules) return unexpected{rules.error()};
         const toml::node* const genesis = table.get("genesis");
         if (genesis == nullptr || fixed_from_hex_reversed<BlockHash>(
                                       genesis->value_or(std::string{})) == rules->genesis_hash)
             return file_;
-        return at(genesis->source().begin.line,
-                  input_error("the rules in this file are no longer those of this genesis block",
-                              "get the file again; to begin another network with these rules, "
-                              "remove the line"));
+        return error_at(*genesis,
+                        "the rules in this file are no longer those of this genesis block",
+                        "get the file again; to begin another network with these rules, "
+                        "remove the line");
     }
 
     Result<void> take(std::string_view key, const toml::node& node) {
+        const auto need = [&](bool is_right, std::string_view form) -> Result<void> {
+            if (is_right) return {};
+            return wrong_value_at(node, key, fmt::format("write {}", form));
+        };
         const auto number = std::ranges::find(network_numbers, key, &NetworkNumber::key);
-        if (number != network_numbers.end()) return take_number(*number, node);
+        if (number != network_numbers.end()) {
+            return toml_value::whole_number(number->low, number->high)
+                .read_into(file_.*number->member, key, node);
+        }
         if (key == "owner") return take_owners(node);
-        if (key == "peers") return need(node.is_array(), key, R"(a list such as ["ada.example"])");
-        if (key == "name") file_.name = node.value_or(std::string{});
-        if (key == "name" || key == "genesis")
-            return need(node.is_string(), key, "a text in quotes");
+        if (key == "peers") return need(node.is_array(), R"(a list such as ["ada.example"])");
+        if (key == "name") return toml_value::text().read_into(file_.name, key, node);
+        if (key == "genesis") return need(node.is_string(), "a text in quotes");
         if (key == "start") {
             const auto start = seconds_in(node);
             file_.start = start.value_or(0);
-            return need(start.has_value(), key, "a time such as 2026-01-01T00:00:00Z");
+            return need(start.has_value(), "a time such as 2026-01-01T00:00:00Z");
         }
         if (key == "schedule") {
             const auto schedule = schedule_named(node.value_or(std::string{}));
             file_.schedule = schedule.value_or(file_.schedule);
-            return need(schedule.has_value(), key, R"("realtime" or "asert")");
+            return need(schedule.has_value(), R"("realtime" or "asert")");
         }
-        if (key != "subsidy") return unknown(key);
+        if (key != "subsidy") return unknown(key, node);
         const auto subsidy = amount_from_text(amount_text_in(&node));
         file_.subsidy = subsidy.value_or(Amount{});
-        return need(subsidy.has_value(), key, R"(an amount of BZT such as "2.5")");
-    }
-
-    Result<void> take_number(const NetworkNumber& number, const toml::node& node) {
-        const std::int64_t value = node.value_exact<std::int64_t>().value_or(-1);
-        file_.*number.member = static_cast<std::uint64_t>(value);
-        return need(
-            std::cmp_greater_equal(value, number.low) && std::cmp_less_equal(value, number.high),
-            number.key, fmt::format("a whole number from {} to {}", number.low, number.high));
+        return need(subsidy.has_value(), R"(an amount of BZT such as "2.5")");
     }
 
     Result<void> take_owners(const toml::node& node) {
-        constexpr std::string_view form = "tables [[owner]], each with address and amount";
-        if (!node.is_array()) return need(false, "owner", form);
+        constexpr std::string_view advice = "write tables [[owner]], each with address and amount";
+        const std::vector<std::string> known{"address", "amount"};
+        if (!node.is_array()) return wrong_value_at(node, "owner", advice);
         for (const toml::node& each : *node.as_array()) {
             const toml::table* const table = each.as_table();
-            if (table == nullptr) return need(false, "owner", form);
+            if (table == nullptr) return wrong_value_at(node, "owner", advice);
             for (const auto& [key, value] : *table) {
-                if (key.str() == "address" || key.str() == "amount") continue;
-                return unexpected{
-                    input_error(fmt::format("an owner has no key {}", key.str()),
-                                "keys of the network stand above the first [[owner]]")};
+                if (std::ranges::find(known, key.str()) != known.end()) continue;
+                return error_at(value, fmt::format("an owner has no key {}", key.str()),
+                                suggest_key(key.str(), known,
+                                            "keys of the network stand above the first [[owner]]"));
             }
             const auto owner = first_owner((*table)["address"].value_or(std::string{}),
                                            amount_text_in(table->get("amount")));
-            if (!owner) return unexpected{owner.error()};
+            if (!owner) return error_at(each, owner.error().what, owner.error().advice);
             file_.owners.push_back(*owner);
         }
         return {};
     }
 
-    static Result<void> need(bool is_right, std::string_view key, std::string_view form) {
-        if (is_right) return {};
-        return unexpected{
-            input_error(fmt::format("{} has a wrong value", key), fmt::format("write {}", form))};
+    static Result<void> unknown(std::string_view key, const toml::node& node) {
+        std::vector<std::string> keys{"name",    "start", "schedule", "subsidy",
+                                      "genesis", "peers", "owner"};
+        for (const NetworkNumber& number : network_numbers) keys.emplace_back(number.key);
+        return error_at(node, fmt::format("a network file has no key {}", key),
+                        suggest_key(key, keys,
+                                    "'bezant network create' writes one with all keys; a "
+                                    "file of a later release needs that release"));
     }
 
-    static Result<void> unknown(std::string_view key) {
-        std::vector<std::string_view> keys{"name",    "start", "schedule", "subsidy",
-                                           "genesis", "peers", "owner"};
-        for (const NetworkNumber& number : network_numbers) keys.push_back(number.key);
-        const auto near = nearest(key, keys);
-        return unexpected{input_error(fmt::format("a network file has no key {}", key),
-                                      near ? fmt::format("did you mean {}?", *near)
-                                           : "'bezant network create' writes one with all keys; a "
-                                             "file of a later release needs that release")};
-    }
-
-    [[nodiscard]] unexpected<Error> at(std::size_t line, const Error& error) const {
-        return unexpected{
-            input_error(fmt::format("{}, line {}: {}", path_, line, error.what), error.advice)};
-    }
-
-    std::string path_;
     NetworkFile file_;
 };
 
@@ -266,7 +243,10 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
 }
 
 Result<NetworkFile> read_network_file(const std::string& path) {
-    return NetworkFileReader{path}.read();
+    const auto text = read_text(system::read_file, path, toml_bytes_max);
+    if (!text) return unexpected{input_error(text.error().what)};
+    return read_toml(*text, path,
+                     [](const toml::table& table) { return NetworkFileReader{}.read(table); });
 }
 
 }  // namespace bezant::cli

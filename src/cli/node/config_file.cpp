@@ -13,7 +13,7 @@
 
 #include "cli/common/failure.hpp"
 #include "core/ledger/parameters.hpp"
-#include "sim/scenario/toml_parser.hpp"
+#include "core/text/toml_reader.hpp"
 #include "system/files.hpp"
 
 namespace bezant::cli {
@@ -76,17 +76,15 @@ public:
     [[nodiscard]] const std::set<std::string>& empty_lists() const { return empty_lists_; }
 
     Result<void> read() {
-        const auto text = read_text(system::read_file, path_, sim::toml_bytes_max);
+        const auto text = read_text(system::read_file, path_, toml_bytes_max);
         if (!text) return unexpected{input_error(text.error().what)};
-        const auto table = sim::parse_toml(*text);
-        if (!table) return wrong(table.error().line, table.error().what, table.error().advice);
-        // All lines of the example are comments, so this is no error.
-        if (table->empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
-        return apply(*table);
+        return read_toml(*text, path_, [this](const toml::table& table) { return apply(table); });
     }
 
 private:
     Result<void> apply(const toml::table& table) {
+        // All lines of the example are comments, so this is no error.
+        if (table.empty()) print_warning(fmt::format("{} is empty: it sets no flag", path_));
         for (const auto& [key, node] : table) {
             if (auto set = apply(std::string{key.str()}, node); !set) return set;
         }
@@ -94,20 +92,20 @@ private:
     }
 
     Result<void> apply(const std::string& key, const toml::node& node) {
-        const std::size_t line = node.source().begin.line;
         CLI::Option* const option = app_.get_option_no_throw("--" + key);
         if (option == nullptr || !may_be_in_config(option)) {
-            return wrong(line, fmt::format("there is no flag --{}", key),
-                         fmt::format("'bezant {} --help' lists all flags", app_.get_name()));
+            const auto help = fmt::format("'bezant {} --help' lists all flags", app_.get_name());
+            return error_at(node, fmt::format("there is no flag --{}", key),
+                            suggest_key(key, keys(), help));
         }
         auto words = words_of(node);
         if (!words) {
-            return wrong(line, key + " is a table or a date",
-                         "write a text, a number, true, false, or a list of texts");
+            return error_at(node, key + " is a table or a date",
+                            "write a text, a number, true, false, or a list of texts");
         }
         if (option->count() != 0 || overridden_.contains(key)) return {};
         if (words->empty() && option->get_expected_max() <= 1)
-            return wrong(line, key + " is an empty list", "write one value, or remove the line");
+            return error_at(node, key + " is an empty list", "write one value, or remove the line");
         if (words->empty()) empty_lists_.insert(key);
         for (std::string& word : *words)
             if (names_file(*option, word)) word = located(word);
@@ -115,8 +113,8 @@ private:
             for (std::string& word : *words) option->add_result(std::move(word));
             if (!words->empty()) option->run_callback();
         } catch (const CLI::ParseError& error) {
-            return wrong(line, error.what(),
-                         fmt::format("'bezant {} --help' explains the flag", app_.get_name()));
+            return error_at(node, error.what(),
+                            fmt::format("'bezant {} --help' explains the flag", app_.get_name()));
         }
         return {};
     }
@@ -137,9 +135,14 @@ private:
         return word;
     }
 
-    unexpected<Error> wrong(std::size_t line, const std::string& what, std::string advice) const {
-        return unexpected{
-            input_error(fmt::format("{}, line {}: {}", path_, line, what), std::move(advice))};
+    /// Returns the keys that the file may have, without those that the help hides.
+    [[nodiscard]] std::vector<std::string> keys() const {
+        std::vector<std::string> all;
+        for (const CLI::Option* option : app_.get_options(may_be_in_config)) {
+            if (option->get_group().empty()) continue;
+            all.insert(all.end(), option->get_lnames().begin(), option->get_lnames().end());
+        }
+        return all;
     }
 
     CLI::App& app_;

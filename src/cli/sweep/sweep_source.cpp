@@ -7,9 +7,8 @@
 
 #include "core/base/suggestion.hpp"
 #include "core/text/shell_word.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/scenario/scenario_source.hpp"
-#include "sim/scenario/toml_parser.hpp"
-#include "sim/scenario/toml_text.hpp"
 #include "sim/scenario_file.hpp"
 #include "study/sweep/plan_file.hpp"
 #include "system/files.hpp"
@@ -50,7 +49,7 @@ Result<PlanText> read_plan(const std::string& name) {
                         fmt::format("'bezant sweep --show {}' prints the results that it holds",
                                     shell_word(name))));
     }
-    auto text = read_text(system::read_file, name, sim::toml_bytes_max);
+    auto text = read_text(system::read_file, name, toml_bytes_max);
     if (!text) return unexpected(input_error(text.error().what, "name a plan: a TOML file"));
     return PlanText{*std::move(text), name, std::filesystem::path{name}.parent_path()};
 }
@@ -133,7 +132,7 @@ Result<sweep::Task> load_sweep(const SweepChoice& choice) {
     if (!source) return unexpected(source.error());
     auto plan = changed_plan(*source, choice);
     if (!plan) return unexpected(plan.error());
-    if (const auto table = sim::table_from_toml(source->text, {}); table && table->empty()) {
+    if (const auto table = parse_toml(source->text); table && table->empty()) {
         print_warning(fmt::format("{} is empty: this runs the scenario {} {} times", source->name,
                                   plan->scenario, plan->seeds));
     }

@@ -8,8 +8,8 @@
 #include <utility>
 
 #include "core/base/random.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/results/wording.hpp"
-#include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -63,8 +63,8 @@ Result<std::optional<RegionModel>> read_regions(const Scenario& scenario, const 
     const auto text = named_text(files, name, folder, "regions", toml_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
-    auto read = regions_from_toml(*text);
-    if (!read) return unexpected(input_error(describe(read.error(), name)));
+    auto read = regions_from_toml(*text, name);
+    if (!read) return unexpected(read.error());
     return std::optional{*std::move(read)};
 }
 

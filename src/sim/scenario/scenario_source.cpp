@@ -4,17 +4,18 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <tuple>
 #include <utility>
 #include <vector>
 
 #include "core/base/suggestion.hpp"
 #include "core/ledger/target.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
 #include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
-#include "sim/scenario/toml_parser.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -113,8 +114,7 @@ const Setting* flag_of(std::string_view key, const Settings& settings) {
 /// Returns the flag or the line of the file that sets a key.
 std::string location_of_key(std::string_view key, const Source& source, const Settings& settings) {
     if (const Setting* flag = flag_of(key, settings)) return flag->written;
-    const auto line = line_of_key(source.text, key);
-    return line ? fmt::format("{}:{}", source.name, *line) : source.name;
+    return toml_location(source.name, line_of_key(source.text, key).value_or(0));
 }
 
 /// Names the flag or the line of the file that set the wrong key.
@@ -389,6 +389,7 @@ void read_named_files(const ScenarioChoice& choice, const FileReader& files) {
 
 std::vector<std::string> warnings_of(const LoadedScenario& loaded) {
     std::vector<std::string> warnings = loaded.doubts;
+    if (loaded.regions) std::ranges::copy(loaded.regions->warnings, std::back_inserter(warnings));
     for (const auto& [line, message] : loaded.topology.notes)
         warnings.push_back(describe(TopologyError{.line = line, .message = message},
                                     loaded.scenario.topology.file));

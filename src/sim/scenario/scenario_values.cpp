@@ -9,7 +9,6 @@
 #include <cmath>
 #include <ranges>
 
-#include "core/base/suggestion.hpp"
 #include "core/base/wide.hpp"
 #include "sim/topology/probability.hpp"
 
@@ -114,21 +113,6 @@ std::string text_of_share(PartsPerMillion share) {
     return digits;
 }
 
-/// A text as TOML writes it between quotes.
-std::string toml_string(const std::string& text) {
-    std::string written = "\"";
-    for (const char character : text) {
-        const auto code = static_cast<unsigned char>(character);
-        if (code < 0x20 || code == 0x7f) {
-            written += fmt::format("\\u{:04X}", code);
-            continue;
-        }
-        if (character == '"' || character == '\\') written += '\\';
-        written += character;
-    }
-    return written + '"';
-}
-
 }  // namespace
 
 std::optional<Duration> duration_from_text(std::string_view written) {
@@ -146,19 +130,6 @@ std::optional<Duration> duration_from_text(std::string_view written) {
         return Duration{static_cast<std::int64_t>(span / parts)};
     }
     return std::nullopt;
-}
-
-ValueKind<std::uint64_t> whole_number(std::uint64_t low, std::uint64_t high) {
-    return {"whole number",
-            [low, high](const toml::node& node) -> Result<std::uint64_t> {
-                const auto number = node.value_exact<std::int64_t>();
-                if (number && *number >= 0) {
-                    const auto value = static_cast<std::uint64_t>(*number);
-                    if (value >= low && value <= high) return value;
-                }
-                return wrong_value(fmt::format("write a whole number from {} to {}", low, high));
-            },
-            [](const std::uint64_t& value) { return std::to_string(value); }};
 }
 
 ValueKind<Duration> duration(Duration low, Duration high) {
@@ -287,39 +258,12 @@ ValueKind<ParticipantNames> names_or_file() {
                     R"(write a list of names, such as ["Anna", "Ben"], or the name of a file)");
             },
             [](const ParticipantNames& names) {
-                if (!names.file.empty()) return toml_string(names.file);
+                if (!names.file.empty()) return text().write(names.file);
                 std::string written = "[";
                 for (const std::string& name : names.list)
-                    written += (written.size() > 1 ? ", " : "") + toml_string(name);
+                    written += (written.size() > 1 ? ", " : "") + text().write(name);
                 return written + "]";
             }};
-}
-
-ValueKind<bool> yes_or_no() {
-    return {"true or false",
-            [](const toml::node& node) -> Result<bool> {
-                if (const auto value = node.value_exact<bool>()) return *value;
-                return wrong_value("write true or false");
-            },
-            [](const bool& value) { return std::string{value ? "true" : "false"}; }};
-}
-
-ValueKind<std::string> text() {
-    return {"text",
-            [](const toml::node& node) -> Result<std::string> {
-                if (auto value = node.value_exact<std::string>()) return *std::move(value);
-                return wrong_value("write a text in quotes");
-            },
-            toml_string};
-}
-
-std::string advise_choice(const std::vector<std::string_view>& words, std::string_view written) {
-    std::string advice = "write one of:";
-    for (const std::string_view word : words) advice += fmt::format(" \"{}\"", word);
-    if (const auto near = nearest(written, words)) {
-        advice += fmt::format("; did you mean \"{}\"?", *near);
-    }
-    return advice;
 }
 
 }  // namespace bezant::sim

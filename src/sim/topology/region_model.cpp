@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/scenario/toml_parser.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/topology/foreign_text.hpp"
 #include "sim/topology/link_value.hpp"
 
@@ -19,53 +19,40 @@ constexpr std::uint32_t whole_share = 1'000'000;
 /// Published shares are rounded, so their sum may differ from 1 by this much.
 constexpr std::uint32_t share_sum_tolerance_ppm = 1'000;
 
-using Status = Result<void, TopologyError>;
-template <class Value>
-using Read = Result<Value, TopologyError>;
-
-unexpected<TopologyError> refuse(TopologyErrorKind kind, const toml::node& at,
-                                 std::string message) {
-    return unexpected(TopologyError{kind, at.source().begin.line, std::move(message)});
-}
-
 /// Returns the array of this key. It must have `size` entries, or at least one if that is 0.
-Read<const toml::array*> read_array(const toml::table& table, std::string_view key,
-                                    std::size_t size) {
+Result<const toml::array*> read_array(const toml::table& table, std::string_view key,
+                                      std::size_t size) {
     const toml::node* node = table.get(key);
     if (node == nullptr) {
-        return unexpected(TopologyError{TopologyErrorKind::malformed, 0,
-                                        fmt::format("there is no key '{}'; add it", key)});
+        return unexpected(input_error(fmt::format("there is no key '{}'; add it", key)));
     }
     const toml::array* array = node->as_array();
     if (array == nullptr) {
-        return refuse(TopologyErrorKind::malformed, *node,
-                      fmt::format("'{}' is not an array; write [ ... ]", key));
+        return error_at(*node, fmt::format("'{}' is not an array; write [ ... ]", key));
     }
     if (size == 0 ? array->empty() : array->size() != size) {
-        return refuse(
-            TopologyErrorKind::malformed, *array,
-            fmt::format("'{}' has {} entries; it needs {}", key, array->size(),
-                        size == 0 ? "at least one" : fmt::format("{}, one a region", size)));
+        return error_at(*array, fmt::format("'{}' has {} entries; it needs {}", key, array->size(),
+                                            size == 0 ? "at least one"
+                                                      : fmt::format("{}, one a region", size)));
     }
     return array;
 }
 
-Read<double> read_number(const toml::node& node, std::string_view key, double min, double max) {
+Result<double> read_number(const toml::node& node, std::string_view key, double min, double max) {
     const auto value = node.value<double>();
     if (!value) {
-        return refuse(TopologyErrorKind::not_a_number, node,
-                      fmt::format("an entry of '{}' is not a number; write one", key));
+        return error_at(node, fmt::format("an entry of '{}' is not a number; write one", key));
     }
     if (!(*value >= min && *value <= max)) {
-        return refuse(TopologyErrorKind::out_of_range, node,
-                      fmt::format("an entry of '{}' is {}; write {} to {}", key, *value, min, max));
+        return error_at(
+            node, fmt::format("an entry of '{}' is {}; write {} to {}", key, *value, min, max));
     }
     return *value;
 }
 
 /// Returns the numbers of an array as multiples of 1 / scale, rounded to the nearest.
-Read<std::vector<std::uint64_t>> read_numbers(const toml::array& array, std::string_view key,
-                                              double min, double max, double scale) {
+Result<std::vector<std::uint64_t>> read_numbers(const toml::array& array, std::string_view key,
+                                                double min, double max, double scale) {
     std::vector<std::uint64_t> numbers;
     for (const toml::node& node : array) {
         const auto number = read_number(node, key, min, max);
@@ -75,26 +62,24 @@ Read<std::vector<std::uint64_t>> read_numbers(const toml::array& array, std::str
     return numbers;
 }
 
-Read<std::vector<std::uint64_t>> read_by_region(const toml::table& table, std::string_view key,
-                                                std::size_t regions, double min, double max,
-                                                double scale) {
+Result<std::vector<std::uint64_t>> read_by_region(const toml::table& table, std::string_view key,
+                                                  std::size_t regions, double min, double max,
+                                                  double scale) {
     const auto array = read_array(table, key, regions);
     if (!array) return unexpected(array.error());
     return read_numbers(**array, key, min, max, scale);
 }
 
-Status read_names(const toml::table& table, RegionModel& model) {
+Result<void> read_names(const toml::table& table, RegionModel& model) {
     const auto array = read_array(table, "regions", 0);
     if (!array) return unexpected(array.error());
     if ((*array)->size() > regions_max) {
-        return refuse(TopologyErrorKind::too_large, **array,
-                      fmt::format("more than {} regions; use fewer", regions_max));
+        return error_at(**array, fmt::format("more than {} regions; use fewer", regions_max));
     }
     for (const toml::node& node : **array) {
         const auto name = node.value<std::string>();
         if (!name || name->empty() || has_control_character(*name)) {
-            return refuse(TopologyErrorKind::malformed, node,
-                          "an entry of 'regions' is not a name; write a string");
+            return error_at(node, "an entry of 'regions' is not a name; write a string");
         }
         model.regions.push_back({.name = *name});
     }
@@ -103,21 +88,20 @@ Status read_names(const toml::table& table, RegionModel& model) {
 
 /// Adds the rounding error to the share of the largest region, so that the shares add up to one
 /// million.
-Status correct_rounding(const toml::node& at, std::vector<Region>& regions) {
+Result<void> correct_rounding(const toml::node& at, std::vector<Region>& regions) {
     std::uint64_t sum = 0;
     for (const Region& region : regions) sum += region.share_ppm;
     if (sum + share_sum_tolerance_ppm < whole_share ||
         sum > whole_share + share_sum_tolerance_ppm) {
-        return refuse(TopologyErrorKind::out_of_range, at,
-                      fmt::format("the entries of 'region_share' add up to {}; make it 1",
-                                  static_cast<double>(sum) / whole_share));
+        return error_at(at, fmt::format("the entries of 'region_share' add up to {}; make it 1",
+                                        static_cast<double>(sum) / whole_share));
     }
     auto& largest = std::ranges::max_element(regions, {}, &Region::share_ppm)->share_ppm;
     largest = static_cast<std::uint32_t>(largest + whole_share - sum);
     return {};
 }
 
-Status read_shares(const toml::table& table, RegionModel& model) {
+Result<void> read_shares(const toml::table& table, RegionModel& model) {
     const auto shares =
         read_by_region(table, "region_share", model.regions.size(), 0, 1, whole_share);
     if (!shares) return unexpected(shares.error());
@@ -133,7 +117,7 @@ struct Bandwidth {
     std::vector<std::uint64_t> quantiles_bps;
 };
 
-Read<Bandwidth> read_bandwidth(const toml::node& node, std::string_view key) {
+Result<Bandwidth> read_bandwidth(const toml::node& node, std::string_view key) {
     constexpr auto bandwidth_max = static_cast<double>(link_bandwidth_bps_max);
     const toml::array* list = node.as_array();
     if (list == nullptr) {
@@ -144,16 +128,16 @@ Read<Bandwidth> read_bandwidth(const toml::node& node, std::string_view key) {
     auto quantiles = read_numbers(*list, key, 1, bandwidth_max, 1);
     if (!quantiles) return unexpected(quantiles.error());
     if (quantiles->size() < 2 || !std::ranges::is_sorted(*quantiles)) {
-        return refuse(TopologyErrorKind::impossible_value, node,
-                      fmt::format("a list in '{}' does not hold quantiles; write at least two "
-                                  "numbers that never fall",
-                                  key));
+        return error_at(node,
+                        fmt::format("a list in '{}' does not hold quantiles; write at least two "
+                                    "numbers that never fall",
+                                    key));
     }
     return Bandwidth{(*quantiles)[quantiles->size() / 2], *std::move(quantiles)};
 }
 
-Read<std::vector<Bandwidth>> read_bandwidths(const toml::table& table, std::string_view key,
-                                             std::size_t regions) {
+Result<std::vector<Bandwidth>> read_bandwidths(const toml::table& table, std::string_view key,
+                                               std::size_t regions) {
     const auto array = read_array(table, key, regions);
     if (!array) return unexpected(array.error());
     std::vector<Bandwidth> bandwidths;
@@ -165,7 +149,7 @@ Read<std::vector<Bandwidth>> read_bandwidths(const toml::table& table, std::stri
     return bandwidths;
 }
 
-Status read_both_bandwidths(const toml::table& table, RegionModel& model) {
+Result<void> read_both_bandwidths(const toml::table& table, RegionModel& model) {
     auto download = read_bandwidths(table, "download_bps", model.regions.size());
     if (!download) return unexpected(download.error());
     auto upload = read_bandwidths(table, "upload_bps", model.regions.size());
@@ -180,13 +164,12 @@ Status read_both_bandwidths(const toml::table& table, RegionModel& model) {
     return {};
 }
 
-Status read_latency_row(const toml::node& row, RegionModel& model) {
+Result<void> read_latency_row(const toml::node& row, RegionModel& model) {
     constexpr auto latency_max_ms = static_cast<double>(link_latency_ms_max);
     const toml::array* array = row.as_array();
     if (array == nullptr || array->size() != model.regions.size()) {
-        return refuse(TopologyErrorKind::malformed, row,
-                      fmt::format("a row of 'latency_ms' needs {} numbers, one a region",
-                                  model.regions.size()));
+        return error_at(row, fmt::format("a row of 'latency_ms' needs {} numbers, one a region",
+                                         model.regions.size()));
     }
     const auto latencies = read_numbers(*array, "latency_ms", 0, latency_max_ms, 1000);
     if (!latencies) return unexpected(latencies.error());
@@ -196,7 +179,7 @@ Status read_latency_row(const toml::node& row, RegionModel& model) {
     return {};
 }
 
-Status read_latencies(const toml::table& table, RegionModel& model) {
+Result<void> read_latencies(const toml::table& table, RegionModel& model) {
     const auto rows = read_array(table, "latency_ms", model.regions.size());
     if (!rows) return unexpected(rows.error());
     for (const toml::node& row : **rows) {
@@ -205,8 +188,8 @@ Status read_latencies(const toml::table& table, RegionModel& model) {
     for (std::uint32_t i = 0; i < model.regions.size(); ++i) {
         for (std::uint32_t j = 0; j < i; ++j) {
             if (model.latency(i, j) == model.latency(j, i)) continue;
-            return refuse(
-                TopologyErrorKind::impossible_value, *(**rows).get(i),
+            return error_at(
+                *(**rows).get(i),
                 fmt::format("the latency between {} and {} depends on the direction; "
                             "links go both ways, so give one value",
                             in_quotes(model.regions[i].name), in_quotes(model.regions[j].name)));
@@ -215,7 +198,7 @@ Status read_latencies(const toml::table& table, RegionModel& model) {
     return {};
 }
 
-Status read_outbound_links(const toml::table& table, RegionModel& model) {
+Result<void> read_outbound_links(const toml::table& table, RegionModel& model) {
     constexpr std::string_view key = "outbound_degree_cdf";
     const auto array = read_array(table, key, 0);
     if (!array) return unexpected(array.error());
@@ -223,10 +206,10 @@ Status read_outbound_links(const toml::table& table, RegionModel& model) {
     if (!chances) return unexpected(chances.error());
     const bool rising = std::ranges::is_sorted(*chances) && chances->back() == whole_share;
     if (!rising || chances->size() > outbound_links_max) {
-        return refuse(TopologyErrorKind::impossible_value, **array,
-                      fmt::format("'{}' is not a cumulative distribution; write up to {} numbers "
-                                  "that never fall and end with 1",
-                                  key, outbound_links_max));
+        return error_at(**array,
+                        fmt::format("'{}' is not a cumulative distribution; write up to {} numbers "
+                                    "that never fall and end with 1",
+                                    key, outbound_links_max));
     }
     for (const std::uint64_t chance : *chances) {
         model.outbound_links_cdf_ppm.push_back(static_cast<std::uint32_t>(chance));
@@ -234,19 +217,18 @@ Status read_outbound_links(const toml::table& table, RegionModel& model) {
     return {};
 }
 
-Read<std::uint64_t> read_pool_number(const toml::table& table, std::string_view key, double max) {
+Result<std::uint64_t> read_pool_number(const toml::table& table, std::string_view key, double max) {
     const toml::node* node = table.get(key);
     if (node == nullptr) {
         return unexpected(
-            TopologyError{TopologyErrorKind::malformed, 0,
-                          fmt::format("there is no key '{}', which 'pool_regions' needs", key)});
+            input_error(fmt::format("there is no key '{}', which 'pool_regions' needs", key)));
     }
     const auto number = read_number(*node, key, 1, max);
     if (!number) return unexpected(number.error());
     return static_cast<std::uint64_t>(*number + 0.5);
 }
 
-Status read_pools(const toml::table& table, RegionModel& model) {
+Result<void> read_pools(const toml::table& table, RegionModel& model) {
     constexpr std::string_view key = "pool_regions";
     if (!table.contains(key)) return {};
     const auto names = read_array(table, key, 0);
@@ -255,8 +237,8 @@ Status read_pools(const toml::table& table, RegionModel& model) {
         const auto region =
             std::ranges::find(model.regions, node.value_or(std::string{}), &Region::name);
         if (region == model.regions.end()) {
-            return refuse(TopologyErrorKind::malformed, node,
-                          "an entry of 'pool_regions' is no region; write one of 'regions'");
+            return error_at(node,
+                            "an entry of 'pool_regions' is no region; write one of 'regions'");
         }
         model.pools.regions.push_back(static_cast<std::uint32_t>(region - model.regions.begin()));
     }
@@ -270,7 +252,7 @@ Status read_pools(const toml::table& table, RegionModel& model) {
     return {};
 }
 
-Read<RegionModel> read_model(const toml::table& table) {
+Result<RegionModel> read_model(const toml::table& table) {
     RegionModel model;
     for (const auto read : {read_names, read_shares, read_latencies, read_both_bandwidths,
                             read_outbound_links, read_pools}) {
@@ -279,13 +261,40 @@ Read<RegionModel> read_model(const toml::table& table) {
     return model;
 }
 
+/// Warns of unknown keys. They are not refused, because released programs ignored them.
+std::vector<std::string> unknown_key_warnings(const toml::table& table, std::string_view source) {
+    const std::vector<std::string> known{"regions",      "region_share", "latency_ms",
+                                         "download_bps", "upload_bps",   "outbound_degree_cdf",
+                                         "pool_regions", "pool_bps",     "pool_links"};
+    // internet_2019.toml, and so every copy of it, records SimBlock's run with these keys.
+    const std::vector<std::string_view> unused{"block_interval_s",
+                                               "block_bytes",
+                                               "compact_block_share",
+                                               "compact_block_bytes",
+                                               "compact_block_failure_stable",
+                                               "compact_block_failure_churning",
+                                               "churning_share",
+                                               "hash_rate_mean",
+                                               "hash_rate_stddev"};
+    std::vector<std::string> warnings;
+    for (const auto& [name, node] : table) {
+        const std::string_view key = name.str();
+        if (std::ranges::count(known, key) + std::ranges::count(unused, key) > 0) continue;
+        warnings.push_back(fmt::format(
+            "{}: unknown key {} is ignored; {}", toml_location(source, node.source().begin.line),
+            in_quotes(key), suggest_key(key, known, "docs/networks.md lists all keys of regions")));
+    }
+    return warnings;
+}
+
 }  // namespace
 
-Result<RegionModel, TopologyError> regions_from_toml(std::string_view text) {
-    const auto table = parse_toml(text);
-    if (table) return read_model(*table);
-    return unexpected(
-        TopologyError{TopologyErrorKind::malformed, table.error().line, table.error().what});
+Result<RegionModel> regions_from_toml(std::string_view text, std::string_view source) {
+    return read_toml(text, source, [source](const toml::table& table) {
+        auto model = read_model(table);
+        if (model) model->warnings = unknown_key_warnings(table, source);
+        return model;
+    });
 }
 
 }  // namespace bezant::sim

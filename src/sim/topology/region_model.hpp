@@ -53,7 +53,8 @@ struct RegionModel {
     std::vector<Duration> mean_latency;
     /// At index i, the chance in millionths that a participant opens at most i + 1 links.
     std::vector<std::uint32_t> outbound_links_cdf_ppm;
-    PoolModel pools{};  ///< may be none
+    PoolModel pools{};                    ///< may be none
+    std::vector<std::string> warnings{};  ///< one for each unknown key of its file
 
     [[nodiscard]] Duration latency(std::uint32_t from, std::uint32_t to) const {
         return mean_latency[from * regions.size() + to];
@@ -65,8 +66,10 @@ struct RegionModel {
 /// Reads a model from TOML. Its keys are `regions` (names), by region `region_share` (fractions of
 /// 1), `latency_ms` (rows and columns by region; the same both ways), `download_bps` and
 /// `upload_bps` (numbers, or lists of quantiles), and `outbound_degree_cdf`. `pool_regions`,
-/// `pool_bps` and `pool_links` may follow. Other keys are ignored. data/internet_2019.toml and
-/// data/gervais_2016.toml are examples. The error names the line, the key and what is expected.
-[[nodiscard]] Result<RegionModel, TopologyError> regions_from_toml(std::string_view text);
+/// `pool_bps` and `pool_links` may follow. Other keys give `warnings`. data/internet_2019.toml and
+/// data/gervais_2016.toml are examples. An error names `source`, the line, the key and what is
+/// expected.
+[[nodiscard]] Result<RegionModel> regions_from_toml(std::string_view text,
+                                                    std::string_view source = "regions");
 
 }  // namespace bezant::sim

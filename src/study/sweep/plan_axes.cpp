@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <sstream>
 
-#include "sim/scenario/toml_text.hpp"
+#include "core/text/toml_reader.hpp"
 #include "study/sweep/latin_hypercube.hpp"
 #include "study/sweep/quantity.hpp"
 
@@ -17,17 +17,15 @@ namespace {
 /// One key of the plan: checks its values, and makes errors that name its location.
 class Item {
 public:
-    Item(const KeyNode& item, std::string_view source) : item_(item), source_(source) {}
+    explicit Item(const KeyNode& item) : item_(item) {}
 
     [[nodiscard]] const toml::node& node() const { return *item_.node; }
 
-    [[nodiscard]] std::unexpected<Error> error(std::string what, std::string advice) const {
-        return unexpected(Error{.where = sim::location_of(node(), source_),
-                                .what = std::move(what),
-                                .advice = std::move(advice)});
+    [[nodiscard]] unexpected<Error> error(std::string what, std::string_view advice) const {
+        return error_at(node(), std::move(what), advice);
     }
-    [[nodiscard]] std::unexpected<Error> bad_value(std::string advice) const {
-        return error(fmt::format("wrong value for '{}'", item_.key), std::move(advice));
+    [[nodiscard]] unexpected<Error> bad_value(std::string_view advice) const {
+        return wrong_value_at(node(), item_.key, advice);
     }
 
     /// Checks that the scenario has this key and accepts this value.
@@ -37,8 +35,8 @@ public:
                          "set their number with 'seeds', and the first one with 'first_seed'");
         }
         sim::Scenario scratch;
-        return sim::set_scenario_key(scratch, item_.key, written,
-                                     sim::location_of(node(), source_));
+        const auto done = sim::set_scenario_key(scratch, item_.key, written);
+        return done ? done : error(done.error().what, done.error().advice);
     }
 
     /// The type of the key; empty if there is no such key.
@@ -67,7 +65,6 @@ private:
     }
 
     const KeyNode& item_;
-    std::string_view source_;
 };
 
 std::string toml_of(const toml::node& node) {
@@ -175,8 +172,8 @@ std::vector<KeyNode> keys_below(const toml::table& table) {
     return keys;
 }
 
-Result<std::vector<KeyValue>> values_of(const KeyNode& node, std::string_view source) {
-    const Item item{node, source};
+Result<std::vector<KeyValue>> values_of(const KeyNode& node) {
+    const Item item{node};
     const toml::array* list = item.node().as_array();
     const toml::table* range = item.node().as_table();
     if (list == nullptr && range == nullptr) {
@@ -187,14 +184,14 @@ Result<std::vector<KeyValue>> values_of(const KeyNode& node, std::string_view so
     return list != nullptr ? values_of_list(item, *list) : values_of_range(item, *range);
 }
 
-Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source) {
-    const Item item{node, source};
+Result<KeyValue> cell_value_of(const KeyNode& node) {
+    const Item item{node};
     return value_of(item, item.node());
 }
 
 Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node, std::uint32_t samples,
-                                                   std::uint64_t seed, std::string_view source) {
-    const Item item{node, source};
+                                                   std::uint64_t seed) {
+    const Item item{node};
     const auto quantity = item.quantity();
     if (!quantity) return unexpected(quantity.error());
     const toml::array* ends = item.node().as_array();
@@ -215,8 +212,8 @@ Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node, std::uin
     return values;
 }
 
-Result<Setting> setting_of(const KeyNode& node, std::string_view source) {
-    const Item item{node, source};
+Result<Setting> setting_of(const KeyNode& node) {
+    const Item item{node};
     std::string written = toml_of(item.node());
     if (auto good = item.accepts(written); !good) return unexpected(good.error());
     return Setting{node.key, std::move(written)};

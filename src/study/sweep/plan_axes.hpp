@@ -4,7 +4,6 @@
 #include <toml++/toml.h>
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/result.hpp"
@@ -24,19 +23,18 @@ struct KeyNode {
 [[nodiscard]] std::vector<KeyNode> keys_below(const toml::table& table);
 
 /// Reads the values of a key from a list or a range.
-[[nodiscard]] Result<std::vector<KeyValue>> values_of(const KeyNode& node, std::string_view source);
+[[nodiscard]] Result<std::vector<KeyValue>> values_of(const KeyNode& node);
 
 /// Reads a single value of a key, as it is written in a cell.
-[[nodiscard]] Result<KeyValue> cell_value_of(const KeyNode& node, std::string_view source);
+[[nodiscard]] Result<KeyValue> cell_value_of(const KeyNode& node);
 
 /// Draws the values of a key in the points of a Latin hypercube. The node gives the lowest and the
 /// highest value.
 [[nodiscard]] Result<std::vector<KeyValue>> stratified_values_of(const KeyNode& node,
                                                                  std::uint32_t samples,
-                                                                 std::uint64_t seed,
-                                                                 std::string_view source);
+                                                                 std::uint64_t seed);
 
 /// Reads a single value of a key, for all runs.
-[[nodiscard]] Result<Setting> setting_of(const KeyNode& node, std::string_view source);
+[[nodiscard]] Result<Setting> setting_of(const KeyNode& node);
 
 }  // namespace bezant::sweep

@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "core/base/result.hpp"
@@ -24,16 +23,13 @@ struct Dimension {
 };
 
 /// Reads keys whose lists or ranges have the same length. No two steps may be equal.
-[[nodiscard]] Result<Dimension> tied_dimension(std::span<const KeyNode> keys,
-                                               std::string_view source);
+[[nodiscard]] Result<Dimension> tied_dimension(std::span<const KeyNode> keys);
 
 /// Reads a list of tables, each of which is a step. No two may be equal.
-[[nodiscard]] Result<Dimension> listed_dimension(const toml::array& tables,
-                                                 std::string_view source);
+[[nodiscard]] Result<Dimension> listed_dimension(const toml::array& tables);
 
 /// Returns the only step that has these values. All keys must be those of the dimension.
 [[nodiscard]] Result<std::size_t> step_with(const Dimension& dimension,
-                                            std::span<const KeyNode> values,
-                                            std::string_view source);
+                                            std::span<const KeyNode> values);
 
 }  // namespace bezant::sweep

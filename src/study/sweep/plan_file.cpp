@@ -11,9 +11,8 @@
 #include <numeric>
 #include <set>
 
-#include "core/base/suggestion.hpp"
-#include "sim/scenario/scenario_values.hpp"
-#include "sim/scenario/toml_text.hpp"
+#include "core/text/toml_reader.hpp"
+#include "core/text/toml_value.hpp"
 #include "study/report/measures.hpp"
 #include "study/sweep/plan_dimension.hpp"
 
@@ -36,7 +35,7 @@ std::optional<std::uint64_t> number_in(std::string_view text) {
 /// Reads one plan. Stops at the first error.
 class Reader {
 public:
-    Reader(Plan& plan, std::string_view source) : plan_(plan), source_(source) {}
+    explicit Reader(Plan& plan) : plan_(plan) {}
 
     Outcome read(const toml::table& table, const PlanChanges& changes) {
         for (const auto& [key, node] : table) {
@@ -44,7 +43,7 @@ public:
         }
         if (auto done = change(changes); !done) return done;
         if (plan_.seeds < (plan_.stop ? plan_.stop->seeds_min : 1)) {
-            return error(
+            return error_at(
                 table, "'stop.seeds_min' is more than 'seeds'",
                 "a cell has at most 'seeds' runs: increase 'seeds' or reduce 'stop.seeds_min'");
         }
@@ -63,8 +62,8 @@ private:
         static constexpr std::array entries{Entry{"name", &Reader::text},
                                             Entry{"description", &Reader::text},
                                             Entry{"scenario", &Reader::text},
-                                            Entry{"seeds", &Reader::number},
-                                            Entry{"first_seed", &Reader::number},
+                                            Entry{"seeds", &Reader::seeds},
+                                            Entry{"first_seed", &Reader::first_seed},
                                             Entry{"measures", &Reader::measures},
                                             Entry{"set", &Reader::settings},
                                             Entry{"grid", &Reader::grid},
@@ -78,60 +77,51 @@ private:
 
     Outcome dispatch(Entries entries, std::string_view prefix, std::string_view key,
                      const toml::node& node) {
-        std::vector<std::string_view> names;
+        std::vector<std::string> names;
         for (const Entry& entry : entries) {
             if (entry.name == key) return (this->*entry.read)(key, node);
-            names.push_back(entry.name);
+            names.emplace_back(entry.name);
         }
-        std::string advice =
-            "docs/sweeps.md lists all keys of a plan; those of the scenario belong "
-            "under [grid] or [set]";
-        if (const auto near = nearest(key, names))
-            advice = fmt::format("did you mean '{}{}'?", prefix, *near);
-        return error(node, fmt::format("unknown key '{}{}'", prefix, key), std::move(advice));
+        return unknown_key_at(node, key, names,
+                              "docs/sweeps.md lists all keys of a plan; those of the scenario "
+                              "belong under [grid] or [set]",
+                              prefix);
     }
 
     Outcome text(std::string_view key, const toml::node& node) {
-        auto value = sim::text().read(node);
-        if (!value) return bad_value(key, node, value.error().advice);
-        (key == "name"       ? plan_.name
-         : key == "scenario" ? plan_.scenario
-                             : plan_.description) = *std::move(value);
-        return {};
+        std::string& field = key == "name"       ? plan_.name
+                             : key == "scenario" ? plan_.scenario
+                                                 : plan_.description;
+        return toml_value::text().read_into(field, key, node);
     }
 
-    Outcome number(std::string_view key, const toml::node& node) {
-        const bool first = key == "first_seed";
-        const auto value =
-            first ? whole(key, node, 0, first_seed_max) : whole(key, node, 1, seeds_max);
-        if (!value) return unexpected(value.error());
-        if (first) {
-            plan_.first_seed = static_cast<std::int64_t>(*value);
-        } else {
-            plan_.seeds = static_cast<std::uint32_t>(*value);
-        }
-        return {};
+    Outcome seeds(std::string_view key, const toml::node& node) {
+        return toml_value::whole_number(1, seeds_max).read_into(plan_.seeds, key, node);
+    }
+
+    Outcome first_seed(std::string_view key, const toml::node& node) {
+        return toml_value::whole_number(0, first_seed_max).read_into(plan_.first_seed, key, node);
     }
 
     Outcome measures(std::string_view key, const toml::node& node) {
         const toml::array* list = node.as_array();
         if (list == nullptr || list->empty())
-            return bad_value(key, node, "write a list of texts, or leave the key out for all");
+            return wrong_value_at(node, key, "write a list of texts, or leave the key out for all");
         for (const toml::node& item : *list) {
             auto name = measure_of(key, item);
             if (!name) return unexpected(name.error());
             if (std::ranges::find(plan_.measures, *name) != plan_.measures.end())
-                return error(item, fmt::format("the measure '{}' is listed twice", *name),
-                             "list it once");
+                return error_at(item, fmt::format("the measure '{}' is listed twice", *name),
+                                "list it once");
             plan_.measures.push_back(*std::move(name));
         }
         return {};
     }
 
     Outcome settings(std::string_view key, const toml::node& node) {
-        if (!node.is_table()) return bad_value(key, node, "write [set] above the keys");
+        if (!node.is_table()) return wrong_value_at(node, key, "write [set] above the keys");
         for (const KeyNode& item : keys_below(*node.as_table())) {
-            auto setting = setting_of(item, source_);
+            auto setting = setting_of(item);
             if (!setting) return unexpected(setting.error());
             if (auto good = claim(item); !good) return good;
             plan_.settings.push_back(*std::move(setting));
@@ -140,31 +130,30 @@ private:
     }
 
     Outcome grid(std::string_view key, const toml::node& node) {
-        if (!node.is_table()) return bad_value(key, node, "write [grid] above the keys");
+        if (!node.is_table()) return wrong_value_at(node, key, "write [grid] above the keys");
         for (const KeyNode& item : keys_below(*node.as_table())) {
-            if (auto done = add(tied_dimension({&item, 1}, source_), *item.node); !done)
-                return done;
+            if (auto done = add(tied_dimension({&item, 1}), *item.node); !done) return done;
         }
         return {};
     }
 
     Outcome tied(std::string_view key, const toml::node& node) {
         if (!node.is_array_of_tables())
-            return bad_value(key, node, "write [[tied]] above each group of keys");
+            return wrong_value_at(node, key, "write [[tied]] above each group of keys");
         for (const toml::node& table : *node.as_array()) {
             const auto keys = keys_below(*table.as_table());
             if (keys.empty())
-                return error(table, "[[tied]] has no keys",
-                             "write KEY = [VALUE, VALUE, …] below it");
-            if (auto done = add(tied_dimension(keys, source_), table); !done) return done;
+                return error_at(table, "[[tied]] has no keys",
+                                "write KEY = [VALUE, VALUE, …] below it");
+            if (auto done = add(tied_dimension(keys), table); !done) return done;
         }
         return {};
     }
 
     Outcome listed(std::string_view key, const toml::node& node) {
         if (!node.is_array_of_tables())
-            return bad_value(key, node, "write [[cell]] above the keys of each cell");
-        return add(listed_dimension(*node.as_array(), source_), *node.as_array()->get(0));
+            return wrong_value_at(node, key, "write [[cell]] above the keys of each cell");
+        return add(listed_dimension(*node.as_array()), *node.as_array()->get(0));
     }
 
     /// Adds a dimension that begins at this node, and keeps all in the order of the text.
@@ -181,26 +170,28 @@ private:
         const toml::table* table = node.as_table();
         const toml::node* ranges = table == nullptr ? nullptr : table->get("ranges");
         if (ranges == nullptr || !ranges->is_table() || !table->contains("samples")) {
-            return error(node, fmt::format("'{}' has no 'samples' or no 'ranges'", key),
-                         "write samples = NUMBER and, under [latin_hypercube.ranges], "
-                         "KEY = [LOWEST, HIGHEST]");
+            return error_at(node, fmt::format("'{}' has no 'samples' or no 'ranges'", key),
+                            "write samples = NUMBER and, under [latin_hypercube.ranges], "
+                            "KEY = [LOWEST, HIGHEST]");
         }
         std::uint64_t seed = 1;
         std::uint64_t samples = 1;
         for (const auto& [name, inner] : *table) {
             if (name == "ranges") continue;
             const bool is_seed = name == "seed";
-            if (!is_seed && name != "samples")
-                return error(inner, fmt::format("unknown key 'latin_hypercube.{}'", name.str()),
-                             "its keys are samples, seed and ranges");
-            const auto value = whole(fmt::format("latin_hypercube.{}", name.str()), inner,
-                                     is_seed ? 0 : 1, is_seed ? first_seed_max : cells_max);
-            if (!value) return unexpected(value.error());
-            (is_seed ? seed : samples) = *value;
+            if (!is_seed && name != "samples") {
+                const std::vector<std::string> known{"samples", "seed", "ranges"};
+                return unknown_key_at(inner, name.str(), known,
+                                      "its keys are samples, seed and ranges", "latin_hypercube.");
+            }
+            const std::string path = fmt::format("latin_hypercube.{}", name.str());
+            auto done =
+                is_seed ? toml_value::whole_number(0, first_seed_max).read_into(seed, path, inner)
+                        : toml_value::whole_number(1, cells_max).read_into(samples, path, inner);
+            if (!done) return done;
         }
         for (const KeyNode& item : keys_below(*ranges->as_table())) {
-            auto values =
-                stratified_values_of(item, static_cast<std::uint32_t>(samples), seed, source_);
+            auto values = stratified_values_of(item, static_cast<std::uint32_t>(samples), seed);
             if (!values) return unexpected(values.error());
             if (auto good = claim(item); !good) return good;
             hypercube_.add(item, *std::move(values));
@@ -214,16 +205,16 @@ private:
                                             Entry{"relative_half_width", &Reader::stop_width},
                                             Entry{"seeds_min", &Reader::stop_seeds}};
         const toml::table* table = node.as_table();
-        if (table == nullptr) return bad_value(key, node, "write [stop] above the keys");
+        if (table == nullptr) return wrong_value_at(node, key, "write [stop] above the keys");
         plan_.stop.emplace();
         for (const auto& [name, inner] : *table) {
             if (auto done = dispatch(entries, "stop.", name.str(), inner); !done) return done;
         }
         if (plan_.stop->measure.empty())
-            return error(node, "'stop' names no measure", "write measure = \"NAME\"");
+            return error_at(node, "'stop' names no measure", "write measure = \"NAME\"");
         if (!plan_.stop->half_width && !plan_.stop->relative_half_width) {
-            return error(node, "'stop' has no width for the interval",
-                         "write half_width = NUMBER or relative_half_width = NUMBER");
+            return error_at(node, "'stop' has no width for the interval",
+                            "write half_width = NUMBER or relative_half_width = NUMBER");
         }
         return {};
     }
@@ -238,21 +229,19 @@ private:
     Outcome stop_width(std::string_view key, const toml::node& node) {
         const auto value = node.value<double>();
         if (!value || !(*value > 0) || !std::isfinite(*value))
-            return bad_value(fmt::format("stop.{}", key), node, "write a number above 0");
+            return wrong_value_at(node, fmt::format("stop.{}", key), "write a number above 0");
         (key == "half_width" ? plan_.stop->half_width : plan_.stop->relative_half_width) = value;
         return {};
     }
 
     Outcome stop_seeds(std::string_view /*key*/, const toml::node& node) {
-        const auto value = whole("stop.seeds_min", node, 2, seeds_max);
-        if (!value) return unexpected(value.error());
-        plan_.stop->seeds_min = static_cast<std::uint32_t>(*value);
-        return {};
+        return toml_value::whole_number(2, seeds_max)
+            .read_into(plan_.stop->seeds_min, "stop.seeds_min", node);
     }
 
     /// The grid may come later in the plan, so the values are looked up at the end.
     Outcome baseline(std::string_view key, const toml::node& node) {
-        if (!node.is_table()) return bad_value(key, node, "write [baseline] above the keys");
+        if (!node.is_table()) return wrong_value_at(node, key, "write [baseline] above the keys");
         baseline_ = keys_below(*node.as_table());
         return {};
     }
@@ -268,7 +257,7 @@ private:
             stride /= steps;
             const std::vector<KeyNode> named = take_baseline_of(dimension);
             if (named.empty()) continue;
-            const auto step = step_with(dimension, named, source_);
+            const auto step = step_with(dimension, named);
             if (!step) return unexpected(step.error());
             for (std::uint32_t& cell : plan_.baselines) {
                 const std::size_t own = cell / stride % steps;
@@ -276,7 +265,7 @@ private:
             }
         }
         if (baseline_.empty()) return {};
-        return error(
+        return error_at(
             *baseline_.front().node,
             fmt::format("'{}' is no key of [grid], [[tied]] or [[cell]]", baseline_.front().key),
             "a baseline names values of their keys");
@@ -295,28 +284,21 @@ private:
         return taken;
     }
 
-    Result<std::uint64_t> whole(std::string_view key, const toml::node& node, std::uint64_t low,
-                                std::uint64_t high) const {
-        const auto value = sim::whole_number(low, high).read(node);
-        if (!value) return bad_value(key, node, value.error().advice);
-        return *value;
-    }
-
-    Result<std::string> measure_of(std::string_view key, const toml::node& node) const {
-        auto name = sim::text().read(node);
-        if (!name) return bad_value(key, node, name.error().advice);
+    static Result<std::string> measure_of(std::string_view key, const toml::node& node) {
+        auto name = toml_value::text().read(node);
+        if (!name) return wrong_value_at(node, key, name.error().advice);
         const report::MeasureName known = report::look_up_measure(*name);
         if (known.can_be) return *std::move(name);
-        return error(node, fmt::format("there is no measure '{}'", *name),
-                     known.suggestion.empty()
-                         ? "measures are the numbers of a run's summary: see docs/sweeps.md"
-                         : fmt::format("did you mean '{}'?", known.suggestion));
+        return error_at(node, fmt::format("there is no measure '{}'", *name),
+                        known.suggestion.empty()
+                            ? "measures are the numbers of a run's summary: see docs/sweeps.md"
+                            : fmt::format("did you mean '{}'?", known.suggestion));
     }
 
     /// Checks that no key is set in two places.
     Outcome claim(const KeyNode& item) {
         if (claimed_.insert(item.key).second) return {};
-        return error(
+        return error_at(
             *item.node, fmt::format("'{}' is set in two places", item.key),
             "set it only once, in [set], [grid], [[tied]], [[cell]] or [latin_hypercube.ranges]");
     }
@@ -374,7 +356,7 @@ private:
         for (const Dimension* dimension : all_dimensions())
             count = std::min(count * dimension->steps.size(), cells_max + 1);
         if (count > cells_max || count * plan_.seeds > runs_max) {
-            return error(
+            return error_at(
                 table, "the plan has too many cells or runs",
                 fmt::format("a sweep can have at most {} cells and {} runs", cells_max, runs_max));
         }
@@ -391,17 +373,6 @@ private:
         return {};
     }
 
-    [[nodiscard]] std::unexpected<Error> bad_value(std::string_view key, const toml::node& node,
-                                                   std::string advice) const {
-        return error(node, fmt::format("wrong value for '{}'", key), std::move(advice));
-    }
-    [[nodiscard]] std::unexpected<Error> error(const toml::node& node, std::string what,
-                                               std::string advice) const {
-        return unexpected(Error{.where = sim::location_of(node, source_),
-                                .what = std::move(what),
-                                .advice = std::move(advice)});
-    }
-
     [[nodiscard]] static std::unexpected<Error> change_error(std::string where, std::string what,
                                                              std::string advice) {
         return unexpected(
@@ -409,7 +380,6 @@ private:
     }
 
     Plan& plan_;
-    std::string_view source_;
     std::multimap<toml::source_position, Dimension> dimensions_;  ///< all but the hypercube
     Dimension hypercube_{.keys = {}, .steps = {std::vector<KeyValue>{}}};
     std::set<std::string> claimed_;
@@ -420,11 +390,9 @@ private:
 
 Result<Plan> plan_from_toml(std::string_view text, std::string_view source,
                             const PlanChanges& changes) {
-    const auto table = sim::table_from_toml(text, source);
-    if (!table) return unexpected(table.error());
     Plan plan;
-    if (auto done = Reader{plan, source}.read(*table, changes); !done)
-        return unexpected(done.error());
+    const auto read = [&](const toml::table& table) { return Reader{plan}.read(table, changes); };
+    if (auto done = read_toml(text, source, read); !done) return unexpected(done.error());
     return plan;
 }
 

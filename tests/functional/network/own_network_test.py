@@ -108,7 +108,7 @@ class OwnNetworkTest(WalletNodesTest):
         file = self.create()
         text = file.read_text()
         for old, new, message in [("= 24", "= 25", "no longer those of this genesis"), ("= 24", "= 1", "from 2 to 10000"),
-                                  ("port =", "prot =", "did you mean port"), ("port =", "[[owner]]\nport =", "no key"),
+                                  ("port =", "prot =", "did you mean 'port'"), ("port =", "[[owner]]\nport =", "no key"),
                                   ("start =", "#", "lacks the key start"), ("realtime", "fixed", '"realtime" or "asert"'),
                                   ("peers = []", 'peers = ["a b"]', "no name or address"), ('"10.00"', '"1e9"', "subsidy")]:
             file.write_text(text.replace(old, new))
@@ -119,6 +119,11 @@ class OwnNetworkTest(WalletNodesTest):
         for message, *flags in [("cannot be the name", "--name", "main"), ("all money", "--subsidy", 10**9),
                                 ("ADDRESS=AMOUNT", "--owner", STRANGER), ("tbzt1", "--owner", "x=1")]:
             self.assert_refused(USAGE, message, "network", "create", "new.toml", *flags)
+
+    def test_a_misspelt_key_of_an_owner_gets_its_own_line_and_a_suggestion(self):
+        (self.folder / "bad.toml").write_text("[[owner]]\namount = 1\nadress = 'x'\n")
+        for message in ("bad.toml:3: an owner has no key adress", "did you mean 'address'?"):
+            self.assert_refused(INPUT, message, "network", "show", "bad.toml")
 
     def test_a_first_owner_can_pay_but_no_dust_and_not_without_a_fee(self):
         words = self.run_good("wallet", "create", "old.bzw", "--network", "test", "--password-file", "password")

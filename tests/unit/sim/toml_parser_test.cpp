@@ -1,6 +1,4 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sim/scenario/toml_parser.hpp"
-
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,6 +7,7 @@
 #include <vector>
 
 #include "core/base/random.hpp"
+#include "core/text/toml_reader.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/region_model.hpp"
 

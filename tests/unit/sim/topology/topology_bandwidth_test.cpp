@@ -27,12 +27,12 @@ upload_bps = [)" +
 
 std::string error_of(const std::string& text) {
     const auto model = regions_from_toml(text);
-    return model ? "no error" : model.error().message;
+    return model ? "no error" : model.error().what;
 }
 
 TEST(RegionModel, ReadsQuantilesOfBandwidths) {
     const auto model = regions_from_toml(model_text("[100, 300, 1_000]"));
-    ASSERT_TRUE(model) << model.error().message;
+    ASSERT_TRUE(model) << model.error().what;
     EXPECT_EQ(model->regions[0].upload_quantiles_bps,
               (std::vector<std::uint64_t>{100, 300, 1'000}));
     EXPECT_EQ(model->regions[0].upload_bps, 300U) << "the median";
@@ -96,7 +96,7 @@ TEST(Geographic, PutsPoolsFirstAndLinksThemWell) {
     const std::string pools =
         "pool_regions = [\"even\", \"uneven\", \"even\"]\npool_bps = 1_000_000\npool_links = 50\n";
     const auto model = regions_from_toml(model_text("700", pools));
-    ASSERT_TRUE(model) << model.error().message;
+    ASSERT_TRUE(model) << model.error().what;
     Random random{6};
     const auto topology = geographic(300, *model, random);
     ASSERT_TRUE(topology);
@@ -113,12 +113,23 @@ TEST(Geographic, PutsPoolsFirstAndLinksThemWell) {
     EXPECT_THAT(error_of(model_text("700", "pool_regions = [\"even\"]")), HasSubstr("'pool_bps'"));
 }
 
+TEST(RegionModel, DoesNotIgnoreAnUnknownKeyInSilence) {
+    const auto model =
+        regions_from_toml(model_text("700", "pool_region = ['even']\n\"z\\u001b\" = 1"), "r.toml");
+    ASSERT_TRUE(model) << model.error().what;
+    EXPECT_THAT(model->warnings,
+                testing::ElementsAre(
+                    "r.toml:7: unknown key 'pool_region' is ignored; did you mean 'pool_regions'?",
+                    HasSubstr("r.toml:8: unknown key 'z?' is ignored; docs/networks.md")));
+}
+
 TEST(RegionModel, ReadsAllBuiltInModels) {
     int models = 0;
     for (const BuiltInFile& file : built_in_files()) {
         if (file.text.find("region_share") == std::string_view::npos) continue;
         const auto model = regions_from_toml(file.text);
-        EXPECT_TRUE(model) << file.name << ": " << model.error().message;
+        ASSERT_TRUE(model) << file.name << ": " << model.error().what;
+        EXPECT_THAT(model->warnings, testing::IsEmpty()) << file.name;
         ++models;
     }
     EXPECT_GE(models, 3);

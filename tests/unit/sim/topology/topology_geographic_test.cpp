@@ -28,7 +28,7 @@ std::string replaced(std::string text, const std::string& what, const std::strin
 
 TEST(RegionModel, ReadsTheInternetOf2019) {
     const auto model = regions_from_toml(internet_2019());
-    ASSERT_TRUE(model) << model.error().message;
+    ASSERT_TRUE(model) << model.error().what;
     ASSERT_EQ(model->regions.size(), 6U);
     EXPECT_EQ(model->regions[1], (Region{"europe", 499'800, 20'700'000, 40'000'000}));
     EXPECT_EQ(model->latency(0, 5), milliseconds(189));
@@ -40,7 +40,7 @@ TEST(RegionModel, ReadsTheInternetOf2019) {
 
 TEST(RegionModel, AddsTheRoundingErrorToTheLargestRegion) {
     const auto model = regions_from_toml(replaced(internet_2019(), "0.4998", "0.4991"));
-    ASSERT_TRUE(model) << model.error().message;
+    ASSERT_TRUE(model) << model.error().what;
     EXPECT_EQ(model->regions[1].share_ppm, 499'800U);
     EXPECT_TRUE(regions_from_toml(replaced(internet_2019(), "0.4998", "0.5008")));
     EXPECT_FALSE(regions_from_toml(replaced(internet_2019(), "0.4998", "0.4987")));
@@ -51,41 +51,36 @@ TEST(RegionModel, SaysWhatIsWrongWhereAndWhatToDo) {
     struct Refusal {
         std::string what;
         std::string with;
-        TopologyErrorKind kind;
         std::size_t line;
         std::string says;
     };
     const std::vector<Refusal> refusals = {
-        {"regions = [", "regions = [[", TopologyErrorKind::malformed, 5, "not TOML"},
-        {"regions =", "areas =", TopologyErrorKind::malformed, 0, "no key 'regions'"},
-        {"\"japan\"", "7", TopologyErrorKind::malformed, 2, "'regions' is not a name"},
-        {"\"japan\"", "\"\"", TopologyErrorKind::malformed, 2, "'regions' is not a name"},
-        {"region_share = [0.3316,", "region_share = [", TopologyErrorKind::malformed, 5,
+        {"regions = [", "regions = [[", 5, "not TOML"},
+        {"regions =", "areas =", 0, "no key 'regions'"},
+        {"\"japan\"", "7", 2, "'regions' is not a name"},
+        {"\"japan\"", "\"\"", 2, "'regions' is not a name"},
+        {"region_share = [0.3316,", "region_share = [", 5,
          "'region_share' has 5 entries; it needs 6, one a region"},
-        {"0.3316", "0.4", TopologyErrorKind::out_of_range, 5, "add up to 1.0684; make it 1"},
-        {"0.3316", "\"much\"", TopologyErrorKind::not_a_number, 5,
-         "'region_share' is not a number"},
-        {"0.3316", "-0.3316", TopologyErrorKind::out_of_range, 5, "'region_share' is -0.3316"},
-        {"0.3316", "nan", TopologyErrorKind::out_of_range, 5, "'region_share' is nan"},
-        {"[124,  11,", "[11,", TopologyErrorKind::malformed, 10, "a row of 'latency_ms' needs 6"},
-        {"[124,", "[125,", TopologyErrorKind::impossible_value, 10,
-         "between 'europe' and 'north-america' depends on the direction"},
-        {"52000000", "0", TopologyErrorKind::out_of_range, 19, "'download_bps' is 0; write 1 to"},
-        {"upload_bps", "uplink_bps", TopologyErrorKind::malformed, 0, "no key 'upload_bps'"},
-        {"[0.025, 0.050", "[0.25, 0.050", TopologyErrorKind::impossible_value, 24, "never fall"},
-        {"0.995, 1.0]", "0.995]", TopologyErrorKind::impossible_value, 24, "end with 1"},
-        {"outbound_degree_cdf = [", "outbound_degree_cdf = 1 #", TopologyErrorKind::malformed, 24,
+        {"0.3316", "0.4", 5, "add up to 1.0684; make it 1"},
+        {"0.3316", "\"much\"", 5, "'region_share' is not a number"},
+        {"0.3316", "-0.3316", 5, "'region_share' is -0.3316"},
+        {"0.3316", "nan", 5, "'region_share' is nan"},
+        {"[124,  11,", "[11,", 10, "a row of 'latency_ms' needs 6"},
+        {"[124,", "[125,", 10, "between 'europe' and 'north-america' depends on the direction"},
+        {"52000000", "0", 19, "'download_bps' is 0; write 1 to"},
+        {"upload_bps", "uplink_bps", 0, "no key 'upload_bps'"},
+        {"[0.025, 0.050", "[0.25, 0.050", 24, "never fall"},
+        {"0.995, 1.0]", "0.995]", 24, "end with 1"},
+        {"outbound_degree_cdf = [", "outbound_degree_cdf = 1 #", 24,
          "'outbound_degree_cdf' is not an array"},
-        {"outbound_degree_cdf = [", "outbound_degree_cdf = [] #", TopologyErrorKind::malformed, 24,
-         "it needs at least one"},
+        {"outbound_degree_cdf = [", "outbound_degree_cdf = [] #", 24, "it needs at least one"},
     };
     for (const Refusal& refusal : refusals) {
         SCOPED_TRACE(refusal.what + " -> " + refusal.with);
         const auto model = regions_from_toml(replaced(internet_2019(), refusal.what, refusal.with));
         ASSERT_FALSE(model);
-        EXPECT_EQ(model.error().fault, refusal.kind) << model.error().message;
-        EXPECT_EQ(model.error().line, refusal.line) << model.error().message;
-        EXPECT_THAT(model.error().message, HasSubstr(refusal.says));
+        EXPECT_EQ(model.error().line, refusal.line) << model.error().what;
+        EXPECT_THAT(model.error().what, HasSubstr(refusal.says));
     }
 }
 

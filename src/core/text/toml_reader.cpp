@@ -1,13 +1,16 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "sim/scenario/toml_parser.hpp"
+#include "core/text/toml_reader.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <optional>
 #include <utility>
+#include <vector>
 
-namespace bezant::sim {
+#include "core/base/suggestion.hpp"
+
+namespace bezant {
 
 namespace {
 
@@ -108,4 +111,31 @@ Result<toml::table> parse_toml(std::string_view text) {
 #endif
 }
 
-}  // namespace bezant::sim
+std::string toml_location(std::string_view source, std::size_t line) {
+    return line == 0 ? std::string{source} : fmt::format("{}:{}", source, line);
+}
+
+unexpected<Error> error_at(const toml::node& node, std::string what, std::string_view advice) {
+    return unexpected(Error{
+        .what = std::move(what), .advice = std::string{advice}, .line = node.source().begin.line});
+}
+
+unexpected<Error> wrong_value_at(const toml::node& node, std::string_view key,
+                                 std::string_view advice) {
+    return error_at(node, fmt::format("wrong value for '{}'", key), advice);
+}
+
+unexpected<Error> unknown_key_at(const toml::node& node, std::string_view key,
+                                 std::span<const std::string> known, std::string_view otherwise,
+                                 std::string_view prefix) {
+    return error_at(node, fmt::format("unknown key '{}{}'", prefix, key),
+                    suggest_key(key, known, otherwise, prefix));
+}
+
+std::string suggest_key(std::string_view key, std::span<const std::string> known,
+                        std::string_view otherwise, std::string_view prefix) {
+    const auto near = nearest(key, std::vector<std::string_view>(known.begin(), known.end()));
+    return near ? fmt::format("did you mean '{}{}'?", prefix, *near) : std::string{otherwise};
+}
+
+}  // namespace bezant
