@@ -24,7 +24,7 @@ class BenchTest(ProgramTest):
         [row] = self.figures("sim", "--only", "relay-10000")
         self.assertEqual(row["limit"], {"cpu_seconds": 0.9, "peak_rss_bytes": 400_000_000})
         table = self.run_good("bench", "sim", "--only", "relay-600")
-        self.assertRegex(table, r"\n  target +0\.400\n  half of all")
+        self.assertRegex(table, r"\n  target +0\.400\n  median propagation")
         self.assertRegex(table, r"\nus/p/b +microseconds")
 
     def test_figures_of_other_machines_are_not_printed(self):

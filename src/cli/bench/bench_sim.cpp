@@ -98,8 +98,8 @@ void print_row(const Measured& measured, const std::optional<RunCost>& target) {
                measured.cpu_us_per_participant_block(), measured.p90_ms);
     const auto blocks = static_cast<double>(std::max<std::uint64_t>(1, measured.blocks));
     if (target) print_target(*target);
-    fmt::print("  half of all have a block after {:.0f} ms; {:.3f} ms of CPU a block\n",
-               measured.p50_ms, measured.cpu_seconds * 1e3 / blocks);
+    fmt::print("  median propagation time {:.0f} ms; {:.3f} ms of CPU a block\n", measured.p50_ms,
+               measured.cpu_seconds * 1e3 / blocks);
 }
 
 Figures bench_sim(const BenchOptions& options, bool prints_table) {

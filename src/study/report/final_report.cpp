@@ -248,7 +248,7 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summ
                        summary.blocks.invalid == 0
                            ? std::string{}
                            : fmt::format(", {} invalid", summary.blocks.invalid));
-    out << fmt::format("  a block reached half of all participants in {}, nine in ten in {}\n",
+    out << fmt::format("  block propagation time: median {}, 90th percentile {}\n",
                        sim::span_text(summary.propagation.p50),
                        sim::span_text(summary.propagation.p90));
     if (summary.digest.empty()) {  // real nodes: the run cannot be repeated

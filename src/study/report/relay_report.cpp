@@ -46,7 +46,7 @@ void print_spread(std::ostream& out, const TextStyle& style, const RelaySummary&
                            bar_text(static_cast<std::size_t>(within.microseconds), largest,
                                     bar_columns, style.unicode));
     }
-    out << fmt::format("  the middle block has half of all after {}, nine in ten after {}\n",
+    out << fmt::format("  median time of a block to reach 50 % of the participants: {}; 90 %: {}\n",
                        sim::span_text(summary.half), sim::span_text(summary.nine_tenths));
 }
 

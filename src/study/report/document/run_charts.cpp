@@ -65,14 +65,15 @@ Chart propagation_chart(const sim::Summary::Propagation& propagation) {
     ChartSeries measured{.name = "measured", .mark = Mark::line, .points = {}};
     for (const auto& [share_ppm, within] : propagation.curve)
         measured.points.push_back({.x = seconds_of(within) / unit.seconds, .y = share_ppm / 1e6});
-    return {.name = std::string{propagation_name},
-            .title = "How fast blocks reach participants",
-            .caption = fmt::format(
-                "Half of all participants have a new block after {}, nine in ten after {}.",
-                sim::span_text(propagation.p50), sim::span_text(propagation.p90)),
-            .x = {.label = fmt::format("Time since the block was found ({})", unit.name)},
-            .y = {.label = "Share of participants", .is_share = true},
-            .series = {std::move(measured)}};
+    return {
+        .name = std::string{propagation_name},
+        .title = "How fast blocks reach participants",
+        .caption = fmt::format("The median time until a participant has a new block is {}, and the "
+                               "90th percentile {}.",
+                               sim::span_text(propagation.p50), sim::span_text(propagation.p90)),
+        .x = {.label = fmt::format("Time since the block was found ({})", unit.name)},
+        .y = {.label = "Share of participants", .is_share = true},
+        .series = {std::move(measured)}};
 }
 
 /// The first interval begins with the run, so there is one for each block.

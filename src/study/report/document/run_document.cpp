@@ -42,9 +42,8 @@ void add_blocks(Page::Table& table, const sim::Summary::Blocks& blocks) {
 
 void add_propagation(Page::Table& table, const sim::Summary::Propagation& times) {
     if (times.samples == 0) return;
-    table.rows.push_back(
-        {"A block reaches half of all participants in", sim::span_text(times.p50)});
-    table.rows.push_back({"… nine in ten in", sim::span_text(times.p90)});
+    table.rows.push_back({"Block propagation time, median", sim::span_text(times.p50)});
+    table.rows.push_back({"… 90th percentile", sim::span_text(times.p90)});
     table.rows.push_back({"… 99 in 100 in", sim::span_text(times.p99)});
 }
 
