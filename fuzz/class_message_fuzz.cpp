@@ -4,8 +4,8 @@
 // a phone, `t` a command of the teacher, `w` a request of the wall.
 #include <deque>
 
+#include "class/class_host.hpp"
 #include "fuzz/text_input.hpp"
-#include "web/class/class_host.hpp"
 
 namespace {
 

@@ -69,11 +69,11 @@ list(APPEND also_of_participant bezant_node)
 set(also_of_system bezant_sim bezant_http)
 
 foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/mempool core/participant sim
-               study/statistics study/report study/fidelity study/sweep web/class system node/store node/stratum node/rpc cli/view
+               study/statistics study/report study/fidelity study/sweep class system node/store node/stratum node/rpc cli/view
                cli/up/fleet cli/up/live)
   bezant_unit_tests(${folder})
 endforeach()
-bezant_unit_tests(web class)
+bezant_unit_tests(web)
 bezant_unit_tests(node store stratum rpc)
 
 # The program's allocator, which sanitizers replace.

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the pages of a class get from the C++ in src/web/class. Amounts are in the smallest unit. A seat is the index of a
+// What the pages of a class get from the C++ in src/class. Amounts are in the smallest unit. A seat is the index of a
 // student, and its number as a participant.
 import type { Failure } from "../protocol";
 

@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <optional>
 
+#include "class/room/room.hpp"
 #include "system/file_lock.hpp"
 #include "system/private_file.hpp"
-#include "web/class/room/room.hpp"
 
 namespace bezant::cli {
 

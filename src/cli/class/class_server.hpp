@@ -6,9 +6,9 @@
 #include <memory>
 #include <string>
 
+#include "class/class_host.hpp"
 #include "cli/class/class_folder.hpp"
 #include "system/http/http_service.hpp"
-#include "web/class/class_host.hpp"
 
 namespace bezant::cli {
 

@@ -6,9 +6,9 @@
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/websocket.hpp>
 
+#include "class/class_rules.hpp"
 #include "system/http/as_result.hpp"
 #include "system/http/connections.hpp"
-#include "web/class/class_rules.hpp"
 
 namespace bezant::cli {
 

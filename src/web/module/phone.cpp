@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The module of a student's phone. page/src/class/device.ts makes the requests.
-#include "web/class/phone/phone.hpp"
+#include "class/phone/phone.hpp"
 
 #include "web/module/module.hpp"
 

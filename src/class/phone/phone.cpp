@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "class/phone/phone.hpp"
+
+#include <algorithm>
+
+namespace bezant::web {
+
+namespace {
+
+/// A phone that was locked does not make up for its attempts.
+constexpr Duration step_max = seconds(1);
+/// The bank may change its mind.
+constexpr Duration refusal_shown = seconds(6);
+/// No class asks for more, and an old phone can do so many.
+constexpr std::uint64_t rate_max = 20'000 * rate_seconds;
+
+}  // namespace
+
+Phone::Phone(const SecretSeed& seed, Random random, KeptClass kept)
+    : key_(SigningKey::from_seed(seed)),
+      public_key_(key_.public_key()),
+      random_(random),
+      kept_(std::move(kept)) {}
+
+void Phone::introduce(std::string code, std::string name, bool is_typed) {
+    code_ = std::move(code);
+    name_ = std::move(name);
+    is_typed_ = is_typed;
+    denial_.reset();
+}
+
+void Phone::receive(std::string_view frame) {
+    const json::value items = json_or_null(frame);
+    for (const json::value& item : items_of(items))
+        if (!denial_) take(item);
+}
+
+void Phone::take(const json::value& item) {
+    const std::string kind = text_in(item, "kind");
+    if (kind == "challenge") return answer_challenge(item);
+    if (kind == "denied") return deny(input_error(text_in(item, "what"), text_in(item, "advice")));
+    if (kind == "student") return take_student(item);
+    if (kind == "ledger") return open_ledger(item);
+    if (kind == "status") return take_status(item);
+    if (kind == "banked") {
+        bank_refusal_ = text_in(item, "what");
+        banked_at_ = own_clock_;
+    }
+    if (kind == "seat") {
+        seat_ = index_in(item, "seat");
+        is_typed_ = false;
+        if (ledger_) return;
+        students_.clear();
+        seats_.clear();
+    }
+    if (ledger_) take_of_cable(kind, item);
+}
+
+void Phone::take_of_cable(std::string_view kind, const json::value& item) {
+    const CableId cable = index_in(item, "cable");
+    const Seat other = index_in(item, "seat");
+    Face* secret = ledger_->secret_face();
+    if (kind == "bytes") {
+        const Bytes bytes = bytes_in(member_of(item, "hex"));
+        ledger_->face().receive(cable, bytes);
+        if (secret != nullptr) secret->receive(cable, bytes);
+    } else if (kind == "plugged") {
+        Face* face = is_true_in(item, "isSecret") ? secret : &ledger_->face();
+        if (face != nullptr) face->plug(cable, other, other < seat_);
+    } else if (kind == "unplugged") {
+        ledger_->face().unplug(cable);
+        if (secret != nullptr) secret->unplug(cable);
+    } else if (kind == "verdict" && cheats_) {
+        cheats_->note_verdict(other, text_in(item, "rule"));
+    } else if (kind == "want") {
+        ledger_->report_block_after(items_of(member_of(item, "locator")));
+    } else if (kind == "dismissed") {
+        ledger_->end_secret();
+    }
+}
+
+void Phone::answer_challenge(const json::value& item) {
+    const std::string id = text_in(item, "class");
+    if (id != kept_.id) {
+        if (!is_typed_)
+            return deny(input_error("Another class is at this address now", "Type its code"));
+        cheats_.reset();
+        ledger_.reset();
+        kept_ = {.id = id};
+    }
+    const Signature signature = key_.sign(joining_message(text_in(item, "challenge")).view());
+    outbox_.add({{"kind", "join"},
+                 {"code", code_},
+                 {"name", name_},
+                 {"key", to_hex(public_key_.view())},
+                 {"signature", to_hex(signature.view())}});
+}
+
+void Phone::take_student(const json::value& item) {
+    const Seat seat = index_in(item, "seat");
+    if (seat > students_.size() || seat >= seats_max) return;
+    const auto key = fixed_in<PublicKey>(member_of(item, "key"));
+    if (seat == students_.size()) students_.push_back({.name = {}, .key = key});
+    if (students_[seat].key != key || (seat == seat_ && key != public_key_))
+        return deny(input_error("The teacher's program has changed the key of a student",
+                                "Your phone does not believe it. Tell the teacher"));
+    students_[seat].name = text_in(item, "name");
+    students_[seat].is_removed = is_true_in(item, "isRemoved");
+    seats_.try_emplace(public_key_hash(key), seat);
+}
+
+void Phone::open_ledger(const json::value& item) {
+    std::vector<PublicKey> owners;
+    for (const Classmate& student : students_)
+        if (owners.size() < index_in(item, "owners")) owners.push_back(student.key);
+    Parameters parameters = class_parameters(kept_.id, index_in(item, "time"), owners);
+    if (kept_.genesis.value_or(parameters.genesis_hash) != parameters.genesis_hash)
+        return deny(input_error("The teacher's program offers another first block than before",
+                                "Your phone keeps its ledger. Tell the teacher"));
+    kept_.genesis = parameters.genesis_hash;
+    if (!ledger_) {
+        ledger_.emplace(std::move(parameters), key_, Random{random_.next()},
+                        std::exchange(kept_.blocks, {}), outbox_);
+        cheats_.emplace(*ledger_);
+    }
+    ledger_->report_tip();
+    if (kept_.is_mining) set_mining(true);
+}
+
+void Phone::take_status(const json::value& item) {
+    status_ = item;
+    const auto now = number_in(item, "now", UINT32_MAX).value_or(0);
+    class_clock_ = milliseconds(static_cast<std::int64_t>(now));
+    outbox_.add({{"kind", "alive"}});
+    advance({});
+}
+
+void Phone::deny(Error why) {
+    denial_ = std::move(why);
+    lose_connection();
+}
+
+void Phone::lose_connection() {
+    seat_.reset();
+    if (ledger_) {
+        ledger_->end_secret();
+        ledger_->face().unplug_all();
+    }
+    outbox_ = {};
+}
+
+bool Phone::is_running() const { return seat_ && ledger_ && !is_true_in(status_, "isPaused"); }
+
+void Phone::advance(Duration passed) {
+    passed = std::clamp(passed, Duration{}, step_max);
+    own_clock_ = own_clock_ + passed;
+    if (!ledger_) return;
+    if (is_running()) class_clock_ = class_clock_ + passed;
+    const Time start = from_unix_seconds(ledger_->archive().parameters().genesis.header.time);
+    ledger_->advance(start + class_clock_);
+    if (!is_running() || !kept_.is_mining) return;
+    constexpr std::int64_t each = seconds(rate_seconds).microseconds;
+    const auto rate = static_cast<std::int64_t>(number_in(status_, "rate", rate_max).value_or(0));
+    earned_ += rate * passed.microseconds;
+    ledger_->search(earned_ / each);
+    earned_ %= each;
+}
+
+void Phone::set_mining(bool is_on) {
+    kept_.is_mining = is_on;
+    outbox_.add({{"kind", "mines"}, {"isOn", is_on}});
+}
+
+KeptClass Phone::take_kept() {
+    return {.id = kept_.id,
+            .genesis = kept_.genesis,
+            .blocks = ledger_ ? ledger_->take_stored() : std::vector<Bytes>{},
+            .is_mining = kept_.is_mining};
+}
+
+json::object Phone::view() const {
+    json::array students;
+    for (const Classmate& student : students_) {
+        students.push_back({{"name", student.name},
+                            {"key", to_hex(student.key.view())},
+                            {"isRemoved", student.is_removed}});
+    }
+    json::object view{{"key", to_hex(public_key_.view())},
+                      {"isConnected", seat_.has_value()},
+                      {"students", std::move(students)},
+                      {"status", status_},
+                      {"bankRefusal", own_clock_ < banked_at_ + refusal_shown ? bank_refusal_ : ""},
+                      {"isMining", kept_.is_mining}};
+    if (denial_) view["denial"] = {{"what", denial_->what}, {"advice", denial_->advice}};
+    if (!ledger_ || !cheats_) return view;
+    view["ledger"] = ledger_->in_json(seats_);
+    view["cheat"] = cheats_->in_json();
+    if (const Face* secret = ledger_->secret_face())
+        view["secretHeight"] = ledger_->archive().blocks().height_of(secret->tip()).value;
+    return view;
+}
+
+}  // namespace bezant::web

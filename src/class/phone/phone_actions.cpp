@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a student can do with a phone.
+#include <algorithm>
+
+#include "class/phone/phone.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+/// Reads an amount as a student types it: with a point or a comma, and perhaps spaces around it.
+Result<Amount> typed_amount(const json::value& action, std::string_view name) {
+    std::string text = text_in(action, name);
+    text.erase(0, text.find_first_not_of(' '));
+    text.erase(text.find_last_not_of(' ') + 1);
+    if (const std::size_t comma = text.find(',');
+        comma != std::string::npos && comma + 4 == text.size() && comma > 0 && text[0] != '0')
+        return unexpected(input_error("This comma may mean thousands or decimals",
+                                      "Leave it out, or type a point"));
+    std::ranges::replace(text, ',', '.');
+    if (text.starts_with('.')) text.insert(0, 1, '0');
+    const auto amount = amount_from_text(text);
+    if (amount && amount->value <= exact_number_max) return *amount;
+    return unexpected(input_error("The " + std::string{name} + " is no number of BZT",
+                                  "Type one such as 2.50, with at most eight decimals"));
+}
+
+}  // namespace
+
+Result<void> Phone::act(const json::value& action) {
+    if (!seat_) return unexpected(input_error("You are not connected", "Wait a moment"));
+    if (!is_running()) return unexpected(input_error("The class waits", "Listen to the teacher"));
+    const std::string kind = text_in(action, "kind");
+    if (kind == "mine") {
+        set_mining(is_true_in(action, "isOn"));
+        return {};
+    }
+    if (kind == "attempt") {
+        if (number_in(status_, "rate").value_or(0) == 0 || kept_.is_mining)
+            return unexpected(input_error("You cannot try a nonce by hand just now"));
+        if (ledger_) ledger_->search(1);
+        return {};
+    }
+    if (kind == "publish" || kind == "leave") return act_in_team(kind);
+    if (!deeds_.spend(own_clock_))
+        return unexpected(input_error("That was a lot at once", "Wait a few seconds"));
+    return act_on_ledger(kind, action);
+}
+
+Result<void> Phone::act_on_ledger(std::string_view kind, const json::value& action) {
+    if (kind == "pay" || kind == "bank") return pay(action, kind == "bank");
+    if (kind == "lead" || kind == "follow") return act_in_team(kind);
+    return cheat(kind, action);
+}
+
+Result<PublicKey> Phone::key_in(const json::value& action, std::string_view name) const {
+    const Seat seat = index_in(action, name);
+    if (seat < students_.size() && seat != seat_) return students_[seat].key;
+    return unexpected(input_error("Nobody is chosen", "Choose a classmate"));
+}
+
+Result<void> Phone::pay(const json::value& action, bool is_at_bank) {
+    CHECK(ledger_, "the class runs");
+    const auto to = key_in(action, "to");
+    if (!to) return unexpected(to.error());
+    const auto amount = typed_amount(action, "amount");
+    if (!amount) return unexpected(amount.error());
+    if (is_at_bank) {
+        outbox_.add({{"kind", "bank"}, {"to", index_in(action, "to")}, {"amount", amount->value}});
+        return {};
+    }
+    const auto fee = typed_amount(action, "fee");
+    if (!fee) return unexpected(fee.error());
+    return ledger_->pay(*to, *amount, *fee);
+}
+
+Result<void> Phone::cheat(std::string_view kind, const json::value& action) {
+    CHECK(cheats_, "the class runs");
+    if (kind == "inflate") return cheats_->inflate();
+    if (kind == "tamper") return cheats_->tamper();
+    if (kind != "forge" && kind != "twice")
+        return unexpected(input_error("A phone cannot do that", "Reload the page"));
+    const auto one = key_in(action, "to");
+    if (!one) return unexpected(one.error());
+    if (kind == "forge") return cheats_->forge(*one);
+    const auto other = key_in(action, "also");
+    if (!other) return unexpected(other.error());
+    return cheats_->spend_twice(*one, *other);
+}
+
+Result<void> Phone::act_in_team(std::string_view kind) {
+    CHECK(ledger_ && cheats_, "the class runs");
+    const bool joins = kind == "lead" || kind == "follow";
+    if (joins == (ledger_->secret_face() != nullptr))
+        return unexpected(input_error(joins ? "You are in a team already" : "You are in no team"));
+    if (kind == "lead" || kind == "publish")
+        if (auto done = joins ? cheats_->take_back() : cheats_->publish(); !done) return done;
+    // A follower gets the team's chain from the others, as far as it goes.
+    if (kind == "follow") ledger_->begin_secret(genesis_index);
+    if (!joins) ledger_->end_secret();
+    outbox_.add({{"kind", "team"}, {"step", kind}});
+    if (joins) set_mining(true);
+    return {};
+}
+
+}  // namespace bezant::web

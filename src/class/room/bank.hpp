@@ -1,0 +1,18 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "class/room/class_state.hpp"
+
+namespace bezant::web {
+
+// The bank of the first task: one list of balances, which the teacher's program keeps and the
+// teacher can change at will. It has nothing to do with the ledger.
+
+/// Moves money for a customer, or says why the bank does not.
+[[nodiscard]] Result<void> pay_at_bank(ClassState& state, const BankPayment& payment);
+/// Takes the newest payment back, as far as its payee still has the money.
+[[nodiscard]] Result<void> undo_at_bank(ClassState& state);
+/// A `Bank` of page/src/class/protocol.ts: what the bank tells one customer.
+[[nodiscard]] json::object statement_of(const ClassState& state, Seat customer);
+
+}  // namespace bezant::web

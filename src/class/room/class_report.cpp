@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "class/room/class_report.hpp"
+
+#include <fmt/format.h>
+
+#include "study/report/document/page.hpp"
+#include "study/report/text_style.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+struct Account {
+    std::uint64_t balance = 0;
+    std::uint32_t blocks = 0;
+    std::uint32_t payments = 0;
+};
+
+/// Returns an account for each seat, and a last one for keys of nobody.
+std::vector<Account> accounts_at(BlockIndex tip, std::size_t seats, const Chronicle& chronicle) {
+    const Archive& archive = chronicle.archive();
+    std::vector<Account> accounts(seats + 1);
+    const auto account_of = [&](const PublicKeyHash& owner) -> Account& {
+        return accounts[chronicle.owner_of(owner).value_or(seats)];
+    };
+    for (Height height; height <= archive.blocks().height_of(tip); height = next(height)) {
+        for (const TransactionIndex index : archive.body(archive.blocks().ancestor(tip, height))) {
+            const TransactionFact& fact = archive.transactions()[index];
+            for (const Output& output : fact.transaction.outputs)
+                account_of(output.owner).balance += output.amount.value;
+            for (const CoinIndex coin : fact.spends) {
+                const Output& spent = *archive.coins().output(coin);
+                account_of(spent.owner).balance -= spent.amount.value;
+            }
+            if (height == Height{}) continue;
+            Account& maker = account_of(public_key_hash(fact.transaction.inputs[0].public_key));
+            ++(fact.transaction.is_coinbase() ? maker.blocks : maker.payments);
+        }
+    }
+    return accounts;
+}
+
+std::string minutes_text(Duration at) {
+    const std::int64_t whole = at.microseconds / seconds(1).microseconds;
+    return fmt::format("{}:{:02}", whole / 60, whole % 60);
+}
+
+}  // namespace
+
+std::string class_report(const ClassState& state, const Chronicle& chronicle) {
+    const BlockIndex tip = chronicle.common_tip();
+    const BlockNode& top = chronicle.archive().blocks()[tip];
+    const auto accounts = accounts_at(tip, state.students.size(), chronicle);
+    report::Page::Table table{.head = {"student", "blocks", "payments", "BZT"}, .rows = {}};
+    Amount sum;
+    for (std::size_t seat = 0; seat < accounts.size(); ++seat) {
+        const Account& account = accounts[seat];
+        const bool is_student = seat < state.students.size();
+        sum.value += account.balance;
+        if (!is_student && account.balance + account.blocks + account.payments == 0) continue;
+        table.rows.push_back({is_student ? state.students[seat].name : "other keys",
+                              std::to_string(account.blocks), std::to_string(account.payments),
+                              to_text(Amount{account.balance})});
+    }
+    report::Page page{"The ledger of a class"};
+    page.paragraph(fmt::format(
+        "{} kept one ledger for {} minutes. The chain that most of them follow has {} after the "
+        "first, and ends with {}. They left or refused {}.",
+        report::counted(state.students.size(), "student", "students"),
+        minutes_text(chronicle.now()), report::counted(top.height.value, "block", "blocks"),
+        to_hex_reversed(top.hash.view()),
+        report::counted(chronicle.blocks().size() - 1 - top.height.value, "other block",
+                        "other blocks")));
+    page.heading("Who has what");
+    page.table(table);
+    page.paragraph(fmt::format(
+        "The balances add up to {} BZT. The first block and the rewards have made {} BZT.",
+        to_text(sum), to_text(chronicle.archive().sums(tip).supply)));
+    if (chronicle.said().empty()) return page.finish();
+    report::Page::Table steps{.head = {"minute", "what happened"}, .rows = {}};
+    for (const auto& [at, sentence] : chronicle.said())
+        steps.rows.push_back({minutes_text(at), sentence});
+    page.heading("Cuts and secret chains");
+    page.steps(steps);
+    return page.finish();
+}
+
+}  // namespace bezant::web

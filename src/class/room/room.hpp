@@ -1,0 +1,150 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "class/room/cables.hpp"
+#include "class/room/chronicle.hpp"
+
+namespace bezant::web {
+
+/// Identifies a WebSocket, or the connection of a simulated student. None is used twice.
+using ConnectionId = std::uint64_t;
+
+/// What the owner of a room has to do, in this order.
+struct RoomOutput {
+    std::optional<std::string> state_file;  ///< to replace `class.json` with
+    std::string journal;                    ///< to append
+    std::vector<std::pair<ConnectionId, std::string>> frames;
+    std::vector<ConnectionId> closed;  ///< after their frames
+};
+
+/// The teacher's side of a class: it seats students, lays cables between them, and does what the
+/// teacher says. It is a deterministic state machine, and has no student's key.
+class Room {
+public:
+    /// `entropy` must be new at each start of the program.
+    Room(ClassState state, const Hash256& entropy);
+    Room(const Room&) = delete;
+    Room& operator=(const Room&) = delete;
+    ~Room() = default;
+
+    /// Repeats a line of an earlier program's journal, before all else. False if it is none.
+    [[nodiscard]] bool replay(std::string_view line) {
+        return chronicle_ && chronicle_->replay(line);
+    }
+
+    [[nodiscard]] ConnectionId open(bool is_simulated = false);
+    void receive(ConnectionId connection, std::string_view frame);
+    void close(ConnectionId connection);
+    /// Advances the room by this time. No more than a second counts.
+    void advance(Duration passed);
+    /// Carries out a `Command` of page/src/class/protocol.ts. The start needs the time of day.
+    [[nodiscard]] Result<void> command(const json::value& command, Time time_of_day);
+    [[nodiscard]] RoomOutput take_output();
+
+    [[nodiscard]] const ClassState& state() const { return state_; }
+    [[nodiscard]] bool is_seated(ConnectionId connection) const;
+    /// Null until the class has started.
+    [[nodiscard]] const Chronicle* chronicle() const { return chronicle_ ? &*chronicle_ : nullptr; }
+    /// Counts the changes of the `World` of page/src/protocol.ts, and differs between programs.
+    [[nodiscard]] std::uint64_t edition() const { return edition_; }
+    [[nodiscard]] json::object world_in_json() const;
+    /// A `Wall` of page/src/class/protocol.ts.
+    [[nodiscard]] json::object wall_in_json() const;
+
+private:
+    struct Connection {
+        std::string challenge;
+        bool is_simulated = false;
+        Duration heard_at;
+        std::optional<Seat> seat{};
+        Outbox outbox{};
+    };
+    struct ClaimedTip {
+        BlockHash block;
+        std::set<TransactionIndex> pool{};
+    };
+    /// What the room knows of a student's phone, and forgets when the program ends.
+    struct Presence {
+        std::optional<ConnectionId> connection;
+        Budget joins{20, seconds(2)};
+        /// For each new block, payment and step of a team.
+        Budget budget{40, seconds(1)};
+        /// For changes of its tip and its mining that the wall shows. Others wait.
+        Budget changes{100, milliseconds(500)};
+        bool mines = false;
+        bool is_changed = false;
+        std::optional<ClaimedTip> tip;
+        std::optional<TransactionIndex> last_paid;
+        BlockIndex last_block = genesis_index;  ///< that it has reported
+    };
+    /// The weights of those who mine.
+    struct Weights {
+        std::uint64_t all = 0;
+        std::uint64_t team = 0;
+        std::size_t present = 0;
+    };
+
+    // room.cpp
+    [[nodiscard]] Result<Seat> admit(const Connection& connection, const json::value& item);
+    void join(ConnectionId id, const json::value& item);
+    void greet(Seat seat);
+    void deny(ConnectionId id, const Error& why);
+    void tell(Seat seat, const json::value& item);
+    void tell_of_start(Seat seat);
+    void announce(Seat seat);
+    void begin_chronicle();
+    void rewire();
+    void note_change() { is_changed_ = is_status_due_ = true; }
+    // room_reports.cpp
+    void take(Seat seat, const json::value& item);
+    void take_block(Seat seat, const json::value& item);
+    void take_payment(Seat seat, const json::value& item, bool is_own);
+    void take_tip(Seat seat, const json::value& item);
+    void take_refusal(Seat seat, const json::value& item);
+    void take_bank_payment(Seat seat, const json::value& item);
+    void take_team_step(Seat seat, std::string_view step);
+    void leave_team(Seat seat);
+    void show_changes(Seat seat, bool may_ask);
+    // room_commands.cpp
+    [[nodiscard]] Result<void> carry_out(std::string_view kind, const json::value& command,
+                                         Time time_of_day);
+    [[nodiscard]] Result<void> change_student(std::string_view kind, const json::value& command);
+    [[nodiscard]] Result<void> change_class(std::string_view kind, const json::value& command);
+    [[nodiscard]] Result<void> change_links(std::string_view kind, const json::value& command);
+    [[nodiscard]] Result<void> start(Time time_of_day);
+    void remove(Seat seat);
+    void split();
+    // room_json.cpp
+    [[nodiscard]] Weights weights() const;
+    [[nodiscard]] json::value team_in_json(const Weights& weights) const;
+    void send_status();
+
+    ClassState state_;
+    Hash256 entropy_;
+    Duration clock_;  ///< since the program started; it runs in a pause too
+    Duration status_at_;
+    std::uint64_t edition_;
+    bool is_changed_ = true;  ///< the state differs from its file
+    bool is_status_due_ = false;
+    Budget early_statuses_{10, milliseconds(200)};  ///< each goes to all phones
+    bool is_wiring_due_ = true;
+    std::map<ConnectionId, Connection> connections_;
+    ConnectionId next_connection_ = 1;
+    std::uint64_t visits_ = 0;
+    /// New students after the start: each one makes the wall draw the network again.
+    Budget latecomers_{20, seconds(3)};
+    std::vector<Presence> presences_;  ///< by seat
+    std::vector<Seat> team_;           ///< its leader first
+    sim::Graph graph_;
+    std::optional<Chronicle> chronicle_;
+    std::optional<Cables> cables_;
+    RoomOutput output_;
+};
+
+}  // namespace bezant::web

@@ -1,0 +1,189 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the teacher can do in a room.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "class/room/bank.hpp"
+#include "class/room/room.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+Result<void> set_number(std::uint32_t& setting, const json::value& command, std::string_view name,
+                        std::uint32_t low, std::uint32_t high) {
+    const auto number = number_in(command, name, high);
+    if (!number || *number < low)
+        return unexpected(input_error("This number cannot be used",
+                                      fmt::format("Choose a whole one from {} to {}", low, high)));
+    setting = static_cast<std::uint32_t>(*number);
+    return {};
+}
+
+/// The students that a walk from `seat` reaches without passing `avoided`.
+void reach(const sim::Graph& tree, Seat seat, Seat avoided, std::vector<Seat>& reached) {
+    std::vector<std::pair<Seat, Seat>> open{{seat, avoided}};
+    while (!open.empty()) {
+        const auto [at, from] = open.back();
+        open.pop_back();
+        reached.push_back(at);
+        for (const Seat neighbour : tree.neighbours(at))
+            if (neighbour != from) open.emplace_back(neighbour, at);
+    }
+}
+
+}  // namespace
+
+Result<void> Room::command(const json::value& command, Time time_of_day) {
+    const auto done = carry_out(text_in(command, "kind"), command, time_of_day);
+    if (!done) return done;
+    if (state_.task != team_task && !team_.empty()) leave_team(team_.front());
+    note_change();
+    is_wiring_due_ = true;
+    for (Presence& presence : presences_) presence.is_changed = presence.connection.has_value();
+    return {};
+}
+
+Result<void> Room::carry_out(std::string_view kind, const json::value& command, Time time_of_day) {
+    if (!member_of(command, "student").is_null()) return change_student(kind, command);
+    if (kind == "start") return start(time_of_day);
+    if (kind == "pace")
+        return set_number(state_.pace_seconds, command, "seconds", pace_seconds_min,
+                          pace_seconds_max);
+    if (kind == "door") {
+        state_.is_door_open = is_true_in(command, "isOpen");
+        return {};
+    }
+    if (kind == "simulate") {
+        if (state_.simulated == simulated_max)
+            return unexpected(input_error(
+                fmt::format("A class can have at most {} simulated students", simulated_max)));
+        ++state_.simulated;
+        return {};
+    }
+    if (state_.has_started()) return change_class(kind, command);
+    if (kind != "empty") return unexpected(input_error("The class has not started", "Start it"));
+    while (!connections_.empty())
+        deny(connections_.begin()->first,
+             input_error("The teacher has emptied the list", "Join again"));
+    state_.students.clear();
+    state_.banned.clear();
+    state_.simulated = 0;
+    presences_.clear();
+    return {};
+}
+
+Result<void> Room::start(Time time_of_day) {
+    if (state_.has_started()) return {};
+    if (state_.students.size() < 2)
+        return unexpected(
+            input_error("A class needs two students", "Wait for them, or add simulated ones"));
+    state_.owners = static_cast<Seat>(state_.students.size());
+    state_.start_time = static_cast<std::uint32_t>(unix_seconds(time_of_day));
+    begin_chronicle();
+    for (Seat seat = 0; seat < state_.owners; ++seat) tell_of_start(seat);
+    return {};
+}
+
+Result<void> Room::change_class(std::string_view kind, const json::value& command) {
+    if (kind == "task") return set_number(state_.task, command, "task", 1, tasks);
+    if (kind == "undo") return undo_at_bank(state_);
+    if (kind != "pause") return change_links(kind, command);
+    state_.is_paused = is_true_in(command, "isOn");
+    return {};
+}
+
+Result<void> Room::change_links(std::string_view kind, const json::value& command) {
+    CHECK(chronicle_, "the class has started");
+    if (kind == "split") {
+        split();
+        chronicle_->record(Chronicle::Action::split);
+        return {};
+    }
+    if (kind == "heal") {
+        for (Student& student : state_.students) student.is_beyond_split = false;
+        state_.cuts.clear();
+        chronicle_->record(Chronicle::Action::heal);
+        return {};
+    }
+    const sim::Edge link = sim::edge_of(index_in(command, "one"), index_in(command, "other"));
+    if (kind != "cut" || link.high >= state_.students.size() || link.low == link.high)
+        return unexpected(input_error("The class has no such command", "Reload the page"));
+    const bool is_cut = is_true_in(command, "isOn");
+    state_.cuts.erase(link);
+    if (is_cut) state_.cuts.insert(link);
+    if (!is_cut &&
+        state_.students[link.low].is_beyond_split != state_.students[link.high].is_beyond_split)
+        for (Student& student : state_.students) student.is_beyond_split = false;
+    chronicle_->record(is_cut ? Chronicle::Action::cut_link : Chronicle::Action::heal_link,
+                       {link.low, link.high});
+    return {};
+}
+
+/// Cuts the link that divides those who are there most evenly. The network is a tree.
+void Room::split() {
+    const auto present = static_cast<std::int64_t>(weights().present);
+    std::vector<Seat> best;
+    std::int64_t least_difference = INT64_MAX;
+    for (const sim::Edge link : graph_.edges()) {
+        std::vector<Seat> beyond;
+        reach(graph_, link.high, link.low, beyond);
+        const std::int64_t there = std::ranges::count_if(
+            beyond, [&](Seat seat) { return presences_[seat].connection.has_value(); });
+        if (std::abs(present - 2 * there) >= least_difference) continue;
+        least_difference = std::abs(present - 2 * there);
+        best = std::move(beyond);
+    }
+    for (Student& student : state_.students) student.is_beyond_split = false;
+    for (const Seat seat : best) state_.students[seat].is_beyond_split = true;
+}
+
+/// A command names a student by its key, because seats move up before the start.
+Result<void> Room::change_student(std::string_view kind, const json::value& command) {
+    const auto seat = state_.seat_of(fixed_in<PublicKey>(member_of(command, "student")));
+    if (!seat) return unexpected(input_error("This student is not in the class"));
+    Student& student = state_.students[*seat];
+    if (kind == "weight") {
+        ++edition_;
+        return set_number(student.weight, command, "weight", 0, weight_max);
+    }
+    if (kind == "rename") {
+        auto name = checked_name(text_in(command, "name"), state_, seat);
+        if (!name) return unexpected(name.error());
+        student.name = *std::move(name);
+        announce(*seat);
+    } else if (kind == "remove") {
+        remove(*seat);
+    } else if (kind == "freeze") {
+        student.is_frozen = is_true_in(command, "isOn");
+    } else if (const auto amount = number_in(command, "amount", bank_balance_max.value);
+               kind == "balance" && amount) {
+        student.at_bank = Amount{*amount};
+    } else {
+        return unexpected(
+            input_error("This is no balance", "Type an amount from 0 to 1000000, such as 2.50"));
+    }
+    return {};
+}
+
+/// After the start a student keeps its seat, since the ledger knows its key.
+void Room::remove(Seat seat) {
+    if (const auto id = presences_[seat].connection)
+        deny(*id, input_error("The teacher has removed you from the class"));
+    Student& student = state_.students[seat];
+    if (state_.has_started()) {
+        student.is_removed = true;
+        student.name = fmt::format("removed {}", seat + 1);
+        return announce(seat);
+    }
+    state_.banned.insert(student.key);
+    state_.students.erase(state_.students.begin() + static_cast<std::ptrdiff_t>(seat));
+    presences_.erase(presences_.begin() + static_cast<std::ptrdiff_t>(seat));
+    for (Seat each = 0; each < presences_.size(); ++each) {
+        if (const auto id = presences_[each].connection) connections_.at(*id).seat = each;
+        greet(each);
+    }
+}
+
+}  // namespace bezant::web

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a room tells the phones and the wall about the class.
+#include <algorithm>
+
+#include "class/room/bank.hpp"
+#include "class/room/room.hpp"
+#include "class/room/wiring.hpp"
+#include "web/calculation.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+/// Shares are sent in parts of this.
+constexpr std::uint64_t whole_share = 1'000;
+
+std::uint64_t part_of(std::uint64_t whole, std::uint64_t weight, std::uint64_t all) {
+    return all == 0 ? 0 : whole * weight / all;
+}
+
+}  // namespace
+
+Room::Weights Room::weights() const {
+    Weights sums;
+    for (Seat seat = 0; seat < presences_.size(); ++seat) {
+        if (presences_[seat].connection) ++sums.present;
+        if (presences_[seat].mines) sums.all += state_.students[seat].weight;
+    }
+    for (const Seat seat : team_)
+        if (presences_[seat].mines) sums.team += state_.students[seat].weight;
+    return sums;
+}
+
+json::value Room::team_in_json(const Weights& weights) const {
+    if (team_.empty()) return nullptr;
+    return {{"leader", team_.front()},
+            {"size", team_.size()},
+            {"share", part_of(whole_share, weights.team, weights.all)}};
+}
+
+/// Those who mine share the hash rate that gives the pace, as if the difficulty had followed them.
+void Room::send_status() {
+    const Weights sums = weights();
+    const bool is_mined = chronicle_ && state_.task >= mining_task;
+    const std::uint64_t whole_rate =
+        is_mined ? static_cast<std::uint64_t>(
+                       hashes_per_block(chronicle_->archive().parameters().target_limit)) *
+                       rate_seconds / state_.pace_seconds
+                 : 0;
+    json::object status{
+        {"kind", "status"},        {"now", chronicle_ ? chronicle_->now().microseconds / 1'000 : 0},
+        {"task", state_.task},     {"isPaused", state_.is_paused},
+        {"present", sums.present}, {"team", team_in_json(sums)}};
+    for (Seat seat = 0; seat < presences_.size(); ++seat) {
+        const Presence& presence = presences_[seat];
+        if (!presence.connection) continue;
+        const std::uint64_t weight = state_.students[seat].weight;
+        const std::uint64_t all = presence.mines ? sums.all : sums.all + weight;
+        status["rate"] = part_of(whole_rate, weight, all);
+        status["share"] = part_of(whole_share, weight, all);
+        status["heard"] =
+            chronicle_ && presence.last_paid ? chronicle_->holders_of(*presence.last_paid) : 0;
+        if (state_.task == bank_task) status["bank"] = statement_of(state_, seat);
+        tell(seat, status);
+    }
+}
+
+json::object Room::wall_in_json() const {
+    json::array present;
+    for (const Presence& presence : presences_)
+        present.emplace_back(presence.connection.has_value());
+    return {{"state", state_in_json(state_)},
+            {"present", std::move(present)},
+            {"visits", visits_},
+            {"team", team_in_json(weights())}};
+}
+
+json::object Room::world_in_json() const {
+    CHECK(chronicle_, "the class has started");
+    const auto positions = class_positions(graph_, state_.owners);
+    double all = 0;
+    for (const Student& student : state_.students) all += student.is_removed ? 0 : student.weight;
+    json::array participants;
+    for (Seat seat = 0; seat < state_.students.size(); ++seat) {
+        const Student& student = state_.students[seat];
+        participants.push_back(
+            {{"name", student.name},
+             {"x", positions[seat].x},
+             {"y", positions[seat].y},
+             {"hashShare", student.is_removed || all == 0 ? 0 : student.weight / all},
+             {"isAttacker", false}});
+    }
+    json::array links;
+    for (const sim::Edge link : graph_.edges()) links.push_back(json::array{link.low, link.high});
+    const double hashes = hashes_per_block(chronicle_->archive().parameters().target_limit);
+    return {{"scenario", "class"},
+            {"description", "Each student's phone is a participant."},
+            {"seed", 0},
+            {"edition", edition_},
+            {"participants", std::move(participants)},
+            {"links", std::move(links)},
+            {"hashRate", hashes / state_.pace_seconds},
+            {"hashesPerBlock", hashes},
+            {"isSearched", true},
+            {"attack", ""}};
+}
+
+}  // namespace bezant::web

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// The names that students type.
+#include <fmt/format.h>
+
+#include "class/room/class_state.hpp"
+#include "core/base/text_encoding.hpp"
+#include "study/report/display_width.hpp"
+
+namespace bezant::web {
+
+namespace {
+
+constexpr std::size_t name_columns_max = 20;
+constexpr std::size_t name_bytes_max = 80;
+
+bool is_space(char32_t point) {
+    return point == ' ' || point == '\t' || point == 0xa0 || point == 0x1680 ||
+           (point >= 0x2000 && point <= 0x200a) || point == 0x202f || point == 0x205f ||
+           point == 0x3000;
+}
+
+/// Control characters, those that turn the text around them, and letters that look like nothing.
+bool is_forbidden(char32_t point) {
+    return point < ' ' || (point >= 0x7f && point < 0xa0) || point == 0xad || point == 0x34f ||
+           point == 0x61c || point == 0x115f || point == 0x1160 || point == 0x180e ||
+           point == 0x200b || (point >= 0x2028 && point <= 0x202e) ||
+           (point >= 0x2060 && point <= 0x206f) || point == 0x2800 || point == 0x3164 ||
+           point == 0xfeff || point == 0xffa0 || (point >= 0xe0000 && point <= 0xe0fff);
+}
+
+/// Some scripts and emoji need these, but they tell no two names apart.
+bool is_unseen(char32_t point) {
+    return (point >= 0x200c && point <= 0x200f) || (point >= 0xfe00 && point <= 0xfe0f);
+}
+
+/// Returns the name for comparisons: without spaces and unseen characters, and A to Z in lower
+/// case.
+std::u32string outline_of(std::string_view name) {
+    std::u32string outline;
+    for (std::size_t at = 0, size = 0; at < name.size(); at += size) {
+        size = std::max<std::size_t>(1, utf8_character_size(name, at));
+        const char32_t point = utf8_code_point(name.substr(at, size));
+        if (point == ' ' || is_unseen(point)) continue;
+        outline += point >= 'A' && point <= 'Z' ? point - 'A' + 'a' : point;
+    }
+    return outline;
+}
+
+}  // namespace
+
+Result<std::string> checked_name(std::string_view typed, const ClassState& state,
+                                 std::optional<Seat> self) {
+    std::string name;
+    for (std::size_t at = 0, size = 0; at < typed.size(); at += size) {
+        size = utf8_character_size(typed, at);
+        const char32_t point = size == 0 ? 0 : utf8_code_point(typed.substr(at, size));
+        if (is_space(point)) {
+            if (!name.empty() && !name.ends_with(' ')) name += ' ';
+        } else if (is_forbidden(point)) {
+            return unexpected(input_error("This name has a character that cannot be seen",
+                                          "Type it again, and do not paste it"));
+        } else {
+            name += typed.substr(at, size);
+        }
+    }
+    if (name.ends_with(' ')) name.pop_back();
+    const std::u32string outline = outline_of(name);
+    if (outline.empty() || report::display_width(name) == 0)
+        return unexpected(input_error("The name is missing", "Type one"));
+    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max)
+        return unexpected(input_error("This name is too long",
+                                      fmt::format("Use at most {} letters", name_columns_max)));
+    if (outline == U"you")
+        return unexpected(
+            input_error("Each phone calls its own student that", "Type another name"));
+    for (Seat seat = 0; seat < state.students.size(); ++seat)
+        if (seat != self && outline_of(state.students[seat].name) == outline)
+            return unexpected(input_error("Somebody has this name already", "Add an initial"));
+    return name;
+}
+
+}  // namespace bezant::web
