@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/version/version.hpp"
 #include "python/behaviour.hpp"
 #include "sim/results/wording.hpp"
 
@@ -18,9 +19,15 @@ Simulation::Simulation(const Setup& setup, const py::object& callbacks, bool tab
     sim::OwnBehaviour own = behaviour_of(callbacks, control_);
     own.pulse = [this] { pulse(); };
     work([&] {
-        sim::LoadedScenario loaded = setup.loaded;
-        loaded.scenario.own = own;
-        run_ = make_run(std::move(loaded), {.tables = tables || messages, .messages = messages});
+        loaded_ = setup.loaded;
+        loaded_.scenario.own = own;
+        report::RunOptions options{
+            .tables = tables || messages, .messages = messages, .charts = tables || messages};
+        if (messages) {
+            arrivals_ = {"arrivals.csv", {}};
+            options.arrivals = [&text = arrivals_->text](std::string_view line) { text += line; };
+        }
+        run_ = report::make_run(loaded_, options);
     });
     if (!own.workload) return;
     if (ready_world().scenario().workload.kind != sim::WorkloadKind::stream)
@@ -57,7 +64,7 @@ void Simulation::finish(const py::object& tick) {
     need_ready();
     if (sim::World* world = run_->world()) world->hold(sim::World::Hold::none);
     try {
-        work([&] { run_->finish(); }, tick);
+        work([&] { outcome_ = run_->finish({}); }, tick);
     } catch (...) {
         enter(State::broken);
         throw;
@@ -69,17 +76,20 @@ py::dict Simulation::tables() {
     if (state_ != State::finished) need_ready();
     std::vector<report::Table> tables;
     work([&] { tables = run_->tables(); });
+    if (arrivals_) tables.push_back(*arrivals_);
     py::dict all;
     for (const auto& [name, text] : tables) all[py::str{name}] = py::bytes{text};
     return all;
 }
 
 py::str Simulation::summary_json() const {
-    return text_of(finished().summary_json(std::chrono::duration<double>(worked_).count()));
+    return text_of(finished().summary_json(program_version(),
+                                           std::chrono::duration<double>(worked_).count(),
+                                           sim::warnings_of(loaded_)));
 }
 
 py::list Simulation::charts() {
-    const RecordedRun& run = finished();
+    const report::ModelRun& run = finished();
     std::vector<std::array<std::string, 3>> charts;
     work([&] {
         for (const report::Chart& chart : run.charts())
@@ -111,7 +121,7 @@ void Simulation::pulse() {
     is_ticking_ = true;
     if (PyErr_CheckSignals() != 0) throw py::error_already_set{};
     if (!tick_->is_none())
-        call(*tick_, run_->progress(),
+        call(*tick_, run_->progress().share,
              run_->world() != nullptr ? run_->world()->elapsed().microseconds : 0);
     is_ticking_ = false;
     next_tick_ = Clock::now() + interval;
@@ -136,7 +146,7 @@ sim::World& Simulation::ready_world() const {
     return control_->world();
 }
 
-const RecordedRun& Simulation::finished() const {
+const report::ModelRun& Simulation::finished() const {
     CHECK(state_ == State::finished, "the package asks for results after the end");
     return *run_;
 }

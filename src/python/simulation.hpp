@@ -9,8 +9,8 @@
 #include <string>
 
 #include "python/control.hpp"
-#include "python/recorded_run.hpp"
 #include "python/setup.hpp"
+#include "study/sweep/run.hpp"
 
 namespace bezant::python {
 
@@ -37,8 +37,11 @@ public:
 
     [[nodiscard]] py::dict tables();
     // Only after `finish`
-    [[nodiscard]] sweep::RunResult result() const { return finished().result(); }
-    [[nodiscard]] sim::Sentence verdict() const { return finished().verdict(); }
+    [[nodiscard]] sweep::RunResult result() const { return sweep::result_of(finished(), outcome_); }
+    /// Says why the run has failed, or else how its attack has ended.
+    [[nodiscard]] sim::Sentence verdict() const {
+        return outcome_.error.empty() && outcome_.attack ? outcome_.attack->detail : outcome_.error;
+    }
     [[nodiscard]] py::str summary_json() const;
     [[nodiscard]] py::list charts();
 
@@ -52,10 +55,13 @@ private:
     void enter(State state);
     void need_ready() const;
     [[nodiscard]] sim::World& ready_world() const;
-    [[nodiscard]] const RecordedRun& finished() const;
+    [[nodiscard]] const report::ModelRun& finished() const;
 
     std::shared_ptr<Control> control_ = std::make_shared<Control>();
-    std::unique_ptr<RecordedRun> run_;
+    sim::LoadedScenario loaded_;
+    std::optional<report::Table> arrivals_;
+    std::unique_ptr<report::ModelRun> run_;
+    report::RunOutcome outcome_;
     State state_ = State::ready;
     const py::object* tick_ = nullptr;
     bool is_ticking_ = false;

@@ -12,12 +12,11 @@
 #include <cstring>
 #include <iostream>
 
+#include <map>
 #include "cli/client/descriptor.hpp"
 #include "cli/common/signature_workers.hpp"
 #include "core/text/json.hpp"
-#include "sim/attacks/make_attack.hpp"
-#include "sim/relay/relay_world.hpp"
-#include "sim/world.hpp"
+#include "study/report/models/model_run.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "system/files.hpp"
 #include "system/peak_memory.hpp"
@@ -57,54 +56,29 @@ private:
     Clock::time_point started_ = Clock::now();
 };
 
-template <class Summary>
-void copy_results(Measured& measured, const Summary& summary) {
-    measured.participants = summary.participants;
-    measured.blocks = summary.blocks.mined;
-    measured.virtual_seconds = report::seconds_of(summary.virtual_time);
-    measured.events = summary.events;
-    measured.digest = summary.digest;
-}
-
-Error failure_of_run(const sim::RunFailure& failure) {
-    return check_error(fmt::format("{}: {}", failure.check, failure.detail));
-}
-
-Result<Measured> run_relay(const sim::LoadedScenario& loaded, Stopwatch& watch) {
-    sim::RelayWorld world{loaded.scenario, loaded.topology, loaded.regions.value()};
-    watch.end_setup();
-    const auto summary = world.run();
-    if (!summary) return unexpected{failure_of_run(summary.error())};
-    Measured measured;
-    watch.stop(measured);
-    copy_results(measured, *summary);
-    measured.p50_ms = report::milliseconds_of(summary->half);
-    measured.p90_ms = report::milliseconds_of(summary->nine_tenths);
-    return measured;
-}
-
-Result<Measured> run_ledger(const sim::LoadedScenario& loaded, Stopwatch& watch) {
-    const auto verifier = make_signature_workers();
-    sim::World world{loaded.scenario, loaded.topology.graph,
-                     sim::make_attack(loaded.scenario.attack), verifier.get()};
-    watch.end_setup();
-    const auto summary = world.run();
-    if (!summary) return unexpected{failure_of_run(summary.error())};
-    Measured measured;
-    watch.stop(measured);
-    copy_results(measured, *summary);
-    measured.payments = summary->transactions.confirmed;
-    measured.p50_ms = report::milliseconds_of(summary->propagation.p50);
-    measured.p90_ms = report::milliseconds_of(summary->propagation.p90);
-    return measured;
-}
-
 Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice) {
     Stopwatch watch;
     const auto loaded = sim::load_scenario(choice, {.files = system::read_file});
     if (!loaded) return unexpected{loaded.error()};
-    return loaded->scenario.model == sim::Model::relay ? run_relay(*loaded, watch)
-                                                       : run_ledger(*loaded, watch);
+    const auto verifier = make_signature_workers();
+    const auto run = report::make_run(*loaded, {.signatures = verifier.get()});
+    watch.end_setup();
+    const report::RunOutcome outcome = run->finish({});
+    if (outcome.failure) return unexpected{check_error(outcome.error)};
+    Measured measured;
+    watch.stop(measured);
+    std::map<std::string, double> figures;
+    for (const report::Measure& each : run->measures()) figures[each.name] = each.value;
+    const bool has_full_nodes = run->world() != nullptr;
+    measured.participants = loaded->scenario.participants;
+    measured.blocks = static_cast<std::uint64_t>(figures.at("blocks.mined"));
+    measured.payments = static_cast<std::uint64_t>(figures["transactions.confirmed"]);
+    measured.virtual_seconds = figures.at("virtual_seconds");
+    measured.events = static_cast<std::uint64_t>(figures.at("events"));
+    measured.p50_ms = figures[has_full_nodes ? "propagation.p50_ms" : "propagation.half_ms"];
+    measured.p90_ms = figures[has_full_nodes ? "propagation.p90_ms" : "propagation.nine_tenths_ms"];
+    measured.digest = outcome.digest;
+    return measured;
 }
 
 /// The message of the child process: the figures or a failure, as JSON.

@@ -1,43 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 #include <fmt/format.h>
 
-#include <chrono>
-#include <iostream>
 #include <memory>
 #include <optional>
 
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/common/memory.hpp"
-#include "cli/common/participants_file.hpp"
 #include "cli/common/run_figures.hpp"
-#include "cli/common/run_opening.hpp"
 #include "cli/common/scenario_flags.hpp"
-#include "cli/common/signature_workers.hpp"
 #include "cli/common/terminal.hpp"
-#include "cli/simulate/progress_line.hpp"
-#include "cli/simulate/relay_simulation.hpp"
-#include "cli/simulate/run_output.hpp"
+#include "cli/simulate/reported_run.hpp"
 #include "cli/simulate/simulation_view.hpp"
-#include "core/version/version.hpp"
 #include "sim/attacks/make_attack.hpp"
-#include "sim/links/measured_graph.hpp"
 #include "sim/scenario/scenario_source.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/topology_spec.hpp"
-#include "sim/workload/keys.hpp"
-#include "study/report/blocks/introduction.hpp"
-#include "study/report/document/run_charts.hpp"
-#include "study/report/document/run_document.hpp"
-#include "study/report/event_log.hpp"
-#include "study/report/final_report.hpp"
-#include "study/report/network_file.hpp"
-#include "study/report/people.hpp"
 #include "study/report/round_report.hpp"
-#include "study/report/run_ledger.hpp"
-#include "study/report/run_source.hpp"
-#include "study/report/summary_json.hpp"
-#include "study/report/tables/run_tables.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 
@@ -45,17 +24,10 @@ namespace bezant::cli {
 
 namespace {
 
-struct Options {
-    sim::ScenarioChoice choice;
-    std::string out;
-    FigureChoice figures;
+struct Options : ReportOptions {
     ViewOptions view;
-    report::ReportChoice report;
-    bool json = false;
-    bool arrivals = false;
     bool list = false;
     bool keys = false;
-    Colour colour = Colour::automatic;
 };
 
 void print_list(const report::TextStyle& style) {
@@ -79,163 +51,6 @@ void print_keys() {
         fmt::print("{} = {}\n    {}. {}\n", key.path, key.default_text, key.type, key.meaning);
     }
 }
-
-/// Runs one simulation and reports it.
-class Simulation {
-public:
-    Simulation(const Options& options, sim::LoadedScenario loaded)
-        : options_(options),
-          style_(output_style(options.colour)),
-          loaded_(std::move(loaded)),
-          verifier_(make_signature_workers()),
-          world_(loaded_.scenario, loaded_.topology.graph,
-                 sim::make_attack(loaded_.scenario.attack), verifier_.get()),
-          people_(world_, loaded_.topology.labels),
-          progress_(
-              [this] {
-                  return ProgressLine::Progress{.share = world_.progress(),
-                                                .elapsed = world_.elapsed(),
-                                                .events = world_.events()};
-              },
-              errors_go_to_terminal()) {}
-
-    ExitCode run() {
-        if (auto opened = open_output(); !opened) return failed(opened.error());
-        const auto chart_names = report::run_chart_names();
-        if (auto good = check_figures(options_.figures, chart_names); !good)
-            return print_failure(good.error());
-        add_observers();
-        if (!options_.json) introduce();
-        std::cout.flush();
-        const auto started = std::chrono::steady_clock::now();
-        const auto summary = world_.run();
-        const std::chrono::duration<double> wall = std::chrono::steady_clock::now() - started;
-        const std::string json =
-            summary
-                ? report::summary_json(*summary, program_version(), wall.count(),
-                                       sim::warnings_of(loaded_))
-                : report::failure_json(summary.error(), world_, program_version(), wall.count());
-        if (output_) {
-            if (auto done = output_->finish(files(json)); !done) return failed(done.error());
-            if (auto done = write_participants(options_.out, people_, identities()); !done)
-                return failed(done.error());
-        }
-        if (summary && payments_) {
-            if (auto done = write_figures(*summary); !done) return print_failure(done.error());
-        }
-        if (options_.json) fmt::print("{}\n", json);
-        if (!summary) return failed(summary.error());
-        if (!options_.json) print(*summary, wall.count());
-        const bool good = summary->agreement.tips == 1 && summary->ledger.balanced;
-        return good ? ExitCode::good : ExitCode::check_failed;
-    }
-
-private:
-    Result<void> open_output() {
-        if (options_.out.empty()) return {};
-        auto opened = RunOutput::open(options_.out);
-        if (!opened) return unexpected(opened.error());
-        output_.emplace(*std::move(opened));
-        const auto events = output_->open_file("events.jsonl");
-        if (!events) return unexpected(events.error());
-        event_log_.emplace(*events);
-        const auto arrivals =
-            options_.arrivals ? output_->open_file("arrivals.csv") : report::LineSink{};
-        if (!arrivals) return unexpected(arrivals.error());
-        world_.add_observer(tables_.emplace(*arrivals));
-        return {};
-    }
-
-    /// The tables, the best chain, the network with the latencies that it drew, and the summary.
-    [[nodiscard]] std::vector<report::Table> files(const std::string& summary) const {
-        std::vector<report::Table> all = tables_->tables(world_, people_);
-        const Bytes ledger = report::ledger_file_of(world_);
-        all.push_back({"ledger.bzt", {ledger.begin(), ledger.end()}});
-        const sim::Scenario& scenario = world_.scenario();
-        sim::Topology network = loaded_.topology;
-        // Where participants find each other, links come and go.
-        network.graph = scenario.discovery.on
-                            ? world_.graph()
-                            : sim::measured_graph(world_.graph(), scenario.link, scenario.seed);
-        all.push_back({"network.graphml", report::network_file(network)});
-        all.push_back({"summary.json", summary + "\n"});
-        return all;
-    }
-
-    [[nodiscard]] report::IdentityOf identities() const {
-        return [keys = sim::Keys{loaded_.scenario.seed}](sim::ParticipantId who) {
-            const PublicKey key = keys.of_participant(who).public_key();
-            return report::Identity{.key = key, .owners = {public_key_hash(key)}};
-        };
-    }
-
-    void introduce() const {
-        print_opening(style_, loaded_, people_.all_numbered());
-        report::print_introduction(std::cout, style_, people_, world_.graph(), identities(),
-                                   options_.report);
-    }
-
-    void add_observers() {
-        world_.add_observer(progress_);
-        if (event_log_) world_.add_observer(*event_log_);
-        if (output_) world_.keep_history();
-        if (!options_.figures.is_empty()) world_.add_observer(payments_.emplace());
-        if (options_.json || loaded_.scenario.workload.kind != sim::WorkloadKind::rounds) return;
-        rounds_.emplace(std::cout, style_, people_, options_.report);
-        world_.add_observer(*rounds_);
-    }
-
-    void print(const sim::Summary& summary, double wall_seconds) {
-        report::print_final_report(std::cout, style_, people_, world_, summary);
-        std::cout << fmt::format("  took {:.2f} s\n", wall_seconds);
-        if (output_) std::cout << output_->listing(style_, "participants.json");
-        if (!options_.figures.report.empty())
-            std::cout << fmt::format("  report written to {}\n", options_.figures.report);
-        if (summary.attack) print(*summary.attack);
-        std::cout.flush();
-    }
-
-    void print(const sim::AttackOutcome& attack) const {
-        report::print_attack(std::cout, style_, people_, loaded_.scenario.attack.attacker, attack);
-    }
-
-    Result<void> write_figures(const sim::Summary& summary) {
-        const auto charts = report::charts_of(world_, summary, *payments_);
-        if (auto done = write_plots(options_.figures, charts); !done) return done;
-        return write_report(
-            options_.figures,
-            report::run_document(summary, people_, charts,
-                                 report::source_of(options_.choice, loaded_, program_version())));
-    }
-
-    static ExitCode failed(const Error& error) {
-        print_error(error.what, "choose another folder with --out");
-        return ExitCode::environment;
-    }
-
-    /// Prints the report of the attack too, because it may explain the failure.
-    ExitCode failed(const sim::RunFailure& failure) {
-        if (failure.attack && !options_.json) print(*failure.attack);
-        std::cout.flush();
-        print_error(fmt::format("the run failed its check '{}' {}", failure.check,
-                                people_.named(failure.detail)),
-                    fmt::format("repeat the run with --seed {}", failure.seed));
-        return ExitCode::check_failed;
-    }
-
-    const Options& options_;
-    report::TextStyle style_;
-    sim::LoadedScenario loaded_;
-    std::unique_ptr<system::SignaturePool> verifier_;
-    sim::World world_;
-    report::People people_;
-    ProgressLine progress_;
-    std::optional<report::RoundReport> rounds_;
-    std::optional<RunOutput> output_;
-    std::optional<report::EventLog> event_log_;
-    std::optional<report::RunTables> tables_;
-    std::optional<report::PaymentCount> payments_;  ///< where charts are wanted
-};
 
 /// Warns if a scenario has nothing, or only a part, of what --verbose shows.
 void warn_of_idle_verbose(const sim::Scenario& scenario) {
@@ -264,16 +79,7 @@ ExitCode simulate(const Options& options) {
     if (!loaded) return print_failure(loaded.error());
     for (const std::string& warning : sim::warnings_of(*loaded)) print_warning(warning);
     if (options.report.detail == report::Detail::full) warn_of_idle_verbose(loaded->scenario);
-    if (loaded->scenario.model == sim::Model::relay) {
-        return simulate_relay(
-            *loaded, {.out = options.out,
-                      .arrivals = options.arrivals,
-                      .figures = options.figures,
-                      .source = report::source_of(options.choice, *loaded, program_version()),
-                      .json = options.json,
-                      .style = output_style(options.colour)});
-    }
-    return Simulation{options, *std::move(loaded)}.run();
+    return run_and_report(*loaded, options);
 }
 
 void add_flags(CLI::App& app, Options& options) {

@@ -6,42 +6,14 @@
 #include <chrono>
 #include <utility>
 
-#include "sim/relay/relay_world.hpp"
-
 namespace bezant::sweep {
 
 namespace {
 
-/// The error of a run that ended but left the participants or the ledger in a wrong state; empty if
-/// there is none.
-std::string error_of(const sim::Summary& summary) {
-    if (summary.agreement.tips != 1)
-        return fmt::format("agreement: {} different best blocks", summary.agreement.tips);
-    if (!summary.ledger.balanced) return "supply: issued, balances and coins are not equal";
-    return {};
-}
-
-std::string error_of(const sim::RunFailure& failure) {
-    return fmt::format("{}: {}", failure.check, failure.detail);
-}
-
-std::string error_of(const sim::RelaySummary& /*summary*/) { return {}; }
-
-template <class Summary>
-RunResult judged(const Result<Summary, sim::RunFailure>& summary) {
-    RunResult result;
-    result.error = summary ? error_of(*summary) : error_of(summary.error());
-    if (!result.error.empty()) return result;
-    result.digest = summary->digest;
-    result.measures = report::measures_of(*summary);
-    return result;
-}
-
 std::optional<RunResult> run_to_end(const PreparedRun& run) {
     if (run.runner) return run.runner();
-    if (run.scenario.model == sim::Model::relay)
-        return result_of(sim::RelayWorld{run.scenario, run.topology, run.regions.value()}.run());
-    return result_of(sim::World{run.scenario, run.topology.graph}.run());
+    const auto model = report::make_run(run.scenario, run.topology, run.regions);
+    return result_of(*model, model->finish({}));
 }
 
 }  // namespace
@@ -68,12 +40,13 @@ PreparedRun prepared_run_of(sim::LoadedScenario loaded) {
             std::move(doubts)};
 }
 
-RunResult result_of(const Result<sim::Summary, sim::RunFailure>& summary) {
-    return judged(summary);
-}
-
-RunResult result_of(const Result<sim::RelaySummary, sim::RunFailure>& summary) {
-    return judged(summary);
+RunResult result_of(const report::ModelRun& run, const report::RunOutcome& outcome) {
+    RunResult result;
+    result.error = outcome.error;
+    if (!result.error.empty()) return result;
+    result.digest = outcome.digest;
+    result.measures = run.measures();
+    return result;
 }
 
 std::optional<RunResult> result_of(const PreparedRun& run) {

@@ -15,6 +15,7 @@
 #include "sim/topology/topology.hpp"
 #include "sim/world.hpp"
 #include "study/report/measures.hpp"
+#include "study/report/models/model_run.hpp"
 #include "study/sweep/plan.hpp"
 
 namespace bezant::sweep {
@@ -54,7 +55,6 @@ using Preparation =
 /// Runs the simulation to its end. Returns nothing if its runner was interrupted.
 [[nodiscard]] std::optional<RunResult> result_of(const PreparedRun& run);
 /// Returns the digest and the measures of a run that is over, or its error.
-[[nodiscard]] RunResult result_of(const Result<sim::Summary, sim::RunFailure>& summary);
-[[nodiscard]] RunResult result_of(const Result<sim::RelaySummary, sim::RunFailure>& summary);
+[[nodiscard]] RunResult result_of(const report::ModelRun& run, const report::RunOutcome& outcome);
 
 }  // namespace bezant::sweep

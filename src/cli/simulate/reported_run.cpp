@@ -1,0 +1,186 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/simulate/reported_run.hpp"
+
+#include <fmt/format.h>
+
+#include <iostream>
+
+#include "cli/common/participants_file.hpp"
+#include "cli/common/run_opening.hpp"
+#include "cli/common/signature_workers.hpp"
+#include "cli/common/status_line.hpp"
+#include "cli/simulate/run_output.hpp"
+#include "core/version/version.hpp"
+#include "sim/workload/keys.hpp"
+#include "study/report/blocks/introduction.hpp"
+#include "study/report/document/run_charts.hpp"
+#include "study/report/event_log.hpp"
+#include "study/report/final_report.hpp"
+#include "study/report/models/model_run.hpp"
+#include "study/report/network_file.hpp"
+#include "study/report/run_ledger.hpp"
+#include "study/report/run_source.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+std::string progress_text(const report::RunProgress& progress, double seconds) {
+    const auto [share, elapsed, events] = progress;
+    const std::string left =
+        share > 0.01 ? fmt::format(", {:.0f} s left", seconds * (1.0 - share) / share) : "";
+    return fmt::format("{:3.0f} %  {:.0f} s of virtual time, {:.0f} thousand events a second{}",
+                       share * 100.0, static_cast<double>(elapsed.microseconds) / 1e6,
+                       static_cast<double>(events) / seconds / 1e3, left);
+}
+
+class ReportedRun {
+public:
+    ReportedRun(const sim::LoadedScenario& loaded, const ReportOptions& options)
+        : options_(options),
+          style_(output_style(options.colour)),
+          loaded_(loaded),
+          verifier_(make_signature_workers()) {}
+
+    ExitCode run() {
+        const auto chart_names = report::run_chart_names();
+        if (auto good = check_figures(options_.figures, chart_names); !good)
+            return print_failure(good.error());
+        if (auto made = make_run(); !made) return cannot_write(made.error());
+        if (!options_.json) introduce();
+        std::cout.flush();
+        StatusLine line{errors_go_to_terminal()};
+        const report::RunOutcome outcome = run_->finish([&] {
+            if (line.is_due()) line.show(progress_text(run_->progress(), line.seconds()));
+        });
+        const double seconds = line.seconds();
+        line.clear();
+        const std::string json =
+            run_->summary_json(program_version(), seconds, sim::warnings_of(loaded_));
+        if (auto done = write_files(json); !done) return cannot_write(done.error());
+        if (!outcome.failure && !options_.figures.is_empty()) {
+            if (auto done = write_figures(); !done) return print_failure(done.error());
+        }
+        options_.json ? fmt::print("{}\n", json) : print(outcome, seconds);
+        if (const auto& failure = outcome.failure) {
+            print_error(fmt::format("the run failed its check '{}' {}", failure->check,
+                                    names().named(failure->detail)),
+                        failure->advice.empty()
+                            ? fmt::format("repeat the run with --seed {}", failure->seed)
+                            : failure->advice);
+        }
+        return outcome.error.empty() ? ExitCode::good : ExitCode::check_failed;
+    }
+
+private:
+    Result<void> make_run() {
+        const bool writes = !options_.out.empty();
+        report::RunOptions wanted{.tables = writes,
+                                  .messages = writes,
+                                  .charts = !options_.figures.is_empty(),
+                                  .signatures = verifier_.get()};
+        if (writes) {
+            auto opened = RunOutput::open(options_.out);
+            if (!opened) return unexpected{opened.error()};
+            output_.emplace(*std::move(opened));
+            const auto arrivals =
+                options_.arrivals ? output_->open_file("arrivals.csv") : report::LineSink{};
+            if (!arrivals) return unexpected{arrivals.error()};
+            wanted.arrivals = *arrivals;
+        }
+        run_ = report::make_run(loaded_, wanted);
+        return run_->world() != nullptr ? observe(*run_->world()) : Result<void>{};
+    }
+
+    /// Only full nodes have events and rounds.
+    Result<void> observe(sim::World& world) {
+        people_.emplace(world, loaded_.topology.labels);
+        if (!options_.json && loaded_.scenario.workload.kind == sim::WorkloadKind::rounds)
+            world.add_observer(rounds_.emplace(std::cout, style_, *people_, options_.report));
+        if (!output_) return {};
+        const auto events = output_->open_file("events.jsonl");
+        if (!events) return unexpected{events.error()};
+        world.add_observer(event_log_.emplace(*events));
+        return {};
+    }
+
+    [[nodiscard]] report::Roster names() const {
+        return {loaded_.scenario.participants, loaded_.topology.labels};
+    }
+
+    [[nodiscard]] report::IdentityOf identities() const {
+        return [keys = sim::Keys{loaded_.scenario.seed}](sim::ParticipantId who) {
+            const PublicKey key = keys.of_participant(who).public_key();
+            return report::Identity{.key = key, .owners = {public_key_hash(key)}};
+        };
+    }
+
+    void introduce() const {
+        if (!people_)
+            return print_opening(
+                style_, loaded_,
+                report::labels_of(loaded_.scenario.participants, loaded_.topology.labels));
+        print_opening(style_, loaded_, people_->all_numbered());
+        report::print_introduction(std::cout, style_, *people_, run_->world()->graph(),
+                                   identities(), options_.report);
+    }
+
+    Result<void> write_files(const std::string& summary) {
+        if (!output_) return {};
+        std::vector<report::Table> all = run_->tables();
+        if (people_) {
+            const Bytes ledger = report::ledger_file_of(*run_->world());
+            all.push_back({"ledger.bzt", {ledger.begin(), ledger.end()}});
+        }
+        all.push_back({"network.graphml", report::network_file(run_->network())});
+        all.push_back({"summary.json", summary + "\n"});
+        if (auto done = output_->finish(all); !done || !people_) return done;
+        return write_participants(options_.out, *people_, identities());
+    }
+
+    Result<void> write_figures() {
+        const auto charts = run_->charts();
+        if (auto done = write_plots(options_.figures, charts); !done) return done;
+        return write_report(
+            options_.figures,
+            run_->document(charts, report::source_of(options_.choice, loaded_, program_version())));
+    }
+
+    /// Prints the attack also after a failure, which it may explain.
+    void print(const report::RunOutcome& outcome, double seconds) {
+        if (!outcome.failure) {
+            run_->print(std::cout, style_);
+            std::cout << fmt::format("  took {:.2f} s\n", seconds);
+            if (output_) std::cout << output_->listing(style_, people_ ? "participants.json" : "");
+            if (!options_.figures.report.empty())
+                std::cout << fmt::format("  report written to {}\n", options_.figures.report);
+        }
+        if (outcome.attack)
+            report::print_attack(std::cout, style_, names(), loaded_.scenario.attack.attacker,
+                                 *outcome.attack);
+        std::cout.flush();
+    }
+
+    static ExitCode cannot_write(const Error& error) {
+        print_error(error.what, "choose another folder with --out");
+        return ExitCode::environment;
+    }
+
+    const ReportOptions& options_;
+    report::TextStyle style_;
+    const sim::LoadedScenario& loaded_;
+    std::unique_ptr<system::SignaturePool> verifier_;
+    std::optional<RunOutput> output_;
+    std::unique_ptr<report::ModelRun> run_;
+    std::optional<report::People> people_;  ///< if the participants are full nodes
+    std::optional<report::RoundReport> rounds_;
+    std::optional<report::EventLog> event_log_;
+};
+
+}  // namespace
+
+ExitCode run_and_report(const sim::LoadedScenario& loaded, const ReportOptions& options) {
+    return ReportedRun{loaded, options}.run();
+}
+
+}  // namespace bezant::cli
