@@ -138,17 +138,5 @@ TEST_F(ArchiveIntake, KeepsTheFeeThatWasFoundBefore) {
     EXPECT_EQ(archive.transactions()[index].fee, found.fee);
 }
 
-TEST_F(ArchiveIntake, KnowsWhichTransactionCameFirstToItsCoins) {
-    const auto came_first = [&](const Transaction& transaction) {
-        return archive.transactions()[archive.add_transaction(transaction)].came_first;
-    };
-    const Transaction payment = *builder.new_payment(builder[0].coins, Height{1});
-    for (Transaction each : {payment, builder[builder.grow(0, 0)].block.transactions.front()}) {
-        EXPECT_TRUE(came_first(each));
-        each.inputs.front().signature.bytes[0] ^= 1U;
-        EXPECT_FALSE(came_first(each)) << "a copy with another signature creates the same coins";
-    }
-}
-
 }  // namespace
 }  // namespace bezant

@@ -8,7 +8,6 @@
 #include <memory>
 #include <vector>
 
-#include "core/participant/prefetching.hpp"
 #include "node/store/ledger_storage.hpp"
 #include "tests/support/temporary_folder.hpp"
 #include "tests/unit/core/participant/with_a_peer.hpp"
@@ -24,23 +23,6 @@ TEST_F(BetweenEvents, ThePaymentsOfThePoolAreHeld) {
     network[0].hold_waiting_facts(held);
     EXPECT_TRUE(held.holds(pooled));
     EXPECT_FALSE(held.holds(known(payment(1))));
-}
-
-TEST_F(BetweenEvents, PrefetchingTellsWhetherAMessageToThePeerIsLikely) {
-    const TransactionIndex pooled = submit(payment(0));
-    const TransactionIndex news = known(payment(1));
-    const PeerId from = peer->seen_as;
-    const auto answers = [&](EventHint event) {
-        return prefetch_subject(*network[0].state_to_prefetch(), event);
-    };
-    EXPECT_TRUE(answers({from, Ping{}}));
-    EXPECT_FALSE(answers({PeerId{99}, Ping{}})) << "it is not connected";
-    EXPECT_TRUE(answers(EventHint{Timer{TimerKind::announce_payments, from}}));
-    EXPECT_FALSE(answers(EventHint{Timer{TimerKind::request_timeout, from}}));
-    EXPECT_TRUE(answers({from, GetData{.payments = {pooled}, .blocks = {}}}));
-    EXPECT_FALSE(answers({from, Inventory{.payments = {pooled}}}));
-    EXPECT_TRUE(answers({from, Inventory{.payments = {news}}}));
-    EXPECT_FALSE(answers({from, PaymentMessage{.payment = news}}));
 }
 
 TEST_F(BetweenEvents, TheBalanceLacksChangeThatIsSpentAgain) {

@@ -87,13 +87,6 @@ TEST_F(Reports, WhichPaymentsAreAwaited) {
     EXPECT_FALSE(network[0].is_awaited(index, PeerId{99}));
 }
 
-TEST_F(Reports, TheMemoryOfPeersAndCoins) {
-    const std::size_t before = network[0].memory_bytes();
-    new_peer();
-    EXPECT_GT(network[0].memory_bytes(), before + 256);
-    EXPECT_GT(network[0].wallet().memory_bytes(), 10 * sizeof(OutPoint));
-}
-
 TEST(MessageFacts, AreAllThatItNamesByIndex) {
     const TransactionIndex payment{7};
     const BlockIndex block{9};

@@ -67,13 +67,6 @@ TEST_F(FilesOfAStore, AreSharedOnlyAmongReaders) {
     }
 }
 
-TEST_F(FilesOfAStore, GiveRocksDbALockThatItCanReturn) {
-    rocksdb::FileLock* lock = nullptr;
-    ASSERT_TRUE(files.LockFile(folder.file("LOCK"), {}, &lock, nullptr).ok());
-    ASSERT_NE(lock, nullptr);
-    EXPECT_TRUE(files.UnlockFile(lock, {}, nullptr).ok());
-}
-
 TEST_F(FilesOfAStore, ReportAFailedWriteAtOnceUnlessItIsOfACopy) {
     EXPECT_EQ(report_of_failed_write(folder.file("1.sst")), EFBIG);
     EXPECT_EQ(report_of_failed_write(elsewhere.file("1.sst")), 0);

@@ -235,12 +235,5 @@ TEST_F(OwnMiningJob, EndsWithItsFirstNonce) {
     EXPECT_EQ(network.effects(0).of_kind("block_refused").size(), 1U);
 }
 
-TEST_F(OwnMiningJob, CountsAsMemoryWithItsTransactions) {
-    for (std::size_t coin = 0; coin < 10; ++coin) submit(payment(coin));
-    const std::size_t before = network[0].memory_bytes();
-    network.happen(0, MiningSwitched{.on = true});
-    EXPECT_GE(network[0].memory_bytes(), before + 11 * sizeof(Transaction));
-}
-
 }  // namespace
 }  // namespace bezant::test

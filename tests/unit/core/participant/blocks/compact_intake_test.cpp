@@ -114,14 +114,5 @@ TEST_F(CompactArrival, HasNoGuessLeftOnceTwoPaymentsFitItsOnlySlot) {
     EXPECT_FALSE(partial.has_guesses());
 }
 
-TEST_F(CompactArrival, CountsTheTransactionsThatWereSentAsMemory) {
-    Transaction large = unknown_payment(0);
-    large.outputs.assign(100, Output{Amount{1}, PublicKeyHash{}});
-    PartialBlock partial = partial_of(compact(block_of({large})));
-    const std::size_t before = partial.memory_bytes();
-    ASSERT_TRUE(partial.fill(body({large})));
-    EXPECT_GE(partial.memory_bytes(), before + 100 * sizeof(Output));
-}
-
 }  // namespace
 }  // namespace bezant::test

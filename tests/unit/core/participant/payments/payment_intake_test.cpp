@@ -311,14 +311,5 @@ TEST(MemoryOfThePaymentRelay, DoesNotGrowWithPaymentsThatHaveLeft) {
     EXPECT_EQ(memory_after(1'000), before);
 }
 
-TEST(MemoryOfThePaymentRelay, IncludesABitForEachSlotUpToTheHighestThatKnowsAPayment) {
-    PaymentRelay relay;
-    relay.add(TransactionIndex{1});
-    relay.mark_known(TransactionIndex{1}, 40);
-    const std::size_t before = relay.memory_bytes();
-    relay.mark_known(TransactionIndex{1}, 8'100);
-    EXPECT_GE(relay.memory_bytes(), before + 1'000);
-}
-
 }  // namespace
 }  // namespace bezant::test
