@@ -131,7 +131,9 @@ void NodeLog::pool_restored(const Result<std::size_t>& payments) const {
     spdlog::logger& log = log_.of(LogCategory::pool);
     if (!payments)
         log.warn("the pool begins empty: {}", payments.error().what);
-    else if (*payments > 0)
+    else if (*payments == 1)
+        log.info("1 payment of the last run is in the pool again");
+    else if (*payments > 1)
         log.info("{} payments of the last run are in the pool again", *payments);
 }
 

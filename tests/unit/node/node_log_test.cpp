@@ -189,11 +189,13 @@ TEST_F(NodeLogTest, NamesEachOfTheFirstHundredRefusedKeysOnce) {
 TEST_F(NodeLogTest, SaysWhatBecameOfThePoolTheStoreAndABannedHost) {
     written_.pool_restored(0);
     written_.pool_restored(1);
+    written_.pool_restored(2);
     written_.pool_restored(unexpected{input_error("torn")});
     written_.pool_not_saved(input_error("full"));
     written_.lost_last_write();
     written_.banned(node_.neighbour(1, {ipv4_host(11, 0, 0, 1), 5}), Misconduct::flooding);
-    EXPECT_THAT(lines(), ElementsAre(HasSubstr("1 payments of the last run"),
+    EXPECT_THAT(lines(), ElementsAre(HasSubstr("1 payment of the last run is"),
+                                     HasSubstr("2 payments of the last run are"),
                                      HasSubstr("begins empty: torn"), HasSubstr("not saved: full"),
                                      HasSubstr("last write to the store"),
                                      HasSubstr("banned the host of 11.0.0.1:5: flooding")));

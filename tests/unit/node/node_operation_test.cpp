@@ -149,7 +149,7 @@ TEST_F(OperatedNode, KeepsItsPoolOverARestartOrSaysWhyNot) {
     node_->handle(PaymentSubmitted{node_->add_transaction(payment())});
     start();
     EXPECT_EQ(node_->participant().mempool().size(), 1U);
-    EXPECT_EQ(logged("1 payments of the last run"), 1U);
+    EXPECT_EQ(logged("1 payment of the last run"), 1U);
     std::filesystem::remove(options_.folder / "pool");
     std::filesystem::create_directories(options_.folder / "pool" / "obstacle");
     node_.reset();
