@@ -44,10 +44,10 @@ ByteView view(const rocksdb::Slice& slice) {
 /// Stops RocksDB from counting its steps on this thread. Nothing reads the counters.
 void disable_counters() { rocksdb::SetPerfLevel(rocksdb::PerfLevel::kDisable); }
 
-Error damaged(const std::string& folder, const std::string& what) {
+Error damaged(const std::string& folder, const Damage& damage) {
     return open_error(
         ErrorKind::input, folder,
-        "is damaged (" + what + "): " + (what.ends_with("is missing") ? "put it back, or " : "") +
+        "is damaged (" + damage.what + "): " + (damage.is_missing ? "put it back, or " : "") +
             "move the folder away and let the node download the ledger again; wallet keys "
             "are in other files and are not affected");
 }
@@ -81,7 +81,7 @@ Error explain(const rocksdb::Status& status, const StoreFiles& files, const std:
     if (const int error = files.first_error()) return error_of_system(error, folder);
     if (const auto damage = files.first_damage()) return damaged(folder, *damage);
     if (status.IsIOError() && !status.IsPathNotFound()) return error_of_system(EIO, folder);
-    return damaged(folder, status.ToString());
+    return damaged(folder, Damage{status.ToString()});
 }
 
 /// Reports the error to the operator and ends the program. The exit code says whether the error may
@@ -313,8 +313,12 @@ std::optional<Bytes> Database::get(Family family, ByteView key) const {
     const rocksdb::Status status = handle_->checked(
         handle_->database->Get(handle_->reading(), handle_->of(family), slice(key), &value));
     if (status.IsNotFound()) return std::nullopt;
-    if (status.IsCorruption() && family == Family::blocks && handle_->files->first_error() == 0)
-        fail("block " + to_hex_reversed(key) + " cannot be read: " + status.ToString());
+    if (status.IsCorruption() && family == Family::blocks && handle_->files->first_error() == 0) {
+        const auto cause = handle_->files->first_damage();
+        fail(Damage{
+            .what = "block " + to_hex_reversed(key) + " cannot be read: " + status.ToString(),
+            .is_missing = cause && cause->is_missing});
+    }
     if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
     const ByteView bytes = view(value);
     return Bytes{bytes.begin(), bytes.end()};
@@ -385,8 +389,8 @@ Result<void, StorageError> Database::finish_write() {
     return {};
 }
 
-void Database::fail(const std::string& what) const {
-    end_program(handle_->options, damaged(handle_->folder, what));
+void Database::fail(const Damage& damage) const {
+    end_program(handle_->options, damaged(handle_->folder, damage));
 }
 
 void Database::exit_after_failed_write() const {

@@ -12,6 +12,7 @@
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
 #include "core/chain/storage.hpp"
+#include "node/store/damage.hpp"
 
 namespace bezant::store {
 
@@ -118,7 +119,8 @@ public:
     [[nodiscard]] Result<void, StorageError> finish_write();
 
     /// Reports to the operator that a record is damaged, and ends the program.
-    [[noreturn]] void fail(const std::string& what) const;
+    [[noreturn]] void fail(const Damage& damage) const;
+    [[noreturn]] void fail(const std::string& what) const { fail(Damage{what}); }
     /// Reports to the operator that a write failed, and ends the program.
     [[noreturn]] void exit_after_failed_write() const;
 

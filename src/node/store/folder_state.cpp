@@ -52,8 +52,8 @@ bool is_missing(const path& file) {
     return !std::filesystem::exists(file, failure) && !failure;
 }
 
-std::string invalid_record(const path& file) {
-    return "the file " + file.filename().string() + " has an invalid record";
+Damage invalid_record(const path& file) {
+    return {"the file " + file.filename().string() + " has an invalid record"};
 }
 
 bool is_manifest(const path& file) {
@@ -63,10 +63,10 @@ bool is_manifest(const path& file) {
            name.find_first_not_of("0123456789", beginning.size()) == std::string::npos;
 }
 
-std::optional<std::string> manifest_damage(const std::string& folder) {
+std::optional<Damage> manifest_damage(const std::string& folder) {
     if (is_missing(path{folder} / "CURRENT")) return missing_file("CURRENT");
     const path manifest = manifest_of(folder);
-    if (!is_manifest(manifest)) return "the file CURRENT names no manifest";
+    if (!is_manifest(manifest)) return Damage{"the file CURRENT names no manifest"};
     if (is_missing(manifest)) return missing_file(manifest);
     const LogState state = state_of_log(manifest.string());
     if (state == LogState::damaged || (state == LogState::torn && is_marked_closed(folder)))
@@ -76,16 +76,17 @@ std::optional<std::string> manifest_damage(const std::string& folder) {
 
 /// Finds missing logs even if their marks are lost, or are those of older logs. RocksDB writes its
 /// options after it has created its first log, and has a log from then on.
-std::optional<std::string> loss_of_all_logs(const std::string& folder,
-                                            const std::vector<path>& files) {
+std::optional<Damage> loss_of_all_logs(const std::string& folder, const std::vector<path>& files) {
     if (!has_file_named(files, "OPTIONS-") || std::ranges::any_of(files, is_log) ||
         is_marked_closed(folder))
         return std::nullopt;
     for (const path& file : files | std::views::reverse)
         if (is_log_mark(file)) return missing_file(log_of_mark(file));
-    return missing_file(manifest_of(folder) += ".closed") +
-           ", which a normal stop leaves; or else its file NUMBER.log, which has the newest data, "
-           "is missing";
+    Damage damage = missing_file(manifest_of(folder) += ".closed");
+    damage.what +=
+        ", which a normal stop leaves; or else its file NUMBER.log, which has the newest data, "
+        "is missing";
+    return damage;
 }
 
 bool was_emptied(const path& log) {
@@ -105,7 +106,7 @@ void check_logs(const std::vector<path>& files, FolderState& state) {
         const LogState log = state_of_log(file.string());
         if (was_emptied(file))
             state.log_errors[file.filename()] =
-                "the file " + file.filename().string() + " was emptied";
+                Damage{"the file " + file.filename().string() + " was emptied"};
         else if (log == LogState::damaged || (log == LogState::torn && do_changes_follow))
             state.log_errors[file.filename()] = invalid_record(file);
         else if (log == LogState::torn)
@@ -116,8 +117,8 @@ void check_logs(const std::vector<path>& files, FolderState& state) {
 
 }  // namespace
 
-std::string missing_file(const path& file) {
-    return "the file " + file.filename().string() + " is missing";
+Damage missing_file(const path& file) {
+    return {.what = "the file " + file.filename().string() + " is missing", .is_missing = true};
 }
 
 bool is_database(const std::string& folder) {

@@ -7,11 +7,12 @@
 #include <string>
 
 #include "core/base/error.hpp"
+#include "node/store/damage.hpp"
 
 namespace bezant::store {
 
 /// Says that this file of a store is missing.
-[[nodiscard]] std::string missing_file(const std::filesystem::path& file);
+[[nodiscard]] Damage missing_file(const std::filesystem::path& file);
 
 /// Returns whether the folder contains a database, which may lack some of its files.
 [[nodiscard]] bool is_database(const std::string& folder);
@@ -21,11 +22,11 @@ namespace bezant::store {
 
 /// What is wrong with each log that is missing or has lost data, by its file's name. Such a log is
 /// harmless if tables contain its data, which only RocksDB knows (StoreFiles::begin_recovery).
-using LogErrors = std::map<std::string, std::string>;
+using LogErrors = std::map<std::string, Damage>;
 
 /// The condition of a store, known before it is opened.
 struct FolderState {
-    std::optional<std::string> damage{};  ///< why it cannot be used, although RocksDB may accept it
+    std::optional<Damage> damage{};  ///< why it cannot be used, although RocksDB may accept it
     LogErrors log_errors{};
     bool is_torn = false;  ///< the last write is incomplete
 };

@@ -128,13 +128,13 @@ IOStatus StoreFiles::note_error(IOStatus status) {
     return status;
 }
 
-IOStatus StoreFiles::note_damage(const std::string& what) {
+IOStatus StoreFiles::note_damage(const Damage& damage) {
     const std::scoped_lock held{damage_mutex_};
-    if (!first_damage_) first_damage_ = what;
-    return IOStatus::Corruption(what);
+    if (!first_damage_) first_damage_ = damage;
+    return IOStatus::Corruption(damage.what);
 }
 
-std::optional<std::string> StoreFiles::first_damage() const {
+std::optional<Damage> StoreFiles::first_damage() const {
     const std::scoped_lock held{damage_mutex_};
     return first_damage_;
 }

@@ -42,7 +42,7 @@ public:
     [[nodiscard]] int first_error() const { return first_error_; }
 
     /// Returns why the first file was refused that is missing or has lost data, if there was one.
-    [[nodiscard]] std::optional<std::string> first_damage() const;
+    [[nodiscard]] std::optional<Damage> first_damage() const;
 
     /// Until `end_recovery`, these logs are listed even if they are missing, and opening one fails
     /// with its error. So RocksDB refuses the store if it needs one of them, and only then. Must be
@@ -79,7 +79,7 @@ public:
 
 private:
     rocksdb::IOStatus note_error(rocksdb::IOStatus status);
-    rocksdb::IOStatus note_damage(const std::string& what);
+    rocksdb::IOStatus note_damage(const Damage& damage);
     rocksdb::IOStatus mark_log(const std::string& log);
 
     std::string folder_;
@@ -88,7 +88,7 @@ private:
     std::atomic<bool> is_recovering_ = false;
     std::atomic<int> first_error_ = 0;
     mutable std::mutex damage_mutex_;
-    std::optional<std::string> first_damage_;
+    std::optional<Damage> first_damage_;
     int lock_ = -1;
 };
 

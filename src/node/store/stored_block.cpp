@@ -18,7 +18,8 @@ struct Source {
 
 Block body_of(StoredLedger& ledger, const BlockHash& hash) {
     auto block = ledger.block(hash);
-    if (!block) ledger.database().fail("a stored block is missing");
+    if (!block)
+        ledger.database().fail(Damage{.what = "a stored block is missing", .is_missing = true});
     return *std::move(block);
 }
 

@@ -35,7 +35,7 @@ TEST_F(FolderOfAStore, MayHaveATornEndOnlyInTheChangedLogWithTheHighestNumber) {
     for (const int number : {8, 11, 6, 13, 9, 12, 7, 10}) {
         const std::string name = std::to_string(number) + ".log";
         make(name, noise(20));
-        if (number != 13) expected[name] = "the file " + name + " has an invalid record";
+        if (number != 13) expected[name].what = "the file " + name + " has an invalid record";
     }
     make("14.log", noise(19));  // no longer than a write without changes
     EXPECT_EQ(state().log_errors, expected);
@@ -48,8 +48,9 @@ TEST_F(FolderOfAStore, HasLostALogThatIsMissingOrEmptyAgainstItsMark) {
     make("3.log");
     make("4.expected");
     make("4.log");
-    EXPECT_EQ(state().log_errors, (LogErrors{{"2.log", "the file 2.log is missing"},
-                                             {"3.log", "the file 3.log was emptied"}}));
+    EXPECT_EQ(state().log_errors,
+              (LogErrors{{"2.log", {.what = "the file 2.log is missing", .is_missing = true}},
+                         {"3.log", {.what = "the file 3.log was emptied"}}}));
     EXPECT_FALSE(state().is_torn);
 }
 
@@ -73,7 +74,7 @@ TEST_F(FolderOfAStore, HasADamagedLogIfOnlyTheLengthOfItsLastRecordIsWrong) {
 
 TEST_F(FolderOfAStore, IsDamagedWithoutTheManifestThatCurrentNames) {
     make("CURRENT", "MANIFEST-2\n");
-    EXPECT_EQ(state().damage, "the file MANIFEST-2 is missing");
+    EXPECT_EQ(state().damage, missing_file("MANIFEST-2"));
 }
 
 TEST_F(FolderOfAStore, HasAWholeLogIfItEndsWithThePaddingOfABlock) {
@@ -88,7 +89,7 @@ TEST_F(FolderOfAStore, IsADatabaseWithoutCurrentOnlyIfItHasData) {
     std::filesystem::remove(folder.file("CURRENT"));
     EXPECT_FALSE(is_database(folder.path()));
     make("2.sst");
-    EXPECT_EQ(state().damage, "the file CURRENT is missing");
+    EXPECT_EQ(state().damage, missing_file("CURRENT"));
 }
 
 TEST_F(FolderOfAStore, IsNotDamagedIfCurrentOnlyCannotBeOpened) {

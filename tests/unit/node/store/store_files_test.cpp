@@ -88,7 +88,7 @@ TEST_F(FilesOfAStore, NameTheFirstMissingTable) {
     EXPECT_EQ(files.first_damage(), std::nullopt);
     EXPECT_TRUE(open_table("2.sst").IsCorruption());
     EXPECT_TRUE(open_table("3.sst").IsCorruption());
-    EXPECT_EQ(files.first_damage(), "the file 2.sst is missing");
+    EXPECT_EQ(files.first_damage(), missing_file("2.sst"));
 }
 
 TEST_F(FilesOfAStore, MarkALogAsLongAsItExistsAndAgainWhenItHasDataOnTheDisk) {
@@ -105,11 +105,11 @@ TEST_F(FilesOfAStore, MarkALogAsLongAsItExistsAndAgainWhenItHasDataOnTheDisk) {
 
 TEST_F(FilesOfAStore, ListAndRefuseLostLogsOnlyDuringTheRecovery) {
     std::ofstream{folder.file("1.log")} << "data";
-    files.begin_recovery({{"1.log", "it is cut off"}, {"2.log", "it is gone"}});
+    files.begin_recovery({{"1.log", Damage{"it is cut off"}}, {"2.log", Damage{"it is gone"}}});
     EXPECT_THAT(listing(folder.path()), testing::UnorderedElementsAre("1.log", "2.log"));
     EXPECT_THAT(listing(elsewhere.path()), testing::IsEmpty());
     EXPECT_TRUE(open_log("1.log").IsCorruption());
-    EXPECT_EQ(files.first_damage(), "it is cut off");
+    EXPECT_EQ(files.first_damage(), Damage{"it is cut off"});
     files.end_recovery();
     EXPECT_THAT(listing(folder.path()), testing::ElementsAre("1.log"));
     EXPECT_TRUE(open_log("1.log").ok());
