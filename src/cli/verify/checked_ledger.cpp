@@ -134,15 +134,11 @@ Result<CheckedLedger, ExitCode> check_ledger_file(const std::string& path, KeptB
     return *std::move(checked);
 }
 
-/// Adds to the error of a store that is in use how to ask the node instead.
-Error with_advice_for_running_node(Error error, const std::filesystem::path& data) {
-    if (error.what.contains("is in use by another process")) {
-        error.advice = fmt::format(
-            "a node that is running shows its ledger itself: bezant rpc --data {} "
-            "getblockchaininfo",
-            shell_word(data.string()));
-    }
-    return error;
+/// Says how to ask the node that uses this data folder.
+std::string advice_for_running_node(const std::filesystem::path& data) {
+    return fmt::format(
+        "a node that is running shows its ledger itself: bezant rpc --data {} getblockchaininfo",
+        shell_word(data.string()));
 }
 
 Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path& path,
@@ -150,11 +146,9 @@ Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path&
     const std::filesystem::path inner = path / "store";
     const bool is_data_folder = store::is_database(inner.string());
     const std::string folder = is_data_folder ? inner : path;
-    const auto ledger = store::StoredLedger::open_to_read(folder);
-    if (!ledger) {
-        return unexpected{print_failure(
-            with_advice_for_running_node(ledger.error(), is_data_folder ? path : path / ".."))};
-    }
+    const auto ledger = store::StoredLedger::open_to_read(
+        folder, {.advice_if_in_use = advice_for_running_node(is_data_folder ? path : path / "..")});
+    if (!ledger) return unexpected{print_failure(ledger.error())};
     const store::Database& database = (*ledger)->database();
     if (const auto read = database.read_all(); !read)
         return unexpected{print_failure(read.error())};

@@ -138,7 +138,11 @@ struct Database::Handle {
     }
 
     [[nodiscard]] std::optional<Error> open() {
-        if (const int error = files->lock(options.access)) return error_of_system(error, folder);
+        if (const int code = files->lock(options.access)) {
+            Error error = error_of_system(code, folder);
+            if (code == EWOULDBLOCK) error.advice = options.advice_if_in_use;
+            return error;
+        }
         const FolderState state = state_of_folder(folder);
         if (state.damage) return damaged(folder, *state.damage);
         is_torn = state.is_torn;

@@ -49,6 +49,9 @@ struct DatabaseOptions {
     /// or written. Afterwards the text is printed and the program ends, with exit code 3 if the
     /// store is damaged and 4 otherwise.
     std::function<void(const std::string&)> failed{};
+    /// Becomes the advice of the error if the database is not opened because another process uses
+    /// it.
+    std::string advice_if_in_use{};
 };
 
 /// A RocksDB database in a folder: families of keys and values, with atomic writes. Only this layer

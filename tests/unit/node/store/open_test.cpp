@@ -61,6 +61,18 @@ TEST(OpeningAStore, IsPossibleForOneProcessAtATime) {
     EXPECT_THAT(error.what, HasSubstr("is in use by another process"));
 }
 
+TEST(OpeningAStore, GivesTheCallersAdviceOnlyIfItIsInUse) {
+    const TemporaryFolder folder;
+    const auto advice = [&] {
+        const auto opened =
+            StoredLedger::open_to_read(folder.file("store"), {.advice_if_in_use = "ask the node"});
+        return opened ? "opened" : opened.error().advice;
+    };
+    EXPECT_EQ(advice(), "");
+    const auto first = StoredLedger::open(folder.file("store"), local()).value();
+    EXPECT_EQ(advice(), "ask the node");
+}
+
 TEST(OpeningAStore, OfAnotherNetworkIsRefused) {
     const TemporaryFolder folder;
     make_store(folder.file("store"));
