@@ -20,6 +20,7 @@ struct RunFailure {
     /// After a separation: the groups that are still connected, the smallest first.
     std::vector<std::vector<ParticipantId>> parts;
     std::optional<AttackOutcome> attack;  ///< the attack's outcome until then
+    std::string advice{};  ///< which setting to change; only the relay model gives it
 };
 
 }  // namespace bezant::sim

@@ -19,6 +19,8 @@ namespace bezant::sim {
 
 namespace {
 
+constexpr const char* slower_mining_advice = "raise network.hashes_per_block to slow down mining";
+
 std::vector<std::uint64_t> sums_of(const std::vector<HashRate>& rates) {
     std::vector<std::uint64_t> sums;
     std::uint64_t sum = 0;
@@ -104,7 +106,8 @@ Result<RelaySummary, RunFailure> RelayWorld::finish() {
         if (strategists_) strategists_->end_races();
         engine_.finish();
         if (common_tip() && !engine_.has_overflowed()) break;
-        if (tie_breaks == tie_breaks_max) fail("the participants do not come to agree");
+        if (tie_breaks == tie_breaks_max)
+            fail("the participants do not come to agree", slower_mining_advice);
         find_before(UINT64_MAX);
     }
     if (failure_) return unexpected{*failure_};
@@ -135,7 +138,8 @@ void RelayWorld::find_before(std::uint64_t end_us) {
         static_cast<std::uint64_t>(time_random_.exponential(mean_interval()).microseconds);
     const std::uint64_t next_us = std::min(engine_.now_us() + wait_us, end_us);
     if (next_us > static_cast<std::uint64_t>(scenario_.virtual_time_max.microseconds))
-        return fail("the next block is not found within virtual_time_max");
+        return fail("the next block is not found within virtual_time_max",
+                    "raise virtual_time_max");
     engine_.advance_to(next_us);
     if (next_us == end_us) return;
     const ParticipantId miner = draw_miner();
@@ -146,17 +150,19 @@ void RelayWorld::find_before(std::uint64_t end_us) {
     }
     if (engine_.has_overflowed()) {
         fail(fmt::format("{} blocks are under way: they are found faster than they spread",
-                         RelayEvent::slots_max));
+                         RelayEvent::slots_max),
+             slower_mining_advice);
     }
 }
 
-void RelayWorld::fail(const std::string& why) {
+void RelayWorld::fail(const std::string& why, const std::string& advice) {
     failure_ = RunFailure{
         .check = "no_convergence",
         .detail = fmt::format("at {:.6f} s: {}", static_cast<double>(engine_.now_us()) / 1e6, why),
         .seed = scenario_.seed,
         .parts = {},
-        .attack = {}};
+        .attack = {},
+        .advice = advice};
 }
 
 bool RelayWorld::is_over() const {

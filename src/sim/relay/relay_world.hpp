@@ -71,7 +71,7 @@ private:
     [[nodiscard]] std::optional<RelayBlockIndex> common_tip() const;
     [[nodiscard]] RelayBlockIndex main_tip() const { return common_tip().value_or(engine_.best()); }
     [[nodiscard]] AttackOutcome attack_outcome(const RelaySummary& summary) const;
-    void fail(const std::string& why);
+    void fail(const std::string& why, const std::string& advice);
     [[nodiscard]] Duration mean_interval() const;
     [[nodiscard]] std::uint32_t block_bytes() const;
     /// Interpolates between the values for the first and the last block by the run's progress.

@@ -282,6 +282,7 @@ TEST(RelayWorld, FailsIfBlocksAreFoundFasterThanTheySpread) {
     ASSERT_FALSE(summary);
     EXPECT_EQ(summary.error().check, "no_convergence");
     EXPECT_NE(summary.error().detail.find("8192 blocks are under way"), std::string::npos);
+    EXPECT_TRUE(summary.error().advice.contains("hashes_per_block"));
 }
 
 TEST(RelayWorld, FailsIfBlocksTakeTooLong) {
@@ -292,6 +293,7 @@ TEST(RelayWorld, FailsIfBlocksTakeTooLong) {
     const auto summary = RelayWorld{scenario, topology_of(scenario, regions), regions}.run();
     ASSERT_FALSE(summary);
     EXPECT_NE(summary.error().detail.find("virtual_time_max"), std::string::npos);
+    EXPECT_TRUE(summary.error().advice.contains("virtual_time_max"));
 }
 
 TEST(RelayWorld, LetsMinersWinByTheirShare) {
