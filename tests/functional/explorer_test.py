@@ -35,6 +35,11 @@ class ExplorerTest(ProgramTest):
         start = json.loads(self.ask("/api/start")[1])
         self.assertEqual((start["kind"], start["network"]), ("node", "local"))
 
+    def test_a_refusal_tells_the_page_whether_an_index_would_help(self):
+        for kind, needs in (("tx", "index"), ("block", None)):
+            response, _ = self.ask(f"/rest/{kind}/{'1' * 64}.json")
+            self.assertEqual((response.status, response.headers["Bezant-Needs"]), (404, needs))
+
     def test_calls_still_need_the_cookie(self):
         self.assertEqual(self.ask("/", "POST")[0].status, 401)
 

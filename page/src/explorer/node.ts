@@ -6,10 +6,13 @@ import type { Coin, Payment } from "../protocol";
 export class NodeError extends Error {
   /** HTTP status; 0 if there was no answer. */
   readonly status: number;
+  /** Only a node with an index could answer, and this one keeps none. */
+  readonly needsIndex: boolean;
 
-  constructor(status: number, message: string) {
+  constructor(status: number, message: string, needsIndex = false) {
     super(message);
     this.status = status;
+    this.needsIndex = needsIndex;
   }
 }
 
@@ -18,7 +21,8 @@ async function read(path: string): Promise<Response> {
     throw new NodeError(0, "the node does not answer");
   });
   if (response.ok) return response;
-  throw new NodeError(response.status, (await response.text()).trim());
+  const needsIndex = response.headers.get("Bezant-Needs") === "index";
+  throw new NodeError(response.status, (await response.text()).trim(), needsIndex);
 }
 
 /** Gives the answer to a path under /rest/, which is written without ".json". */

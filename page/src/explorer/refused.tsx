@@ -9,7 +9,7 @@ export function Refused({ what, problem }: { what: string; problem: NodeError })
     <section className="card" role="alert">
       <h2>{what}</h2>
       <p>{sentence(problem.message)}</p>
-      {problem.message.includes("--index") && (
+      {problem.needsIndex && (
         <p className="soft">
           Stop the node and start it again with <code>bezant node --index</code> and its other flags. It then reads its
           blocks once, and keeps the index up to date.

@@ -13,9 +13,11 @@ namespace bezant::rpc {
 Result<store::IndexReader, RpcError> index_of(node::RunningNode& node) {
     const store::LedgerIndex* const index = node.index();
     if (index == nullptr) {
-        return fail(ErrorCode::miscellaneous,
-                    "this node keeps no index of transactions and addresses: start it with "
-                    "--index");
+        return unexpected{RpcError{
+            .code = ErrorCode::miscellaneous,
+            .message =
+                "this node keeps no index of transactions and addresses: start it with --index",
+            .needs_index = true}};
     }
     if (index->is_complete()) return index->reader();
     const auto height = index->height();

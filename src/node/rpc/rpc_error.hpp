@@ -43,6 +43,7 @@ enum class ErrorCode : int {
 struct RpcError {
     ErrorCode code{};
     std::string message;
+    bool needs_index = false;  ///< only a node with an index could answer, and this one keeps none
 };
 
 [[nodiscard]] inline unexpected<RpcError> fail(ErrorCode code, std::string message) {

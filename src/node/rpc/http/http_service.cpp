@@ -24,6 +24,13 @@ HttpResponse refusal(unsigned status, std::string_view why) {
     return {.status = status, .body = std::string{why} + "\n"};
 }
 
+/// The page chooses its advice by the header (page/src/explorer/node.ts).
+HttpResponse refusal(const RestError& error) {
+    HttpResponse response = refusal(error.status, error.message);
+    if (error.needs_index) response.more_headers.emplace_back("Bezant-Needs", "index");
+    return response;
+}
+
 HttpResponse response_with(const json::object& body) {
     return {.content_type = json_type, .body = json_text(body) + "\n"};
 }
@@ -165,7 +172,7 @@ HttpResponse HttpService::read(std::string_view target) const {
         return {.content_type = "text/plain; version=0.0.4; charset=utf-8",
                 .body = metrics_text(node_, statistics_, workers_)};
     auto found = answer_rest(node_, target);
-    if (!found) return refusal(found.error().status, found.error().message);
+    if (!found) return refusal(found.error());
     return {.content_type = found->content_type, .body = std::move(found->body)};
 }
 

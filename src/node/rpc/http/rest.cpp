@@ -34,6 +34,10 @@ unexpected<RestError> malformed(std::string message) {
 unexpected<RestError> not_found(std::string message) {
     return unexpected{RestError{.status = 404, .message = std::move(message)}};
 }
+unexpected<RestError> not_found(const RpcError& error) {
+    return unexpected{
+        RestError{.status = 404, .message = error.message, .needs_index = error.needs_index}};
+}
 
 RestAnswer in_json_format(const json::value& value) {
     return {.content_type = "application/json", .body = json_text(value, Doubles::shortest) + "\n"};
@@ -87,7 +91,7 @@ Result<Hash, RestError> hash_of(std::string_view text) {
 template <class Value>
 Result<Value, RestError> found_or_404(const Result<Value, RpcError>& found) {
     if (found) return *found;
-    return not_found(found.error().message);
+    return not_found(found.error());
 }
 
 RestResult block(node::RunningNode& node, std::string_view digits, Format format) {
@@ -162,7 +166,7 @@ json::object unspent_in_json(node::RunningNode& node, const OutPoint& outpoint, 
 RestResult page(const Result<json::object, RpcError>& found) {
     if (found) return in_json_format(*found);
     if (found.error().code == ErrorCode::invalid_parameter) return malformed(found.error().message);
-    return not_found(found.error().message);
+    return not_found(found.error());
 }
 
 /// A page of an address's transactions (`addresshistory`) or coins (`addressutxos`).

@@ -19,6 +19,7 @@ struct RestAnswer {
 struct RestError {
     unsigned status = 404;  ///< HTTP status: 400 if the path is malformed, 404 if nothing was found
     std::string message;
+    bool needs_index = false;  ///< only a node with an index could answer, and this one keeps none
 };
 
 /// Answers a request for a path that begins with /rest/. docs/api.md lists the paths; they are
