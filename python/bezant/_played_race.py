@@ -52,7 +52,11 @@ class _Table:
 
 
 class PlayedRace:
-    """Is to a simulation what _core.IdealRace is to a network without delays. After the last race no action is possible."""
+    """Runs a simulation in another thread, one decision of a miner at a time.
+
+    As in _core.IdealRace, `race` returns the state in which the miner must decide, and `act` takes an action and returns
+    the next such state. When the simulation has ended, the state has no possible action.
+    """
 
     def __init__(self, request: Request, miner: int) -> None:
         self._table = _Table()

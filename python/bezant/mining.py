@@ -21,6 +21,14 @@ _ADOPT, _OVERRIDE, _MATCH, _WAIT = range(len(ACTIONS))
 _MASKS = [numpy.array([bits >> action & 1 for action in range(len(ACTIONS))], dtype=numpy.int8) for bits in range(16)]
 
 
+def _action_or_fallback(action: int, possible: int) -> int:
+    """Returns the action if its bit is set in `possible`, and otherwise the possible action with the highest number.
+
+    That is "wait", except at `race_max`, where only the action that ends the race is possible.
+    """
+    return action if possible & (1 << action) else possible.bit_length() - 1
+
+
 class MiningEnv(gymnasium.Env):  # type: ignore[misc]
     """One step is one decision: after each block that the agent finds, or hears of.
 
@@ -97,8 +105,7 @@ class MiningEnv(gymnasium.Env):  # type: ignore[misc]
             raise InputError("no episode is under way; call reset")
         if type(action) is not int or not 0 <= action < len(ACTIONS):
             action = whole_number("action", action[()] if isinstance(action, numpy.ndarray) else action, 0, len(ACTIONS) - 1)
-        if not self._possible >> action & 1:
-            action = self._possible.bit_length() - 1  # wait, or the only one
+        action = _action_or_fallback(action, self._possible)
         won, settled = self._won, self._settled
         observation, info = self._see(self._races.act(action))
         self._steps += 1
