@@ -7,14 +7,11 @@ import numbers
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import cached_property
-from typing import TYPE_CHECKING, Any, Union
+from typing import Any, Union
 
 from . import _core
 from ._values import bezants_of, whole_number, wrong
 from .errors import InputError
-
-if TYPE_CHECKING:
-    from ._world_control import WorldControl
 
 
 class Roster:
@@ -70,8 +67,9 @@ class Block:
 class Participant:
     """A participant of a world. Each attribute says what it knows at the moment of the question."""
 
-    def __init__(self, world: WorldControl, number: int) -> None:
-        self._world, self._control, self._roster = world, world._control, world._roster
+    def __init__(self, control: _core.Control, roster: Roster, number: int, world: object) -> None:
+        self._control, self._roster = control, roster
+        self._world = world  # keeps the simulation behind `control` alive
         self.number = number
         self.name: str = self._roster.names[number]
 

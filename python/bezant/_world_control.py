@@ -24,7 +24,7 @@ class WorldControl:
         """Random numbers that follow from the run's seed."""
 
     def __getitem__(self, who: Who) -> Participant:
-        return Participant(self, self._roster.number_of(who))
+        return Participant(self._control, self._roster, self._roster.number_of(who), world=self)
 
     def __len__(self) -> int:
         return len(self._roster.names)

@@ -4,10 +4,7 @@ from __future__ import annotations
 
 import inspect
 import warnings
-from typing import TYPE_CHECKING
-
-if TYPE_CHECKING:
-    from ._run import Run
+from typing import Any
 
 
 class Error(Exception):
@@ -25,8 +22,8 @@ class ResourceError(Error, OSError):
 class RunError(Error):
     """A run has failed a check: for example, its participants were cut apart for good."""
 
-    run: Run | None = None
-    """What happened until then, if the run was brought to an end."""
+    run: Any = None
+    """A bezant.Run with what happened until then; None if the run was not brought to an end."""
 
 
 class InternalError(Error):
