@@ -18,8 +18,7 @@ struct Source {
 
 Block body_of(StoredLedger& ledger, const BlockHash& hash) {
     auto block = ledger.block(hash);
-    if (!block)
-        ledger.database().fail(Damage{.what = "a stored block is missing", .is_missing = true});
+    if (!block) ledger.database().fail(Damage{.what = "a stored block is missing"});
     return *std::move(block);
 }
 

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/base/time.hpp"
+#include "sim/observer.hpp"
 #include "sim/results/sentence.hpp"
-#include "sim/scenario.hpp"
 
 namespace bezant::sim {
 
