@@ -130,15 +130,15 @@ void NodeLog::not_allowed(const PublicKey& key) {
 void NodeLog::pool_restored(const Result<std::size_t>& payments) const {
     spdlog::logger& log = log_.of(LogCategory::pool);
     if (!payments)
-        log.warn("the pool begins empty: {}", payments.error().what);
+        log.warn("the mempool begins empty: {}", payments.error().what);
     else if (*payments == 1)
-        log.info("1 payment of the last run is in the pool again");
+        log.info("1 payment of the last run is in the mempool again");
     else if (*payments > 1)
-        log.info("{} payments of the last run are in the pool again", *payments);
+        log.info("{} payments of the last run are in the mempool again", *payments);
 }
 
 void NodeLog::pool_not_saved(const Error& error) const {
-    log_.of(LogCategory::pool).warn("the pool is not saved: {}", error.what);
+    log_.of(LogCategory::pool).warn("the mempool is not saved: {}", error.what);
 }
 
 void NodeLog::banned(const PeerReport& peer, Misconduct why) const {

@@ -34,7 +34,7 @@ class Samples:
         """Starts a node on the sample, and waits until it has submitted its wallet's waiting payment again."""
         node = Node(self.folder, "--wallet", wallet or self.folder / "wallet.bzw", "--index", "--outbound", 0)
         self.addCleanup(node.stop, signal.SIGKILL)
-        wait_until(lambda: self.call("getrawmempool"), "the waiting payment is in the pool")
+        wait_until(lambda: self.call("getrawmempool"), "the waiting payment is in the mempool")
         return node
 
     def call(self, *words):

@@ -289,8 +289,8 @@ void Node::read_line(std::string_view line) {
             broken(Promise::blame, fmt::format("{} disconnects an honest peer: {}", name, *why));
     }
     if (behind(line, " warning ")) warnings_ += line;
-    if (behind(line, "the pool begins empty"))
-        broken(Promise::loss, name + " cannot read its saved pool");
+    if (behind(line, "the mempool begins empty"))
+        broken(Promise::loss, name + " cannot read its saved mempool");
     if (behind(line, "see the ledger in a browser")) {
         cookie_ = text_of(disk.folder() / "data/.cookie");
         has_started_ = true;

@@ -221,7 +221,7 @@ private:
                 test::make_payment({&coin, 1}, std::vector(outputs, each), world_.plan.parameters);
             world_.nodes.front().call("sendrawtransaction", json::array{to_hex(encoded(payment))});
         }
-        note(world_.nodes.front(), Counted::full_pool, "its pool is full");
+        note(world_.nodes.front(), Counted::full_pool, "its mempool is full");
         sleep_for(interval_ * 5);
         set_mining(miner(), true);
     }

@@ -38,7 +38,7 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
     if (!own || !tip || own.value != tip.value) return node.name + " has another tip, or none";
     const Answer pool = node.call("getrawmempool");
     if (!pool || !items_of(pool.value).empty())
-        return fmt::format("{} has in its pool {}", node.name,
+        return fmt::format("{} has in its mempool {}", node.name,
                            json_text(pool.value).substr(0, 200));
     if (node.is_indexing() &&
         member_of(node.call("getindexinfo")["addressindex"], "synced") != true)

@@ -83,6 +83,6 @@ export function whereText(run: Run, moment: Moment, payment: PaymentNumber): str
   const inBlock = Array.from(confirmed.values()).flat().length;
   const sentences = inBlock > 0 ? [`${soManyHave(run, inBlock)} it in a block.`] : [];
   if (!hasPools(run)) return sentences.at(0) ?? "It is in nobody's chain.";
-  if (waiting.length > 0) sentences.push(`It waits for a block in the ${waiting.length === 1 ? "pool" : "pools"} of ${counted(waiting.length, "participant")}.`);
-  return sentences.length > 0 ? sentences.join(" ") : "It is in nobody's pool and in nobody's chain.";
+  if (waiting.length > 0) sentences.push(`It waits for a block in the ${waiting.length === 1 ? "mempool" : "mempools"} of ${counted(waiting.length, "participant")}.`);
+  return sentences.length > 0 ? sentences.join(" ") : "It is in nobody's mempool and in nobody's chain.";
 }

@@ -83,7 +83,7 @@ visit("a payment is followed from where it sets out until all have it", async (v
   const { page } = visitor;
   await visitor.open("#scenario=classroom&set=seed=5&at=4");
   await page.getByRole("combobox", { name: "Follow" }).selectOption("Grace → Bob");
-  await page.locator(".story").getByText("in the pool of 1 participant").waitFor();
+  await page.locator(".story").getByText("in the mempool of 1 participant").waitFor();
   await page.locator(".legend").getByText("has Grace → Bob").waitFor();
   await page.getByRole("slider", { name: "Time" }).focus();
   await visitor.goToEnd();

@@ -107,9 +107,9 @@ const claims: Record<string, Claim> = {
   "A payment of {*}'s coin": (w, s, from) => (s.payments = paymentsOf(w, from)).length > 0,
   "{*} does not pass it on": (w, s, name) => narrow(s, (payment) => w.all("paymentRefused").some((one) => one.payment === payment && one.who === w.who(name))),
   "The payer has signed it, and it goes from peer to peer": (w, s) => narrow(s, (payment) => w.all("paid").some((one) => one.payment === payment)),
-  "It waits for a block in the pools? of {N} participants?": (w, s, pools) => narrow(s, (payment) => w.waiting(payment) === count(pools)),
+  "It waits for a block in the mempools? of {N} participants?": (w, s, pools) => narrow(s, (payment) => w.waiting(payment) === count(pools)),
   "{M} participants ha(?:s|ve) it in a block": (w, s, many) => narrow(s, (payment) => w.confirmed(payment) === soMany(w, many)),
-  "It is in nobody's pool and in nobody's chain": (w, s) => narrow(s, (payment) => w.waiting(payment) + w.confirmed(payment) === 0),
+  "It is in nobody's mempool and in nobody's chain": (w, s) => narrow(s, (payment) => w.waiting(payment) + w.confirmed(payment) === 0),
   "It is in block {B} and has {N} confirmations? in the chain that most participants follow": (w, s, name, confirmations) =>
     narrow(s, (payment) => w.run.blocks[w.block(name)].payments.includes(payment)) && w.chain(commonTip(w)).indexOf(w.block(name)) + 1 === count(confirmations),
   "{*} has signed two payments of one coin": (w, s, from) => (s.payments = paymentsOf(w, from)).length > 1,

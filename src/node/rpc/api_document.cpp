@@ -101,7 +101,7 @@ expected. These codes are common to all methods:
 ## REST
 
 Paths are those of bitcoind where they mean the same. If nothing is found, the answer is status 404; if the path is
-malformed, 400. A payment in the pool or on the best chain has `fee`, and each of its inputs has `prevout`: the `value`
+malformed, 400. A payment in the mempool or on the best chain has `fee`, and each of its inputs has `prevout`: the `value`
 and `address` of the coin that it spends.
 
 | path | answer |
@@ -111,11 +111,11 @@ and `address` of the coin that it spends.
 | `/rest/block/notxdetails/HASH.json` | the block with the ids of its transactions |
 | `/rest/headers/HASH.json?count=COUNT`, `/rest/headers/COUNT/HASH.json` | up to 2,000 headers of the best chain, starting with this one; 5 without a count |
 | `/rest/blockhashbyheight/HEIGHT.json` | an object with `blockhash` |
-| `/rest/tx/ID.json` | a payment in the pool or, if the node keeps an index, any transaction of the best chain |
+| `/rest/tx/ID.json` | a payment in the mempool or, if the node keeps an index, any transaction of the best chain |
 | `/rest/address/ADDRESS.json` | the result of getaddressbalance |
 | `/rest/addresshistory/COUNT/ADDRESS.json`, `/rest/addresshistory/COUNT/ADDRESS/AFTER.json` | the result of getaddresshistory |
 | `/rest/addressutxos/COUNT/ADDRESS.json`, `/rest/addressutxos/COUNT/ADDRESS/AFTER.json` | the result of getaddressutxos |
-| `/rest/getutxos/TXID-N/TXID-N….json`, `/rest/getutxos/checkmempool/TXID-N….json` | which of up to 15 coins are unspent, without or with the payments in the pool: `chainHeight`, `chaintipHash`, `bitmap` (1 for each unspent one, otherwise 0) and `utxos` (the unspent ones: `value`, `n`, `address`, and `height`, which is 2147483647 if the coin is in no block yet) |
+| `/rest/getutxos/TXID-N/TXID-N….json`, `/rest/getutxos/checkmempool/TXID-N….json` | which of up to 15 coins are unspent, without or with the payments in the mempool: `chainHeight`, `chaintipHash`, `bitmap` (1 for each unspent one, otherwise 0) and `utxos` (the unspent ones: `value`, `n`, `address`, and `height`, which is 2147483647 if the coin is in no block yet) |
 | `/rest/mempool/info.json` | the result of getmempoolinfo |
 | `/rest/mempool/contents.json` | the result of getrawmempool with `verbose` |
 
@@ -131,7 +131,7 @@ A WebSocket at `/events` gets a text message for each event. It is a JSON object
 | `block_mined` | `hash`, `height` | this node mined a block |
 | `block_left_stale` | `hash`, `height` | a block is valid, but its chain does not have more work than the best one |
 | `block_refused` | `hash`, `height`, `reason` | a block breaks a rule |
-| `payment_accepted` | `txid` | a payment entered the pool |
+| `payment_accepted` | `txid` | a payment entered the mempool |
 | `double_spend_attempted` | `held`, `offered`, `pays_us` | the payment `offered` spends a coin that the payment `held` spends already; `pays_us` says whether one of the two pays the node's wallet |
 | `wallet_payment` | `txid`, `status`, `before`, `hash`, `height`, `received`, `sent` | a payment of the wallet is new, or has another status or block. `before` is its last status, if it had one; `hash` and `height` are of its block, if it is confirmed; the rest is as in listtransactions |
 | `peer_connected`, `peer_gone` | `id`, `addr`, `inbound` | a peer connected or disconnected |

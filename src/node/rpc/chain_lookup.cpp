@@ -35,7 +35,7 @@ Result<BlockIndex, RpcError> block_at_height(node::RunningNode& node, std::uint3
 
 Result<TransactionIndex, RpcError> find_waiting(node::RunningNode& node, const TransactionId& id) {
     if (const auto payment = node.participant().mempool().find(id)) return *payment;
-    return fail(ErrorCode::invalid_address_or_key, "the pool has no payment with this id");
+    return fail(ErrorCode::invalid_address_or_key, "the mempool has no payment with this id");
 }
 
 Result<TransactionIndex, RpcError> find_in_block(node::RunningNode& node, BlockIndex block,

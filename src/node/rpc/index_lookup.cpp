@@ -33,7 +33,7 @@ Result<BlockIndex, RpcError> find_confirmed(node::RunningNode& node, const Trans
     if (const auto location = index->find(id))
         return node.participant().chain().block_at(location->height);
     return fail(ErrorCode::invalid_address_or_key,
-                "neither the pool nor the best chain has a transaction with this id");
+                "neither the mempool nor the best chain has a transaction with this id");
 }
 
 Result<PublicKeyHash, RpcError> owner_named(node::RunningNode& node, std::string_view address) {

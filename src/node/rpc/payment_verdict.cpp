@@ -50,7 +50,7 @@ public:
     }
     RpcError operator()(const PoolFull&) const {
         return {ErrorCode::verify_rejected,
-                "the pool is full of payments that pay more for their bytes"};
+                "the mempool is full of payments that pay more for their bytes"};
     }
     RpcError operator()(const Invalid& invalid) const {
         return {ErrorCode::verify_rejected, to_text(invalid.rejection)};

@@ -12,9 +12,9 @@ namespace {
 TemplateSource::Payment payment_in_pool(node::RunningNode& node, const Transaction& payment) {
     const TransactionId id = transaction_id(payment);
     const auto waiting = node.participant().mempool().find(id);
-    CHECK(waiting, "payments of a new block are in the pool");
+    CHECK(waiting, "payments of a new block are in the mempool");
     const auto& fee = node.archive().transactions()[*waiting].fee;
-    CHECK(fee, "payments in the pool are valid");
+    CHECK(fee, "payments in the mempool are valid");
     return {.id = id, .fee = *fee};
 }
 

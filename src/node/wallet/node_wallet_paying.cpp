@@ -231,7 +231,7 @@ Result<void> NodeWallet::give_up(const TransactionId& payment) {
     if (pool.find(payment) && !refusal_by_peers(*first) &&
         std::ranges::count(live_->offered(options_.clock()), first) > 0) {
         return refusal(
-            "the payment waits for a block in this node's pool: speed it up with "
+            "the payment waits for a block in this node's mempool: speed it up with "
             "bumppayment, or give it up when it has waited for two weeks");
     }
     LiveWallet::Deeds deeds{.payments = {*first}};

@@ -154,7 +154,7 @@ std::string_view to_text(SendError error) {
             return "the money is change of too many payments in a row that wait for a block; try "
                    "again after the next block";
         case SendError::change_not_held:
-            return "the money is change of a payment that is not in the node's pool; wait until "
+            return "the money is change of a payment that is not in the node's mempool; wait until "
                    "that is confirmed, or do what 'bezant wallet balance' advises";
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
@@ -164,7 +164,7 @@ std::string_view to_text(SendError error) {
         case SendError::locked:
             return keys::to_text(keys::SigningError::locked);
         case SendError::not_held:
-            return "no payment with this id waits in the node's pool, so none can be sped up";
+            return "no payment with this id waits in the node's mempool, so none can be sped up";
         case SendError::no_coin_to_bump:
             return "the payment has no free output of this wallet, so no child of it can pay for "
                    "it";

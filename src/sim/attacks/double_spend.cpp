@@ -37,7 +37,7 @@ void DoubleSpend::payments_spread(const World& world, const std::vector<Holder>&
     const auto to_self = std::ranges::count_if(holders, &Holder::has_to_self);
     const auto both = to_victim + to_self - std::ssize(holders);
     story_.tell(StepKind::observation, world.elapsed(),
-                sentence("{} of {} participants have {} in their pool, {} have {}, and {} both",
+                sentence("{} of {} participants have {} in their mempool, {} have {}, and {} both",
                          to_victim, world.size(), name_payment(true), to_self, name_payment(false),
                          both == 0 ? "none has" : fmt::format("{} have", both)));
 }

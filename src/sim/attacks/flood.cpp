@@ -94,7 +94,7 @@ void Flood::flood(AttackControl& control) {
     story_.tell(
         StepKind::move, control.world().elapsed(),
         sentence("{} pays each of them to itself, for a fee of {} BZT. These payments have {} "
-                 "bytes, and a pool has room for {}",
+                 "bytes, and a mempool has room for {}",
                  named(settings_.attacker), to_text(spam_fee), spam_bytes_, pool_bytes_max_));
 }
 
@@ -124,19 +124,19 @@ AttackOutcome Flood::outcome(const World& world) const {
     outcome.figures = {
         {"spam", "payments of the attacker", static_cast<double>(spam_.size()), {}},
         {"spam_confirmed", "of them confirmed", static_cast<double>(spam_confirmed), {}},
-        {"fullest_pool_bytes", "bytes in the fullest pool", static_cast<double>(fullest_),
+        {"fullest_pool_bytes", "bytes in the fullest mempool", static_cast<double>(fullest_),
          static_cast<double>(pool_bytes_max_)},
         {"honest_payments", "payments of the others", static_cast<double>(honest.made), {}},
         {"honest_confirmed", "of them confirmed", static_cast<double>(honest.confirmed),
          static_cast<double>(honest.made)}};
-    outcome.detail = spam_.empty()
-                         ? sentence("{} never had a coin to split.", named(settings_.attacker))
-                         : sentence(
-                               "A full pool drops the payments with the lowest fees. So no pool "
-                               "ever had more than {} of the {} bytes allowed, and {} of {} "
-                               "payments of the others were confirmed. {} gained nothing.",
-                               fullest_, pool_bytes_max_, honest.confirmed, honest.made,
-                               named(settings_.attacker));
+    outcome.detail =
+        spam_.empty() ? sentence("{} never had a coin to split.", named(settings_.attacker))
+                      : sentence(
+                            "A full mempool drops the payments with the lowest fees. So no mempool "
+                            "ever had more than {} of the {} bytes allowed, and {} of {} "
+                            "payments of the others were confirmed. {} gained nothing.",
+                            fullest_, pool_bytes_max_, honest.confirmed, honest.made,
+                            named(settings_.attacker));
     return outcome;
 }
 

@@ -51,13 +51,13 @@ CheckResult check_held_payment(TransactionIndex payment, const Mempool& pool,
     for (const CoinIndex coin : archive.transactions()[payment].spends) {
         if (pool.spender(coin) != payment) {
             return CheckFailure{"pool_is_consistent",
-                                fmt::format("payment index {} is in the pool, but another one "
+                                fmt::format("payment index {} is in the mempool, but another one "
                                             "there spends coin index {}",
                                             payment.value, coin.value)};
         }
         if (archive.coins().spender_at(coin, chain.tip(), archive.blocks()) != no_block) {
             return CheckFailure{"pool_is_consistent",
-                                fmt::format("payment index {} is in the pool, but the chain has "
+                                fmt::format("payment index {} is in the mempool, but the chain has "
                                             "spent coin index {}",
                                             payment.value, coin.value)};
         }
@@ -75,7 +75,7 @@ CheckResult check_pool(const Mempool& pool, const LocalChain& chain, const Archi
             if (chain.coin(coin).state == CoinState::unspent) continue;
             if (held.contains(archive.coins().outpoint(coin).transaction)) continue;
             return CheckFailure{"pool_is_consistent",
-                                fmt::format("payment index {} is in the pool, but coin index {} "
+                                fmt::format("payment index {} is in the mempool, but coin index {} "
                                             "does not exist",
                                             payment.value, coin.value)};
         }

@@ -220,7 +220,7 @@ void check_further_attackers(Checks& checks, const Scenario& scenario) {
                 "only mining strategies can have several attackers",
                 "choose one, such as \"selfish\", or remove the [[attacker]] tables");
     checks.need(!does_attack_replace_network(scenario), "attack.gamma",
-                "with whole participants it is for one attacker only",
+                "with full nodes it is for one attacker only",
                 "write gamma = \"none\", or model = \"relay\"");
     const std::vector<GivenShare> shares = strategists_shares(attack);
     std::set<std::uint32_t> seen{attack.attacker};

@@ -49,7 +49,7 @@ std::vector<KeyEntry> run_keys() {
               "participants as names, unless `participants` or a `topology.file` of your own says "
               "otherwise."),
         entry("model", models(), FIELD(model),
-              "\"ledger\": complete participants, with keys, payments and a ledger; \"relay\": "
+              "\"ledger\": full nodes, with keys, payments and a ledger; \"relay\": "
               "participants that only relay blocks, for networks of any size."),
         entry("encode_messages", yes_or_no(), FIELD(encode_messages),
               "Encode and decode every message, as a real network does; changes no result."),
@@ -281,7 +281,7 @@ std::vector<KeyEntry> participant_keys() {
               "Maximum age of the block being mined; then it is updated with new payments."),
         entry("participant.mempool_bytes_max", whole_number(10'000, 10'000'000'000),
               FIELD(participant.mempool.bytes_max),
-              "Maximum size of the pool of unconfirmed payments."),
+              "Maximum size of the mempool of unconfirmed payments."),
         entry("participant.fee_per_kilobyte_min", amount(),
               FIELD(participant.mempool.fee_per_kilobyte_min),
               "The lowest fee rate with which payments are relayed and mined."),

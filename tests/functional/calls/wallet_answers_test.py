@@ -136,7 +136,7 @@ class WalletAnswers(WalletNodesTest):
         self.assertIn("was not checked", self.named("sendtoaddress", **order, passphrase="x")["warning"])
         self.assertIn("'estimate_mode'", self.named("sendtoaddress", **order, estimate_mode="economical")["warning"])
         self.get("invalidateblock", self.first)
-        self.assertIn("is lost, and not in the node's pool", self.named("sendtoaddress", **order)["warning"])
+        self.assertIn("is lost, and not in the node's mempool", self.named("sendtoaddress", **order)["warning"])
 
     def test_a_fee_may_come_from_the_only_amount(self):
         order = {"amounts": {STRANGER: 1}, "subtractfeefrom": [STRANGER], "verbose": True}

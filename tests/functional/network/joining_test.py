@@ -97,7 +97,7 @@ class PeersTest(WalletNodesTest):
         node.stop()
         file = node.folder / "data/pool"
         file.write_bytes(file.read_bytes()[:-1])
-        self.start("node").wait_for("the pool begins empty: .* is damaged")
+        self.start("node").wait_for("the mempool begins empty: .* is damaged")
 
 
 class ConfigurationTest(WalletNodesTest):

@@ -153,7 +153,7 @@ TEST_F(OperatedNode, KeepsItsPoolOverARestartOrSaysWhyNot) {
     std::filesystem::remove(options_.folder / "pool");
     std::filesystem::create_directories(options_.folder / "pool" / "obstacle");
     node_.reset();
-    EXPECT_EQ(logged("the pool is not saved"), 1U);
+    EXPECT_EQ(logged("the mempool is not saved"), 1U);
 }
 
 TEST_F(OperatedNode, MinesAndDialsFromTheStartIfItIsToldTo) {

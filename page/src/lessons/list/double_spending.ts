@@ -54,7 +54,7 @@ export const doubleSpending: Lesson = {
       choice,
       view: "chain",
       find: decision,
-      text: "A miner takes the payment that it has in its pool.",
+      text: "A miner takes the payment that it has in its mempool.",
       question: "Could a later block still contain the other payment?",
       answer: "Not in this chain. The coin is spent there. A block that spends it again breaks a rule, and everybody refuses it.",
     },
@@ -66,7 +66,7 @@ export const doubleSpending: Lesson = {
         const odds = result?.attack?.odds;
         return odds === undefined ? null : { at: now, facts: `This attack on a shop succeeds in ${shareText(odds)} of all tries, by theory.` };
       },
-      text: "The shop is in a hurry, and hands over the goods as soon as the payment is in its pool.",
+      text: "The shop is in a hurry, and hands over the goods as soon as the payment is in its mempool.",
       question: "How can the shop protect itself?",
       answer: "It waits until the payment is in a block. For much money it waits for several blocks.",
     },

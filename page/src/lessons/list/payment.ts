@@ -90,7 +90,7 @@ export const payment: Lesson = {
           answer: `At ${timeText(last.at)} ${nameOf(run, owner)} still has ${shortAmount(balancesAt(run, moment.tips[paid.who]).get(owner) ?? 0)} BZT.`,
         };
       }),
-      text: "A pool is a participant's list of payments that are in no block yet.",
+      text: "A mempool is a participant's list of payments that are in no block yet.",
       question: "Does the payee have the money now?",
       answer: "Money moves only when the payment is in a block. Until then the payer could try to spend the same coin elsewhere.",
     },

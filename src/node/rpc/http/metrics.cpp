@@ -69,8 +69,8 @@ void add_peers(Page& page, node::RunningNode& node) {
 
 void add_work(Page& page, node::RunningNode& node) {
     const Mempool& pool = node.participant().mempool();
-    page.gauge("mempool_payments", "Payments in the pool.", pool.size());
-    page.gauge("mempool_bytes", "Size of the payments in the pool.", pool.bytes());
+    page.gauge("mempool_payments", "Payments in the mempool.", pool.size());
+    page.gauge("mempool_bytes", "Size of the payments in the mempool.", pool.bytes());
     page.gauge("mining_threads", "Threads that this node mines on.", node.mining().threads);
     page.gauge("hashes_per_second", "Hash rate of this node's own mining.",
                node.mining().hashes_per_second);

@@ -39,7 +39,7 @@ json::array payment_ids_in_json(node::RunningNode& node) {
 json::object payment_in_json(node::RunningNode& node, TransactionIndex payment) {
     const Mempool& pool = node.participant().mempool();
     const PoolEntry* entry = pool.entry(payment);
-    CHECK(entry != nullptr, "the payment is in the pool");
+    CHECK(entry != nullptr, "the payment is in the mempool");
     return {{"size", entry->bytes},
             {"fees", {{"base", in_json(entry->fee)}}},
             {"ancestorcount", pool.ancestors(payment).size()},

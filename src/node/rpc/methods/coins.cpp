@@ -58,7 +58,8 @@ std::vector<Method> coin_methods() {
          {{"txid", hash, "id of the transaction that created the coin"},
           {"n", number, "position of the coin among the transaction's outputs, from 0"},
           {"include_mempool", boolean,
-           "whether payments in the pool count: those that spend the coin, and those that create "
+           "whether payments in the mempool count: those that spend the coin, and those that "
+           "create "
            "it",
            "true"}},
          "Null if the coin does not exist or is spent. Otherwise an object: `value` (BZT), `n`, "

@@ -22,7 +22,7 @@ std::vector<Method> fee_methods() {
     using enum ParameterType;
     return {
         {"estimatesmartfee",
-         "Pool",
+         "Mempool",
          "Estimates the fee with which a payment is confirmed in time, from the payments that "
          "wait now",
          {{"conf_target", number,

@@ -87,7 +87,8 @@ std::vector<Method> mining_methods() {
          {},
          "An object: `blocks` (height of the tip), `bits` and `difficulty` of the tip, "
          "`networkhashps` (estimated hashes per second of the network, from the last 120 blocks), "
-         "`pooledtx` (number of payments in the pool), `chain` (name of the network), and for this "
+         "`pooledtx` (number of payments in the mempool), `chain` (name of the network), and for "
+         "this "
          "node `threads` (0: it does not mine) and `hashps` (hashes per second).",
          {},
          "",

@@ -80,10 +80,10 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet,
     } else if (status != node::PaymentStatus::confirmed &&
                wallet.state() == node::WalletState::up_to_date &&
                !call.node.participant().mempool().find(payment->id)) {
-        call.afterwards.warn(
-            fmt::format("the payment of this idempotency key is {}, and not in the node's pool; to "
-                        "pay again with the key, give it up with abandontransaction",
-                        to_text(status)));
+        call.afterwards.warn(fmt::format(
+            "the payment of this idempotency key is {}, and not in the node's mempool; to "
+            "pay again with the key, give it up with abandontransaction",
+            to_text(status)));
     }
     if (status != node::PaymentStatus::confirmed)
         warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
@@ -296,7 +296,7 @@ std::vector<ErrorCase> payment_errors() {
              "the wallet cannot pay so much; the message says how much it can pay"},
             {ErrorCode::verify_rejected,
              "the money is change from too long a chain of unconfirmed payments, or from one that "
-             "is not in the pool"},
+             "is not in the mempool"},
             {ErrorCode::wallet_error,
              "the node is catching up, the payment [could pay twice](wallet.md#paying-again), the "
              "database is locked, the payment needs too many coins, or the fee is "

@@ -23,11 +23,11 @@ Answer get_mempool_entry(const Call& call) {
 
 std::vector<Method> pool_methods() {
     using enum ParameterType;
-    constexpr std::string_view group = "Pool";
+    constexpr std::string_view group = "Mempool";
     return {
         {"getmempoolinfo",
          group,
-         "Returns the size and the limits of the pool",
+         "Returns the size and the limits of the mempool",
          {},
          "An object: `size` (number of payments), `bytes` (their total size), `usage` (bytes of "
          "memory), `maxmempool` (limit of `bytes`), `mempoolminfee` (lowest fee accepted now, in "
@@ -37,7 +37,7 @@ std::vector<Method> pool_methods() {
          get_mempool_info},
         {"getrawmempool",
          group,
-         "Lists the payments in the pool, oldest first",
+         "Lists the payments in the mempool, oldest first",
          {{"verbose", boolean,
            "true: an object with an entry for each payment; false: a list of ids", "false"}},
          "A list of ids, or an object that has for each id what getmempoolentry returns.",
@@ -46,13 +46,13 @@ std::vector<Method> pool_methods() {
          get_raw_mempool},
         {"getmempoolentry",
          group,
-         "Returns a payment in the pool, and which others depend on it",
+         "Returns a payment in the mempool, and which others depend on it",
          {{"txid", hash, "id of the payment"}},
          "An object: `size` (bytes), `fees.base` (BZT), `ancestorcount` and `descendantcount` "
-         "(both include the payment itself), `depends` (ids of the payments in the pool whose "
+         "(both include the payment itself), `depends` (ids of the payments in the mempool whose "
          "coins it spends), `spentby` (ids of those that spend its coins), `hash` (of all its "
          "bytes).",
-         {{ErrorCode::invalid_address_or_key, "the pool has no payment with this id"}},
+         {{ErrorCode::invalid_address_or_key, "the mempool has no payment with this id"}},
          "00000000000000000000000000000000000000000000000000000000000000ff",
          get_mempool_entry},
     };

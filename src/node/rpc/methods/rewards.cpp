@@ -63,7 +63,7 @@ public:
 private:
     node::RunningNode& node_;
     std::optional<TransactionId> payment_;
-    RpcError error_{ErrorCode::verify_rejected, "the pool has refused the payment"};
+    RpcError error_{ErrorCode::verify_rejected, "the mempool has refused the payment"};
 };
 
 Result<TransactionId, RpcError> pay_collection(const Call& call, const PayOrder& order) {
@@ -131,7 +131,7 @@ std::vector<Method> reward_methods() {
          {{"address", text, "the address to pay"},
           {"fee_rate", rate,
            "fee for each byte of a payment, in units of 0.00000001 BZT; without it 2, or what the "
-           "pool demands",
+           "mempool demands",
            "null"},
           {"max_fee", amount, "highest fee allowed for each payment, in BZT", "0.1"}},
          "An object: `txids` (of at most 10 payments, each with at most 750 coins), `amount` (what "
@@ -143,7 +143,7 @@ std::vector<Method> reward_methods() {
           {ErrorCode::wallet_insufficient_funds,
            "the key has no mature coin that is worth its fee"},
           {ErrorCode::wallet_error, "the fee is above `max_fee`"},
-          {ErrorCode::verify_rejected, "the pool asks for a higher fee"}},
+          {ErrorCode::verify_rejected, "the mempool asks for a higher fee"}},
          "tbzt1example",
          collect_rewards},
     };

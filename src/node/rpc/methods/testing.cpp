@@ -52,7 +52,7 @@ std::vector<Method> testing_methods() {
          "Lets this node treat a block and its descendants as invalid, also after a restart",
          {{"blockhash", hash, "hash of the block"}},
          "Null. The node follows the best other chain, and the payments of the blocks that it "
-         "leaves return to its pool. It reads all those blocks into memory. Peers that still "
+         "leaves return to its mempool. It reads all those blocks into memory. Peers that still "
          "follow the block stay connected.",
          {unknown,
           {ErrorCode::invalid_parameter, "it is the genesis block"},
@@ -71,7 +71,8 @@ std::vector<Method> testing_methods() {
          group,
          "Stops the clock by which this node makes and judges blocks, until its next start",
          {{"timestamp", number, "seconds since 1970; 0: the real clock again"}},
-         "Null. Connections, bans, the pool and the wallet keep the real time. Give all nodes the "
+         "Null. Connections, bans, the mempool and the wallet keep the real time. Give all nodes "
+         "the "
          "same time, or they refuse each other's blocks.",
          {{ErrorCode::miscellaneous, "the network is `main` or `test`"}},
          "0",

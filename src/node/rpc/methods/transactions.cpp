@@ -47,7 +47,7 @@ Answer transaction_anywhere(const Call& call, const TransactionId& id) {
     if (block) return transaction_of_block(call, id, *block);
     if (call.node.index() != nullptr) return unexpected{block.error()};
     return fail(ErrorCode::invalid_address_or_key,
-                "the pool has no payment with this id, and " + block.error().message +
+                "the mempool has no payment with this id, and " + block.error().message +
                     ", or give the hash of its block as 'blockhash'");
 }
 
@@ -155,7 +155,7 @@ constexpr std::string_view acceptance =
     "(BZT), otherwise `reject-reason` and `reject-details`.";
 
 constexpr std::string_view submitted =
-    "The id, even if the payment was in the pool already. Unless the payment is from the node's "
+    "The id, even if the payment was in the mempool already. Unless the payment is from the node's "
     "own wallet, a crash in the next 15 minutes loses it: then submit it again.";
 
 }  // namespace
@@ -166,7 +166,7 @@ std::vector<Method> transaction_methods() {
     return {
         {"getrawtransaction",
          group,
-         "Returns a transaction from the pool or from a block",
+         "Returns a transaction from the mempool or from a block",
          {{"txid", hash, "id of the transaction"},
           {"verbosity", verbosity,
            "0: the bytes of the transaction in hexadecimal digits; 1: an object", "0"},

@@ -136,7 +136,7 @@ std::vector<Method> wallet_methods() {
         {"getbalance",
          group,
          "Returns what the wallet can spend now: coins that are confirmed, mature, and not spent "
-         "by a payment in the pool",
+         "by a payment in the mempool",
          {{"dummy", text, "only \"*\", as in bitcoind", "\"*\""},
           {"minconf", number,
            "lowest number of confirmations; with 0, change of own payments that are not confirmed "
@@ -154,7 +154,8 @@ std::vector<Method> wallet_methods() {
          "An object: `mine`, `spendable_change` (the part of `change` that a payment can spend "
          "now) and `warnings`. `mine` has amounts in BZT: `trusted` (can be spent "
          "now, as in getbalance), `change` (of own payments that are not confirmed), "
-         "`untrusted_pending` (from payments of others in the pool, and from own ones that depend "
+         "`untrusted_pending` (from payments of others in the mempool, and from own ones that "
+         "depend "
          "on them) and `immature` "
          "(from coinbases). `warnings` are sentences that say why the wallet may own more, and "
          "what to do; the list is empty if this is all.",
@@ -166,7 +167,7 @@ std::vector<Method> wallet_methods() {
          "Lists the unspent coins of the wallet",
          {{"minconf", number,
            "lowest number of confirmations; if it is given, coins are left out that are not mature "
-           "yet or that a payment in the pool spends, as in bitcoind",
+           "yet or that a payment in the mempool spends, as in bitcoind",
            "null"},
           {"maxconf", number, "highest number of confirmations", "4294967295"},
           {"addresses", texts, "addresses whose coins to list; if there is none, all", "[]"},

@@ -180,7 +180,7 @@ Answer list_received_by_address(const Call& call) {
 
 constexpr Parameter counted_confirmations{"minconf", ParameterType::number,
                                           "lowest number of confirmations of the payments that "
-                                          "count; with 0, those in the pool count, too",
+                                          "count; with 0, those in the mempool count, too",
                                           "1"};
 constexpr Parameter counts_immature{"include_immature_coinbase", ParameterType::boolean,
                                     "whether coinbases count that cannot be spent yet", "false"};

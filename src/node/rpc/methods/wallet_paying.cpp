@@ -56,16 +56,19 @@ std::vector<Method> wallet_paying_methods() {
     return {
         {"abandontransaction",
          group,
-         "Abandons a payment of the wallet that is neither confirmed nor in this node's pool, and "
+         "Abandons a payment of the wallet that is neither confirmed nor in this node's mempool, "
+         "and "
          "the payments that build on it: their coins can be spent again, and the node no longer "
-         "submits them. A payment leaves the pool after two weeks, or by this call if peers refuse "
+         "submits them. A payment leaves the mempool after two weeks, or by this call if peers "
+         "refuse "
          "it",
          {{"txid", hash, "id of the payment; it may still be confirmed if other nodes have it"}},
          "Null.",
          {no_wallet,
           {ErrorCode::wallet_error, "the node is catching up, or the database is locked"},
           {ErrorCode::invalid_address_or_key,
-           "the wallet has no such payment, or the payment is confirmed or in this node's pool"}},
+           "the wallet has no such payment, or the payment is confirmed or in this node's "
+           "mempool"}},
          "00000000000000000000000000000000000000000000000000000000000000ff",
          abandon_transaction},
         {"sendtoaddress",

@@ -63,7 +63,7 @@ std::vector<Method> wallet_tidying_methods() {
          {no_wallet,
           wallet_is_locked,
           wrong_password,
-          {ErrorCode::invalid_address_or_key, "the payment is not in the node's pool"},
+          {ErrorCode::invalid_address_or_key, "the payment is not in the node's mempool"},
           {ErrorCode::wallet_insufficient_funds, "the wallet cannot pay the fee"},
           {ErrorCode::verify_rejected, "the chain of unconfirmed payments would be too long"},
           {ErrorCode::wallet_error,

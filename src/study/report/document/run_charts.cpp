@@ -110,7 +110,8 @@ Chart interval_chart(std::span<const FoundBlock> blocks) {
             .title = "Time between two blocks of the main chain",
             .caption = fmt::format(
                 "Share of blocks that came within a time after the one before. Finding a block is "
-                "pure chance, so the times should follow the exponential law; it is drawn with the "
+                "pure chance, so the times should follow the exponential distribution; it is drawn "
+                "with the "
                 "mean of this run, {} seconds.",
                 rounded_text(mean)),
             .x = {.label = fmt::format("Time since the block before ({})", unit.name)},

@@ -145,7 +145,7 @@ TEST(LongRun, NoPeerIsBlamedAndEverythingArrivesInTime) {
         run.step();
         run.check();
     }
-    EXPECT_GT(run.overflowed(), 0U) << "the pools must overflow in this test";
+    EXPECT_GT(run.overflowed(), 0U) << "the mempools must overflow in this test";
 }
 
 }  // namespace

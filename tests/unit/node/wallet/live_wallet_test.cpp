@@ -104,7 +104,7 @@ TEST_F(LiveWalletAlone, ReportsEachChangeOnceInTheOrderOfTheChain) {
     const BlockHash block = host.grow(host.tip(), deposits, {});
     host.hand_in(deposit(5));
     start();
-    ASSERT_EQ(told.size(), 7U) << "one waits in the pool, and one is of the genesis block";
+    ASSERT_EQ(told.size(), 7U) << "one waits in the mempool, and one is of the genesis block";
     EXPECT_EQ(told[0].item.status, PaymentStatus::waiting);
     const std::uint32_t time = host.branches().block(block).header.time;
     for (std::uint32_t i = 0; i < 5; ++i) {

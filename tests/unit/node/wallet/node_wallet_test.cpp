@@ -84,7 +84,7 @@ TEST_F(NodeWalletOnAChain, APaymentWaitsAgainWhenItsRivalHasLeftTheChain) {
     host.replace(1);
     EXPECT_EQ(host.status_of(id), PaymentStatus::waiting);
     EXPECT_THAT(host.take_warnings(), testing::Contains(HasSubstr("PAYMENT IS BACK: ")));
-    EXPECT_EQ(host.books().balance(), WalletBalance{}) << "the pool has the rival";
+    EXPECT_EQ(host.books().balance(), WalletBalance{}) << "the mempool has the rival";
 }
 
 TEST_F(NodeWalletOnAChain, IncomeFromAVanishedRewardIsLostAndFreesTheOtherCoins) {

@@ -113,7 +113,7 @@ TEST_F(WalletPaying, AKeyAndItsCoinsAreFreeAfterThePaymentWasGivenUp) {
     order.idempotency_key = "invoice 7";
     const TransactionId first = host.wallet().pay(order)->payment;
     EXPECT_THAT(host.wallet().give_up(first).error().what,
-                testing::HasSubstr("in this node's pool"));
+                testing::HasSubstr("in this node's mempool"));
     host.evict(first);
     ASSERT_TRUE(host.wallet().give_up(first));
     host.restart();
