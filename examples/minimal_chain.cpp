@@ -77,6 +77,7 @@ struct Participant {
     }
 
     // 2. Paying. A payment spends a whole coin, and creates one for the payee and one for change.
+    // A miner's reward (a coinbase) cannot be spent for some blocks.
 
     Transaction sign_payment(std::size_t payee, Amount amount) {
         for (const auto& [name, entry] : blocks[tip].coins) {
@@ -85,10 +86,11 @@ struct Participant {
                 coin.owner != owner_of(number) || coin.amount <= amount)
                 continue;
             Transaction payment;
-            payment.inputs = {{name, key_of(number).public_key(), {}}};
+            payment.inputs = {Input{name, key_of(number).public_key(), Signature{}}};
             payment.outputs = {{amount, owner_of(payee)},
                                {Amount{coin.amount.value - amount.value}, coin.owner}};
-            const Hash256 message = signature_message(payment, {&coin, 1}, network().genesis_hash);
+            const Hash256 message =
+                signature_message(payment, std::span{&coin, 1}, network().genesis_hash);
             payment.inputs[0].signature = key_of(number).sign(message.view());
             return payment;
         }
@@ -103,6 +105,7 @@ struct Participant {
     }
 
     // 4. The mempool. Of two payments of one coin, a participant keeps the first that it sees.
+    // Payments here are well-formed and have one input; a real node checks their format first.
 
     void receive(const Transaction& payment) {
         const OutPoint& name = payment.inputs[0].previous;
@@ -112,7 +115,7 @@ struct Participant {
             return;
         }
         const CoinLookup coin = blocks[tip].find(name);
-        if (!check_payment(payment, {&coin, 1}, next(blocks[tip].height), {}, network(),
+        if (!check_payment(payment, std::span{&coin, 1}, next(blocks[tip].height), {}, network(),
                            signatures))
             return;
         mempool[name] = payment;
@@ -123,8 +126,9 @@ struct Participant {
 
     Block mine() {
         const ChainState& parent = blocks[tip];
+        const OutPoint no_coin{.transaction = {}, .index = coinbase_output_index};
         Transaction coinbase;
-        coinbase.inputs = {{{{}, coinbase_output_index}, key_of(number).public_key(), {}}};
+        coinbase.inputs = {Input{no_coin, key_of(number).public_key(), Signature{}}};
         coinbase.outputs = {{subsidy_at(next(parent.height), network()), owner_of(number)}};
         coinbase.lock_height = next(parent.height);
         Block block{.header = {}, .transactions = {coinbase}};

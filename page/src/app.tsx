@@ -28,7 +28,7 @@ export function App({ session, navigation }: { session: Session; navigation: Nav
               Start again
             </a>
           )}
-          {shown && failure.advice.includes("Reload the page") && (
+          {shown && failure.offersReload && (
             <button type="button" className="primary" onClick={() => location.reload()}>
               Reload
             </button>

@@ -37,6 +37,7 @@ function errorOf(path: string, reply: Reply): ProgramError {
   return new ProgramError({
     what: `The simulator gave an unexpected answer to ${path} (status ${reply.status}).`,
     advice: `Reload the page.${isServed ? " If it happens again, the program's output in the terminal may say more." : ""}`,
+    offersReload: true,
   });
 }
 
@@ -94,5 +95,6 @@ export function failureOf(error: unknown): Failure {
   return {
     what: error instanceof Error ? `The page failed: ${error.message}` : "The page failed.",
     advice: "Reload the page.",
+    offersReload: true,
   };
 }

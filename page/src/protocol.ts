@@ -108,6 +108,8 @@ export interface Started {
 export interface Failure {
   what: string;
   advice: string;
+  /** Set by the page if loading it again may help. */
+  offersReload?: boolean;
 }
 
 export interface World {

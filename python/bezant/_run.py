@@ -33,7 +33,7 @@ class Run:
         """What `bezant simulate --json` prints."""
         self.names = prepared.roster.names
         """The names of the participants, by their numbers."""
-        self._verdict = simulation.verdict().with_names(self.names)
+        self._attack_detail = simulation.attack_detail().with_names(self.names)
         self._texts = simulation.tables()
         self._frames: dict[str, pandas.DataFrame] = {}
         self._charts = {name: (caption, svg) for name, caption, svg in simulation.charts()}
@@ -122,7 +122,7 @@ class Run:
     def _repr_html_(self) -> str:
         attack = self.summary.get("attack")
         # A run that commit becb13a pickled has only the text with numbers.
-        return html_of(self.summary, getattr(self, "_verdict", attack["detail"]) if attack else "", self._charts)
+        return html_of(self.summary, getattr(self, "_attack_detail", attack["detail"]) if attack else "", self._charts)
 
 
 class Running:
@@ -154,7 +154,7 @@ class Running:
         run = in_background(lambda: Run(self.simulation, self.prepared))
         warn(*self.warnings())
         if self.simulation.error():
-            error = self.error_of(self.simulation.verdict())
+            error = self.error_of(self.simulation.failure())
             error.run = run
             raise error
         return run

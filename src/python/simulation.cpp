@@ -160,7 +160,8 @@ void bind_simulation(py::module_& module) {
         .def("finish", &Simulation::finish)
         .def("tables", &Simulation::tables)
         .def("error", [](const Simulation& self) { return self.result().error; })
-        .def("verdict", &Simulation::verdict)
+        .def("failure", &Simulation::failure)
+        .def("attack_detail", &Simulation::attack_detail)
         .def("summary_json", &Simulation::summary_json)
         .def("charts", &Simulation::charts);
     py::class_<sim::Sentence>(module, "Sentence")

@@ -38,9 +38,9 @@ public:
     [[nodiscard]] py::dict tables();
     // Only after `finish`
     [[nodiscard]] sweep::RunResult result() const { return sweep::result_of(finished(), outcome_); }
-    /// Says why the run has failed, or else how its attack has ended.
-    [[nodiscard]] sim::Sentence verdict() const {
-        return outcome_.error.empty() && outcome_.attack ? outcome_.attack->detail : outcome_.error;
+    [[nodiscard]] sim::Sentence failure() const { return outcome_.error; }
+    [[nodiscard]] sim::Sentence attack_detail() const {
+        return outcome_.attack ? outcome_.attack->detail : sim::Sentence{};
     }
     [[nodiscard]] py::str summary_json() const;
     [[nodiscard]] py::list charts();

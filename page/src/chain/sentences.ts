@@ -36,7 +36,8 @@ export function blockText({ run, standings, moment, followers, tip }: Scene, num
   if (number === genesis) return "Everybody knows it from the start. It gives the participants their first coins.";
   const time = timeText(block.found ?? 0);
   const found = block.miner === null ? `It appeared at ${time}.` : `${run.world.participants[block.miner].name} found it at ${time}.`;
-  const have = `${soManyHave(run, followers.get(number) ?? 0)} it in their chain.`.replace("has it in their", "has it in its");
+  const count = followers.get(number) ?? 0;
+  const have = `${soManyHave(run, count)} it in ${count === 1 && run.world.participants.length > 1 ? "its" : "their"} chain.`;
   switch (standings.get(number)) {
     case "main": {
       const later = run.blocks[tip].height - block.height;

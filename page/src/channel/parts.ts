@@ -19,6 +19,7 @@ function missing(part: PartName, why: string): ProgramError {
   return new ProgramError({
     what: `The page cannot load ${address.startsWith("data:") ? `its ${part}` : address}: ${why}.`,
     advice: "Reload the page. If it happens again, this copy of Bezant is incomplete. Ask for a new one.",
+    offersReload: true,
   });
 }
 

@@ -5,7 +5,7 @@ import type { FromWorker, ToWorker } from "../worker/messages";
 import { ProgramError, type Reply } from "./channel";
 import type { Code } from "./parts";
 
-export const runIsGone: Failure = { what: "This run is no longer kept.", advice: "Reload the page." };
+export const runIsGone: Failure = { what: "This run is no longer kept.", advice: "Reload the page.", offersReload: true };
 
 const workerFailed = (why: string): Failure => ({
   what: `The browser's worker for the simulation failed: ${why}`,

@@ -10,6 +10,7 @@ const silence = {
 const newProgram = {
   what: "The program was started again.",
   advice: "It does not know this page's runs. Reload the page: its address holds the run and the moment.",
+  offersReload: true,
 };
 
 function cancel(which: string): void {

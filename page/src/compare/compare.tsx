@@ -56,7 +56,7 @@ export function Compare(props: ViewProps): ReactNode {
 function attackText({ start, run }: ViewProps): string {
   const meaning = start.attacks.find(({ name }) => name === run.world.attack)?.meaning ?? "";
   const attacker = run.world.participants.find(({ isAttacker }) => isAttacker)?.name;
-  return attacker ? `${attacker} tries to ${meaning.replace(/^to /, "")}.` : sentence(meaning);
+  return attacker ? `${attacker} tries to ${meaning}.` : sentence(meaning);
 }
 
 function ControlPicture({ run, moment, selection, select }: ViewProps): ReactNode {

@@ -111,7 +111,7 @@ and `address` of the coin that it spends.
 | `/rest/block/notxdetails/HASH.json` | the block with the ids of its transactions |
 | `/rest/headers/HASH.json?count=COUNT`, `/rest/headers/COUNT/HASH.json` | up to 2,000 headers of the best chain, starting with this one; 5 without a count |
 | `/rest/blockhashbyheight/HEIGHT.json` | an object with `blockhash` |
-| `/rest/tx/ID.json` | a payment in the mempool or, if the node keeps an index, any transaction of the best chain |
+| `/rest/tx/ID.json` | a payment in the mempool or, if the node keeps an index, any transaction of the best chain. An error for lack of an index has the header `Bezant-Needs: index` |
 | `/rest/address/ADDRESS.json` | the result of getaddressbalance |
 | `/rest/addresshistory/COUNT/ADDRESS.json`, `/rest/addresshistory/COUNT/ADDRESS/AFTER.json` | the result of getaddresshistory |
 | `/rest/addressutxos/COUNT/ADDRESS.json`, `/rest/addressutxos/COUNT/ADDRESS/AFTER.json` | the result of getaddressutxos |

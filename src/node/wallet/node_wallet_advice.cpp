@@ -82,9 +82,9 @@ std::optional<std::string> NodeWallet::audit_warning() const {
 
 std::optional<std::string> NodeWallet::database_warning() const {
     if (!is_database_old_) return std::nullopt;
-    return "the wallet's database " + database_path_.string() +
-           " was missing, or is an old copy, so idempotency keys, labels and waiting payments may "
-           "be unknown; if you have a later backup, stop the node and run 'bezant wallet recover'";
+    return "the wallet's database was missing, or is an old copy, so idempotency keys, labels and "
+           "waiting payments may be unknown; if you have a later backup of " +
+           database_path_.string() + ", stop the node and run 'bezant wallet recover'";
 }
 
 NodeWallet::Stuck NodeWallet::stuck() const {

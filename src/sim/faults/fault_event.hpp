@@ -2,7 +2,6 @@
 #pragma once
 
 #include "core/base/time.hpp"
-#include "sim/observer.hpp"
 #include "sim/results/sentence.hpp"
 
 namespace bezant::sim {
@@ -23,7 +22,7 @@ struct FaultEvent {
     };
     Kind kind{};
     /// The one that it strikes, the ends of a link, or those that a partition cuts off.
-    std::vector<ParticipantId> participants{};
+    std::vector<std::uint32_t> participants{};
     Duration skew{};
 };
 

@@ -45,7 +45,10 @@ std::string Sentence::with_names(std::span<const std::string> names) const {
     std::string text;
     std::size_t done = 0;
     for (const Mention& each : mentions_) {
-        if (each.offset + each.length > size()) break;  // it was cut as a string
+        // It may have been changed as a string.
+        if (each.offset < done || each.offset > size() ||
+            compare(each.offset, each.length, list_of_participants(each.participants, {})) != 0)
+            continue;
         text.append(*this, done, each.offset - done)
             .append(list_of_participants(each.participants, names));
         done = each.offset + each.length;

@@ -17,6 +17,7 @@ public:
     // NOLINTBEGIN(*-explicit-*): a plain text is a sentence that mentions nobody
     Sentence(std::string text) : std::string(std::move(text)) {}
     Sentence(const char* text) : std::string(text) {}
+    Sentence(std::string_view text) : std::string(text) {}
     // NOLINTEND(*-explicit-*)
     /// Mentions participants: "nobody", "participant 4" or "participants 1, 6 and 7". Of many, only
     /// the first few are named.

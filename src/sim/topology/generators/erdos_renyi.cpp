@@ -63,14 +63,13 @@ std::uint32_t sufficient_mean_degree(std::uint32_t participants) {
 
 TopologyError too_sparse(const Graph& last, int draws, Probability probability) {
     const std::uint32_t participants = last.node_count();
-    const std::string parts = check_connected(last).error().message;
     return {TopologyErrorKind::disconnected, 0,
             fmt::format("pairs linked with probability {} gave no connected network of {} "
                         "participants in {} draw{}; use erdos-renyi:degree={} or more (in the last "
-                        "draw, {})",
+                        "draw, the network is in {} parts that cannot reach each other)",
                         probability.billionths / 1e9, participants, draws, draws == 1 ? "" : "s",
                         std::min(sufficient_mean_degree(participants), participants - 1),
-                        parts.substr(0, parts.rfind("; add links")))};
+                        components(last).size())};
 }
 
 }  // namespace

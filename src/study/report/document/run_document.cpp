@@ -44,7 +44,7 @@ void add_propagation(Page::Table& table, const sim::Summary::Propagation& times)
     if (times.samples == 0) return;
     table.rows.push_back({"Block propagation time, median", sim::span_text(times.p50)});
     table.rows.push_back({"… 90th percentile", sim::span_text(times.p90)});
-    table.rows.push_back({"… 99 in 100 in", sim::span_text(times.p99)});
+    table.rows.push_back({"… 99th percentile", sim::span_text(times.p99)});
 }
 
 std::string outcome_text(const sim::Summary& summary) {

@@ -67,6 +67,10 @@ TEST(People, AreNamedWhereASentenceMentionsThemAndNowhereElse) {
     EXPECT_EQ(people.named(whole),
               "Bob and Grace, 4 blocks: 0.2 for participant 3, Bob and Grace, 4 blocks; Judy");
     EXPECT_EQ(whole.participants(), (std::vector{1U, 6U, 9U}));
+    whole.insert(0, "Then ");
+    EXPECT_EQ(people.named(whole), whole) << "a change as a string garbles nothing";
+    whole = std::string_view{"plain"};
+    EXPECT_TRUE(whole.participants().empty());
     EXPECT_EQ(inner, "participants 1 and 6, 4 blocks");
     EXPECT_TRUE(people.named(sim::named(std::vector(11, 0U))).ends_with("Alice, Alice and 3 more"));
 }
