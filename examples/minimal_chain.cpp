@@ -19,7 +19,7 @@
 #include "core/rules/block_rules.hpp"
 #include "core/rules/transaction_rules.hpp"
 
-using namespace bezant;
+using namespace bezant;  // NOLINT(google-build-using-namespace)
 
 namespace {
 
@@ -59,11 +59,11 @@ struct ChainState : CoinView {
 
 /// The whole network is a queue of messages, each with the number of its receiver.
 using Message = std::variant<Transaction, Block>;
-std::deque<std::pair<std::size_t, Message>> in_transit;
-DirectVerifier signatures;
+std::deque<std::pair<std::size_t, Message>> in_transit;  // NOLINT(*-global-variables)
 
 struct Participant {
     std::size_t number;
+    DirectVerifier signatures{};
     std::map<BlockHash, ChainState> blocks{};   // all that it has validated, on any branch
     BlockHash tip = network().genesis_hash;     // the last block of its chain
     std::map<OutPoint, Transaction> mempool{};  // payments that wait, by the one coin they spend

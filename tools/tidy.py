@@ -28,7 +28,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
 CLANG_TIDY = "clang-tidy-22"
-# Of these folders, only the files that the commit lacks are checked.
+# Of these folders, only the files that the commit lacks, under any name, are checked.
 LATER_FOLDERS, UNCHECKED_COMMIT = ("bench", "examples", "fuzz", "tests"), "becb13ae"
 # Results that were not used for this long are deleted.
 KEPT_SECONDS = 30 * 24 * 3600
@@ -82,7 +82,8 @@ def files_in(*folders: str) -> set[Path]:
 
 def later_files() -> set[Path]:
     """The sources and headers outside src/ that are checked."""
-    return files_in(*LATER_FOLDERS) - git_files("ls-tree", "-r", "--name-only", UNCHECKED_COMMIT)
+    moved = git_files("diff", "--name-only", "--find-renames=90%", "--diff-filter=R", UNCHECKED_COMMIT)
+    return files_in(*LATER_FOLDERS) - moved - git_files("ls-tree", "-r", "--name-only", UNCHECKED_COMMIT)
 
 
 def changed_files() -> set[Path]:

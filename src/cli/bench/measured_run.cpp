@@ -64,7 +64,7 @@ Result<Measured> run_in_this_process(const sim::ScenarioChoice& choice) {
     const auto run = report::make_run(*loaded, {.signatures = verifier.get()});
     watch.end_setup();
     const report::RunOutcome outcome = run->finish({});
-    if (outcome.failure) return unexpected{check_error(outcome.error)};
+    if (outcome.failure) return unexpected{check_error(outcome.error.with_names({}))};
     Measured measured;
     watch.stop(measured);
     std::map<std::string, double> figures;

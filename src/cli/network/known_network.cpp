@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include <tuple>
 #include "cli/network/chosen_network.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
 #include "system/files.hpp"
@@ -64,7 +65,7 @@ void remember_network(const std::filesystem::path& folder, const std::string& na
     const std::string note =
         built_in_parameters(name) ? name : std::filesystem::absolute(name, ignored).string();
     if (noted_network(folder) != note)
-        (void)system::write_private_file(folder / "network", as_bytes(note));
+        std::ignore = system::write_private_file(folder / "network", as_bytes(note));
 }
 
 Result<std::string> known_network(const std::filesystem::path& folder,

@@ -162,21 +162,27 @@ void return_memory_regularly(boost::asio::steady_timer& timer) {
     });
 }
 
-ExitCode run_node(CLI::App& app, NodeFlags& flags) {
-    keep_freed_memory_for({});  // what the start frees is not needed again
+/// Completes the flags from the configuration, the folder and the wallet, and returns the network.
+Result<ChosenNetwork> apply_settings(CLI::App& app, NodeFlags& flags) {
     if (!flags.config_file.empty()) {
         const auto empty_lists = read_config_file(app, flags.config_file);
-        if (!empty_lists) return print_failure(empty_lists.error());
+        if (!empty_lists) return unexpected(empty_lists.error());
         flags.empty_lists = *empty_lists;
     }
     if (!flags.core_files) {
         if (const auto forbidden = forbid_core_files(); !forbidden)
-            return print_failure(forbidden.error());
+            return unexpected(forbidden.error());
     }
     const auto name =
         flags.network.empty() ? known_network(flags.folder, flags.wallet_file) : flags.network;
-    if (!name) return print_failure(name.error());
-    const auto network = network_named(*name);
+    if (!name) return unexpected(name.error());
+    flags.network = *name;
+    return network_named(flags.network);
+}
+
+ExitCode run_node(CLI::App& app, NodeFlags& flags) {
+    keep_freed_memory_for({});  // what the start frees is not needed again
+    const auto network = apply_settings(app, flags);
     if (!network) return print_failure(network.error());
     auto options = node_options(flags, *network);
     if (!options) return print_failure(options.error());
@@ -199,7 +205,7 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     const auto node =
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
-    remember_network(options->folder, *name);
+    remember_network(options->folder, flags.network);
     if (network->file && network->file->schedule == TargetSchedule::asert)
         (*log)->of(node::LogCategory::chain).warn(weakness_of_asert);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners

@@ -47,11 +47,12 @@ Result<void> recover(const BackupFlags& flags) {
     fmt::print("{}: it has all of {} again; its node reads the chain for the rest\n", flags.wallet,
                flags.backup);
     print_content(*summary);
-    if (!summary->had_database)
+    if (!summary->had_database) {
         print_warning(
             "labels from after the backup are gone, and addresses that were handed out since, but "
             "not paid, may be handed out again; to skip one, call getnewaddress when the node is "
             "up to date");
+    }
     return {};
 }
 

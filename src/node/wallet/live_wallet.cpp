@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include <boost/container_hash/hash.hpp>
+#include <tuple>
 #include "core/ledger/codec.hpp"
 #include "core/ledger/target.hpp"
 #include "node/kept_pool.hpp"
@@ -263,7 +264,7 @@ bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submit
         waiting_bytes_ = bytes;
     }
     for (const TransactionIndex each : family) take(facts_in_archive(each, now), now, is_submitted);
-    if (is_own && !unsaved_.empty()) (void)add({});  // it was signed elsewhere
+    if (is_own && !unsaved_.empty()) std::ignore = add({});  // it was signed elsewhere
     return true;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <tuple>
 #include "node/spawn.hpp"
 #include "node/wallet/store_records.hpp"
 #include "system/private_file.hpp"
@@ -56,7 +57,7 @@ NodeWallet::~NodeWallet() {
     driver_.remove_listener(*this);
     if (!live_) return;
     if (stamp_of(path_) != file_stamp_) read_file();
-    (void)live_->add({});
+    std::ignore = live_->add({});
     update_store();
 }
 
@@ -87,7 +88,7 @@ Result<void> NodeWallet::open_database() {
                   [this](const WalletNotice& notice) { tell(notice); });
     is_database_old_ = stored && (is_missing || stored->texts > text_count());
     if (const auto warning = database_warning()) options_.warn(*warning);
-    (void)live_->add({});
+    std::ignore = live_->add({});
     update_store();
     return {};
 }
@@ -152,7 +153,7 @@ void NodeWallet::rescan() {
 /// less work than the wallet has seen, the books are brought up to date only on request.
 bool NodeWallet::follow() {
     const auto is_level = [&] { return live_->state() == WalletState::up_to_date; };
-    if (database_->is_locked()) (void)live_->add({});
+    if (database_->is_locked()) std::ignore = live_->add({});
     live_->read_blocks(options_.clock());
     if (live_->state() == WalletState::scanning) return false;
     if (is_level()) update();  // which may find new keys in the file
@@ -185,7 +186,7 @@ void NodeWallet::tend_pool() {
     }
     update_store();
     for (const PaymentFacts* payment : offered) {
-        if (!pool.find(payment->id)) (void)submit(payment->transaction);
+        if (!pool.find(payment->id)) std::ignore = submit(payment->transaction);
         if (const auto obstacle = tended_state_ == WalletState::up_to_date
                                       ? refusal_by_peers(*payment)
                                       : std::nullopt)

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include <tuple>
 #include "core/base/check.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/keys/signing.hpp"
@@ -106,7 +107,7 @@ Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& or
     auto plan = quote(order);
     if (!plan) return unexpected{plan.error()};
     auto payment = draw_up(*std::move(plan), order);
-    (void)live_->add({});  // the key for its change
+    std::ignore = live_->add({});  // the key for its change
     return payment;
 }
 
@@ -179,7 +180,7 @@ NodeWallet::Paid NodeWallet::carry_out(PaymentPlanner::Plan plan, const SendOrde
         PaymentFacts withdrawn = *stored;
         withdrawn.is_given_up = true;
         live_->learn(withdrawn);
-        (void)live_->add({});
+        std::ignore = live_->add({});
     }
     update();
     if (!sent) return unexpected{sent.error()};

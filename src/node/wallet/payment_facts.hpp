@@ -89,7 +89,7 @@ private:
     /// Hashes and compares facts by their id.
     struct ById {
         using is_transparent = void;
-        static const TransactionId& of(const TransactionId& id) { return id; }
+        static TransactionId of(const TransactionId& id) { return id; }
         static const TransactionId& of(const PaymentFacts* payment) { return payment->id; }
         std::size_t operator()(const auto& key) const { return DigestHasher{}(of(key)); }
         bool operator()(const auto& left, const auto& right) const { return of(left) == of(right); }

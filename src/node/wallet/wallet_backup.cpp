@@ -83,7 +83,7 @@ Result<std::optional<Path>> move_away_if_damaged(const Path& path) {
     const auto is_damaged = WalletDatabase::is_damaged(path);
     if (!is_damaged) return unexpected{is_damaged.error()};
     if (!*is_damaged) return std::nullopt;
-    const Path away = unused_name(path, "damaged");
+    Path away = unused_name(path, "damaged");
     std::error_code error;
     for (const char* ending : {"-shm", "-wal", ""}) {
         if (system::is_taken(path.string() + ending))
@@ -144,11 +144,12 @@ Result<BackupSummary> recover_from_backup(const BackupPaths& paths) {
                                             "a node keeps its wallet in memory, so stop it first")};
     auto backup = WalletDatabase::open_backup(paths.backup);
     const auto saved = backup ? backup->read() : unexpected{backup.error()};
-    if (!saved)
+    if (!saved) {
         return unexpected{input_error(
             read_wallet_file(paths.backup) ? paths.backup.string() + " is a wallet, and no backup"
                                            : saved.error().what,
             "name the wallet first, and then a file that 'bezant wallet backup' wrote")};
+    }
     const auto file = file_to_recover(paths, *backup, saved->progress.genesis);
     if (!file) return unexpected{file.error()};
     if (!system::is_taken(paths.wallet)) {

@@ -81,11 +81,12 @@ void Majority::victim_moved(AttackControl& control, Height height) {
                       counted(trade_.confirmations(), "confirmation")));
     }
     if (phase_ != Phase::published || trade_.confirmations() > 0) return;
-    if (height == published_at_)
+    if (height == published_at_) {
         tell(StepKind::reorganisation, control,
              sentence("{} changes to the branch, which has more work. That undoes {}, "
                       "and the payment with them",
                       victim, counted(trade_.undone(), "block")));
+    }
     // With one more block, no rival of equal height is left.
     if (height > published_at_)
         end(control, sentence("The others now build on this branch. {} has reached block {}",

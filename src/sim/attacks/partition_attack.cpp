@@ -99,11 +99,12 @@ void PartitionAttack::noticed(AttackControl& control, ParticipantId who, const N
                              "the two sides are connected again",
                              named(who), counted(trade_.confirmations(), "confirmation")));
     }
-    if (trade_.undone() > 0 && !was_undone)
+    if (trade_.undone() > 0 && !was_undone) {
         story_.tell(StepKind::reorganisation, at,
                     sentence("{} receives the other side's chain, which has more work. That "
                              "undoes {}, and the payment with them",
                              named(who), counted(trade_.undone(), "block")));
+    }
     // Another fault may have let the payment back through to the victim's side.
     if (is_confirmed(archive, trade_.to_self(), moved->change.to)) mend(control);
     is_over_ = is_mended_ && height.value > mended_at_.value + 1;

@@ -42,7 +42,7 @@ PreparedRun prepared_run_of(sim::LoadedScenario loaded) {
 
 RunResult result_of(const report::ModelRun& run, const report::RunOutcome& outcome) {
     RunResult result;
-    result.error = outcome.error;
+    result.error = outcome.error.with_names({});
     if (!result.error.empty()) return result;
     result.digest = outcome.digest;
     result.measures = run.measures();

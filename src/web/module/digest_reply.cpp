@@ -13,7 +13,7 @@ Reply digest_reply(std::string_view choice_text) {
         sim::load_scenario(flags_of(*choice), {.files = KeptFiles{nullptr}.reader()});
     if (!loaded) return failure_reply(400, loaded.error());
     const report::RunOutcome outcome = report::make_run(*loaded)->finish({});
-    if (outcome.failure) return failure_reply(500, Error{.what = outcome.error});
+    if (outcome.failure) return failure_reply(500, Error{.what = outcome.error.with_names({})});
     return {.body = json_text(json::object{{"digest", outcome.digest}})};
 }
 

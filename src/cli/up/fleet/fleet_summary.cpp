@@ -32,7 +32,7 @@ Result<Summary::Ledger> ledger_of(Fleet& fleet) {
     DirectVerifier signatures;
     sim::LedgerAudit audit{archive, signatures};
     if (const auto failure = audit.move_to(tip)) {
-        return unexpected{check_error(failure->detail)};
+        return unexpected{check_error(failure->detail.with_names({}))};
     }
     Summary::Ledger ledger;
     ledger.allocated = scheduled_supply(Height{0}, archive.parameters());

@@ -269,11 +269,12 @@ RpcError payment_error(const Call& call, const node::PaymentError& error,
     }
     if (const auto* why = std::get_if<node::SendError>(&error);
         why != nullptr && *why == node::SendError::may_be_paid) {
-        if (const node::PaymentFacts* const paid = call.node.wallet()->may_have_paid(order))
+        if (const node::PaymentFacts* const paid = call.node.wallet()->may_have_paid(order)) {
             refusal.message += fmt::format(
                 "; if you want a second one, first note what that one was for: 'bezant rpc "
                 "setcomment {} TEXT'",
                 shown_hash(paid->id));
+        }
     }
     return refusal;
 }

@@ -158,6 +158,18 @@ constexpr std::string_view submitted =
     "The id, even if the payment was in the mempool already. Unless the payment is from the node's "
     "own wallet, a crash in the next 15 minutes loses it: then submit it again.";
 
+constexpr Parameter max_fee_rate_parameter{
+    "maxfeerate", ParameterType::amount_or_zero,
+    "highest fee for a kilobyte, in BZT; 0: any. Without it, more than 0.1 gets a warning", "null"};
+
+constexpr ErrorCase unknown_coin_or_high_fee{
+    ErrorCode::verify_error,
+    "the payment spends a coin that the node does not know, or its fee is above "
+    "`maxfeerate`"};
+constexpr std::string_view found_transaction =
+    "An object with the members of decoderawtransaction, and `hex`. A transaction in a block "
+    "also has `in_active_chain`, `blockhash`, `confirmations` and `blocktime`.";
+
 }  // namespace
 
 std::vector<Method> transaction_methods() {
@@ -171,8 +183,7 @@ std::vector<Method> transaction_methods() {
           {"verbosity", verbosity,
            "0: the bytes of the transaction in hexadecimal digits; 1: an object", "0"},
           {"blockhash", hash, containing_block, "null"}},
-         "An object with the members of decoderawtransaction, and `hex`. A transaction in a block "
-         "also has `in_active_chain`, `blockhash`, `confirmations` and `blocktime`.",
+         found_transaction,
          {{ErrorCode::invalid_address_or_key,
            "the transaction was not found there, or the node knows no such block"},
           {ErrorCode::miscellaneous,
@@ -191,14 +202,10 @@ std::vector<Method> transaction_methods() {
          group,
          "Submits a signed payment and relays it to the network",
          {{"hexstring", text, "the bytes of the transaction in hexadecimal digits"},
-          {"maxfeerate", amount_or_zero,
-           "highest fee for a kilobyte, in BZT; 0: any. Without it, more than 0.1 gets a warning",
-           "null"}},
+          max_fee_rate_parameter},
          submitted,
          {not_decoded,
-          {ErrorCode::verify_error,
-           "the payment spends a coin that the node does not know, or its fee is above "
-           "`maxfeerate`"},
+          unknown_coin_or_high_fee,
           {ErrorCode::verify_rejected,
            "the payment breaks a rule, pays too low a fee, or spends a coin that another payment "
            "spends"},

@@ -24,11 +24,12 @@ boost::asio::awaitable<Answer> abandon_transaction(const Call& call) {
     if ((*wallet)->state() > node::WalletState::unsure)
         co_return unexpected{not_up_to_date(**wallet)};
     const auto given_up = (*wallet)->give_up(call.arguments.hash<TransactionId>(0));
-    if (!given_up)
+    if (!given_up) {
         co_return fail(given_up.error().kind == ErrorKind::environment
                            ? ErrorCode::wallet_error
                            : ErrorCode::invalid_address_or_key,
                        to_text(given_up.error()));
+    }
     warn_of_doubt(call, **wallet, "the payment may have been confirmed");
     co_return json::value(nullptr);
 }

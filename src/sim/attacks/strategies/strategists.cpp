@@ -113,11 +113,12 @@ Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerM
 
 void Strategists::decided(Duration at, const RaceState& state, Strategist::Decision decision) {
     const bool is_explained = decision.action != RaceAction::wait || state.ours > state.theirs;
-    if (is_explained && !std::exchange(told_.at(static_cast<std::size_t>(decision.action)), true))
+    if (is_explained && !std::exchange(told_.at(static_cast<std::size_t>(decision.action)), true)) {
         story_.tell(decision.action == RaceAction::overtake || decision.action == RaceAction::match
                         ? StepKind::publication
                         : StepKind::move,
                     at, explained(state, decision, all_.front().who));
+    }
 }
 
 RaceOdds Strategists::odds(const RaceResults& results) const {

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "node/kept_pool.hpp"
 #include "tests/support/error_of.hpp"
 #include "tests/unit/node/wallet/wallet_host.hpp"
 
