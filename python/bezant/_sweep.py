@@ -60,12 +60,7 @@ class Runner:
             if is_kept and functions:
                 self._unwritten = KeptFingerprints(folder, functions)
                 self._unwritten.check()
-            try:
-                return _core.sweep(plan, list(self._measures), os.fsencode(folder), threads, self, beyond_plan)
-            except InputError as error:
-                if beyond_plan and "has another text" in str(error):
-                    raise InputError(f"{error}\nThe network and which of your functions you give count, too.") from None
-                raise
+            return _core.sweep(plan, list(self._measures), os.fsencode(folder), threads, self, beyond_plan)
 
     def stop(self) -> None:
         self._is_stopped = True
@@ -78,7 +73,7 @@ class Runner:
         self.progress = (done, total)
 
     def load(self, settings: list[str], seed: int) -> Prepared | str:
-        """Returns a text if the run cannot be loaded."""
+        """Returns the message of the error if the run cannot be loaded."""
         self._check_stop()
         try:
             return Prepared(self._request.then(*settings, f"seed={seed}"), self._behaviour)

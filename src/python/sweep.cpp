@@ -85,16 +85,20 @@ private:
 py::list carry_out(const std::string& plan, const std::vector<std::string>& own_measures,
                    std::string folder, std::optional<unsigned> threads, py::object runner,
                    std::string fingerprint) {
+    const char* other_inputs =
+        fingerprint.empty() ? "" : "the network, or which functions you give";
     Runs runs{std::move(runner), std::move(fingerprint)};
     std::vector<std::string> warnings;
-    sweep::Task task{.plan = or_raise(sweep::plan_from_toml(plan, "the sweep")),
-                     .prepare = std::bind_front(&Runs::prepare, &runs),
-                     .folder = std::move(folder),
-                     .version = std::string{program_version()},
-                     .threads = threads.value_or(sweep::default_threads()),
-                     .report = std::bind_front(&Runs::report, &runs),
-                     .warn = [&](const std::string& warning) { warnings.push_back(warning); },
-                     .source = {.command = "bezant.sweep in Python", .plan = plan}};
+    sweep::Task task{
+        .plan = or_raise(sweep::plan_from_toml(plan, "the sweep")),
+        .prepare = std::bind_front(&Runs::prepare, &runs),
+        .folder = std::move(folder),
+        .version = std::string{program_version()},
+        .threads = threads.value_or(sweep::default_threads()),
+        .report = std::bind_front(&Runs::report, &runs),
+        .warn = [&](const std::string& warning) { warnings.push_back(warning); },
+        .source = {
+            .command = "bezant.sweep in Python", .plan = plan, .other_inputs = other_inputs}};
     task.plan.measures.insert(task.plan.measures.end(), own_measures.begin(), own_measures.end());
     auto outcome = [&] {
         const Unlocked unlocked;

@@ -93,7 +93,7 @@ participants = 6
         self.assertIn("stop.relative_half_width of the plan: not set in the file, 0.2 now", self.reasons())
         self.write_plan(SHORT_PLAN)
         (self.folder / "small.toml").write_text(SCENARIO + "# changed\n")
-        self.assertEqual(self.reasons(), ["scenario: small.toml or a file that it names has another text"])
+        self.assertEqual(self.reasons(), ["scenario: small.toml or a file that it names has changed"])
 
     def test_runs_of_two_versions_are_never_mixed(self):
         version = json.loads(self.sweep("out", "--json"))["version"]

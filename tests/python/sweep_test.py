@@ -38,6 +38,11 @@ class Sweeps(TestCase):
         shared["settings"] |= {"attack.gamma": 0, "attack.hash_share": 0.4}
         self.assertEqual(table["digest"].iloc[-1], bezant.simulate("selfish", seed=6, **shared).digest)
 
+    def test_the_refusal_of_a_folder_names_the_network_as_a_cause(self):
+        bezant.sweep(network=[(0, 1), (1, 2)], settings=QUICK, seeds=1, out=self.folder)
+        with self.assertRaisesRegex(bezant.InputError, "has changed, or the network"):
+            bezant.sweep(network=[(0, 1), (0, 2)], settings=QUICK, seeds=1, out=self.folder)
+
     def test_runs_are_done_at_the_same_time(self):
         both = threading.Barrier(2, timeout=600)
         self.assertEqual(set(bezant.sweep(seeds=2, threads=2, measures={"place": lambda run: both.wait()})["own.place"]), {0, 1})

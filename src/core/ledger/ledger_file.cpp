@@ -27,7 +27,7 @@ bool begins_as_ledger_file(ByteView file) {
 
 /// Returns how long a head must be that is truncated in this way, as far as it says so.
 std::uint64_t least_head_bytes(ByteView head, const DecodeError& error) {
-    if (error.field != "genesis block" || error.offset < length_bytes) return 0;
+    if (error.field != genesis_field || error.offset < length_bytes) return 0;
     Decoder in{head.subspan(error.offset - length_bytes)};
     return std::uint64_t{error.offset} + in.u32("genesis length");
 }

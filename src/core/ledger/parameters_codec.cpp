@@ -52,7 +52,7 @@ constexpr std::array<FieldCheck, 10> field_checks{{
          return p.transaction_bytes_max >= transaction_bytes_min &&
                 p.transaction_bytes_max <= p.block_bytes_max;
      }},
-    {"genesis block", is_genesis},
+    {genesis_field, is_genesis},
 }};
 
 // Returns true for a field without a check.
@@ -64,9 +64,9 @@ bool is_valid(std::string_view field, const Parameters& parameters) {
 
 Block decode_genesis(Decoder& in) {
     const std::uint32_t length = in.u32("genesis length");
-    auto genesis = block_from_bytes(in.raw(length, "genesis block"));
+    auto genesis = block_from_bytes(in.raw(length, genesis_field));
     if (!genesis) {
-        in.fail(DecodeReason::bad_value, "genesis block");
+        in.fail(DecodeReason::bad_value, genesis_field);
         return {};
     }
     return std::move(*genesis);
@@ -155,7 +155,7 @@ Parameters decode_parameters(Decoder& in) {
     set_u32(parameters.future_seconds_max, "future seconds");
     Block genesis = decode_genesis(in);
     parameters.genesis_hash = block_hash(genesis.header);
-    set(parameters.genesis, "genesis block", std::move(genesis));
+    set(parameters.genesis, genesis_field, std::move(genesis));
     return parameters;
 }
 

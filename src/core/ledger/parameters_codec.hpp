@@ -15,6 +15,9 @@ inline constexpr std::size_t address_prefix_bytes_max = 16;
 inline constexpr std::uint32_t block_bytes_least = 1'000;
 inline constexpr std::uint32_t block_bytes_most = 64'000'000;
 
+/// The name of the last field of parameters. Its length precedes it, in four bytes.
+inline constexpr std::string_view genesis_field = "genesis block";
+
 /// Returns the first field with an invalid value, named as in docs/formats.md, or nothing if the
 /// parameters are valid. Section "Parameters" there defines valid values.
 [[nodiscard]] std::optional<std::string_view> invalid_field(const Parameters& parameters);

@@ -73,7 +73,9 @@ void compare_cells(Mismatches& found, const Plan& stored, const Plan& now) {
     }
 }
 
-void compare_facts(Mismatches& found, const StoredSweep& stored, const Plan& plan, PlanFacts now) {
+void compare_facts(Mismatches& found, const StoredSweep& stored, const Plan& plan,
+                   const SweepIdentity& identity) {
+    PlanFacts now = identity.facts;
     for (const auto& [name, value] : stored.facts) now.try_emplace(name);
     for (const auto& [name, value] : now) {
         if (decides_runs(name))
@@ -81,7 +83,8 @@ void compare_facts(Mismatches& found, const StoredSweep& stored, const Plan& pla
     }
     if (stored.plan.scenario == plan.scenario && stored.fact("sources") != now["sources"]) {
         found.push_back(
-            fmt::format("scenario: {} or a file that it names has another text", plan.scenario));
+            fmt::format("scenario: {} or a file that it names has changed", plan.scenario));
+        if (!identity.other_inputs.empty()) found.back() += ", or " + identity.other_inputs;
     }
     if (found.empty()) found.emplace_back("plan: its values have another order or spelling");
 }
@@ -119,7 +122,10 @@ SweepIdentity identity_of(const Plan& plan, const std::vector<Hash256>& sources,
                     {"measures", fmt::format("{}", fmt::join(plan.measures, ", "))}};
     for (const auto& [key, value] : plan.settings) facts["set." + key] = value;
     if (plan.stop) add_stop_facts(facts, *plan.stop);
-    return {.version = version, .plan_hash = hash_of(plan, sources), .facts = std::move(facts)};
+    return {.version = version,
+            .plan_hash = hash_of(plan, sources),
+            .facts = std::move(facts),
+            .other_inputs = source.other_inputs};
 }
 
 Mismatches mismatches(const StoredSweep& stored, const Plan& plan, const SweepIdentity& identity) {
@@ -130,7 +136,7 @@ Mismatches mismatches(const StoredSweep& stored, const Plan& plan, const SweepId
         if (stored.facts.empty()) {
             compare_runs(found, stored, plan);
         } else {
-            compare_facts(found, stored, plan, identity.facts);
+            compare_facts(found, stored, plan, identity);
         }
     }
     if (!found.empty() || !stored.is_finished)

@@ -10,17 +10,20 @@
 
 namespace bezant::sweep {
 
-/// How a sweep can be repeated. Both texts are empty if they are not known.
+/// How a sweep can be repeated. Command and plan are empty if they are not known.
 struct SweepSource {
     std::string command;  ///< as it is typed into a shell
     std::string plan;     ///< the plan's text
+    /// What else the runs depend on, apart from scenario and plan: "the network". May be empty.
+    std::string other_inputs{};
 };
 
 /// What tells a sweep from others, as its result file stores it.
 struct SweepIdentity {
-    std::string version;  ///< of the program
-    Hash256 plan_hash;    ///< decides whether two plans give the same runs
-    PlanFacts facts;      ///< explain why two hashes differ
+    std::string version;         ///< of the program
+    Hash256 plan_hash;           ///< decides whether two plans give the same runs
+    PlanFacts facts;             ///< explain why two hashes differ
+    std::string other_inputs{};  ///< as in SweepSource; it is not stored
 };
 
 /// Returns the identity of a sweep. `sources` is as for `hash_of`.

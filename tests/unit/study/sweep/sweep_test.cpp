@@ -203,7 +203,7 @@ TEST_F(Sweep, RefusesResultsOfAnotherPlan) {
         return run;
     };
     EXPECT_THAT(error_of(other),
-                HasSubstr("has another text\n  version of Bezant: 1 in the file, 2 now"));
+                HasSubstr("has changed\n  version of Bezant: 1 in the file, 2 now"));
     std::filesystem::create_directories(folder_.path() / "noise");
     std::ofstream{folder_.path() / "noise/results.sqlite"}
         << "this is no database, however long it may be";
