@@ -149,4 +149,4 @@ def _bytes_of(name: str, value: object, size: int | None = None) -> bytes:
         return value.encode(errors="surrogatepass")
     if isinstance(value, (bytes, bytearray, memoryview)) and size in (None, len(bytes(value))):
         return bytes(value)
-    raise wrong(name, value, f"give {size} bytes" if size else "give bytes or a text")
+    raise wrong(name, value, f"give {size} bytes" if size else "give bytes or a string")

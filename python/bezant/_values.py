@@ -35,7 +35,7 @@ def wrong(name: str, value: object, advice: str) -> InputError:
 
 
 def encodable(name: str, text: str) -> str:
-    """Returns a text that can be written as UTF-8, and refuses any other."""
+    """Returns a string that can be written as UTF-8, and refuses any other."""
     if re.search("[\0\ud800-\udfff]", text):
         raise wrong(name, text, "leave out null characters and what is not Unicode")
     return text
@@ -118,11 +118,11 @@ def toml_of(name: str, value: Any, depth: int = 0) -> str:
         return "{" + ", ".join(f"{toml_of(name, str(key))} = {toml_of(name, value[key], depth + 1)}" for key in value) + "}"
     if is_list(value) and hasattr(value, "__len__"):
         return "[" + ", ".join(toml_of(name, item, depth + 1) for item in value) + "]"
-    raise wrong(name, value, "give a number, a text, a timedelta, a list or a dictionary")
+    raise wrong(name, value, "give a number, a string, a timedelta, a list or a dictionary")
 
 
 def _toml_of_fraction(value: Any) -> str:
-    """TOML reads numbers as floats. So an amount with more digits than a float has becomes a text."""
+    """TOML reads numbers as floats. So an amount with more digits than a float has becomes a string."""
     if isinstance(value, Decimal) and (not value.is_finite() or Decimal(repr(float(value))) != value):
         return f'"{value}"'
     number = float(value)
@@ -172,7 +172,7 @@ def bezants_of(units: int) -> Decimal:
 
 
 def microseconds_of(name: str, span: Any) -> int:
-    """Returns a text with a unit, a timedelta or a number of seconds in microseconds. A number is rounded."""
+    """Returns a string with a unit, a timedelta or a number of seconds in microseconds. A number is rounded."""
     count = None
     if isinstance(span, str):
         count = _core.microseconds_of(encodable(name, span))
@@ -181,5 +181,5 @@ def microseconds_of(name: str, span: Any) -> int:
     elif _is_number(span) and 0 <= span < 1e12:
         count = round(float(span) * 1e6)
     if count is None or not 0 <= count <= _SPAN_MAX // _MICROSECOND:
-        raise wrong(name, span, 'give a duration from 0 to 3650 d: seconds, a timedelta, or a text such as "30 s" or "2 h"')
+        raise wrong(name, span, 'give a duration from 0 to 3650 d: seconds, a timedelta, or a string such as "30 s" or "2 h"')
     return count

@@ -65,7 +65,7 @@ class World(WorldControl):
             self._stepping.release()
 
     def run_for(self, span: Span) -> None:
-        """Lets time pass: a number of seconds, a timedelta, or a text such as "30 s"."""
+        """Lets time pass: a number of seconds, a timedelta, or a string such as "30 s"."""
         count = microseconds_of("span", span)
         start = self._control.microseconds()
         with self._alone(), ProgressBar(self._progress, "simulating") as bar:

@@ -20,7 +20,7 @@ class ResourceError(Error, OSError):
 
 
 class RunError(Error):
-    """A run has failed a check: for example, its participants were cut apart for good."""
+    """A run has failed a check: for example, its participants were permanently partitioned."""
 
     run: Any = None
     """A bezant.Run with what happened until then; None if the run was not brought to an end."""

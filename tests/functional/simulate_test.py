@@ -161,7 +161,7 @@ class SimulateTest(ProgramTest):
         crash = 'fault=[{kind="crash", at="5 s", participants=[1]}]'
         result = bezant("simulate", "--json", "--set", crash)
         self.assertEqual(result.returncode, CHECK_FAILED)
-        self.assertIn("cut off for good from Carol, Dave, Erin, Frank, Ivan and Judy: Alice, Grace "
+        self.assertIn("permanently cut off from Carol, Dave, Erin, Frank, Ivan and Judy: Alice, Grace "
                       "and Heidi. Why: Bob is down", result.stderr)
         failure = json.loads(result.stdout)["failure"]
         self.assertEqual(failure["check"], "separation")

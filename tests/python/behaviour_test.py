@@ -141,7 +141,7 @@ class Workloads(TestCase):
 
         bezant.simulate(workload=workload, settings=self.SETTINGS)
         bezant.simulate(workload=workload, settings={"workload.blocks": 100})
-        with self.assertRaisesRegex(bezant.RunError, "cut off for good"):
+        with self.assertRaisesRegex(bezant.RunError, "permanently cut off"):
             bezant.simulate(workload=lambda world: world.partition("Alice"), settings=self.SETTINGS)
 
     def test_its_world_is_closed_after_the_run(self):

@@ -98,7 +98,7 @@ Result<void> explain_network(const std::string& name) {
         fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of_asert));
     explain_money(network->parameters);
     const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
-    print_fact("least fee",
+    print_fact("minimum fee",
                rate == 0 ? "none"
                          : fmt::format("{} BZT a byte; no output below {} BZT",
                                        to_text(Amount{rate}), to_text(keys::dust_limit(rate))));

@@ -97,7 +97,7 @@ private:
         if (key == "owner") return take_owners(node);
         if (key == "peers") return need(node.is_array(), R"(a list such as ["ada.example"])");
         if (key == "name") return toml_value::text().read_into(file_.name, key, node);
-        if (key == "genesis") return need(node.is_string(), "a text in quotes");
+        if (key == "genesis") return need(node.is_string(), "a string in quotes");
         if (key == "start") {
             const auto start = seconds_in(node);
             file_.start = start.value_or(0);
@@ -220,7 +220,7 @@ std::string date_of(std::uint64_t time) {
 std::string text_of(const NetworkFile& file, const Parameters& parameters) {
     std::string text = fmt::format(
         "# A network of Bezant. To join it: bezant node --network FILE\n\n"
-        "# Port, least fee and peers may be changed. Any other change makes another network.\n"
+        "# Port, minimum fee and peers may be changed. Any other change makes another network.\n"
         "name = \"{}\"\ngenesis = \"{}\"\n\n# When the schedule of its blocks begins\nstart = {}\n"
         "# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
         file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start),

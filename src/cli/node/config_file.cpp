@@ -101,7 +101,7 @@ private:
         auto words = words_of(node);
         if (!words) {
             return error_at(node, key + " is a table or a date",
-                            "write a text, a number, true, false, or a list of texts");
+                            "write a string, a number, true, false, or a list of strings");
         }
         if (option->count() != 0 || overridden_.contains(key)) return {};
         if (words->empty() && option->get_expected_max() <= 1)

@@ -110,7 +110,7 @@ struct EventWords {
         return fmt::format("payment expired: {}", name_of(archive, event.payment));
     }
     std::string operator()(const BlockSetAside& event) const {
-        return fmt::format("block {}: {}", event.is_aside ? "set aside" : "reconsidered",
+        return fmt::format("block {}: {}", event.is_aside ? "invalidated" : "reconsidered",
                            name_of(archive, event.block));
     }
     std::string operator()(const LedgerTimeSet& event) const {

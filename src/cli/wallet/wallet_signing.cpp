@@ -221,7 +221,7 @@ Command add_wallet_sign(CLI::App& wallet) {
 
 Command add_wallet_sign_message(CLI::App& wallet) {
     CLI::App* app =
-        wallet.add_subcommand("sign-message", "Sign a text, to prove that an address is yours");
+        wallet.add_subcommand("sign-message", "Sign a message, to prove that an address is yours");
     const auto flags = std::make_shared<SigningFlags>();
     add_wallet_flags(*app, *flags);
     app->add_option("address", flags->address, "Address of this wallet")->required();
@@ -231,8 +231,8 @@ Command add_wallet_sign_message(CLI::App& wallet) {
 }
 
 Command add_wallet_verify_message(CLI::App& wallet) {
-    CLI::App* app =
-        wallet.add_subcommand("verify-message", "Check that the owner of an address signed a text");
+    CLI::App* app = wallet.add_subcommand("verify-message",
+                                          "Check that the owner of an address signed a message");
     const auto flags = std::make_shared<SigningFlags>();
     flags->network.name.clear();
     app->add_option("address", flags->address, "Address of the owner")->required();

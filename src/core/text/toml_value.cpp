@@ -52,7 +52,7 @@ ValueKind<std::string> text() {
     return {"text",
             [](const toml::node& node) -> Result<std::string> {
                 if (auto value = node.value_exact<std::string>()) return *std::move(value);
-                return wrong_value("write a text in quotes");
+                return wrong_value("write a string in quotes");
             },
             toml_string};
 }

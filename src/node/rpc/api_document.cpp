@@ -150,7 +150,7 @@ differences:
 | bytes of blocks and transactions | Bitcoin's format | [another one](formats.md): programs that decode them fail, those that read JSON do not |
 | weight and witness | the members `weight`, `vsize`, `strippedsize`, `sw…` | none: a size is the number of bytes |
 | HTTP status of an error | 500 or 404 | 200, with the error in the body |
-| `version` of getnetworkinfo | a number | a number for calls without `"jsonrpc": "2.0"`, otherwise a text |
+| `version` of getnetworkinfo | a number | a number for calls without `"jsonrpc": "2.0"`, otherwise a string |
 | wallets | several, at the paths `/wallet/NAME` | one, at the path `/` |
 | password of the wallet | may be missing | always there: call walletpassphrase before you pay |
 | `confirmations` of a lost payment | minus those of its rival | -1 |

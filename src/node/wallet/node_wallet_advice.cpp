@@ -35,7 +35,7 @@ std::optional<std::string> NodeWallet::doubt() const {
     if (live_->state() == WalletState::up_to_date) return start + node_status().advice;
     return start +
            "it has seen a chain with more work than the node has; wait until the node has "
-           "downloaded it or, if that chain is gone for good, run 'bezant wallet rescan'";
+           "downloaded it or, if that chain no longer exists, run 'bezant wallet rescan'";
 }
 
 bool NodeWallet::knows_its_addresses() const {

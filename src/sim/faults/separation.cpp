@@ -115,8 +115,8 @@ Sentence to_text(const Separation& separation) {
     for (const auto& part : separation.parts) parts.push_back(named(part));
     const Sentence most = std::move(parts.back());
     parts.pop_back();
-    return sentence("cut off for good from {}: {}. Why: {}", most, listed(parts, named_parts_max),
-                    listed(separation.causes, named_causes_max));
+    return sentence("permanently cut off from {}: {}. Why: {}", most,
+                    listed(parts, named_parts_max), listed(separation.causes, named_causes_max));
 }
 
 }  // namespace bezant::sim

@@ -96,9 +96,9 @@ Result<std::vector<std::string>> participant_names(const ParticipantNames& names
         where = path_from(folder, names.file);
         const auto text = read_text(files, where, names_bytes_max);
         if (!text)
-            return unexpected(file_problem(
-                text.error(),
-                "name a text with one name a line; from a spreadsheet, save it as \"CSV UTF-8\""));
+            return unexpected(file_problem(text.error(),
+                                           "name a text file with one name a line; from a "
+                                           "spreadsheet, save it as \"CSV UTF-8\""));
         found = is_name_of_table(where) ? names_in_table(*text) : lines_of(*text);
     }
     for (std::size_t i = 0; i < found.size(); ++i) {

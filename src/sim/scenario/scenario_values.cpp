@@ -241,7 +241,7 @@ ValueKind<HashRateLaw> hash_rate_law() {
 }
 
 ValueKind<ParticipantNames> names_or_file() {
-    return {"list of texts, or a file",
+    return {"list of strings, or a file",
             [](const toml::node& node) -> Result<ParticipantNames> {
                 ParticipantNames names;
                 if (auto file = node.value_exact<std::string>()) {

@@ -106,7 +106,8 @@ private:
     Outcome measures(std::string_view key, const toml::node& node) {
         const toml::array* list = node.as_array();
         if (list == nullptr || list->empty())
-            return wrong_value_at(node, key, "write a list of texts, or leave the key out for all");
+            return wrong_value_at(node, key,
+                                  "write a list of strings, or leave the key out for all");
         for (const toml::node& item : *list) {
             auto name = measure_of(key, item);
             if (!name) return unexpected(name.error());

@@ -36,10 +36,11 @@ TEST(Separation, ByAPermanentPartitionEndsTheRunAtOnce) {
     ASSERT_FALSE(summary);
     EXPECT_EQ(summary.error().check, "separation");
     EXPECT_EQ(summary.error().seed, 6U);
-    EXPECT_THAT(summary.error().detail,
-                HasSubstr("at 1.000000 s: cut off for good from participants 0, 1, 2, 3, 4, 6, 7 "
-                          "and 9: participant 5; participant 8. Why: a partition lies between "
-                          "participants 4 and 5; a partition lies between participants 4 and 8"));
+    EXPECT_THAT(
+        summary.error().detail,
+        HasSubstr("at 1.000000 s: permanently cut off from participants 0, 1, 2, 3, 4, 6, 7 "
+                  "and 9: participant 5; participant 8. Why: a partition lies between "
+                  "participants 4 and 5; a partition lies between participants 4 and 8"));
     EXPECT_THAT(summary.error().parts,
                 ElementsAre(ElementsAre(5), ElementsAre(8), ElementsAre(0, 1, 2, 3, 4, 6, 7, 9)));
 }

@@ -135,7 +135,7 @@ std::vector<Method> network_methods() {
          group,
          "Returns this node's version, identity, connections and addresses",
          {},
-         "An object: `version` (a text with release and commit, such as `1.2.3+0123456789`; in "
+         "An object: `version` (a string with release and commit, such as `1.2.3+0123456789`; in "
          "the answer to a call of JSON-RPC 1 a "
          "number, as in bitcoind: `10203`), `subversion` (`/Bezant:1.2.3+0123456789/`), "
          "`protocolversion`, "

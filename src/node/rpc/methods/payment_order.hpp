@@ -29,7 +29,7 @@ inline constexpr Parameter idempotency_parameter{
 inline constexpr Parameter verbose_parameter{"verbose", ParameterType::boolean,
                                              "whether to return an object", "false"};
 inline constexpr Parameter comment_parameter{"comment", ParameterType::text,
-                                             "a text to keep with the payment", "null"};
+                                             "a note to keep with the payment", "null"};
 
 /// The first parameters of a method that pays one address: address, amount, fee_rate,
 /// subtractfeefromamount, max_fee.

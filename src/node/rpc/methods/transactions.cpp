@@ -223,7 +223,7 @@ std::vector<Method> transaction_methods() {
          test_mempool_accept},
         {"validateaddress",
          group,
-         "Checks whether a text is an address of this network",
+         "Checks whether a string is an address of this network",
          {{"address", text, "the text to check"}},
          "An object: `isvalid`; if true also `address` and `owner` (hash of the public key, in "
          "hexadecimal digits), otherwise `error`.",

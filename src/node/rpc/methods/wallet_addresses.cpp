@@ -212,7 +212,7 @@ std::vector<Method> wallet_address_methods() {
         {"getnewaddress",
          group,
          "Returns a new address of the wallet, to receive a payment",
-         {{"label", text, "a text to keep with the address, such as the number of an order",
+         {{"label", text, "a note to keep with the address, such as the number of an order",
            "\"\""},
           {"address_type", text, "only `bech32m`", "null"}},
          "The address. The call waits, fails or warns unless the wallet is [up to "
@@ -282,7 +282,7 @@ std::vector<Method> wallet_label_methods() {
          list_received_by_address},
         {"setlabel",
          group,
-         "Keeps a text with an address, of the wallet or of a payee",
+         "Keeps a label with an address, of the wallet or of a payee",
          {{"address", text, "the address"},
           {"label", text, "the text, which replaces an earlier one"}},
          "Null.",

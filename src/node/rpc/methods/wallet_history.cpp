@@ -221,7 +221,7 @@ std::vector<Method> wallet_history_methods() {
          {"label", "count", "skip", "include_watchonly"}},
         {"setcomment",
          group,
-         "Keeps a text with a payment of the wallet",
+         "Keeps a note with a payment of the wallet",
          {{"txid", hash, "id of the payment"},
           {"comment", text, "the text, which replaces an earlier one"}},
          "Null.",
