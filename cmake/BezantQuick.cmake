@@ -5,7 +5,7 @@
 option(BEZANT_QUICK "Optimise only hot sources, and precompile the libraries' headers" OFF)
 string(JOIN "|" BEZANT_HOT_SOURCES
        "src/core/(base|crypto|ledger|rules|chain|mempool|participant)"
-       "src/sim/(checkers|engine|links|mining|relay|results|workload)"
+       "src/sim/(checkers|deviations|engine|links|mining|relay|results|workload)"
        "tests/unit/core/crypto/kernels")
 if(NOT BEZANT_QUICK)
   return()

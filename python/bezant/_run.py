@@ -141,9 +141,7 @@ class Running:
 
     def warnings(self) -> list[str]:
         """Returns what went wrong with the user's functions, after the run."""
-        count, reason = self.simulation.control().unpaid_orders()
-        unpaid = f"{count} of the workload's payments could not be made; the first: {reason}"
-        return self._callbacks.warnings() + ([unpaid] if count else [])
+        return self._callbacks.warnings()
 
     def error_of(self, check: _core.Sentence) -> RunError:
         return RunError(f"the run with seed {self.prepared.setup.seed()} failed its check "
@@ -152,7 +150,7 @@ class Running:
     def finish(self, tick: Callable[[float, int], None] | None) -> Run:
         self.simulation.finish(tick)
         run = in_background(lambda: Run(self.simulation, self.prepared))
-        warn(*self.warnings())
+        warn(*self.warnings(), *(each.with_names(self.prepared.roster.names) for each in self.simulation.deviations()))
         if self.simulation.error():
             error = self.error_of(self.simulation.failure())
             error.run = run

@@ -47,16 +47,6 @@ py::dict block_at(const Control& control, ParticipantId who, std::uint32_t heigh
         control.world(), control.world().archive().blocks().ancestor(chain.tip(), Height{height}));
 }
 
-/// Returns the number of orders that nobody has paid, and the reason of the first.
-std::pair<std::size_t, std::string> unpaid_orders(const Control& control) {
-    std::pair<std::size_t, std::string> unpaid;
-    for (const auto& [order, answer] : control.orders()) {
-        if (answer && answer->refusal.empty()) continue;
-        if (unpaid.first++ == 0) unpaid.second = answer ? answer->refusal : "the payer did not act";
-    }
-    return unpaid;
-}
-
 bool is_signed(const std::string& key, const std::string& message, const std::string& signature) {
     const auto public_key = fixed_from_hex<PublicKey>(to_hex(as_bytes(key)));
     const auto signed_as = fixed_from_hex<Signature>(to_hex(as_bytes(signature)));
@@ -74,7 +64,6 @@ void bind_actions(py::class_<Control, std::shared_ptr<Control>>& control) {
                  if (!answer) return py::none{};
                  return py::make_tuple(answer->payment, answer->refusal);
              })
-        .def("unpaid_orders", &unpaid_orders)
         .def("mine", [](const Control& self, ParticipantId who) { return self.world().mine(who); })
         .def("inflict",
              [](const Control& self, sim::FaultKind kind, std::vector<ParticipantId> them,

@@ -43,8 +43,6 @@ public:
                       Amount fee);
     /// Returns the answer to an order and forgets it; nothing while there is none.
     [[nodiscard]] std::optional<Answer> take_answer(std::uint64_t order);
-    /// The orders whose answers were not taken.
-    [[nodiscard]] const auto& orders() const { return orders_; }
 
     void noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                  const Notice& notice) override;

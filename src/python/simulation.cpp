@@ -88,6 +88,12 @@ py::str Simulation::summary_json() const {
                                            sim::warnings_of(loaded_)));
 }
 
+std::vector<sim::Sentence> Simulation::deviations() const {
+    std::vector<sim::Sentence> warnings;
+    for (const sim::Deviation& each : outcome_.deviations) warnings.push_back(each.warning);
+    return warnings;
+}
+
 py::list Simulation::charts() {
     const report::ModelRun& run = finished();
     std::vector<std::array<std::string, 3>> charts;
@@ -162,6 +168,7 @@ void bind_simulation(py::module_& module) {
         .def("error", [](const Simulation& self) { return self.result().error; })
         .def("failure", &Simulation::failure)
         .def("attack_detail", &Simulation::attack_detail)
+        .def("deviations", &Simulation::deviations)
         .def("summary_json", &Simulation::summary_json)
         .def("charts", &Simulation::charts);
     py::class_<sim::Sentence>(module, "Sentence")

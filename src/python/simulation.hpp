@@ -43,6 +43,8 @@ public:
         return outcome_.attack ? outcome_.attack->detail : sim::Sentence{};
     }
     [[nodiscard]] py::str summary_json() const;
+    /// Returns the warnings of the deviations.
+    [[nodiscard]] std::vector<sim::Sentence> deviations() const;
     [[nodiscard]] py::list charts();
 
 private:

@@ -157,6 +157,8 @@ struct WorkloadSettings {
     /// first. Then the run ends when all agree. 0: no limit.
     std::uint32_t blocks = 0;
     Duration duration{};
+    /// Participants that neither pay nor are paid. It is no key: a world puts its attackers here.
+    std::vector<std::uint32_t> excluded{};
 };
 
 enum class FaultKind : std::uint8_t {

@@ -12,6 +12,7 @@
 #include "core/base/strong_integer.hpp"
 #include "core/base/time.hpp"
 #include "core/ledger/identifiers.hpp"
+#include "sim/deviations/deviation.hpp"
 #include "sim/results/chain_figures.hpp"
 #include "sim/results/sentence.hpp"
 
@@ -63,6 +64,10 @@ struct AttackOutcome {
         Amount amount;
     };
     std::optional<Loss> loss{};
+    /// The assumption of the attack's theory that did not hold in this run: "it assumes …, but …".
+    /// Then no member has a value by theory. It is empty otherwise.
+    Sentence no_theory{};
+    std::vector<Deviation> deviations{};  ///< those that only the attack can find
 };
 
 /// How compact blocks were received, between participants with a pool of payments. Bytes are those
@@ -170,6 +175,9 @@ struct Summary {
     std::optional<CompactBlocks> compact_blocks;  ///< if they are in use
     std::uint64_t checker_steps = 0;              ///< checks made; a check that fails ends the run
     std::optional<AttackOutcome> attack;
+    std::vector<Deviation> deviations;  ///< from what was asked for, those of the attack included
+    /// Whether all miners had their first hash rates all the time, and no link failed.
+    bool was_undisturbed = true;
 };
 
 }  // namespace bezant::sim

@@ -84,7 +84,10 @@ Result<Summary, RunFailure> World::finish() {
     return *std::move(summary);
 }
 
-void World::hold(Hold what) { parts_->hold = what; }
+void World::hold(Hold what) {
+    parts_->hold = what;
+    if (what != Hold::none) parts_->census.was_held = true;
+}
 
 Result<void, RunFailure> World::run_for(Duration span) {
     Parts& parts = *parts_;
@@ -98,12 +101,16 @@ Result<void, RunFailure> World::run_for(Duration span) {
 }
 
 std::uint64_t World::pay(ParticipantId payer, ParticipantId payee, Amount amount, Amount fee) {
-    return parts_->order(payer, parts_->owners[payee], amount, fee, {});
+    const std::uint64_t order = parts_->order(payer, parts_->owners[payee], amount, fee, {});
+    // Any other caller sees the answer for itself.
+    if (parts_->is_in_own_workload) parts_->census.load.ordered(PaymentSource::user, order);
+    return order;
 }
 
 bool World::mine(ParticipantId who) { return parts_->actions.mine(who); }
 
 void World::inflict(const Fault& fault) {
+    parts_->fault_source = FaultSource::user;
     parts_->faults.inflict(fault);
     parts_->actions.update();
 }
@@ -162,6 +169,8 @@ ChainFigures World::chain_figures() const {
     return parts_->measurement.chain_figures(common_tip(), scenario(),
                                              parts_->engine.timeline().start());
 }
+
+const Census& World::census() const { return parts_->census; }
 
 std::uint64_t World::events() const { return parts_->engine.events(); }
 

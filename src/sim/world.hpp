@@ -25,6 +25,8 @@
 
 namespace bezant::sim {
 
+struct Census;
+
 /// A simulated world: participants on a graph of links, a virtual clock, and everything that the
 /// scenario asks for. The scenario's seed determines the whole run.
 class World final : public ObservedWorld {
@@ -102,6 +104,8 @@ public:
     [[nodiscard]] std::optional<Duration> made_at(TransactionIndex payment) const;
     /// The figures of the chain that most participants have now. Linear in blocks and participants.
     [[nodiscard]] ChainFigures chain_figures() const;
+    /// What has happened to hash rates, payments and links so far.
+    [[nodiscard]] const Census& census() const;
     /// The number of events that participants have handled so far.
     [[nodiscard]] std::uint64_t events() const;
     /// The share of the scenario's rounds, blocks or time that is done, from 0 to 1.

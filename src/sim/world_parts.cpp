@@ -9,6 +9,7 @@
 #include "sim/faults/churn.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
@@ -17,8 +18,12 @@ namespace {
 /// How many verified signatures are remembered: those of the last hours, for the blocks to come.
 constexpr std::size_t verdicts_max = 1U << 17U;
 
-/// Returns the scenario, changed by the attack to what it needs.
+/// Returns the scenario, changed to what its workload and the attack need.
 Scenario prepared(Scenario scenario, Attack* attack, Graph& graph) {
+    // Attackers keep their coins for the attack. Its control run then has the same payments.
+    if (scenario.attack.kind != AttackKind::none)
+        scenario.workload.excluded = attackers_of(scenario.attack);
+    allocate_for_workload(scenario);
     if (attack == nullptr) return scenario;
     link_attacker(scenario, graph);
     attack->prepare(scenario, graph);
@@ -39,8 +44,15 @@ std::vector<PublicKeyHash> owners_of(const Keys& keys, std::uint32_t participant
 struct World::Parts::Reaction {
     Parts& parts;
 
-    void operator()(const FaultDue& due) const { parts.faults.strike(due.fault); }
-    void operator()(const ChaosDue&) const { parts.chaos.strike(); }
+    void operator()(const FaultDue& due) const {
+        parts.fault_source =
+            parts.attackers_faults.erase(due.fault) > 0 ? FaultSource::attack : FaultSource::user;
+        parts.faults.strike(due.fault);
+    }
+    void operator()(const ChaosDue&) const {
+        parts.fault_source = FaultSource::chaos;
+        parts.chaos.strike();
+    }
     void operator()(const AttackDue& due) const { parts.attack->woken(parts, due.tag); }
     void operator()(const WorkloadDue& due) const { parts.workload->step(due.step); }
     void operator()(const ActionDue& due) const { parts.actions.perform(due.action); }
@@ -52,8 +64,10 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
                     std::unique_ptr<Attack> the_attack, SignatureVerifier* signatures)
     : self(the_world),
       attack(std::move(the_attack)),
+      wishes(the_scenario),
       scenario(prepared(std::move(the_scenario), attack.get(), the_graph)),
       graph(std::move(the_graph)),
+      census{.hash_rates = HashRateCensus{hash_rates(scenario)}},
       keys(scenario.seed),
       owners(owners_of(keys, scenario.participants)),
       facts(parameters_of(scenario, owners), signatures != nullptr ? *signatures : verifier,
@@ -62,7 +76,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       measurement(facts, scenario.participants),
       engine(scenario, graph, facts, keys, *this),
       rates(scenario, facts.parameters().first_target(),
-            [this](ParticipantId who, HashRate rate) { engine.set_hash_rate(who, rate); }),
+            [this](ParticipantId who, HashRate rate) { apply_rate(who, rate); }),
       pruning(scenario, attack != nullptr, engine),
       faults(engine, graph, [this](const FaultEvent& what) { report_fault(what); }),
       chaos(scenario.chaos, engine, graph, faults, Random{scenario.seed}.stream("chaos")),
@@ -129,6 +143,7 @@ void World::Parts::fail(const std::string& check, const Sentence& detail,
                          .seed = scenario.seed,
                          .parts = groups,
                          .attack = {}};
+    if (!census.hash_rates.is_closed()) workload_ended();
     if (attack) failure->attack = attack->outcome(self);
 }
 
@@ -140,7 +155,13 @@ void World::Parts::prune() {
     pruning.done();
 }
 
+void World::Parts::apply_rate(ParticipantId who, HashRate rate) {
+    engine.set_hash_rate(who, rate);
+    census.hash_rates.set_rate(who, rate, self.elapsed());
+}
+
 void World::Parts::report_fault(const FaultEvent& what) {
+    census.faults.struck(what, fault_source, engine, graph);
     for (Observer* observer : observers) observer->fault(self, what);
 }
 
@@ -165,6 +186,7 @@ std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
 void World::Parts::started(ParticipantId who, std::span<const BlockIndex> stored) {
     if (!engine.is_honest(who)) measurement.distrust(who);
     rates.set_running(who, true);
+    census.hash_rates.set_running(who, true, self.elapsed());
     if (const Participant* participant = engine.participant(who))
         show_target(who, participant->chain().tip());
     if (checkers) checkers->started(who, stored);
@@ -178,6 +200,7 @@ void World::Parts::show_target(ParticipantId who, BlockIndex tip) {
 
 void World::Parts::stopped(ParticipantId who) {
     rates.set_running(who, false);
+    census.hash_rates.set_running(who, false, self.elapsed());
     for (Observer* observer : observers) observer->stopped(self, who);
 }
 
@@ -219,12 +242,14 @@ void World::Parts::mining_stopped(ParticipantId who) {
 
 void World::Parts::noticed(ParticipantId who, const Notice& notice, Time at) {
     measurement.noticed(who, notice, at);
+    census.load.noticed(notice);
     if (checkers && engine.is_honest(who)) checkers->noticed(who, notice);
     if (const auto* moved = std::get_if<TipMoved>(&notice)) {
         if (engine.is_honest(who)) unseen_blocks = 0;
         show_target(who, moved->change.to);
     } else if (std::holds_alternative<BlockMined>(notice)) {
         unseen_blocks = faults_to_come() ? 0 : unseen_blocks + 1;
+        if (engine.is_mining()) census.hash_rates.count_block(who);
         actions.mined(who);
     }
     if (attack) attack->noticed(*this, who, notice);
@@ -234,6 +259,7 @@ void World::Parts::noticed(ParticipantId who, const Notice& notice, Time at) {
 void World::Parts::happened(const WorldEvent& event) { std::visit(Reaction{*this}, event); }
 
 void World::Parts::round_started(std::uint32_t round) {
+    census.rounds = round;
     for (Observer* observer : observers) observer->round_started(self, round);
     if (attack) attack->round_started(*this, round);
 }
@@ -242,12 +268,24 @@ void World::Parts::round_ended(std::uint32_t round) {
     for (Observer* observer : observers) observer->round_ended(self, round);
 }
 
-void World::Parts::pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum, Time at) {
-    engine.order(
-        payer, {.order = ++orders, .to = owners[payee], .amount = sum.amount, .fee = sum.fee}, at);
+void World::Parts::workload_ended() {
+    census.hash_rates.close(self.elapsed());
+    census.faults.close();
+    census.have_rates_changed = rates.have_changed();
+    census.rate_changes_made = rates.changes_made();
 }
 
-std::optional<Duration> World::Parts::run_own_workload() { return scenario.own.workload(self); }
+void World::Parts::pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
+                       PaymentPlanner::Sum sum, Time at) {
+    census.load.ordered(source, order(payer, owners[payee], sum.amount, sum.fee, at - self.now()));
+}
+
+std::optional<Duration> World::Parts::run_own_workload() {
+    is_in_own_workload = true;
+    const std::optional<Duration> pause = scenario.own.workload(self);
+    is_in_own_workload = false;
+    return pause;
+}
 
 bool World::Parts::wants_more() const {
     return hold == Hold::workload || (attack && attack->wants_more());
@@ -292,6 +330,8 @@ void World::Parts::set_hash_share(ParticipantId who, PartsPerMillion share) {
     rates.set_start_rate(who, {scenario.mining.hash_rate * share});
 }
 
-void World::Parts::inflict(const Fault& fault) { faults.schedule(fault, engine.timeline().now()); }
+void World::Parts::inflict(const Fault& fault) {
+    attackers_faults.insert(faults.schedule(fault, engine.timeline().now()));
+}
 
 }  // namespace bezant::sim

@@ -6,11 +6,14 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "core/rules/signature_verifier.hpp"
 #include "sim/attack.hpp"
 #include "sim/checkers/checkers.hpp"
+#include "sim/deviations/census.hpp"
+#include "sim/deviations/wishes.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/engine/event_prefetch.hpp"
 #include "sim/engine/pruning.hpp"
@@ -55,6 +58,8 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     [[nodiscard]] bool is_held(TransactionIndex payment) const;
     [[nodiscard]] Result<Summary::Ledger, CheckFailure> count_ledger(BlockIndex tip);
     [[nodiscard]] CheckResult last_checks(BlockIndex tip);
+    /// Tells the engine and the census of a new hash rate.
+    void apply_rate(ParticipantId who, HashRate rate);
     /// Lets archive and checkers forget old blocks.
     void prune();
     /// Lets a participant with this tip switch its miner by the difficulty, if it is a switcher.
@@ -79,7 +84,10 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     // WorkloadHost
     void round_started(std::uint32_t round) override;
     void round_ended(std::uint32_t round) override;
-    void pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum, Time at) override;
+    void workload_ended() override;
+    void pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
+             PaymentPlanner::Sum sum, Time at) override;
+    [[nodiscard]] LoadCensus& load() override { return census.load; }
     [[nodiscard]] std::optional<Duration> run_own_workload() override;
     [[nodiscard]] bool wants_more() const override;
     [[nodiscard]] bool faults_to_come() const override;
@@ -104,8 +112,10 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
 
     World& self;
     std::unique_ptr<Attack> attack;
+    Wishes wishes;
     Scenario scenario;
     Graph graph;
+    Census census;
     Keys keys;
     std::vector<PublicKeyHash> owners;  ///< by participant
     boost::unordered_flat_map<PublicKeyHash, ParticipantId, DigestHasher> participants;
@@ -124,8 +134,11 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     std::unique_ptr<Workload> workload;
     UserActions actions;
     std::vector<Observer*> observers;
-    std::vector<Observer*> message_observers;  ///< those that want messages
-    std::function<bool()> gives_up;            ///< may be empty
+    std::vector<Observer*> message_observers;      ///< those that want messages
+    std::function<bool()> gives_up;                ///< may be empty
+    std::set<std::size_t> attackers_faults;        ///< their numbers
+    FaultSource fault_source = FaultSource::user;  ///< of the fault that strikes now
+    bool is_in_own_workload = false;
     Hold hold = Hold::none;
     std::uint64_t pauses = 0;      ///< the number of the last one that was scheduled
     std::uint64_t last_pause = 0;  ///< and of the last one that was due

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The results of a run.
+#include "sim/deviations/comparison.hpp"
 #include "sim/workload/payment_outcomes.hpp"
 #include "sim/world_parts.hpp"
 
@@ -36,6 +37,10 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
         summary.compact_blocks = measurement.compact_blocks();
     if (checkers) summary.checker_steps = checkers->steps();
     if (attack) summary.attack = attack->outcome(self);
+    summary.deviations =
+        deviations_of({wishes, scenario, census, summary.blocks.main_chain}, summary.attack);
+    summary.was_undisturbed =
+        !census.have_rates_changed && census.faults.first_disturbance().empty();
     return summary;
 }
 

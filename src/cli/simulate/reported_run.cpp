@@ -62,6 +62,8 @@ public:
             if (auto done = write_figures(); !done) return print_failure(done.error());
         }
         options_.json ? fmt::print("{}\n", json) : print(outcome, seconds);
+        for (const sim::Deviation& each : outcome.deviations)
+            print_warning(names().named(each.warning));
         if (const auto& failure = outcome.failure) {
             print_error(fmt::format("the run failed its check '{}' {}", failure->check,
                                     names().named(failure->detail)),

@@ -5,8 +5,10 @@
 
 #include <algorithm>
 
+#include "core/ledger/codec.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -40,6 +42,14 @@ private:
     Participant participant_;
 };
 
+/// Whether a block has no room for one more payment of the mean size of its transactions.
+bool is_full(const Archive& archive, BlockIndex block) {
+    std::size_t bytes = header_bytes;
+    for (const TransactionIndex each : archive.body(block))
+        bytes += encoded_size(archive.transactions()[each].transaction);
+    return bytes + bytes / archive.body(block).size() > archive.parameters().block_bytes_max;
+}
+
 }  // namespace
 
 void EmptyBlocks::prepare(Scenario& scenario, Graph& /*graph*/) {
@@ -64,6 +74,7 @@ void EmptyBlocks::noticed(AttackControl& control, ParticipantId /*who*/, const N
         const Height height = archive.blocks()[block].height;
         if (height <= best_height_) continue;
         best_height_ = height;
+        if (is_full(archive, block)) ++full_blocks_;
         for (const TransactionIndex payment : archive.body(block)) {
             const auto waited = waiting_.find(payment);
             // Participants announce a payment again if its block is undone, so it may already have
@@ -103,6 +114,12 @@ AttackOutcome EmptyBlocks::outcome(const World& world) const {
         "blocks on average, instead of 1, and then the other miners confirmed them. {3} lost all "
         "fees.",
         found.own, found.main_chain(), waited, named(settings_.attacker));
+    Sentence broken = broken_assumption(world, {.first_seen_rule = false});
+    if (broken.empty() && full_blocks_ > 0) {
+        broken = "it assumes that blocks have room for all payments, but " +
+                 counted(full_blocks_, "block") + " had not";
+    }
+    state_theory(outcome, broken);
     return outcome;
 }
 

@@ -25,6 +25,7 @@ private:
     PartsPerMillion hash_share_ = 0;
     /// Waiting payments, with the height of the chain when the first participant had them.
     std::map<TransactionIndex, Height> waiting_;
+    std::uint64_t full_blocks_ = 0;
     std::uint64_t confirmed_ = 0;
     std::uint64_t waited_blocks_ = 0;  ///< sum over all confirmed payments
     Height best_height_;

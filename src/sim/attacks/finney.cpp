@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "sim/attacks/support/branch_miner.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/odds.hpp"
 #include "sim/mining/mining.hpp"
 #include "sim/world.hpp"
@@ -68,7 +69,8 @@ void Finney::noticed(AttackControl& control, ParticipantId who, const Notice& no
 }
 
 double Finney::theory_odds(const World& world) const {
-    const CompactTarget target = world.archive().parameters().first_target();
+    const CompactTarget target =
+        world.archive().blocks()[block_ == no_block ? genesis_index : block_].header.target;
     const Duration block = mean_time_of_block(target, {hash_rate_ * one_million});
     return chance_of_none(static_cast<double>(one_million - hash_share_) / one_million *
                           static_cast<double>(patience.microseconds) /
@@ -96,7 +98,10 @@ AttackOutcome Finney::outcome(const World& world) const {
             "lost the coin and the reward of its block.",
             attacker, victim);
     }
-    outcome.detail.append(" ").append(odds_text(outcome.theory_odds.value()));
+    state_theory(
+        outcome,
+        trade_.is_signed() ? broken_assumption(world, {}) : Sentence{attacker_without_coin},
+        odds_text(outcome.theory_odds.value()));
     return outcome;
 }
 

@@ -6,6 +6,7 @@
 #include "sim/attacks/support/branch_miner.hpp"
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/delayed_race.hpp"
 #include "sim/attacks/theory/odds.hpp"
 #include "sim/world.hpp"
@@ -124,6 +125,7 @@ AttackOutcome Majority::outcome(const World& world) const {
     const Sentence victim = named(trade_.victim());
     if (!trade_.is_signed()) {
         outcome.detail = sentence("{} never had a coin to pay with.", attacker);
+        withhold_theory(outcome, attacker_without_coin);
         return outcome;
     }
     if (outcome.succeeded) {
@@ -143,10 +145,10 @@ AttackOutcome Majority::outcome(const World& world) const {
             "rewards of the secret blocks are lost.",
             attacker, failure_.empty() ? "did not get its branch accepted" : failure_, victim);
     }
-    outcome.detail += fmt::format(
-        " In theory, this attack succeeds in {:.3f} % of all runs, if blocks spread as they did "
-        "here.",
-        100 * outcome.theory_odds.value());
+    state_theory(outcome, broken_assumption(world, {.no_delays = false}),
+                 fmt::format("In theory, this attack succeeds in {:.3f} % of all runs, if blocks "
+                             "spread as they did here.",
+                             100 * outcome.theory_odds.value()));
     return outcome;
 }
 

@@ -5,10 +5,14 @@
 
 #include <algorithm>
 
+#include <bit>
+#include <span>
 #include <utility>
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/odds.hpp"
+#include "sim/topology/connectivity.hpp"
 #include "sim/topology/graph_distance.hpp"
 #include "sim/world.hpp"
 
@@ -19,17 +23,53 @@ namespace {
 /// By then everyone has connected.
 constexpr Duration first_cut = seconds(2);
 
-/// Returns a third of all participants: the victim and those nearest to it, without the attacker.
+/// Returns whether each participant is connected with `who`, if the links between the two sides are
+/// cut.
+std::vector<bool> part_with(const Graph& graph, const std::vector<bool>& side, ParticipantId who) {
+    std::vector<Edge> links;
+    for (const Edge link : graph.edges())
+        if (side[link.low] == side[link.high]) links.push_back(link);
+    std::vector<bool> is_in_part(graph.node_count());
+    for (const auto& part : components(Graph{graph.node_count(), std::move(links)})) {
+        if (!std::ranges::binary_search(part, who)) continue;
+        for (const ParticipantId member : part) is_in_part[member] = true;
+    }
+    return is_in_part;
+}
+
+/// Returns a side such that both sides are connected: those of `near` that are linked with its
+/// first participant, and all others that reach the attacker only through these.
+std::vector<ParticipantId> connected_side(const Graph& graph, std::span<const ParticipantId> near,
+                                          ParticipantId attacker) {
+    std::vector<bool> is_near(graph.node_count());
+    for (const ParticipantId who : near) is_near[who] = true;
+    const std::vector<bool> with_attacker =
+        part_with(graph, part_with(graph, is_near, near.front()), attacker);
+    std::vector<ParticipantId> side;
+    for (ParticipantId who = 0; who < graph.node_count(); ++who)
+        if (!with_attacker[who]) side.push_back(who);
+    return side;
+}
+
+/// Returns the victim and those nearest to it, without the attacker. They are a third of all
+/// participants, or as close to that as is possible with two connected sides.
 std::vector<ParticipantId> side_of(const Graph& graph, ParticipantId victim,
                                    ParticipantId attacker) {
     const std::vector<std::uint32_t> hops = hop_distances(graph, victim);
-    std::vector<ParticipantId> them;
+    std::vector<ParticipantId> nearest;
     for (ParticipantId who = 0; who < graph.node_count(); ++who)
-        if (who != attacker) them.push_back(who);
-    std::ranges::stable_sort(them, {}, [&](ParticipantId who) { return hops[who]; });
-    them.resize(std::max<std::size_t>(1, graph.node_count() / 3));
-    std::ranges::sort(them);
-    return them;
+        if (who != attacker) nearest.push_back(who);
+    if (nearest.empty()) return {victim};
+    std::ranges::stable_sort(nearest, {}, [&](ParticipantId who) { return hops[who]; });
+    const std::size_t third = std::max<std::size_t>(1, graph.node_count() / 3);
+    const auto side = [&](std::size_t count) {
+        return connected_side(graph, std::span{nearest}.first(count), attacker);
+    };
+    // A side grows with the count, so bisection finds the largest one that fits.
+    std::size_t fits = 1;
+    for (std::size_t step = std::bit_floor(third); step > 0; step /= 2)
+        if (fits + step <= third && side(fits + step).size() <= third) fits += step;
+    return side(fits);
 }
 
 }  // namespace
@@ -72,6 +112,7 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
 
 void PartitionAttack::mend(AttackControl& control) {
     if (std::exchange(is_mended_, true)) return;
+    mended_time_ = control.world().now();
     control.inflict(
         {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
 }
@@ -120,6 +161,7 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
     const Sentence victim = named(trade_.victim());
     if (!trade_.is_signed()) {
         outcome.detail = sentence("{} never had a coin to pay with.", attacker);
+        withhold_theory(outcome, attacker_without_coin);
         return outcome;
     }
     if (!is_delivered_) {
@@ -139,7 +181,9 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
             "work. So {0} is paid, and {1} gained nothing.",
             victim, attacker);
     }
-    outcome.detail.append(" ").append(odds_text(outcome.theory_odds.value()));
+    Sentence broken = broken_assumption(world, {.no_delays = false});
+    if (broken.empty()) broken = broken_assumption(spread_time_of(world, mended_time_));
+    state_theory(outcome, broken, odds_text(outcome.theory_odds.value()));
     return trade_.with_loss(std::move(outcome));
 }
 

@@ -5,6 +5,7 @@
 
 #include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -95,6 +96,9 @@ AttackOutcome Race::outcome(const World& world) const {
             "and {1} gained nothing.",
             victim, attacker);
     }
+    if (held_back_)
+        state_theory(outcome,
+                     broken_assumption(world, {.first_seen_rule = false, .no_delays = false}));
     return trade_.with_loss(std::move(outcome));
 }
 

@@ -8,6 +8,8 @@
 #include "sim/attacks/support/honest_clocks.hpp"
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
+#include "sim/deviations/census.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/world.hpp"
 
@@ -69,7 +71,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
     const MinerShare found = share_of_miner(world, settings_.attacker);
     const auto height = static_cast<double>(found.main_chain());
     const double ahead = blocks_ahead_of_honest_clocks(world, hash_rate_);
-    const double share = percent(hash_share_) / 100;
+    const double share = world.census().hash_rates.share_of(settings_.attacker).effective;
     const double expected = found.revenue_without_luck(share);
     AttackOutcome outcome{.name = "time-warp",
                           .succeeded = ahead > lie + rounding,
@@ -95,6 +97,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
         outcome.detail +=
             " This schedule forgets pauses, so that bound holds only for a clock that is always "
             "ahead by the same time.";
+    state_theory(outcome, broken_assumption(world, {.first_seen_rule = false, .no_delays = false}));
     return outcome;
 }
 

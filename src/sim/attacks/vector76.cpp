@@ -8,6 +8,7 @@
 #include "sim/attacks/support/branch_miner.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/support/tie_network.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/odds.hpp"
 #include "sim/world.hpp"
 
@@ -110,7 +111,10 @@ AttackOutcome Vector76::outcome(const World& world) const {
             "confirmation and handed over nothing. {1} gained nothing.",
             victim, attacker);
     }
-    outcome.detail.append(" ").append(odds_text(outcome.theory_odds.value()));
+    state_theory(
+        outcome,
+        trade_.is_signed() ? broken_assumption(world, {}) : Sentence{attacker_without_coin},
+        odds_text(outcome.theory_odds.value()));
     return outcome;
 }
 

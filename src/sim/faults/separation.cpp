@@ -110,6 +110,15 @@ std::optional<Separation> find_separation(const Engine& engine, const Graph& gra
     return Separation{.parts = std::move(honest), .causes = std::move(causes)};
 }
 
+PartCounts count_parts(const Engine& engine, const Graph& graph) {
+    const auto count = [&](const Graph& links) {
+        return static_cast<std::size_t>(std::ranges::count_if(
+            components(links), [&](const auto& part) { return engine.is_running(part.front()); }));
+    };
+    return {.sides = count(discoverable_links(engine)),
+            .parts = count(usable_links(engine, graph))};
+}
+
 Sentence to_text(const Separation& separation) {
     std::vector<Sentence> parts;
     for (const auto& part : separation.parts) parts.push_back(named(part));

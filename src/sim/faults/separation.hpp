@@ -22,6 +22,14 @@ struct Separation {
 /// that are usable now. Returns nothing if they are. Takes O(participants + links).
 [[nodiscard]] std::optional<Separation> find_separation(const Engine& engine, const Graph& graph);
 
+/// Into how many groups the running participants fall.
+struct PartCounts {
+    std::size_t sides = 0;  ///< by the sides of the partitions alone
+    std::size_t parts = 0;  ///< by the links that are usable
+};
+/// Counts these groups. Takes O(participants + links).
+[[nodiscard]] PartCounts count_parts(const Engine& engine, const Graph& graph);
+
 /// Says which participants are cut off from which, and why. Of many groups and causes, only the
 /// first few are named.
 [[nodiscard]] Sentence to_text(const Separation& separation);

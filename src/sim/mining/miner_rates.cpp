@@ -20,13 +20,15 @@ MinerRates::MinerRates(const Scenario& scenario, CompactTarget first_target, Cha
 }
 
 template <class Value>
-void MinerRates::set(ParticipantId who, Value Miner::* member, Value value) {
+bool MinerRates::set(ParticipantId who, Value Miner::* member, Value value) {
     Miner& miner = miners_[who];
     const HashRate before = miner.rate();
     active_ -= miner.is_active() ? 1U : 0U;
     miner.*member = value;
     active_ += miner.is_active() ? 1U : 0U;
-    if (miner.rate().per_million_seconds != before.per_million_seconds) changed_(who, miner.rate());
+    if (miner.rate().per_million_seconds == before.per_million_seconds) return false;
+    changed_(who, miner.rate());
+    return true;
 }
 
 void MinerRates::set_start_rate(ParticipantId who, HashRate rate) { set(who, &Miner::start, rate); }
@@ -38,10 +40,11 @@ void MinerRates::set_running(ParticipantId who, bool is_running) {
 void MinerRates::change(std::size_t number) {
     ++changes_made_;
     const HashRateChange& change = scenario_.hash_rate_changes[number];
-    for (const ParticipantId who : change.participants) set(who, &Miner::factor, change.factor);
+    for (const ParticipantId who : change.participants)
+        have_changed_ |= set(who, &Miner::factor, change.factor);
     if (!change.participants.empty()) return;
     for (ParticipantId who = 0; who < miners_.size(); ++who)
-        set(who, &Miner::factor, change.factor);
+        have_changed_ |= set(who, &Miner::factor, change.factor);
 }
 
 void MinerRates::see_target(ParticipantId who, CompactTarget target) {
@@ -49,9 +52,9 @@ void MinerRates::see_target(ParticipantId who, CompactTarget target) {
     const double first = target_from_compact(first_target_).value().to_double() * one_million;
     const double present = target_from_compact(target).value().to_double();
     if (first > present * scenario_.mining.switch_off_above) {
-        set(who, &Miner::is_off, true);
+        have_changed_ |= set(who, &Miner::is_off, true);
     } else if (first < present * scenario_.mining.switch_on_below) {
-        set(who, &Miner::is_off, false);
+        have_changed_ |= set(who, &Miner::is_off, false);
     }
 }
 

@@ -35,6 +35,10 @@ public:
     [[nodiscard]] bool have_all_stopped() const {
         return active_ == 0 && changes_made_ == scenario_.hash_rate_changes.size();
     }
+    /// Whether a [[hash_rate]] table or a switcher has changed a rate.
+    [[nodiscard]] bool have_changed() const { return have_changed_; }
+    /// Returns how many [[hash_rate]] tables have come due.
+    [[nodiscard]] std::size_t changes_made() const { return changes_made_; }
 
 private:
     struct Miner {
@@ -50,8 +54,9 @@ private:
         }
     };
 
+    /// Returns whether the rate has changed.
     template <class Value>
-    void set(ParticipantId who, Value Miner::* member, Value value);
+    bool set(ParticipantId who, Value Miner::* member, Value value);
 
     const Scenario& scenario_;
     CompactTarget first_target_;
@@ -59,6 +64,7 @@ private:
     std::vector<Miner> miners_;
     std::uint32_t active_ = 0;
     std::size_t changes_made_ = 0;
+    bool have_changed_ = false;
 };
 
 }  // namespace bezant::sim

@@ -39,6 +39,7 @@ struct RelaySummary {
 
     ChainFigures chain{};
     std::optional<AttackOutcome> attack{};
+    std::vector<Deviation> deviations{};  ///< as in Summary
 };
 
 }  // namespace bezant::sim

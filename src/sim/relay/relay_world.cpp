@@ -8,6 +8,7 @@
 
 #include "core/base/wide.hpp"
 #include "sim/attacks/support/attacker_links.hpp"
+#include "sim/deviations/comparison.hpp"
 #include "sim/engine/convergence.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
@@ -75,10 +76,12 @@ Scenario with_attackers_shares(Scenario scenario) {
 
 RelayWorld::RelayWorld(const Scenario& scenario, const Topology& topology,
                        const RegionModel& regions)
-    : RelayWorld(with_attackers_shares(scenario), attacked_network(topology, regions, scenario)) {}
+    : RelayWorld(scenario, attacked_network(topology, regions, scenario)) {}
 
-RelayWorld::RelayWorld(Scenario scenario, RelayNetwork network)
-    : scenario_(std::move(scenario)),
+RelayWorld::RelayWorld(const Scenario& scenario, RelayNetwork network)
+    : wishes_(scenario),
+      scenario_(with_attackers_shares(scenario)),
+      census_{.hash_rates = HashRateCensus{hash_rates(scenario_)}},
       network_(std::move(network)),
       engine_(network_, scenario_.relay, Random{scenario_.seed}),
       time_random_(Random{scenario_.seed}.stream("mining")),
@@ -102,6 +105,7 @@ Result<RelaySummary, RunFailure> RelayWorld::run() {
 }
 
 Result<RelaySummary, RunFailure> RelayWorld::finish() {
+    census_.hash_rates.close(Duration{static_cast<std::int64_t>(engine_.now_us())});
     for (std::uint32_t tie_breaks = 0; !failure_; ++tie_breaks) {
         if (strategists_) strategists_->end_races();
         engine_.finish();
@@ -114,6 +118,8 @@ Result<RelaySummary, RunFailure> RelayWorld::finish() {
     engine_.close(main_tip());
     RelaySummary summary = summarise();
     if (strategists_) summary.attack = attack_outcome(summary);
+    summary.deviations =
+        deviations_of({wishes_, scenario_, census_, summary.blocks.main_chain}, summary.attack);
     return summary;
 }
 
@@ -143,6 +149,7 @@ void RelayWorld::find_before(std::uint64_t end_us) {
     engine_.advance_to(next_us);
     if (next_us == end_us) return;
     const ParticipantId miner = draw_miner();
+    census_.hash_rates.count_block(miner);
     if (strategists_) {
         strategists_->find_block(miner, block_bytes());
     } else {
@@ -276,8 +283,9 @@ AttackOutcome RelayWorld::attack_outcome(const RelaySummary& summary) const {
     results.connections = ratio(network_.links_of(first).size(), network_.size() - 1);
     const double delay_s = std::max(static_cast<double>(summary.nine_tenths.microseconds) / 1e6,
                                     strategists_->seconds_to_hear());
-    results.do_delays_matter = do_delays_matter(delay_s, summary.chain.block_interval_seconds());
-    if (results.do_delays_matter) {
+    results.spread = {.seconds = delay_s, .block_interval_seconds = interval_s()};
+    results.broken_assumption = broken_assumption(results.spread);
+    if (results.spread.favours_large_miners()) {
         RelayWorld control{honest_control(scenario_, summary.blocks.main_chain), network_};
         if (control.run())
             results.found_honestly =

@@ -8,6 +8,8 @@
 
 #include "core/base/random.hpp"
 #include "core/base/result.hpp"
+#include "sim/deviations/census.hpp"
+#include "sim/deviations/wishes.hpp"
 #include "sim/faults/run_failure.hpp"
 #include "sim/relay/relay_engine.hpp"
 #include "sim/relay/relay_network.hpp"
@@ -63,7 +65,7 @@ public:
     [[nodiscard]] Topology measured(Topology network) const;
 
 private:
-    RelayWorld(Scenario scenario, RelayNetwork network);
+    RelayWorld(const Scenario& scenario, RelayNetwork network);
 
     /// Finds the next block, unless it would come after this moment.
     void find_before(std::uint64_t end_us);
@@ -81,7 +83,9 @@ private:
     [[nodiscard]] double interval_s() const;
     [[nodiscard]] RelaySummary summarise() const;
 
+    Wishes wishes_;
     Scenario scenario_;
+    Census census_;
     RelayNetwork network_;
     RelayEngine engine_;
     Random time_random_;

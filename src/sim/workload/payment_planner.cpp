@@ -13,6 +13,10 @@ constexpr Amount fee_step{units_per_bezant / 10'000};  // 0.0001
 
 }  // namespace
 
+bool PaymentPlanner::is_excluded(ParticipantId who) const {
+    return std::ranges::find(settings_.excluded, who) != settings_.excluded.end();
+}
+
 std::optional<ParticipantId> PaymentPlanner::payee(ParticipantId payer, Distance distance) {
     if (distance == Distance::any && settings_.hops_max == 0) return anyone_but(payer);
     constexpr std::uint32_t two = 2;
@@ -23,6 +27,7 @@ std::optional<ParticipantId> PaymentPlanner::payee(ParticipantId payer, Distance
         if (exactly_two && i + 1 != two) continue;
         candidates.insert(candidates.end(), rings[i].begin(), rings[i].end());
     }
+    std::erase_if(candidates, [&](ParticipantId who) { return is_excluded(who); });
     if (candidates.empty()) return std::nullopt;
     return random_.pick(candidates);
 }
@@ -47,9 +52,12 @@ std::vector<std::vector<ParticipantId>> PaymentPlanner::rings_around(Participant
 }
 
 std::optional<ParticipantId> PaymentPlanner::anyone_but(ParticipantId payer) {
-    if (graph_.node_count() < 2) return std::nullopt;
-    const auto drawn = static_cast<ParticipantId>(random_.below(graph_.node_count() - 1));
-    return drawn < payer ? drawn : drawn + 1;
+    if (graph_.node_count() < 2 + settings_.excluded.size()) return std::nullopt;
+    while (true) {
+        auto drawn = static_cast<ParticipantId>(random_.below(graph_.node_count() - 1));
+        if (drawn >= payer) ++drawn;
+        if (!is_excluded(drawn)) return drawn;
+    }
 }
 
 std::optional<PaymentPlanner::Sum> PaymentPlanner::sum(Amount spendable) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "core/base/amount.hpp"
@@ -17,8 +18,11 @@ namespace bezant::sim {
 class PaymentPlanner {
 public:
     /// The graph must outlive the planner.
-    PaymentPlanner(const Graph& graph, const WorkloadSettings& settings, Random random)
-        : graph_(graph), settings_(settings), random_(random) {}
+    PaymentPlanner(const Graph& graph, WorkloadSettings settings, Random random)
+        : graph_(graph), settings_(std::move(settings)), random_(random) {}
+
+    /// Whether a participant neither pays nor is paid.
+    [[nodiscard]] bool is_excluded(ParticipantId who) const;
 
     enum class Distance { any, two_hops };
 

@@ -17,10 +17,15 @@ void UserActions::perform(std::size_t number) {
     ++performed_;
     const Action& action = scenario_.actions[number];
     const ParticipantId who = action.participant;
-    if (!engine_.is_running(who)) return;
+    if (!engine_.is_running(who)) {
+        if (action.kind == ActionKind::pay)
+            host_.load().skipped(PaymentSource::user, Unpaid::no_payer);
+        return;
+    }
     switch (action.kind) {
         case ActionKind::pay:
-            return host_.pay(who, action.payee, {.amount = action.amount, .fee = action.fee},
+            return host_.pay(PaymentSource::user, who, action.payee,
+                             {.amount = action.amount, .fee = action.fee},
                              engine_.timeline().now());
         case ActionKind::mine:
             mine(who);

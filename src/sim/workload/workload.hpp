@@ -5,6 +5,7 @@
 #include <memory>
 #include <optional>
 
+#include "sim/deviations/load_census.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/scenario.hpp"
 #include "sim/workload/payment_planner.hpp"
@@ -21,9 +22,13 @@ public:
 
     virtual void round_started(std::uint32_t round) = 0;
     virtual void round_ended(std::uint32_t round) = 0;
+    /// Tells that paying and mining are over, except to break ties.
+    virtual void workload_ended() = 0;
     /// Orders a payment between two participants at `at`.
-    virtual void pay(ParticipantId payer, ParticipantId payee, PaymentPlanner::Sum sum,
-                     Time at) = 0;
+    virtual void pay(PaymentSource source, ParticipantId payer, ParticipantId payee,
+                     PaymentPlanner::Sum sum, Time at) = 0;
+    /// Returns the census, which is told of payments that cannot be ordered.
+    [[nodiscard]] virtual LoadCensus& load() = 0;
     /// Calls OwnBehaviour::workload, and returns its answer.
     [[nodiscard]] virtual std::optional<Duration> run_own_workload() = 0;
     /// Whether an attack or a caller needs the run to go on.

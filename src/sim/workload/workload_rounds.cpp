@@ -1,6 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/workload/workload_rounds.hpp"
 
+#include <algorithm>
+#include <utility>
+
+#include "core/base/wide.hpp"
 #include "sim/workload/round_payments.hpp"
 
 namespace bezant::sim {
@@ -16,7 +20,11 @@ enum Step : std::uint64_t { start_of_round, start_of_mining };
 
 RoundsWorkload::RoundsWorkload(const WorkloadSettings& settings, PaymentPlanner planner,
                                Engine& engine, WorkloadHost& host)
-    : settings_(settings), planner_(planner), engine_(engine), host_(host), convergence_(engine) {}
+    : settings_(settings),
+      planner_(std::move(planner)),
+      engine_(engine),
+      host_(host),
+      convergence_(engine) {}
 
 void RoundsWorkload::begin() {
     engine_.schedule_for_world(engine_.timeline().now() + pause, WorkloadDue{start_of_round});
@@ -43,14 +51,18 @@ void RoundsWorkload::plan_payments() {
     for (ParticipantId who = 0; who < engine_.size(); ++who) {
         if (engine_.participant(who) != nullptr) running.push_back(who);
     }
-    const auto most = checked_add(settings_.amount_max, settings_.fee_max);
-    const auto spendable = [&](ParticipantId who) {
-        return engine_.participant(who)->spendable(most.value_or(Amount{UINT64_MAX}));
-    };
-    for (const RoundPayment& payment : plan_round(planner_, settings_, running, spendable)) {
-        host_.pay(payment.payer, payment.payee, payment.sum,
+    const Wide most =
+        (Wide{settings_.amount_max.value} + settings_.fee_max.value) * settings_.payments_per_round;
+    const Amount enough{static_cast<std::uint64_t>(std::min<Wide>(most, UINT64_MAX))};
+    const RoundPlan plan = plan_round(planner_, settings_, running, [&](ParticipantId who) {
+        return engine_.participant(who)->spendable(enough);
+    });
+    for (const RoundPayment& payment : plan.payments) {
+        host_.pay(PaymentSource::workload, payment.payer, payment.payee, payment.sum,
                   engine_.timeline().now() + payment.delay);
     }
+    host_.load().skipped(PaymentSource::workload, plan.shortage,
+                         settings_.payments_per_round - plan.payments.size());
 }
 
 void RoundsWorkload::update() {
@@ -72,6 +84,7 @@ void RoundsWorkload::end_round() {
         begin();
     } else {
         phase_ = Phase::converging;
+        host_.workload_ended();
         convergence_.begin();
     }
 }

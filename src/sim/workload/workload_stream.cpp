@@ -2,6 +2,7 @@
 #include "sim/workload/workload_stream.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "core/base/check.hpp"
 
@@ -21,7 +22,7 @@ StreamWorkload::StreamWorkload(const Scenario& scenario, PaymentPlanner planner,
                                WorkloadHost& host)
     : settings_(scenario.workload),
       has_own_workload_(scenario.own.workload),
-      planner_(planner),
+      planner_(std::move(planner)),
       engine_(engine),
       host_(host),
       convergence_(engine) {
@@ -68,27 +69,31 @@ void StreamWorkload::step(std::uint64_t number) {
 
 void StreamWorkload::pay() {
     const auto planned = next_payment();
-    if (!planned) return;
+    if (!planned) return host_.load().skipped(PaymentSource::workload, planned.error());
     ++payments_;
-    host_.pay(planned->payer, planned->payee, planned->sum, engine_.timeline().now());
+    host_.pay(PaymentSource::workload, planned->payer, planned->payee, planned->sum,
+              engine_.timeline().now());
 }
 
-std::optional<StreamWorkload::Planned> StreamWorkload::next_payment() {
+Result<StreamWorkload::Planned, Unpaid> StreamWorkload::next_payment() {
+    Unpaid reason = Unpaid::no_payer;
     for (int i = 0; i < payers_tried_max; ++i) {
         const auto payer = static_cast<ParticipantId>(planner_.random().below(engine_.size()));
-        if (auto planned = payment_of(payer)) return planned;
+        const auto planned = payment_of(payer);
+        if (planned) return planned;
+        if (planned.error() != Unpaid::no_payer) reason = planned.error();
     }
-    return std::nullopt;
+    return unexpected{reason};
 }
 
-std::optional<StreamWorkload::Planned> StreamWorkload::payment_of(ParticipantId payer) {
+Result<StreamWorkload::Planned, Unpaid> StreamWorkload::payment_of(ParticipantId payer) {
     const Participant* participant = engine_.participant(payer);
-    if (participant == nullptr) return std::nullopt;
+    if (participant == nullptr || planner_.is_excluded(payer)) return unexpected{Unpaid::no_payer};
     const auto most = checked_add(settings_.amount_max, settings_.fee_max);
     const auto sum = planner_.sum(participant->spendable(most.value_or(Amount{UINT64_MAX})));
-    if (!sum) return std::nullopt;
+    if (!sum) return unexpected{Unpaid::no_funds};
     const auto payee = planner_.payee(payer, PaymentPlanner::Distance::any);
-    if (!payee) return std::nullopt;
+    if (!payee) return unexpected{Unpaid::no_payee};
     return Planned{.payer = payer, .payee = *payee, .sum = *sum};
 }
 
@@ -104,6 +109,7 @@ bool StreamWorkload::has_reached_end() const {
 void StreamWorkload::update() {
     if (phase_ == Phase::streaming && has_reached_end() && !host_.wants_more()) {
         phase_ = Phase::converging;
+        host_.workload_ended();
         convergence_.begin();
     }
     if (phase_ != Phase::converging) return;

@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "core/base/result.hpp"
 #include "sim/engine/convergence.hpp"
 #include "sim/workload/workload.hpp"
 
@@ -40,8 +41,8 @@ private:
     void schedule_payment();
     void schedule_own(std::optional<Duration> after);
     void pay();
-    [[nodiscard]] std::optional<Planned> next_payment();
-    [[nodiscard]] std::optional<Planned> payment_of(ParticipantId payer);
+    [[nodiscard]] Result<Planned, Unpaid> next_payment();
+    [[nodiscard]] Result<Planned, Unpaid> payment_of(ParticipantId payer);
     [[nodiscard]] bool has_reached_end() const;
 
     WorkloadSettings settings_;

@@ -97,7 +97,7 @@ json::object summary_object(const RelaySummary& summary, std::string_view versio
 std::string relay_summary_json(const RelaySummary& summary, std::string_view version,
                                double wall_seconds, std::span<const std::string> warnings) {
     json::object object = summary_object(summary, version, wall_seconds);
-    object["warnings"] = json::array(warnings.begin(), warnings.end());
+    add_warnings(object, warnings, summary.deviations);
     return json_text(object);
 }
 

@@ -33,6 +33,8 @@ json::value attack_of(const std::optional<sim::AttackOutcome>& attack) {
                         {"succeeded", attack->succeeded},
                         {"detail", attack->detail},
                         {"theory_odds", nullptr}};
+    object["no_theory"] = nullptr;
+    if (!attack->no_theory.empty()) object["no_theory"] = attack->no_theory;
     if (attack->theory_odds) object["theory_odds"] = *attack->theory_odds;
     json::object figures;
     json::object theory;
@@ -133,6 +135,21 @@ void add_common_members(json::object& summary, const sim::Summary::Blocks& block
     summary["attack"] = attack_of(attack);
 }
 
+void add_warnings(json::object& summary, std::span<const std::string> of_settings,
+                  std::span<const sim::Deviation> deviations) {
+    json::array warnings(of_settings.begin(), of_settings.end());
+    json::array objects;
+    for (const sim::Deviation& each : deviations) {
+        warnings.emplace_back(std::string_view{each.warning});
+        objects.push_back(json::object{{"kind", to_text(each.kind)},
+                                       {"asked", each.asked},
+                                       {"happened", each.happened},
+                                       {"warning", each.warning}});
+    }
+    summary["deviations"] = std::move(objects);
+    summary["warnings"] = std::move(warnings);
+}
+
 json::object summary_object(const sim::Summary& summary, std::string_view version,
                             double wall_seconds) {
     const auto& [created, confirmed, rejected, pending] = summary.transactions;
@@ -172,7 +189,7 @@ json::object summary_object(const sim::Summary& summary, std::string_view versio
 std::string summary_json(const sim::Summary& summary, std::string_view version, double wall_seconds,
                          std::span<const std::string> warnings) {
     json::object object = summary_object(summary, version, wall_seconds);
-    object["warnings"] = json::array(warnings.begin(), warnings.end());
+    add_warnings(object, warnings, summary.deviations);
     return json_text(object);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <span>
 #include <string_view>
 
 #include "sim/relay/relay_summary.hpp"
@@ -21,5 +22,10 @@ namespace bezant::report {
 void add_common_members(boost::json::object& summary, const sim::Summary::Blocks& blocks,
                         const sim::ChainFigures& chain,
                         const std::optional<sim::AttackOutcome>& attack);
+
+/// Adds the members `deviations` and `warnings`. The second has the warnings of the settings, and
+/// then those of the deviations.
+void add_warnings(json::object& summary, std::span<const std::string> of_settings,
+                  std::span<const sim::Deviation> deviations);
 
 }  // namespace bezant::report

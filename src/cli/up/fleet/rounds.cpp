@@ -86,7 +86,8 @@ private:
             spendable.push_back(*balance);
         }
         return plan_round(planner_, world_.scenario().workload, all,
-                          [&](ParticipantId who) { return spendable[who]; });
+                          [&](ParticipantId who) { return spendable[who]; })
+            .payments;
     }
 
     /// Payments of others may come at any time while the nodes mine.

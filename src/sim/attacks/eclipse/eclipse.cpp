@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "sim/attacks/support/roles.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/engine/engine.hpp"
 #include "sim/world.hpp"
 
@@ -169,13 +170,17 @@ void Eclipse::end(AttackControl& control) {
                          named(victim_), counted(result_.blocks_missed, "block")));
 }
 
-AttackOutcome Eclipse::outcome(const World& /*world*/) const {
-    return {.name = "eclipse",
-            .succeeded = result_.has_succeeded(),
-            .detail = result_.detail(),
-            .story = story_.steps(),
-            .theory_odds = result_.odds(),
-            .figures = result_.figures()};
+AttackOutcome Eclipse::outcome(const World& world) const {
+    AttackOutcome outcome{.name = "eclipse",
+                          .succeeded = result_.has_succeeded(),
+                          .detail = result_.detail(),
+                          .story = story_.steps(),
+                          .theory_odds = result_.odds(),
+                          .figures = result_.figures()};
+    const Assumptions of_addresses{
+        .steady_hash_rates = false, .first_seen_rule = false, .no_delays = false};
+    state_theory(outcome, broken_assumption(world, of_addresses), result_.theory_text());
+    return outcome;
 }
 
 }  // namespace bezant::sim

@@ -46,9 +46,13 @@ std::string EclipseResult::detail() const {
                    "known longest, and they sent it all blocks";
         return "The victim had an honest peer left, which sent it all blocks";
     };
+    return fmt::format("{}.", reason());
+}
+
+std::string EclipseResult::theory_text() const {
     return fmt::format(
-        "{}. In theory, the attacker gets all {} that the victim chooses in {:.1f} % of all runs.",
-        reason(), counted(slots, "connection"), 100 * odds());
+        "In theory, the attacker gets all {} that the victim chooses in {:.1f} % of all runs.",
+        counted(slots, "connection"), 100 * odds());
 }
 
 }  // namespace bezant::sim

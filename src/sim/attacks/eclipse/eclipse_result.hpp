@@ -33,6 +33,7 @@ struct EclipseResult {
     [[nodiscard]] std::vector<AttackOutcome::Figure> figures() const;
     /// Returns an explanation of the result, in a few sentences.
     [[nodiscard]] std::string detail() const;
+    [[nodiscard]] std::string theory_text() const;
 };
 
 }  // namespace bezant::sim

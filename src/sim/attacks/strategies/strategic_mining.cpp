@@ -5,8 +5,7 @@
 #include <utility>
 
 #include "sim/attacks/strategies/strategic_miner.hpp"
-#include "sim/links/network_parameters.hpp"
-#include "sim/results/quantiles.hpp"
+#include "sim/deviations/census.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -16,40 +15,34 @@ namespace {
 /// Number of blocks that are mined, where the scenario has rounds.
 constexpr std::uint32_t strategic_mining_blocks_default = 1'000;
 
-/// Returns how long the last blocks of the main chain took to reach the last participant, in
-/// seconds. It is the median, because ties hold up some blocks for long.
-double seconds_to_reach_all(const World& world) {
-    const BlockTree& blocks = world.archive().blocks();
-    Quantiles times;
-    for (BlockIndex block = world.common_tip(); block != genesis_index;
-         block = blocks[block].parent) {
-        const BlockHistory* history = world.history(block);
-        if (history == nullptr || history->reached.empty()) break;
-        times.add(std::ranges::max(history->reached).value_or(Duration{}) -
-                  history->published.value_or(Duration{}));
-    }
-    const Duration median = times.at(one_million / 2);
-    return static_cast<double>(median.microseconds) / 1e6;
-}
-
-bool may_rates_change(const Scenario& scenario) {
-    const auto stops = [](const Fault& fault) {
-        return fault.kind == FaultKind::crash || fault.kind == FaultKind::leave;
-    };
-    const bool do_miners_switch =
-        !scenario.mining.switchers.empty() && schedule_of(scenario) != TargetSchedule::fixed;
-    return !scenario.hash_rate_changes.empty() || do_miners_switch ||
-           scenario.churn.until > Duration{} ||
-           (scenario.chaos.until > Duration{} && scenario.chaos.crashes) ||
-           std::ranges::any_of(scenario.faults, stops);
-}
-
 std::optional<MinerShare> found_if_honest(const World& attacked, ParticipantId miner,
                                           std::uint64_t height) {
     if (attacked.progress() < 1) return std::nullopt;  // the run has failed, or was given up
-    World control{honest_control(attacked.scenario(), height), attacked.graph(), nullptr};
+    Scenario scenario = honest_control(attacked.scenario(), height);
+    // The same faults strike only in a run of the same length.
+    if (!attacked.census().faults.first_disturbance().empty()) {
+        scenario.workload.blocks = 0;
+        scenario.workload.duration = attacked.census().hash_rates.span();
+    }
+    World control{std::move(scenario), attacked.graph(), nullptr};
     if (!control.run()) return std::nullopt;
     return share_of_miner(control, miner);
+}
+
+/// Returns what may have made ties end otherwise than `attack.gamma` asks; empty if nothing did.
+Sentence cause_of_other_ties(const World& world, PartsPerMillion asked, PartsPerMillion arranged) {
+    if (world.scenario().own.fork_choice)
+        return "it says which block arrives first, and your rule for forks then chooses";
+    if (did_work_decide_ties(world)) {
+        return "branches of equal length differed in work, and work decided between them; set "
+               "network.schedule = \"fixed\" or \"retarget\"";
+    }
+    if (arranged < asked) {
+        return "the finder of the rival block mines on that; use sampled proof of work, or more "
+               "participants";
+    }
+    if (world.census().have_rates_changed) return "hash rates changed";
+    return world.census().faults.first_disturbance();
 }
 
 }  // namespace
@@ -72,7 +65,7 @@ void StrategicMining::begun(AttackControl& control) {
 
 std::unique_ptr<Actor> StrategicMining::take(Seat& seat, AttackControl& control) {
     const auto found = std::ranges::find(strategists_.all(), seat.id, &Strategist::who);
-    if (found == strategists_.all().end()) return nullptr;
+    if (found == strategists_.all().end()) return neutral_middle(seat, control.world());
     return std::make_unique<StrategicMiner>(
         seat, *found, control.world(),
         [this, &control, who = seat.id](const RaceState& state, Strategist::Decision decision,
@@ -98,18 +91,24 @@ void StrategicMining::noticed(AttackControl& control, ParticipantId who, const N
 
 AttackOutcome StrategicMining::outcome(const World& world) const {
     const ParticipantId first = settings_.attacker;
-    RaceResults results{
-        .found = {},
-        .do_delays_matter = do_delays_matter(seconds_to_reach_all(world),
-                                             world.chain_figures().block_interval_seconds()),
-        .may_rates_change = may_rates_change(world.scenario()),
-        .tie_share = ties_.mean_share(),
-        .ties = ties_.count(),
-        .withheld_seconds = seconds_withheld(world, first),
-        .connections = ratio(world.graph().degree(first), world.size() - 1)};
-    for (const Strategist& each : strategists_.all())
+    RaceResults results{.found = {},
+                        .spread = spread_time_of(world),
+                        .broken_assumption = broken_assumption(world, {}),
+                        .tie_share = ties_.mean_share(),
+                        .ties = ties_.count(),
+                        .withheld_seconds = seconds_withheld(world, first),
+                        .connections = ratio(world.graph().degree(first), world.size() - 1)};
+    const Census& census = world.census();
+    const bool has_failed = !census.faults.first_disturbance().empty();
+    for (const Strategist& each : strategists_.all()) {
         results.found.push_back(share_of_miner(world, each.who));
-    if (results.do_delays_matter && !results.may_rates_change)
+        if (has_failed || census.have_rates_changed)
+            results.hash_shares.push_back(census.hash_rates.share_of(each.who).effective);
+    }
+    if (settings_.gamma)
+        results.cause_of_other_ties =
+            cause_of_other_ties(world, *settings_.gamma, ties_network_.tie_share);
+    if (results.spread.favours_large_miners() || has_failed)
         results.found_honestly = found_if_honest(world, first, results.found.front().main_chain());
     return strategists_.outcome(results);
 }

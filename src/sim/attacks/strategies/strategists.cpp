@@ -4,10 +4,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/theory/best_strategy.hpp"
+#include "sim/deviations/chance.hpp"
 #include "sim/results/wording.hpp"
 
 namespace bezant::sim {
@@ -42,6 +44,12 @@ Strategist make_strategist(GivenShare given, AttackKind kind, std::optional<std:
         .in_tie = kind == AttackKind::fork_stubborn || kind == AttackKind::stubborn,
         .trail = trail.value_or(kind == AttackKind::trail_stubborn ? 1 : 0)});
     return made;
+}
+
+/// Returns the share of the main chain that luck adds to an honest miner's in 1 of 100 runs.
+double luck_of(double honest_share, std::uint64_t blocks) {
+    constexpr double normal_quantile = 2.33;
+    return normal_quantile * std::sqrt(honest_share * (1 - honest_share) * ratio(1, blocks));
 }
 
 /// Explains a decision. The story has only the first of each kind.
@@ -101,10 +109,10 @@ Scenario honest_control(Scenario prepared, std::uint64_t height) {
 Strategists::Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma,
                          const OwnBehaviour& own)
     : kind_(settings.kind) {
+    if (settings.gamma) gamma_asked_ = as_number(*settings.gamma);
     if (gamma) gamma_ = as_number(*gamma);
     const std::vector<GivenShare> shares = strategists_shares(settings);
     all_.push_back(make_strategist(shares.front(), kind_, settings.trail, gamma_, own));
-    has_own_behaviour_ = all_.front().own || own.fork_choice;
     for (const FurtherAttacker& further : settings.further)
         all_.push_back(make_strategist(shares[all_.size()], further.kind.value_or(kind_),
                                        further.trail, gamma_, own));
@@ -132,21 +140,74 @@ double Strategists::honest_share(const RaceResults& results) const {
     return results.found_honestly ? results.found_honestly->revenue_without_luck(share) : share;
 }
 
-AttackOutcome Strategists::outcome(const RaceResults& results) const {
-    return {.name = std::string{all_.front().own ? "own-strategy" : to_text(kind_)},
-            .succeeded = results.found.front().revenue() > honest_share(results),
-            .detail = detail(results),
-            .story = story_.steps(),
-            .theory_odds = {},
-            .figures = figures(results)};
+// The second test removes the luck of finding blocks: an honest miner that had found the same
+// blocks would have lost only those that delays make stale.
+bool Strategists::has_gained(const RaceResults& results) const {
+    const MinerShare& found = results.found.front();
+    const double honest = honest_share(results);
+    const double with_same_luck = results.found_honestly
+                                      ? results.found_honestly->revenue_without_luck(found.found())
+                                      : found.found();
+    return found.revenue() > honest + luck_of(honest, found.main_chain()) &&
+           found.revenue() > with_same_luck && found.others_stale > 0;
 }
 
-std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& results) const {
+Sentence Strategists::broken_assumption(const RaceResults& results) const {
+    if (all_.size() > 1) return "it assumes one attacker, but there were several";
+    if (all_.front().own) return "it assumes a built-in strategy, but the attacker had yours";
+    if (all_.front().branch_max)
+        return "it assumes races of any length, but attack.branch_max ended them";
+    return results.broken_assumption;
+}
+
+std::optional<Deviation> Strategists::gamma_deviation(const RaceResults& results) const {
+    if (!gamma_asked_) return std::nullopt;
+    const double asked = *gamma_asked_;
+    const double measured = results.tie_share.value_or(asked);
+    const auto ties = static_cast<double>(results.ties);
+    // Among several attackers gamma is a weight, and no share.
+    const bool is_other = all_.size() == 1 && std::abs(measured - asked) > 0.02 &&
+                          (is_beyond_chance(measured * ties, asked * ties) ||
+                           is_beyond_chance((1 - measured) * ties, (1 - asked) * ties));
+    Deviation deviation{DeviationKind::gamma, asked, measured, {}};
+    if (is_other) {
+        deviation.warning = sentence(
+            "attack.gamma is {:.3g}, but in {} the share of the others on the attacker's block was "
+            "{:.2f}: {}",
+            asked, counted(results.ties, "tie"), measured,
+            results.cause_of_other_ties.empty() ? Sentence{results.spread.text()}
+                                                : results.cause_of_other_ties);
+    } else if (results.spread.is_long()) {
+        deviation.warning = sentence(
+            "attack.gamma is to decide all races, but {}: honest miners also raced each other, so "
+            "the revenue depends on the links and the model; make blocks rarer, or links faster",
+            results.spread.text());
+    } else {
+        return std::nullopt;
+    }
+    return deviation;
+}
+
+AttackOutcome Strategists::outcome(const RaceResults& results) const {
+    const Sentence broken = broken_assumption(results);
+    std::optional<double> theory;
+    if (broken.empty()) theory = all_.front().strategy->revenue(odds(results));
+    AttackOutcome outcome{.name = std::string{all_.front().own ? "own-strategy" : to_text(kind_)},
+                          .succeeded = has_gained(results),
+                          .detail = detail(results, theory),
+                          .story = story_.steps(),
+                          .theory_odds = {},
+                          .figures = figures(results, theory)};
+    state_theory(outcome, broken);
+    if (auto deviation = gamma_deviation(results))
+        outcome.deviations.push_back(*std::move(deviation));
+    return outcome;
+}
+
+std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& results,
+                                                        std::optional<double> theory) const {
     const MinerShare& found = results.found.front();
     const RaceOdds race = odds(results);
-    const bool is_alone = all_.size() == 1;
-    std::optional<double> theory;
-    if (has_theory(results)) theory = all_.front().strategy->revenue(race);
     std::vector<AttackOutcome::Figure> list;
     const auto figure = [&](std::string name, std::string meaning, auto value,
                             std::optional<double> expected = {}) {
@@ -155,10 +216,11 @@ std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& resul
     figure("hash_share", "the attacker's share of the hash rate", race.share);
     figure("revenue_share", "its share of the main chain's blocks", found.revenue(), theory);
     figure("honest_share", "its share if everyone is honest", honest_share(results));
-    figure("tie_share", "share of the others on its block in a tie", race.tie_share,
-           is_alone ? gamma_ : std::nullopt);
+    figure("luck", "what luck adds to that in 1 of 100 runs",
+           luck_of(honest_share(results), found.main_chain()));
+    figure("tie_share", "share of the others on its block in a tie", race.tie_share, gamma_);
     figure("ties", "ties that one of the others ended", results.ties);
-    if (has_theory(results))
+    if (theory)
         figure("threshold", "hash rate share from which selfish mining pays",
                selfish_threshold(race.tie_share));
     figure("blocks", "blocks of the main chain", found.main_chain());
@@ -176,22 +238,20 @@ std::vector<AttackOutcome::Figure> Strategists::figures(const RaceResults& resul
     return list;
 }
 
-Sentence Strategists::detail(const RaceResults& results) const {
+Sentence Strategists::detail(const RaceResults& results, std::optional<double> theory) const {
     const MinerShare& found = results.found.front();
     const Strategist& first = all_.front();
     Sentence text =
         sentence("With {:.1f} % of the hash rate, {} mined {:.1f} % of the {} in the main chain",
                  100 * hash_share(results), named(first.who), 100 * found.revenue(),
                  counted(found.main_chain(), "block"));
-    if (has_theory(results)) {
-        text += fmt::format(", where theory expects {:.1f} %{}",
-                            100 * first.strategy->revenue(odds(results)),
-                            results.do_delays_matter ? " without delays" : "");
-    }
-    const bool is_unknown = results.do_delays_matter && !results.found_honestly;
-    text +=
-        fmt::format(". Honest mining would have earned it {:.1f} %{}.", 100 * honest_share(results),
-                    is_unknown ? ", if messages took no time" : "");
+    if (theory) text += fmt::format(", where theory expects {:.1f} %", 100 * *theory);
+    const double honest = honest_share(results);
+    const bool is_unknown = results.spread.favours_large_miners() && !results.found_honestly;
+    text += fmt::format(". Honest mining would have earned it {:.1f} %{}", 100 * honest,
+                        is_unknown ? " without delays" : "");
+    const bool is_luck = found.revenue() > honest && !has_gained(results);
+    text += is_luck ? ", and luck can explain the difference." : ".";
     for (std::size_t i = 1; i < all_.size(); ++i) {
         text.add(sentence(" With {:.1f} %, {} mined {:.1f} %.", 100 * hash_share(results, i),
                           named(all_[i].who), 100 * results.found[i].revenue()));

@@ -10,6 +10,7 @@
 #include "sim/attacks/support/miner_share.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/support/story.hpp"
+#include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/mining_strategy.hpp"
 #include "sim/summary.hpp"
 
@@ -38,9 +39,12 @@ struct RaceResults {
     /// The blocks of the first strategist in the same world if all are honest; nothing if that is
     /// not known.
     std::optional<MinerShare> found_honestly{};
-    bool do_delays_matter = false;
-    /// Then the share of all blocks found stands for the share of the hash rate.
-    bool may_rates_change = false;
+    SpreadTime spread{};
+    /// By strategist, the mean share of the hash rate that it really had; empty if that is the one
+    /// that it was given.
+    std::vector<double> hash_shares{};
+    Sentence broken_assumption{};    ///< of theory; empty if all held
+    Sentence cause_of_other_ties{};  ///< why ties may not have gone by gamma; may be empty
     // Of the first strategist
     std::optional<double> tie_share{};  ///< measured; nothing without a tie
     std::uint64_t ties = 0;
@@ -51,12 +55,6 @@ struct RaceResults {
 /// Returns the attackers of a mining strategy with their shares of the hash rate.
 [[nodiscard]] std::vector<GivenShare> strategists_shares(const AttackSettings& settings);
 
-/// Whether an honest miner's revenue may differ from its share of the hash rate by more than a
-/// quarter of a percentage point, where blocks take this long to spread.
-[[nodiscard]] inline bool do_delays_matter(double delay_s, double block_interval_s) {
-    return 100 * delay_s > block_interval_s;
-}
-
 /// Returns the scenario of a run in which the attackers are honest. `prepared` has their hash
 /// rates. It is half as long as a chain of this height, and cheap: only its stale blocks count.
 [[nodiscard]] Scenario honest_control(Scenario prepared, std::uint64_t height);
@@ -65,7 +63,7 @@ struct RaceResults {
 class Strategists {
 public:
     Strategists() = default;
-    /// `gamma` is the share that mines on an attacker's block in a tie, if it is set.
+    /// `gamma` is the share that is arranged to mine on an attacker's block in a tie, if any.
     Strategists(const AttackSettings& settings, std::optional<PartsPerMillion> gamma,
                 const OwnBehaviour& own);
 
@@ -75,23 +73,23 @@ public:
     [[nodiscard]] AttackOutcome outcome(const RaceResults& results) const;
 
 private:
-    /// The theory is that of one attacker with a built-in strategy and a steady share, whose races
-    /// may be of any length.
-    [[nodiscard]] bool has_theory(const RaceResults& results) const {
-        return all_.size() == 1 && !has_own_behaviour_ && !all_.front().branch_max &&
-               !results.may_rates_change;
-    }
+    /// Returns the first assumption of theory that did not hold; empty if all did.
+    [[nodiscard]] Sentence broken_assumption(const RaceResults& results) const;
     [[nodiscard]] double hash_share(const RaceResults& results, std::size_t number = 0) const {
-        return results.may_rates_change ? results.found[number].found() : all_[number].share;
+        return results.hash_shares.empty() ? all_[number].share : results.hash_shares[number];
     }
+    [[nodiscard]] std::optional<Deviation> gamma_deviation(const RaceResults& results) const;
+    /// Whether the first strategist has earned more than honest mining and luck explain.
+    [[nodiscard]] bool has_gained(const RaceResults& results) const;
     [[nodiscard]] RaceOdds odds(const RaceResults& results) const;
-    [[nodiscard]] std::vector<AttackOutcome::Figure> figures(const RaceResults& results) const;
-    [[nodiscard]] Sentence detail(const RaceResults& results) const;
+    [[nodiscard]] std::vector<AttackOutcome::Figure> figures(const RaceResults& results,
+                                                             std::optional<double> theory) const;
+    [[nodiscard]] Sentence detail(const RaceResults& results, std::optional<double> theory) const;
     [[nodiscard]] double honest_share(const RaceResults& results) const;
 
     AttackKind kind_ = AttackKind::none;
-    std::optional<double> gamma_;
-    bool has_own_behaviour_ = false;
+    std::optional<double> gamma_asked_;
+    std::optional<double> gamma_;  ///< as far as the network can give it
     std::vector<Strategist> all_;
     std::array<bool, 4> told_{};  ///< by RaceAction: whether the story has it
     Story story_;

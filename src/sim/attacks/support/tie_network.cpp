@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "core/base/check.hpp"
+#include "core/chain/fork_choice.hpp"
 #include "sim/attacks/support/roles.hpp"
+#include "sim/world.hpp"
 
 namespace bezant::sim {
 
@@ -54,7 +56,26 @@ ParticipantId middle_of(const Scenario& scenario, std::span<const ParticipantId>
     CHECK(false, "one participant is left for the middle");
 }
 
+class MostWorkLastSeen final : public ForkChoice {
+public:
+    [[nodiscard]] bool prefers(const BlockTree& blocks, BlockIndex candidate,
+                               BlockIndex tip) const override {
+        return blocks[candidate].work >= blocks[tip].work;
+    }
+};
+
 }  // namespace
+
+std::unique_ptr<Actor> neutral_middle(Seat& seat, const World& world) {
+    const Scenario& scenario = world.scenario();
+    if (!scenario.own.fork_choice || !does_attack_replace_network(scenario)) return nullptr;
+    const bool is_middle =
+        seat.id != scenario.attack.attacker && world.graph().degree(seat.id) + 1 == world.size();
+    if (!is_middle) return nullptr;
+    static const MostWorkLastSeen rule;
+    seat.options.fork_choice = &rule;
+    return std::make_unique<HonestActor>(std::move(seat));
+}
 
 void make_split_network(Scenario& scenario, Graph& graph,
                         std::span<const ParticipantId> near_miners) {

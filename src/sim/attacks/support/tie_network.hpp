@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <span>
 #include <vector>
@@ -18,6 +19,11 @@ namespace bezant::sim {
 /// are relayed. Needs one participant more than the near miners and the attacker.
 void make_split_network(Scenario& scenario, Graph& graph,
                         std::span<const ParticipantId> near_miners);
+
+/// Returns the actor for the middle of such a network if the scenario has a user's rule for forks,
+/// and null for any other seat. A participant relays only the blocks that it follows, so the middle
+/// follows every rival in turn. Then each miner gets both blocks, and only its own rule decides.
+[[nodiscard]] std::unique_ptr<Actor> neutral_middle(Seat& seat, const World& world);
 
 /// What a tie network does in a tie.
 struct TieNetwork {

@@ -94,9 +94,7 @@ double selfish_revenue(const RaceOdds& odds) {
 double selfish_threshold(double tie_share) { return (1 - tie_share) / (3 - 2 * tie_share); }
 
 std::string odds_text(double odds) {
-    return fmt::format(
-        "In theory, this attack succeeds in {:.1f} % of all runs, if messages take no time.",
-        100 * odds);
+    return fmt::format("In theory, this attack succeeds in {:.1f} % of all runs.", 100 * odds);
 }
 
 }  // namespace bezant::sim

@@ -49,7 +49,7 @@ struct RaceOdds {
 /// g) / (3 - 2g).
 [[nodiscard]] double selfish_threshold(double tie_share);
 
-/// Returns "In theory, this attack succeeds in 5.9 % of all runs, if messages take no time."
+/// Returns "In theory, this attack succeeds in 5.9 % of all runs."
 [[nodiscard]] std::string odds_text(double odds);
 
 }  // namespace bezant::sim

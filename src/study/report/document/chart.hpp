@@ -49,6 +49,8 @@ struct Chart {
     ChartAxis x;
     ChartAxis y;
     std::vector<ChartSeries> series;
+    /// One short line that is drawn in the picture, if its runs were not as asked. May be empty.
+    std::string warning{};
 };
 
 /// The chart as an element of an HTML page that has `chart_style` among its styles.

@@ -7,8 +7,10 @@
 #include <cmath>
 #include <numeric>
 
+#include "sim/links/network_parameters.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/results/wording.hpp"
+#include "study/report/deviation_words.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/plain_numbers.hpp"
 #include "study/report/text_style.hpp"
@@ -87,7 +89,8 @@ std::vector<double> intervals_between(std::span<const FoundBlock> blocks) {
 
 ChartSeries exponential_law(double mean, double longest, double unit) {
     constexpr int steps = 80;
-    ChartSeries law{.name = "exponential law", .mark = Mark::line, .is_theory = true, .points = {}};
+    ChartSeries law{
+        .name = "exponential distribution", .mark = Mark::line, .is_theory = true, .points = {}};
     for (int i = 0; i <= steps; ++i) {
         const double time = longest * i / steps;
         law.points.push_back({.x = time / unit, .y = 1 - std::exp(-time / mean)});
@@ -95,7 +98,7 @@ ChartSeries exponential_law(double mean, double longest, double unit) {
     return law;
 }
 
-Chart interval_chart(std::span<const FoundBlock> blocks) {
+Chart interval_chart(std::span<const FoundBlock> blocks, bool is_memoryless) {
     const std::vector<double> intervals = intervals_between(blocks);
     const double mean =
         std::reduce(intervals.begin(), intervals.end()) / static_cast<double>(intervals.size());
@@ -106,17 +109,24 @@ Chart interval_chart(std::span<const FoundBlock> blocks) {
             {.x = intervals[index] / unit.seconds,
              .y = static_cast<double>(index + 1) / static_cast<double>(intervals.size())});
     }
-    return {.name = std::string{intervals_name},
-            .title = "Time between two blocks of the main chain",
-            .caption = fmt::format(
-                "Share of blocks that came within a time after the one before. Finding a block is "
-                "pure chance, so the times should follow the exponential distribution; it is drawn "
-                "with the "
-                "mean of this run, {} seconds.",
-                rounded_text(mean)),
-            .x = {.label = fmt::format("Time since the block before ({})", unit.name)},
-            .y = {.label = "Share of blocks", .is_share = true},
-            .series = {std::move(measured), exponential_law(mean, intervals.back(), unit.seconds)}};
+    Chart chart{.name = std::string{intervals_name},
+                .title = "Time between two blocks of the main chain",
+                .caption = "Share of blocks that came within a time after the one before. ",
+                .x = {.label = fmt::format("Time since the block before ({})", unit.name)},
+                .y = {.label = "Share of blocks", .is_share = true},
+                .series = {std::move(measured)}};
+    if (!is_memoryless) {
+        chart.caption +=
+            "No theory is drawn: the exponential distribution assumes that the chance "
+            "of a block is the same at each moment, and here it was not.";
+        return chart;
+    }
+    chart.caption += fmt::format(
+        "Finding a block is pure chance, so the times should follow the exponential distribution; "
+        "it is drawn with the mean of this run, {} seconds.",
+        rounded_text(mean));
+    chart.series.push_back(exponential_law(mean, intervals.back(), unit.seconds));
+    return chart;
 }
 
 /// What each miner has of the hash rate, and of the blocks.
@@ -141,11 +151,9 @@ ChartSeries shares_of_miners(std::span<const FoundBlock> blocks,
     return measured;
 }
 
-/// Nothing if all miners are equally fast, too many to be shown, or change their hash rates.
+/// Nothing if all miners are equally fast, or too many to be shown.
 std::optional<Chart> revenue_chart(std::span<const FoundBlock> blocks,
                                    const sim::Scenario& scenario) {
-    if (!scenario.hash_rate_changes.empty() || !scenario.mining.switchers.empty())
-        return std::nullopt;
     ChartSeries measured = shares_of_miners(blocks, sim::hash_rates(scenario));
     const auto& points = measured.points;
     if (points.empty() || points.size() > miners_max || points.front().x == points.back().x)
@@ -223,16 +231,29 @@ Chart fees_chart(std::span<const FoundBlock> blocks, const sim::Summary& summary
 
 std::vector<Chart> charts_of_chain(std::span<const FoundBlock> blocks,
                                    const sim::Scenario& scenario,
-                                   const sim::Summary::Propagation& propagation) {
+                                   const sim::Summary::Propagation& propagation,
+                                   bool was_undisturbed) {
     std::vector<Chart> charts;
     if (propagation.samples > 0) charts.push_back(propagation_chart(propagation));
     // In rounds, miners pause between two blocks.
     const bool mines_all_the_time =
         scenario.model == sim::Model::relay || scenario.workload.kind == sim::WorkloadKind::stream;
-    if (blocks.size() > 2 && mines_all_the_time) charts.push_back(interval_chart(blocks));
-    if (!blocks.empty()) {
+    const bool is_memoryless = was_undisturbed && !scenario.relay.block_interval_last &&
+                               !sim::is_mining_strategy(scenario.attack.kind) &&
+                               sim::schedule_of(scenario) != TargetSchedule::realtime;
+    if (blocks.size() > 2 && mines_all_the_time)
+        charts.push_back(interval_chart(blocks, is_memoryless));
+    if (!blocks.empty() && was_undisturbed) {
         if (auto revenue = revenue_chart(blocks, scenario)) charts.push_back(*std::move(revenue));
     }
+    return charts;
+}
+
+std::vector<Chart> with_warning(std::vector<Chart> charts,
+                                std::span<const sim::Deviation> deviations) {
+    std::set<sim::DeviationKind> kinds;
+    for (const sim::Deviation& each : deviations) kinds.insert(each.kind);
+    for (Chart& chart : charts) chart.warning = not_as_asked(kinds);
     return charts;
 }
 
@@ -293,7 +314,8 @@ std::optional<PaymentCount::AtBlock> PaymentCount::at(BlockIndex block) const {
 std::vector<Chart> charts_of(const sim::World& world, const sim::Summary& summary,
                              const PaymentCount& payments) {
     const std::vector<FoundBlock> blocks = found_blocks(world, payments);
-    std::vector<Chart> charts = charts_of_chain(blocks, world.scenario(), summary.propagation);
+    std::vector<Chart> charts =
+        charts_of_chain(blocks, world.scenario(), summary.propagation, summary.was_undisturbed);
     if (blocks.size() > 1 && summary.transactions.created > 0) {
         Chart waiting = waiting_chart(blocks, summary);
         if (std::ranges::any_of(waiting.series.front().points,
@@ -301,7 +323,7 @@ std::vector<Chart> charts_of(const sim::World& world, const sim::Summary& summar
             charts.push_back(std::move(waiting));
         charts.push_back(fees_chart(blocks, summary));
     }
-    return charts;
+    return with_warning(std::move(charts), summary.deviations);
 }
 
 std::vector<Chart> charts_of(const sim::RelayWorld& world, const sim::RelaySummary& summary) {
@@ -312,7 +334,8 @@ std::vector<Chart> charts_of(const sim::RelayWorld& world, const sim::RelaySumma
                           .miner = block.miner,
                           .fees = {}});
     }
-    return charts_of_chain(blocks, world.scenario(), summary.propagation);
+    return with_warning(charts_of_chain(blocks, world.scenario(), summary.propagation, true),
+                        summary.deviations);
 }
 
 std::vector<std::string_view> run_chart_names() {

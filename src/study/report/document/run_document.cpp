@@ -62,7 +62,12 @@ std::string outcome_text(const sim::Summary& summary) {
                                 : "The balances do NOT add up to the money that was issued.");
 }
 
-void add_attack(Page& page, const sim::AttackOutcome& attack, const People& people) {
+void add_deviations(Page& page, std::span<const sim::Deviation> deviations, const Roster& people) {
+    for (const sim::Deviation& each : deviations)
+        page.paragraph(fmt::format("Warning: {}.", people.named(each.warning)));
+}
+
+void add_attack(Page& page, const sim::AttackOutcome& attack, const Roster& people) {
     page.heading(fmt::format("The attack: {}", attack.name));
     page.paragraph(fmt::format("The attack {}. {}", attack.succeeded ? "succeeded" : "failed",
                                people.named(attack.detail)));
@@ -123,6 +128,7 @@ std::string run_document(const sim::Summary& summary, const People& people,
                          std::span<const Chart> charts, const RunSource& source) {
     Page page{title_of(summary)};
     page.paragraph(outcome_text(summary));
+    add_deviations(page, summary.deviations, people);
     if (summary.attack) add_attack(page, *summary.attack, people);
     page.heading("Key figures");
     Page::Table table;
@@ -139,17 +145,20 @@ std::string run_document(const sim::Summary& summary, const People& people,
     return page.finish();
 }
 
-std::string run_document(const sim::RelaySummary& summary, std::span<const Chart> charts,
-                         const RunSource& source) {
+std::string run_document(const sim::RelaySummary& summary, const Roster& people,
+                         std::span<const Chart> charts, const RunSource& source) {
     Page page{title_of(summary)};
     page.paragraph(fmt::format("{} were found, and {} of them became stale.",
                                counted(summary.blocks.mined, "block", "blocks"),
                                grouped(summary.blocks.stale)));
+    add_deviations(page, summary.deviations, people);
+    if (summary.attack) add_attack(page, *summary.attack, people);
     page.heading("Key figures");
     Page::Table table;
     add_blocks(table, summary.blocks);
-    table.rows.push_back({"Stale share to be expected (Decker and Wattenhofer 2013)",
-                          fmt::format("{:.2f} %", 100 * summary.stale_share_expected)});
+    if (!summary.attack)  // the theory is that of honest miners
+        table.rows.push_back({"Stale share to be expected (Decker and Wattenhofer 2013)",
+                              fmt::format("{:.2f} %", 100 * summary.stale_share_expected)});
     add_propagation(table, summary.propagation);
     table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
     table.rows.push_back({"Events", grouped(summary.events)});

@@ -24,7 +24,7 @@ struct RunSource {
 [[nodiscard]] std::string run_document(const sim::Summary& summary, const People& people,
                                        std::span<const Chart> charts, const RunSource& source);
 /// The same of a run in which participants only relay blocks.
-[[nodiscard]] std::string run_document(const sim::RelaySummary& summary,
+[[nodiscard]] std::string run_document(const sim::RelaySummary& summary, const Roster& people,
                                        std::span<const Chart> charts, const RunSource& source);
 
 }  // namespace bezant::report

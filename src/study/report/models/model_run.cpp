@@ -18,7 +18,10 @@ namespace {
 
 template <class Summary>
 RunOutcome outcome_of(const Result<Summary, sim::RunFailure>& summary) {
-    if (summary) return {.attack = summary->attack, .digest = summary->digest};
+    if (summary)
+        return {.attack = summary->attack,
+                .digest = summary->digest,
+                .deviations = summary->deviations};
     const sim::RunFailure& failure = summary.error();
     return {failure, sim::sentence("{}: {}", failure.check, failure.detail), failure.attack};
 }
@@ -131,7 +134,8 @@ public:
     }
     std::vector<Measure> measures() const override { return measures_of(*summary_); }
     std::string document(std::span<const Chart> charts, const RunSource& source) const override {
-        return run_document(*summary_, charts, source);
+        return run_document(*summary_, {topology_.graph.node_count(), topology_.labels}, charts,
+                            source);
     }
     void print(std::ostream& out, const TextStyle& style) const override {
         print_relay_report(out, style, *summary_);

@@ -37,6 +37,7 @@ struct RunOutcome {
     sim::Sentence error{};
     std::optional<sim::AttackOutcome> attack{};
     std::string digest{};
+    std::vector<sim::Deviation> deviations{};
 };
 
 /// A run of either model: of full nodes, or of participants that only relay blocks.

@@ -1,0 +1,98 @@
+// SPDX-License-Identifier: Apache-2.0
+// Compares the payments that were made with those that were asked for.
+#include <cmath>
+
+#include "core/base/check.hpp"
+#include "sim/deviations/chance.hpp"
+#include "sim/deviations/comparison.hpp"
+#include "sim/results/wording.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+/// A workload may lack this share of its payments without a warning.
+constexpr double missing_share_max = 0.01;
+
+std::string_view cause_of_unpaid(Unpaid reason) {
+    switch (reason) {
+        case Unpaid::no_funds:
+            return "payers had too little confirmed money";
+        case Unpaid::no_payee:
+            return "payers had nobody to pay within workload.hops_max, other than attackers";
+        case Unpaid::refused:
+            return "the payers' mempools refused them, because these were full or the fee was too "
+                   "low, or a payment was too large";
+        case Unpaid::invalid:
+            return "their amounts were 0 or too large";
+        case Unpaid::no_payer:
+            return "the payers were offline, or were attackers";
+    }
+    CHECK(false, "every reason has a cause");
+}
+
+Deviation load_deviation(double asked, std::uint64_t made, std::string_view cause) {
+    return {.kind = DeviationKind::load,
+            .asked = asked,
+            .happened = static_cast<double>(made),
+            .warning = sentence("the workload made {} of {:.0f} payments: {}", made, asked, cause)};
+}
+
+/// Compares a stream that `workload.payments_max` may have cut short with its rate.
+std::optional<Deviation> compare_with_rate(const EndedRun& run, std::uint64_t made) {
+    const WorkloadSettings& workload = run.wishes.workload;
+    if (!run.wishes.is_limit_inherited || workload.payments_max == 0) return std::nullopt;
+    const double asked = static_cast<double>(run.census.hash_rates.span().microseconds) / 1e9 *
+                         workload.payments_per_1000_seconds;
+    if (asked < workload.payments_max || !is_beyond_chance(workload.payments_max, asked))
+        return std::nullopt;
+    return load_deviation(
+        asked, made,
+        fmt::format("the scenario has workload.payments_max = {}; set it to 0 for no limit",
+                    workload.payments_max));
+}
+
+/// Compares the stream that an attack has made of rounds with the payments of these rounds.
+std::optional<Deviation> compare_with_rounds(const EndedRun& run, std::uint64_t made) {
+    const double asked = run.scenario.workload.payments_max;
+    if (!is_beyond_chance(static_cast<double>(made), asked)) return std::nullopt;
+    return load_deviation(asked, made,
+                          "the attack has turned the rounds into a stream of a payment a second, "
+                          "which ended first; set workload.kind = \"stream\" with a rate");
+}
+
+}  // namespace
+
+std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
+    const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::workload);
+    const bool is_stream = run.scenario.workload.kind == WorkloadKind::stream;
+    if (is_stream && run.wishes.workload.kind == WorkloadKind::rounds)
+        return compare_with_rounds(run, tally.made);
+    const auto due = static_cast<double>(tally.due);
+    const auto missing = static_cast<double>(tally.due - tally.made);
+    // The number of payments in a stream varies by its square root anyway.
+    if (missing <= std::fmax(missing_share_max * due, is_stream ? std::sqrt(due) : 0))
+        return is_stream ? compare_with_rate(run, tally.made) : std::nullopt;
+    std::string cause{cause_of_unpaid(tally.main_reason())};
+    if (tally.main_reason() == Unpaid::no_funds) {
+        cause += run.wishes.are_coins_given
+                     ? "; raise network.allocation and network.allocation_coins, or remove them "
+                       "from the scenario"
+                     : "; set network.allocation and network.allocation_coins higher, or lower "
+                       "workload.amount_max";
+    }
+    return load_deviation(due, tally.made, cause);
+}
+
+std::optional<Deviation> compare_user_payments(const EndedRun& run) {
+    const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::user);
+    if (tally.made == tally.due) return std::nullopt;
+    return Deviation{
+        .kind = DeviationKind::load,
+        .asked = static_cast<double>(tally.due),
+        .happened = static_cast<double>(tally.made),
+        .warning = sentence("{} of your {} could not be made: {}", tally.due - tally.made,
+                            counted(tally.due, "payment"), cause_of_unpaid(tally.main_reason()))};
+}
+
+}  // namespace bezant::sim

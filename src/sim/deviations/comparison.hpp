@@ -1,0 +1,40 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "sim/deviations/census.hpp"
+#include "sim/deviations/wishes.hpp"
+#include "sim/summary.hpp"
+
+namespace bezant::sim {
+
+/// A run that has ended, in either model.
+struct EndedRun {
+    const Wishes& wishes;
+    const Scenario& scenario;  ///< as the attack has prepared it
+    const Census& census;
+    std::uint64_t height = 0;  ///< of the main chain
+};
+
+// Each of these compares one quantity, and returns nothing if it is as asked.
+[[nodiscard]] std::optional<Deviation> compare_workload_payments(const EndedRun& run);
+[[nodiscard]] std::optional<Deviation> compare_user_payments(const EndedRun& run);
+[[nodiscard]] std::optional<Deviation> compare_block_interval(const EndedRun& run);
+[[nodiscard]] std::optional<Deviation> compare_hash_shares(const EndedRun& run);
+[[nodiscard]] std::optional<Deviation> compare_length(const EndedRun& run);
+
+/// Returns all deviations of a run, with those that its attack has found.
+[[nodiscard]] inline std::vector<Deviation> deviations_of(
+    const EndedRun& run, const std::optional<AttackOutcome>& attack) {
+    std::vector<Deviation> all;
+    for (const auto& found :
+         {compare_workload_payments(run), compare_user_payments(run), compare_block_interval(run),
+          compare_hash_shares(run), run.census.faults.wrong_partition(), compare_length(run)})
+        if (found) all.push_back(*found);
+    if (attack) all.insert(all.end(), attack->deviations.begin(), attack->deviations.end());
+    return all;
+}
+
+}  // namespace bezant::sim

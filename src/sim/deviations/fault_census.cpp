@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/deviations/fault_census.hpp"
+
+#include <algorithm>
+
+#include "sim/faults/separation.hpp"
+#include "sim/results/wording.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+bool is_disturbance(FaultEvent::Kind kind) {
+    using enum FaultEvent::Kind;
+    return kind == partition || kind == crash || kind == leave || kind == disconnect;
+}
+
+std::optional<Deviation> partition_deviation(const Engine& engine, const Graph& graph,
+                                             Duration at) {
+    const auto [sides, parts] = count_parts(engine, graph);
+    const std::size_t asked = std::max<std::size_t>(2, sides);
+    if (parts == asked) return std::nullopt;
+    const std::string_view cause =
+        parts < asked ? "one of its sides has no running participant"
+                      : "the participants of one side are not all linked with each other; choose "
+                        "sides that are connected, or a network with more links";
+    return Deviation{.kind = DeviationKind::partition,
+                     .asked = static_cast<double>(asked),
+                     .happened = static_cast<double>(parts),
+                     .warning = sentence("the partition at {} left the network in {}, not {}: {}",
+                                         seconds_text(at), counted(parts, "part"), asked, cause)};
+}
+
+}  // namespace
+
+void FaultCensus::struck(const FaultEvent& event, FaultSource source, const Engine& engine,
+                         const Graph& graph) {
+    if (!is_disturbance(event.kind)) return;
+    const Duration at = engine.timeline().now() - engine.timeline().start();
+    // Random faults ask for no number of parts.
+    if (event.kind == FaultEvent::Kind::partition && source != FaultSource::chaos &&
+        !wrong_partition_)
+        wrong_partition_ = partition_deviation(engine, graph, at);
+    const bool counts = is_closed_ ? source == FaultSource::user : source != FaultSource::attack;
+    Sentence& first = is_closed_ ? first_late_fault_ : first_disturbance_;
+    if (counts && first.empty()) first = sentence("at {} {}", seconds_text(at), sentence_of(event));
+}
+
+}  // namespace bezant::sim

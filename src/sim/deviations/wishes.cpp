@@ -1,0 +1,37 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/deviations/wishes.hpp"
+
+#include <algorithm>
+
+#include "sim/attacks/make_attack.hpp"
+#include "sim/scenario_file.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+std::vector<GivenShare> wished_shares(const Scenario& scenario) {
+    const AttackSettings& attack = scenario.attack;
+    std::vector<GivenShare> shares;
+    // Such an attack scales the shares of all others.
+    if (attack.kind != AttackKind::none && attack_help(attack.kind).uses("attack.hash_share")) {
+        if (attack.hash_share) shares.push_back({attack.attacker, *attack.hash_share});
+        return shares;
+    }
+    for (const PartsPerMillion share : scenario.mining.shares)
+        shares.push_back({static_cast<ParticipantId>(shares.size()), share});
+    return shares;
+}
+
+}  // namespace
+
+Wishes::Wishes(const Scenario& scenario)
+    : workload(scenario.workload),
+      shares(wished_shares(scenario)),
+      is_limit_inherited(
+          std::ranges::count(scenario.keys_given, "workload.payments_per_1000_seconds") >
+          std::ranges::count(scenario.keys_given, "workload.payments_max")),
+      are_coins_given(is_key_set(scenario, "network.allocation") ||
+                      is_key_set(scenario, "network.allocation_coins")) {}
+
+}  // namespace bezant::sim

@@ -1,0 +1,23 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <vector>
+
+#include "sim/attacks/support/roles.hpp"
+#include "sim/scenario.hpp"
+
+namespace bezant::sim {
+
+/// What a scenario asks for, before its attack changes it.
+struct Wishes {
+    explicit Wishes(const Scenario& scenario);
+
+    WorkloadSettings workload;
+    std::vector<GivenShare> shares;  ///< the shares of the hash rate that keys name
+    /// Whether the rate of payments was changed later than `workload.payments_max` was set, as by a
+    /// flag for a built-in scenario. Then the user may not know of that limit.
+    bool is_limit_inherited = false;
+    bool are_coins_given = false;  ///< whether keys fix the allocation or its number of coins
+};
+
+}  // namespace bezant::sim

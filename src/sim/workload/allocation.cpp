@@ -1,0 +1,105 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/workload/allocation.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <cmath>
+
+#include "sim/links/network_parameters.hpp"
+#include "sim/mining/mining.hpp"
+#include "sim/scenario_file.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+constexpr double allocated_coins_max = 1e6;
+/// Leaves room for the rewards of mining below the most money that a network can have.
+constexpr double allocated_units_max = 1e18;
+/// A payment with two inputs and two outputs. Once coins have been split, that is the mean.
+constexpr double typical_payment_bytes = 360;
+
+/// A workload, counted in blocks.
+struct LoadPerBlock {
+    double payments = 0;  ///< for each block
+    double capacity = 0;  ///< payments that a block has room for
+    double blocks = 0;
+
+    /// Returns how many payments wait at the end because blocks are full.
+    [[nodiscard]] double backlog() const { return std::max(0.0, payments - capacity) * blocks; }
+};
+
+/// How many payments wait at once.
+struct WaitingPayments {
+    double often = 0;
+    double at_most = 0;
+};
+
+LoadPerBlock stream_load(const Scenario& scenario, const Parameters& parameters) {
+    const WorkloadSettings& workload = scenario.workload;
+    Duration interval = mean_time_of_block(parameters.first_target(), sum_of(hash_rates(scenario)));
+    if (schedule_of(scenario) != TargetSchedule::fixed)
+        interval = std::max(interval, seconds(parameters.block_interval_seconds));
+    const auto interval_us = static_cast<double>(interval.microseconds);
+    double blocks = static_cast<double>(workload.duration.microseconds) / interval_us;
+    if (workload.blocks > 0 && (blocks == 0 || workload.blocks < blocks)) blocks = workload.blocks;
+    return {.payments = workload.payments_per_1000_seconds * interval_us / 1e9,
+            .capacity = parameters.block_bytes_max / typical_payment_bytes,
+            .blocks = blocks};
+}
+
+WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& parameters) {
+    const LoadPerBlock load = stream_load(scenario, parameters);
+    // The longest of n exponential gaps is above ln n + 4 times their mean in 2 % of all runs.
+    const auto bits = std::bit_width(static_cast<std::uint64_t>(load.blocks));
+    const double longest_gap = 0.7 * static_cast<double>(bits) + 4;
+    // Near the capacity a queue wanders like the number of blocks.
+    const double wandering =
+        2 * load.payments > load.capacity ? 3 * load.capacity * std::sqrt(load.blocks) : 0;
+    const WorkloadSettings& workload = scenario.workload;
+    double all = workload.payments_max > 0 ? workload.payments_max : HUGE_VAL;
+    if (workload.duration > Duration{} && scenario.attack.kind == AttackKind::none) {
+        const double mean = static_cast<double>(workload.duration.microseconds) / 1e9 *
+                            workload.payments_per_1000_seconds;
+        all = std::min(all, mean + 4 * std::sqrt(mean));
+    }
+    const double queued = load.backlog() + wandering;
+    return {.often = std::min(all, 4 * load.payments + queued),
+            .at_most = std::min(all, longest_gap * load.payments + queued)};
+}
+
+WaitingPayments waiting_in_rounds(const WorkloadSettings& workload, const Parameters& parameters) {
+    const LoadPerBlock load{.payments = static_cast<double>(workload.payments_per_round),
+                            .capacity = parameters.block_bytes_max / typical_payment_bytes,
+                            .blocks = static_cast<double>(workload.rounds)};
+    return {.often = load.payments + load.backlog(), .at_most = 3 * load.payments + load.backlog()};
+}
+
+}  // namespace
+
+void allocate_for_workload(Scenario& scenario) {
+    const WorkloadSettings& workload = scenario.workload;
+    const Parameters parameters = parameters_of(scenario, {});
+    const WaitingPayments waiting = workload.kind == WorkloadKind::stream
+                                        ? waiting_in_stream(scenario, parameters)
+                                        : waiting_in_rounds(workload, parameters);
+    if (waiting.often == 0) return;
+    const double all = scenario.participants;
+    const double payers = std::max(1.0, all - static_cast<double>(workload.excluded.size()));
+    const double wanted = waiting.often <= payers ? 1 : std::ceil(waiting.at_most / payers);
+    double coins = std::max(1.0, std::min(wanted, std::floor(allocated_coins_max / all)));
+    // One coin is enough for any payment.
+    const double coin = static_cast<double>(workload.amount_max.value) +
+                        static_cast<double>(workload.fee_max.value);
+    NetworkSettings& network = scenario.network;
+    if (!is_key_set(scenario, "network.allocation")) {
+        const double needed = std::min(coins * coin, allocated_units_max / all);
+        network.allocation =
+            std::max(network.allocation, Amount{static_cast<std::uint64_t>(needed)});
+    }
+    if (is_key_set(scenario, "network.allocation_coins")) return;
+    coins = std::min(coins, std::floor(static_cast<double>(network.allocation.value) / coin));
+    network.allocation_coins = static_cast<std::uint32_t>(std::max(1.0, coins));
+}
+
+}  // namespace bezant::sim
