@@ -44,7 +44,7 @@ Finding zero_of_line(std::string what, double expected, std::array<double, 2> pl
 }
 
 std::span<const Check> checks() {
-    static constexpr std::array<Check, 12> all{{
+    static constexpr std::array<Check, 13> all{{
         {"intervals", "Time between blocks",
          "the exponential distribution, by a Kolmogorov-Smirnov test", "s", check_block_intervals},
         {"revenue", "Blocks won by hash rate",
@@ -61,6 +61,9 @@ std::span<const Check> checks() {
          "%", check_fork_rate},
         {"block-size", "Spread and stale blocks by size and interval",
          "simulations of Gervais et al. 2016", "", check_gervais_study},
+        {"confirmation", "Mean time to confirmation of 300 payments, by load",
+         "a queue with Poisson arrivals, which each block serves ten at a time", "s",
+         check_confirmation},
         {"double-spend", "Successful double spends", "Rosenfeld 2012", "%", check_double_spend},
         {"selfish", "Revenue of selfish mining",
          "Eyal & Sirer 2014, equation 8; *: the smallest share at which it pays, where the revenue "

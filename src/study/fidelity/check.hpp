@@ -103,6 +103,7 @@ struct Check {
 [[nodiscard]] std::vector<Finding> check_difficulty(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_fork_rate(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_gervais_study(const Plan& plan);
+[[nodiscard]] std::vector<Finding> check_confirmation(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_double_spend(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_selfish_mining(const Plan& plan);
 [[nodiscard]] std::vector<Finding> check_strategies(const Plan& plan);

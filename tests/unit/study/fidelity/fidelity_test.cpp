@@ -169,6 +169,15 @@ TEST(Fidelity, FindsAThirdMoreStaleBlocks) {
               "");
 }
 
+TEST(Fidelity, AgreesOnTheTimeToConfirmation) { expect_good("confirmation"); }
+
+TEST(Fidelity, FindsBlocksWithAFifthLessRoom) {
+    EXPECT_NE(disagreement_with(
+                  "confirmation", quick,
+                  [](sim::Scenario& scenario) { scenario.network.block_bytes_max = 2'150; }),
+              "");
+}
+
 void give_attacker_a_tenth_more(sim::Scenario& scenario) {
     scenario.attack.hash_share = *scenario.attack.hash_share * 11 / 10;
 }
