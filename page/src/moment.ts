@@ -260,8 +260,12 @@ export function balancesAt(run: Run, tip: BlockNumber): Map<Owner, number> {
 }
 
 /** "12.5 BZT" without the unit: at least two decimals, and more only where they are needed. */
-export function amountText(amount: number): string {
-  const sign = amount < 0 ? "−" : "";
+export const amountText = (amount: number): string => signedText(amount < 0 ? "−" : "", amount);
+
+/** As `amountText`, but a gain has a plus sign: "+12.50". */
+export const changeText = (change: number): string => (change > 0 ? signedText("+", change) : amountText(change));
+
+function signedText(sign: string, amount: number): string {
   // A number of BZT in JSON keeps all eight decimals only below this.
   if (Math.abs(amount) >= 2 ** 51) return `about ${sign}${Math.round(Math.abs(amount) / 1e8).toLocaleString("en-US")}`;
   const digits = Math.abs(amount).toString().padStart(9, "0");

@@ -3,10 +3,15 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { search } from "../src/chain/search";
 import { deedsIn, withFault } from "../src/laboratory/faults";
+import { changeText } from "../src/moment";
 import { blockNumber, genesis } from "../src/numbers";
 import { shareText } from "../src/texts";
 import { marksOf } from "../src/timeline/marks";
 import { alice, block, sceneOf } from "./world";
+
+void test("the sign of a change stands next to its digits, even if they are not exact", () => {
+  assert.deepEqual([1.5e8, 0, -1.5e8, 9e15, -9e15].map(changeText), ["+1.50", "0.00", "−1.50", "about +90,000,000", "about −90,000,000"]);
+});
 
 void test("a small share does not read as none, nor a large one as all", () => {
   assert.deepEqual([0, 1e-9, 0.001, 0.35, 0.4162, 0.9999, 1].map(shareText), ["0 %", "< 0.001 %", "0.1 %", "35 %", "41.6 %", "> 99.9 %", "100 %"]);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { type ReactNode, useMemo } from "react";
-import { amountText } from "../moment";
+import { amountText, changeText } from "../moment";
 import { genesis } from "../numbers";
 import type { Owner } from "../protocol";
 import { HistoryTable } from "./history_table";
@@ -47,10 +47,7 @@ export function OwnerDetails(props: Props): ReactNode {
               <td>
                 <What {...props} entry={entry} />
               </td>
-              <td>
-                {entry.amount > 0 && "+"}
-                {amountText(entry.amount)}
-              </td>
+              <td>{changeText(entry.amount)}</td>
               <td>{amountText(entry.balance)}</td>
             </tr>
           ))}

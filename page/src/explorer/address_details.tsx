@@ -2,7 +2,7 @@
 import { useState, type ReactNode } from "react";
 import { HistoryTable } from "../chain/history_table";
 import { counted } from "../texts";
-import { amountText } from "../moment";
+import { amountText, changeText } from "../moment";
 import { useAnswer } from "./answer";
 import { unitsOf, type History } from "./node";
 import { linkToBlock, linkToPayment } from "./selection";
@@ -69,10 +69,7 @@ function Lines({ history }: { history: History }): ReactNode {
                 {change < 0 ? "paid" : "received"}
               </a>
             </td>
-            <td>
-              {change > 0 && "+"}
-              {amountText(change)}
-            </td>
+            <td>{changeText(change)}</td>
             <td>{amountText(unitsOf(balance))}</td>
           </tr>
         );
