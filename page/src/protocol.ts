@@ -204,7 +204,7 @@ export type Event = { at: number } & (
   | { kind: "tip"; who: ParticipantNumber; block: BlockNumber; removed: PaymentNumber[]; added: PaymentNumber[] }
   /** The participant has a valid block that its best chain does not contain. */
   | { kind: "stale"; who: ParticipantNumber; block: BlockNumber }
-  /** `rule` is a name such as "wrong_merkle_root"; `detail` a sentence with what was found and what is allowed. */
+  /** `rule` is a name such as "merkle_root_mismatch"; `detail` a sentence with what was found and what was expected. */
   | { kind: "blockRefused"; who: ParticipantNumber; block: BlockNumber; rule: string; detail: string }
   /** The participant's own payment. */
   | { kind: "paid"; who: ParticipantNumber; payment: PaymentNumber }

@@ -11,6 +11,7 @@
 #include "sim/attacks/support/altered_block.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/workload/keys.hpp"
+#include "web/finding.hpp"
 
 namespace bezant::web {
 
@@ -27,7 +28,7 @@ std::vector<AlteredChain::Check> checks_of(const Result<BlockEffect, Rejection>&
             });
         checks.push_back({.what = member_of(step, "what").get_string(),
                           .passed = passed,
-                          .detail = passed ? std::string{} : to_text(verdict.error())});
+                          .detail = passed ? std::string{} : finding_of(verdict.error())});
         if (!passed) break;
     }
     return checks;

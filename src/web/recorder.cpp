@@ -5,6 +5,7 @@
 
 #include "core/base/hex.hpp"
 #include "core/ledger/codec.hpp"
+#include "web/finding.hpp"
 
 namespace bezant::web {
 
@@ -19,7 +20,7 @@ bool is_ordinary(const Refusal& refusal) {
 
 std::string detail_of(const Refusal& refusal) {
     const auto* invalid = std::get_if<Invalid>(&refusal);
-    return invalid == nullptr ? std::string{} : to_text(invalid->rejection);
+    return invalid == nullptr ? std::string{} : finding_of(invalid->rejection);
 }
 
 RecordedFacts::Source source_of(const sim::ObservedWorld& world) {
@@ -148,7 +149,7 @@ struct Recorder::Describe {
     void operator()(const BlockRefused& refused) const {
         add("blockRefused", {{"block", self.number_of(refused.block)},
                              {"rule", to_text(refused.rejection.reason)},
-                             {"detail", to_text(refused.rejection)}});
+                             {"detail", finding_of(refused.rejection)}});
     }
     void operator()(const PaymentAccepted& accepted) const {
         if (accepted.from && !self.has_pools_) return;

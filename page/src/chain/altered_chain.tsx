@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import type { Altered } from "../protocol";
 import type { ViewProps } from "../view";
-import { findingOf } from "./rules";
+import { withShortHashes } from "./owners";
 
 interface Props extends ViewProps {
   altered: Altered;
@@ -65,7 +65,7 @@ export function AlteredChain({ altered, run, names }: Props): ReactNode {
             <span>
               {what}
               <span className="unseen">: {passed ? "passed" : "failed"}</span>
-              {!passed && detail !== "" && <small>{findingOf(detail)}</small>}
+              {!passed && detail !== "" && <small>{withShortHashes(detail)}</small>}
             </span>
           </li>
         ))}

@@ -4,8 +4,8 @@ import { amountText, isAncestor } from "../moment";
 import { genesis } from "../numbers";
 import { FollowButton } from "../network/following";
 import type { Block, BlockNumber } from "../protocol";
-import { partsOf, payerAndPayee, shortened, totalOf } from "./owners";
-import { checksUntil, findingOf, ruleOf } from "./rules";
+import { partsOf, payerAndPayee, shortened, totalOf, withShortHashes } from "./owners";
+import { checksUntil, ruleOf } from "./rules";
 import { blockText, blockTitle } from "./sentences";
 import { SpreadList } from "./spread_list";
 import { counted } from "../texts";
@@ -62,7 +62,7 @@ function BrokenRule({ moment, number }: Props): ReactNode {
       </ul>
       <div className="why">
         <b>{rule.title}.</b> {rule.meaning}
-        <p>{findingOf(refusal.detail)}</p>
+        <p>{withShortHashes(refusal.detail)}</p>
         <code>{refusal.rule}</code>
       </div>
     </section>

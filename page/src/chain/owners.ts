@@ -12,6 +12,11 @@ export function shortened(text: string): string {
   return text.length <= 16 ? text : `${text.slice(0, 8)}…${text.slice(-4)}`;
 }
 
+/** Formats a text for display: each hexadecimal string of 32 digits or more is shortened. */
+export function withShortHashes(text: string): string {
+  return text.replace(/[0-9a-f]{32,}/g, shortened);
+}
+
 /** "Alice, Bob and Carol". */
 export function listed(names: string[]): string {
   return names.length < 2 ? names.join("") : `${names.slice(0, -1).join(", ")} and ${names[names.length - 1]}`;

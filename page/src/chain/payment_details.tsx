@@ -4,8 +4,8 @@ import { amountText } from "../moment";
 import { FollowButton } from "../network/following";
 import type { PaymentNumber } from "../protocol";
 import { counted } from "../texts";
-import { listed, partsOf, payerAndPayee, shortened, totalOf } from "./owners";
-import { findingOf, ruleOf } from "./rules";
+import { listed, partsOf, payerAndPayee, shortened, totalOf, withShortHashes } from "./owners";
+import { ruleOf } from "./rules";
 import { blockWith, paymentState, paymentTitle } from "./sentences";
 import { SpreadList } from "./spread_list";
 import type { DetailsProps } from "./tree";
@@ -77,7 +77,7 @@ function Refusal({ run, moment, number }: Props): ReactNode {
       <h3>{by.length > 4 ? `${by.length} participants` : listed(by)} refused it when it came alone</h3>
       <div className="why">
         <b>{ruleOf(refusal.rule).title}.</b> {ruleOf(refusal.rule).meaning}
-        <p>{findingOf(refusal.detail)}</p>
+        <p>{withShortHashes(refusal.detail)}</p>
         <code>{refusal.rule}</code>
       </div>
     </section>

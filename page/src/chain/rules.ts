@@ -2,7 +2,6 @@
 // The rules that a block or a payment can break, in plain words. docs/rules.md has them exactly.
 
 import table from "../../../data/rules.json";
-import { shortened } from "./owners";
 
 interface Rule {
   title: string;
@@ -15,12 +14,6 @@ const blockChecks = [...table.steps].sort((one, other) => one.headersFirst - oth
 
 export function ruleOf(name: string): Rule {
   return rules.find((rule) => rule.name === name) ?? { title: name.replaceAll("_", " "), meaning: "" };
-}
-
-/** What was found and what is allowed, without the rule's name and with short hashes. */
-export function findingOf(detail: string): string {
-  const text = detail.replace(/^[a-z_]+: /, "").replace(/[0-9a-f]{32,}/g, shortened);
-  return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** The checks of a refused block up to the one that failed; none for bytes that are no block. */

@@ -8,6 +8,7 @@
 #include "core/mempool/mempool.hpp"
 #include "core/participant/payments/payment_blame.hpp"
 #include "sim/attacks/support/branch.hpp"
+#include "web/finding.hpp"
 
 namespace bezant::web {
 
@@ -24,11 +25,6 @@ Error error_of(PayError error) {
                        "Money counts once it is in a block, and a reward after two more");
 }
 
-std::string detail_of_rule(const Rejection& rejection) {
-    return rejection.got.empty() ? ""
-                                 : "Found " + rejection.got + "; expected " + rejection.expected;
-}
-
 }  // namespace
 
 /// Handles a notice of the public face.
@@ -42,7 +38,7 @@ struct OwnLedger::Listen {
         self.refuse({.from = {},
                      .is_block = true,
                      .rule = std::string{to_text(rejection.reason)},
-                     .detail = detail_of_rule(rejection)},
+                     .detail = finding_of(rejection)},
                     {{"block", to_hex(hash.view())}});
     }
 

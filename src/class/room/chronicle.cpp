@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include "core/ledger/codec.hpp"
 #include "core/rules/transaction_format.hpp"
+#include "web/finding.hpp"
 
 namespace bezant::web {
 
@@ -220,7 +221,7 @@ void Chronicle::note_refusal(Seat who, BlockIndex block) {
          {"who", who},
          {"block", number},
          {"rule", to_text(rejection->reason)},
-         {"detail", to_text(*rejection)}});
+         {"detail", finding_of(*rejection)}});
 }
 
 void Chronicle::note_refusal(Seat who, TransactionIndex payment,
@@ -252,7 +253,7 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
          {"who", who},
          {"payment", number},
          {"rule", to_text(verdict.error().reason)},
-         {"detail", to_text(verdict.error())}});
+         {"detail", finding_of(verdict.error())}});
 }
 
 void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number,

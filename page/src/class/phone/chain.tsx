@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The phone's own copy of the chain, and what it has checked and refused.
 import type { ReactNode } from "react";
-import { checksUntil, findingOf, ruleOf } from "../../chain/rules";
+import { withShortHashes } from "../../chain/owners";
+import { checksUntil, ruleOf } from "../../chain/rules";
 import { amountText } from "../../moment";
-import { counted, sentence } from "../../texts";
+import { counted } from "../../texts";
 import type { Refused } from "../protocol";
 import { Hash, Line, nameOf, type ScreenProps } from "./parts";
 
@@ -13,10 +14,10 @@ function LastRefusal(props: ScreenProps & { refused: Refused }): ReactNode {
     <section className="card task refused">
       <h2>Your phone refused a {isBlock ? "block" : "payment"}</h2>
       <p>
-        It came from <bdi>{nameOf(props, from)}</bdi>. {ruleOf(rule).title}. {sentence(findingOf(detail))} You did not pass it on.
+        It came from <bdi>{nameOf(props, from)}</bdi>. {ruleOf(rule).title}. {withShortHashes(detail)} You did not pass it on.
       </p>
       {isBlock && (
-        <ul aria-label="What your phone checked">
+        <ul className="checked small" aria-label="What your phone checked">
           {checksUntil(rule).map(({ what, passed }) => (
             <li key={what} className={passed ? undefined : "verdict refused"}>
               <span className={passed ? "verdict payment" : undefined}>{passed ? "✓" : "✕"}</span> {what}
