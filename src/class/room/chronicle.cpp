@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 #include "core/ledger/codec.hpp"
+#include "core/rules/sound_payment.hpp"
 #include "core/rules/transaction_format.hpp"
 #include "web/finding.hpp"
 
@@ -73,18 +74,14 @@ std::optional<std::vector<Output>> Chronicle::spent_by(TransactionIndex payment)
     return spent;
 }
 
-bool Chronicle::is_signed(TransactionIndex payment) {
+bool Chronicle::is_sound(TransactionIndex payment) {
     const auto spent = spent_by(payment);
     if (!spent) return false;
-    const auto [verdict, is_new] = signed_.try_emplace(payment, false);
+    const auto [verdict, is_new] = sound_.try_emplace(payment, false);
     if (!is_new) return verdict->second;
-    const Transaction& whole = archive_.transactions()[payment].transaction;
-    const Hash256 message = signature_message(whole, *spent, archive_.parameters().genesis_hash);
-    verdict->second =
-        std::ranges::equal(whole.inputs, *spent, [&](const Input& input, const Output& coin) {
-            return public_key_hash(input.public_key) == coin.owner &&
-                   verify(input.public_key, message.view(), input.signature);
-        });
+    PaymentBatch batch{archive_.parameters(), archive_.supply_max()};
+    verdict->second = batch.add(0, archive_.transactions()[payment].transaction, *spent) &&
+                      !batch.verify(signatures_).empty();
     return verdict->second;
 }
 
@@ -191,7 +188,7 @@ void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionI
     const std::uint32_t tip = show(block);
     std::set<std::uint32_t> held;
     for (const TransactionIndex payment : pool)
-        if (facts_.has(payment) && records_pools() && is_signed(payment))
+        if (facts_.has(payment) && records_pools() && is_sound(payment))
             held.insert(facts_.number_of(payment));
     const Standing& before = standings_[who];
     if (tip == before.tip && held == before.pool) return;
@@ -203,7 +200,7 @@ void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionI
 }
 
 void Chronicle::note_payment(Seat who, TransactionIndex payment, bool is_own) {
-    if ((!is_own && (!facts_.has(payment) || !records_pools())) || !is_signed(payment)) return;
+    if ((!is_own && (!facts_.has(payment) || !records_pools())) || !is_sound(payment)) return;
     const Transaction& whole = archive_.transactions()[payment].transaction;
     if (is_own && whole.inputs.front().public_key != state_.students[who].key) return;
     const std::uint32_t number = show(payment);
@@ -230,7 +227,7 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
     const std::uint32_t number = facts_.number_of(payment);
     if (!standings_[who].refused.emplace(false, number).second) return;
     if (held && archive_.transactions()[*held].id != archive_.transactions()[payment].id &&
-        facts_.has(*held) && is_signed(*held) && is_signed(payment)) {
+        facts_.has(*held) && is_sound(*held) && is_sound(payment)) {
         const auto& theirs = archive_.transactions()[*held].spends;
         if (std::ranges::find_first_of(theirs, archive_.transactions()[payment].spends) ==
             theirs.end())

@@ -88,8 +88,9 @@ private:
     std::optional<TransactionIndex> keep(Transaction payment);
     /// Nothing if one of the coins is unknown.
     [[nodiscard]] std::optional<std::vector<Output>> spent_by(TransactionIndex payment) const;
-    /// The wall names nobody as payer or miner who has not signed.
-    [[nodiscard]] bool is_signed(TransactionIndex payment);
+    /// The wall names nobody as payer or miner who has not signed. A sound payment obeys the rules
+    /// of format, owners, signatures and sums.
+    [[nodiscard]] bool is_sound(TransactionIndex payment);
     [[nodiscard]] bool was_mined(BlockIndex block);
 
     void write(std::string_view what, json::value value);
@@ -105,7 +106,7 @@ private:
     Duration now_;
     mutable std::map<PublicKeyHash, Seat> seats_;  ///< filled as students join
     std::set<BlockIndex> baseless_;                ///< blocks that spend unknown coins
-    std::map<TransactionIndex, bool> signed_;
+    std::map<TransactionIndex, bool> sound_;
     Recording recording_;
     RecordedFacts facts_;
     std::size_t records_ = 0;
