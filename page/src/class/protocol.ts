@@ -54,6 +54,9 @@ export interface Bank {
 
 /** What the teacher's program says, each second. */
 export interface Status {
+  kind: "status";
+  /** The time since the class started, in milliseconds. */
+  now: number;
   task: number;
   isPaused: boolean;
   present: number;
@@ -98,6 +101,7 @@ export interface Refused {
   from: Seat | null;
   isBlock: boolean;
   rule: string;
+  /** A sentence with what was found and what was expected; empty for a payment. */
   detail: string;
 }
 
@@ -166,7 +170,11 @@ export interface ClassState {
   id: string;
   code: string;
   students: Student[];
+  /** How many simulated students the teacher has asked for. */
+  simulated: number;
   isDoorOpen: boolean;
+  /** The Unix time of the genesis block; 0 before the start. */
+  startTime: number;
   /** How many students the class started with; 0 before. */
   owners: number;
   task: number;

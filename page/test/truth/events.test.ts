@@ -1,14 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Events are data: the page needs none of their sentences, and its types are those that the program sends.
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import compiler from "typescript";
 import { lessons } from "../../src/lessons/lessons_list";
 import type { Choice, Part, Start, Started } from "../../src/protocol";
 import { Program } from "../browser/program";
+import { assertTypes } from "./shapes";
 
 const program = await Program.start();
 after(() => program.end());
@@ -30,15 +28,6 @@ void test("each lesson finds the same scenes if all sentences of the program are
   }
 });
 
-/** Keeps one item of each shape in every list, so that the compiler has little to read. */
-function samplesOf(value: unknown): string {
-  const shapeOf = (item: unknown): string =>
-    JSON.stringify(item, (name, each: unknown) =>
-      name === "kind" || name === "fault" ? each : Array.isArray(each) ? each.slice(0, 1) as unknown : typeof each === "object" ? each : typeof each);
-  return JSON.stringify(value, (_, each: unknown) =>
-    Array.isArray(each) && each.length > 4 ? Array.from(new Map(each.map((item: unknown) => [shapeOf(item), item])).values()) : each);
-}
-
 async function partsOf(choice: Choice): Promise<Part[]> {
   const { run } = await program.ask<Started>("api/run", choice);
   const seen = (count: number): string => ["events", "blocks", "payments", "transfers"].map((list) => `&${list}=${count}`).join("");
@@ -49,7 +38,7 @@ async function partsOf(choice: Choice): Promise<Part[]> {
   }
 }
 
-void test("the program's answers have the members and kinds of protocol.ts, and no others", async (context) => {
+void test("the program's answers have the members and kinds of protocol.ts, and no others", async () => {
   const start = await program.ask<Start>("api/start");
   const parts = await partsOf({ scenario: "stormy", settings: ["participants=12", "workload.duration=3min"], actions: [] });
   for (const { name } of start.attacks) {
@@ -58,14 +47,7 @@ void test("the program's answers have the members and kinds of protocol.ts, and 
     parts.push(...(await partsOf({ scenario: name === "eclipse" ? name : "classroom", settings, actions: [] })));
     assert.doesNotMatch(JSON.stringify(parts.at(-1)?.result?.attack), /participants? \d/, `${name} has lost a name`);
   }
-  const folder = mkdtempSync(`${tmpdir()}/bezant-`);
-  context.after(() => rmSync(folder, { recursive: true }));
-  // Numbers of participants, blocks and payments are plain ones in JSON.
-  writeFileSync(`${folder}/answers.ts`, `import type { Part, Start } from "${process.cwd()}/src/protocol";
-    type Plain<T> = T extends number ? number : T extends string ? T : T extends Iterable<infer Item> ? Plain<Item>[] : { [K in keyof T]: Plain<T[K]> };
-    export const start: Plain<Start> = ${samplesOf(start)};
-    ${parts.map((part, index) => `export const part${index}: Plain<Part> = ${samplesOf(part)};`).join("\n")}`);
-  const compiled = compiler.createProgram([`${folder}/answers.ts`], { strict: true, types: [], lib: ["lib.es2022.d.ts"], skipLibCheck: true });
-  const errors = compiler.getPreEmitDiagnostics(compiled).map(({ messageText }) => compiler.flattenDiagnosticMessageText(messageText, "\n"));
-  assert.deepEqual(Array.from(new Set(errors)), []);
+  for (const event of parts.flatMap(({ events }) => events))
+    if (event.kind === "blockRefused") assert.ok(event.detail !== "" && !event.detail.includes(event.rule), `no plain finding: ${event.detail}`);
+  assertTypes("src/protocol", { Start: [start], Part: parts });
 });
