@@ -256,8 +256,11 @@ export interface Part {
 /** Of a run that is over, GET api/report?run=R, api/ledger?run=R and api/scenario?run=R give these files. Before, they give 409. */
 export interface Result {
   digest: string;
-  /** The command that repeats this run. With actions it reads scenario.toml. */
+  /** The command that repeats this run, and whether it reads the file that api/scenario gives. */
   command: string;
+  needsScenarioFile?: boolean;
+  /** Where the run was not as asked. Real nodes have none. */
+  warnings?: string[];
   blocks: { mined: number; mainChain: number; stale: number };
   payments: { created: number; confirmed: number; rejected: number; pending: number };
   balances: ByParticipant<number>;
@@ -332,6 +335,8 @@ export interface Sweep {
   seeds: number;
   failed: number;
   isOver: boolean;
+  /** Where runs were not as asked, and why there is no theory. */
+  warnings: string[];
   measures: Measure[];
 }
 

@@ -272,7 +272,6 @@ void World::Parts::workload_ended() {
     census.hash_rates.close(self.elapsed());
     census.faults.close();
     census.have_rates_changed = rates.have_changed();
-    census.rate_changes_made = rates.changes_made();
 }
 
 void World::Parts::pay(PaymentSource source, ParticipantId payer, ParticipantId payee,

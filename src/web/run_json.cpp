@@ -97,15 +97,20 @@ json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& gr
 }
 
 json::object result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,
-                            const report::People& people, const std::string& command) {
+                            const report::People& people, const report::RunSource& source) {
     json::array balances;
     for (const Amount amount : summary.ledger.by_participant) balances.push_back(amount.value);
     json::array figures;
     for (const report::Chart& chart : charts)
         figures.push_back(
             json::object{{"name", chart.name}, {"title", chart.title}, {"caption", chart.caption}});
+    json::array warnings;
+    for (const sim::Deviation& each : summary.deviations)
+        warnings.emplace_back(people.named(each.warning));
     json::object object{{"digest", summary.digest},
-                        {"command", command},
+                        {"command", source.command},
+                        {"needsScenarioFile", source.needs_scenario_file},
+                        {"warnings", std::move(warnings)},
                         {"blocks",
                          {{"mined", summary.blocks.mined},
                           {"mainChain", summary.blocks.main_chain},

@@ -9,7 +9,7 @@
 #include "sim/observed_world.hpp"
 #include "sim/summary.hpp"
 #include "sim/topology/graph.hpp"
-#include "study/report/document/chart.hpp"
+#include "study/report/document/run_document.hpp"
 #include "study/report/people.hpp"
 
 namespace bezant::web {
@@ -20,10 +20,11 @@ namespace bezant::web {
 [[nodiscard]] json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& graph,
                                          const report::People& people);
 
-/// An object with the member `result`. `command` repeats the run.
+/// An object with the member `result`.
 [[nodiscard]] json::object result_in_json(const sim::Summary& summary,
                                           std::span<const report::Chart> charts,
-                                          const report::People& people, const std::string& command);
+                                          const report::People& people,
+                                          const report::RunSource& source);
 
 /// An object with the member `failure` of a run that is too long for a recording.
 [[nodiscard]] json::object overlong_run_in_json();

@@ -87,8 +87,8 @@ Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access)
                         checked.error().advice));
     report::RunSource source = report::source_of(flags, *loaded, program_version());
     // What visitors do is only in the scenario file, which the report contains.
-    if (!choice.faults.empty() || !choice.actions.empty())
-        source.command = "bezant simulate scenario.toml";
+    source.needs_scenario_file = !choice.faults.empty() || !choice.actions.empty();
+    if (source.needs_scenario_file) source.command = "bezant simulate scenario.toml";
     loaded->idle.clear();  // the page itself sets keys that change nothing, as in a comparison
     auto warnings = sim::warnings_of(*loaded);
     return RunSetup{.scenario = std::move(scenario),

@@ -1,8 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "web/seed_sweep.hpp"
 
+#include <fmt/format.h>
+#include <algorithm>
 #include <string>
 #include <utility>
+
+#include "study/report/deviation_words.hpp"
 
 namespace bezant::web {
 
@@ -38,6 +42,7 @@ void SeedSweep::begin_world(std::uint32_t seed, std::optional<Height> control) {
     auto setup = loader_(choice_);
     if (!setup) return end_seed(true);
     setup->scenario.network.proof_of_work = ProofOfWork::sampled;
+    labels_ = std::move(setup->labels);
     world_.emplace(setup->scenario, std::move(setup->graph), attack_of(*setup));
 }
 
@@ -46,6 +51,7 @@ void SeedSweep::end_world() {
     const auto summary = world_->finish();
     events_ += world_->events();
     if (!summary) return end_seed(true);
+    if (!shown_) count_warnings(*summary, {summary->participants, labels_});
     RunMeasures measured = measures_of(*world_, *summary);
     if (shown_) {
         measures_.add(*shown_, &measured);
@@ -67,11 +73,29 @@ void SeedSweep::end_seed(bool has_failed) {
     failed_ += has_failed ? 1 : 0;
 }
 
+void SeedSweep::count_warnings(const sim::Summary& summary, const report::Roster& people) {
+    for (const sim::Deviation& each : summary.deviations)
+        deviations_[each.kind].add(people.named(each.warning));
+    if (summary.attack && !summary.attack->no_theory.empty())
+        no_theory_.add(people.named(summary.attack->no_theory));
+}
+
 json::object SeedSweep::in_json() const {
-    return {{"seeds", seeds_ - failed_},
+    const std::uint32_t runs = seeds_ - failed_;
+    json::array warnings;
+    for (const auto& [kind, seen] : deviations_) {
+        warnings.emplace_back(fmt::format("not as asked in {} of {} runs: {}. In the first, {}",
+                                          std::min(seen.runs, runs), runs, report::words_for(kind),
+                                          seen.first));
+    }
+    const bool has_theory = report::did_theory_hold(no_theory_.runs, runs);
+    if (!has_theory)
+        warnings.emplace_back("theory does not apply to these runs: " + no_theory_.first);
+    return {{"seeds", runs},
             {"failed", failed_},
             {"isOver", is_over()},
-            {"measures", measures_.in_json()}};
+            {"warnings", std::move(warnings)},
+            {"measures", measures_.in_json(has_theory)}};
 }
 
 }  // namespace bezant::web

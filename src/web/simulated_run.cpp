@@ -51,8 +51,7 @@ void SimulatedRun::finish() {
     if (world_.scenario().attack.kind == sim::AttackKind::none) summary->attack.reset();
     auto charts = report::charts_of(world_, *summary, payments_);
     finished_.emplace(Finished{.summary = *std::move(summary), .charts = std::move(charts)});
-    recording_.end(end,
-                   result_in_json(finished_->summary, finished_->charts, people_, source_.command));
+    recording_.end(end, result_in_json(finished_->summary, finished_->charts, people_, source_));
 }
 
 std::string SimulatedRun::report() const {

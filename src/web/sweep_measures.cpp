@@ -36,11 +36,12 @@ RunMeasures attack_measures(const sim::World& world, const sim::AttackOutcome& a
         .value = sim::share_of_miner(world, world.scenario().attack.attacker).revenue()};
     const auto revenue =
         std::ranges::find(attack.figures, revenue_figure, &sim::AttackOutcome::Figure::name);
-    if (revenue != attack.figures.end()) share.theory = revenue->theory;
+    const bool is_for_revenue = revenue != attack.figures.end();
+    if (is_for_revenue) share.theory = revenue->theory;
     RunMeasures measures;
     for (const auto& [name, meaning, value, theory] : attack.figures) {
-        // Where theory predicts the share, the other figures only explain it.
-        if (name == revenue_figure || (share.theory && !theory)) continue;
+        // Where the share is the goal, the other figures only explain it.
+        if (name == revenue_figure || (is_for_revenue && !theory)) continue;
         measures.push_back({.name = name,
                             .meaning = meaning,
                             .unit = name.ends_with("_share") ? "share" : "number",
@@ -48,7 +49,7 @@ RunMeasures attack_measures(const sim::World& world, const sim::AttackOutcome& a
                             .theory = theory});
     }
     // Where the attack is a way to mine, its success says no more than the share does.
-    const bool has_success = !attack.name.empty() && !share.theory;
+    const bool has_success = !attack.name.empty() && !is_for_revenue;
     measures.insert(measures.begin(), std::move(share));
     if (has_success) {
         measures.insert(measures.begin(), RunMeasure{.name = "success",
@@ -117,7 +118,7 @@ void SweepMeasures::add(const RunMeasures& run, const RunMeasures* control) {
         row_of(measure).control.add({measure.value, measure.whole});
 }
 
-json::array SweepMeasures::in_json() const {
+json::array SweepMeasures::in_json(bool with_theory) const {
     json::array list;
     for (const auto& [first, shown, control, theory] : rows_) {
         const json::value of_runs = estimate_of(shown, first.unit);
@@ -128,7 +129,7 @@ json::array SweepMeasures::in_json() const {
                             {"unit", first.unit},
                             {"shown", of_runs}};
         if (!of_controls.is_null()) object["control"] = of_controls;
-        if (theory.count() > 0) object["theory"] = theory.mean();
+        if (with_theory && theory.count() > 0) object["theory"] = theory.mean();
         list.push_back(std::move(object));
     }
     return list;

@@ -36,7 +36,7 @@ public:
     void add(const RunMeasures& run, const RunMeasures* control);
 
     /// The page's list of `Measure`, with the 95 % confidence intervals that `bezant sweep` gives.
-    [[nodiscard]] json::array in_json() const;
+    [[nodiscard]] json::array in_json(bool with_theory) const;
 
 private:
     struct Row {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What an attack does on average, apart from the luck of one seed.
 import { type ReactNode, useMemo } from "react";
+import { Warnings } from "../figures/warnings";
 import { measureText, useSweeps } from "../sweeps";
 import { counted, sentence } from "../texts";
 import type { ViewProps } from "../view";
@@ -18,6 +19,7 @@ export function ManySeeds({ choice }: ViewProps): ReactNode {
         {!sweep?.isOver && !failure && " …"}
       </h2>
       {failure && <p role="alert">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
+      <Warnings warnings={sweep?.warnings} />
       <table className="estimates">
         <thead>
           <tr>
@@ -39,8 +41,7 @@ export function ManySeeds({ choice }: ViewProps): ReactNode {
         </tbody>
       </table>
       <p className="soft small">
-        Means, with intervals of 95 % confidence. Where two intervals overlap much, the difference may be luck. The theory
-        is simpler than this network, so it may lie outside an interval.
+        Means, with intervals of 95 % confidence. Where two intervals overlap much, the difference may be luck.
         {sweep && sweep.failed > 0 && ` Left out: ${counted(sweep.failed, "seed")} whose run broke off.`}
       </p>
     </section>

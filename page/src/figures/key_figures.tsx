@@ -5,6 +5,7 @@ import type { Run } from "../moment";
 import type { Result } from "../protocol";
 import { SaveButton } from "../saving/save_button";
 import { shareText } from "../texts";
+import { Warnings } from "./warnings";
 
 /** Numbers of the whole run, and how to repeat it. */
 export function KeyFigures({ run, result }: { run: Run; result: Result }): ReactNode {
@@ -20,6 +21,7 @@ export function KeyFigures({ run, result }: { run: Run; result: Result }): React
   ];
   return (
     <>
+      <Warnings warnings={result.warnings} />
       {attack && <AttackFigures attack={attack} />}
       <h2>{result.tips === 1 ? "All agree in the end" : `${result.tips} different chains in the end`}</h2>
       <p>
@@ -39,7 +41,7 @@ export function KeyFigures({ run, result }: { run: Run; result: Result }): React
       </table>
       <h3>The same run again</h3>
       {result.command !== "" && <code className="command">{result.command}</code>}
-      {result.command.endsWith(" scenario.toml") && (
+      {result.needsScenarioFile && (
         <SaveButton path={`api/scenario?run=${run.number}`} file="scenario.toml">
           Save scenario.toml
         </SaveButton>

@@ -112,7 +112,6 @@ void PartitionAttack::woken(AttackControl& control, std::uint64_t /*tag*/) {
 
 void PartitionAttack::mend(AttackControl& control) {
     if (std::exchange(is_mended_, true)) return;
-    mended_time_ = control.world().now();
     control.inflict(
         {.kind = FaultKind::heal, .at = {}, .participants = {}, .neighbour = {}, .skew = {}});
 }
@@ -181,9 +180,7 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
             "work. So {0} is paid, and {1} gained nothing.",
             victim, attacker);
     }
-    Sentence broken = broken_assumption(world, {.no_delays = false});
-    if (broken.empty()) broken = broken_assumption(spread_time_of(world, mended_time_));
-    state_theory(outcome, broken, odds_text(outcome.theory_odds.value()));
+    state_theory(outcome, broken_assumption(world, {}), odds_text(outcome.theory_odds.value()));
     return trade_.with_loss(std::move(outcome));
 }
 

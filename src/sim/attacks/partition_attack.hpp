@@ -37,7 +37,6 @@ private:
     PartsPerMillion others_share_ = 0;
     Amount fee_;
     Height mended_at_;  ///< the victim's height when the links were restored
-    Time mended_time_;
     bool is_mended_ = false;
     bool is_delivered_ = false;  ///< the victim has handed over the goods
     bool is_over_ = false;

@@ -15,7 +15,6 @@ struct Census {
     FaultCensus faults{};
     /// Whether a [[hash_rate]] table or a switcher has changed a hash rate during the workload.
     bool have_rates_changed = false;
-    std::size_t rate_changes_made = 0;  ///< [[hash_rate]] tables that came due during the workload
     std::uint32_t rounds = 0;
     bool was_held = false;  ///< a program has decided how long the run lasts
 };

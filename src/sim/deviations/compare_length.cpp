@@ -1,8 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // Compares the length of a run with the one that was asked for, and with the times of its events.
-#include <algorithm>
-#include <cmath>
-
 #include "sim/deviations/comparison.hpp"
 #include "sim/results/wording.hpp"
 
@@ -33,9 +30,8 @@ std::optional<Deviation> compare_stream(const EndedRun& run) {
     const double duration = in_seconds(asked.duration);
     if (duration > 0 && span > 1.1 * duration)
         return length_deviation(duration, span, "s", attack_went_on);
-    // An attack's scenario with one block leaves the length to the attack.
     const auto height = static_cast<double>(run.height);
-    if (asked.blocks > (is_attacked ? 1 : 0) && is_longer(height, asked.blocks)) {
+    if (run.wishes.are_blocks_given && is_longer(height, asked.blocks)) {
         return length_deviation(
             asked.blocks, height, "blocks",
             is_attacked ? attack_went_on : "it goes on until all participants agree");
@@ -48,25 +44,23 @@ std::optional<Deviation> compare_stream(const EndedRun& run) {
 
 /// Finds a fault or a change of hash rates that the workload did not last long enough to see.
 std::optional<Deviation> compare_with_late_events(const EndedRun& run) {
-    const auto& changes = run.scenario.hash_rate_changes;
     const Duration end = run.census.hash_rates.span();
-    Duration last;
-    Sentence missed;
-    if (run.census.rate_changes_made < changes.size()) {
-        last = std::ranges::max(changes, {}, &HashRateChange::at).at;
-        missed = sentence("a hash rate was to change at {}", seconds_text(last));
-    } else if (!run.census.faults.first_late_fault().empty() && !run.scenario.faults.empty()) {
-        last = std::ranges::max(run.scenario.faults, {}, &Fault::at).at;
-        missed = run.census.faults.first_late_fault();
+    const auto late = [&](Duration at, std::string_view what) {
+        return Deviation{.kind = DeviationKind::length,
+                         .asked = in_seconds(at),
+                         .happened = in_seconds(end),
+                         .warning = sentence("paying and mining ended at {}, before the {} at {}; "
+                                             "make the workload longer",
+                                             seconds_text(end), what, seconds_text(at))};
+    };
+    for (const HashRateChange& change : run.scenario.hash_rate_changes)
+        if (change.at > end) return late(change.at, "change of hash rates");
+    for (const Fault& fault : run.scenario.faults) {
+        const bool is_repair = fault.kind == FaultKind::heal || fault.kind == FaultKind::restart ||
+                               fault.kind == FaultKind::reconnect || fault.kind == FaultKind::clock_skew;
+        if (fault.at > end && !is_repair) return late(fault.at, "fault");
     }
-    if (last <= end) return std::nullopt;
-    return Deviation{
-        .kind = DeviationKind::length,
-        .asked = in_seconds(last),
-        .happened = in_seconds(end),
-        .warning = sentence("paying and mining ended at {}, and only then {}: make the workload "
-                            "longer",
-                            seconds_text(end), missed)};
+    return std::nullopt;
 }
 
 }  // namespace

@@ -91,7 +91,7 @@ std::optional<Deviation> compare_user_payments(const EndedRun& run) {
         .kind = DeviationKind::load,
         .asked = static_cast<double>(tally.due),
         .happened = static_cast<double>(tally.made),
-        .warning = sentence("{} of your {} could not be made: {}", tally.due - tally.made,
+        .warning = sentence("{} of the {} that you ordered could not be made: {}", tally.due - tally.made,
                             counted(tally.due, "payment"), cause_of_unpaid(tally.main_reason()))};
 }
 

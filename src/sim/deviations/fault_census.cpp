@@ -35,15 +35,14 @@ std::optional<Deviation> partition_deviation(const Engine& engine, const Graph& 
 
 void FaultCensus::struck(const FaultEvent& event, FaultSource source, const Engine& engine,
                          const Graph& graph) {
-    if (!is_disturbance(event.kind)) return;
+    if (is_closed_ || !is_disturbance(event.kind)) return;
     const Duration at = engine.timeline().now() - engine.timeline().start();
     // Random faults ask for no number of parts.
     if (event.kind == FaultEvent::Kind::partition && source != FaultSource::chaos &&
         !wrong_partition_)
         wrong_partition_ = partition_deviation(engine, graph, at);
-    const bool counts = is_closed_ ? source == FaultSource::user : source != FaultSource::attack;
-    Sentence& first = is_closed_ ? first_late_fault_ : first_disturbance_;
-    if (counts && first.empty()) first = sentence("at {} {}", seconds_text(at), sentence_of(event));
+    if (source != FaultSource::attack && first_disturbance_.empty())
+        first_disturbance_ = sentence("at {} {}", seconds_text(at), sentence_of(event));
 }
 
 }  // namespace bezant::sim

@@ -31,8 +31,6 @@ public:
     /// Describes the first fault that stopped a participant or cut a link during the workload, and
     /// that the attack did not cause. It is empty if there was none.
     [[nodiscard]] const Sentence& first_disturbance() const { return first_disturbance_; }
-    /// The same for the first fault of the user after the end of the workload.
-    [[nodiscard]] const Sentence& first_late_fault() const { return first_late_fault_; }
     /// The first partition that did not give the parts that were asked for.
     [[nodiscard]] const std::optional<Deviation>& wrong_partition() const {
         return wrong_partition_;
@@ -40,7 +38,6 @@ public:
 
 private:
     Sentence first_disturbance_;
-    Sentence first_late_fault_;
     std::optional<Deviation> wrong_partition_;
     bool is_closed_ = false;
 };

@@ -31,6 +31,9 @@ Wishes::Wishes(const Scenario& scenario)
       is_limit_inherited(
           std::ranges::count(scenario.keys_given, "workload.payments_per_1000_seconds") >
           std::ranges::count(scenario.keys_given, "workload.payments_max")),
+      are_blocks_given(workload.blocks > 1 &&
+                       (scenario.attack.kind == AttackKind::none ||
+                        std::ranges::count(scenario.keys_given, "workload.blocks") > 0)),
       are_coins_given(is_key_set(scenario, "network.allocation") ||
                       is_key_set(scenario, "network.allocation_coins")) {}
 

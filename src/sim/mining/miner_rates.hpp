@@ -37,8 +37,6 @@ public:
     }
     /// Whether a [[hash_rate]] table or a switcher has changed a rate.
     [[nodiscard]] bool have_changed() const { return have_changed_; }
-    /// Returns how many [[hash_rate]] tables have come due.
-    [[nodiscard]] std::size_t changes_made() const { return changes_made_; }
 
 private:
     struct Miner {

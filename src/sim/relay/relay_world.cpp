@@ -57,6 +57,20 @@ std::vector<RelaySummary::SpreadPoint> spread_of(const Quantiles& times) {
     return spread;
 }
 
+/// Returns the median time until nine in ten participants had a block of an honest miner. It counts
+/// only blocks that got there before the next one was found, because a tie holds up the others.
+Duration undisturbed_spread(const RelayEngine& engine) {
+    const std::span<const RelayBlock> blocks = engine.blocks();
+    std::vector<std::uint64_t> times;
+    for (std::size_t i = 1; i + 1 < blocks.size(); ++i) {
+        const RelayBlock& block = blocks[i];
+        if (engine.is_honest(block.miner) && block.nine_tenths_us > 0 &&
+            block.found_us + block.nine_tenths_us <= blocks[i + 1].found_us)
+            times.push_back(block.nine_tenths_us);
+    }
+    return median(std::move(times));
+}
+
 RelayNetwork attacked_network(const Topology& topology, const RegionModel& regions,
                               const Scenario& scenario) {
     if (!scenario.attack.connections || !is_mining_strategy(scenario.attack.kind))
@@ -281,9 +295,12 @@ AttackOutcome RelayWorld::attack_outcome(const RelaySummary& summary) const {
     const ParticipantId first = scenario_.attack.attacker;
     RaceResults results = strategists_->results(main_tip());
     results.connections = ratio(network_.links_of(first).size(), network_.size() - 1);
-    const double delay_s = std::max(static_cast<double>(summary.nine_tenths.microseconds) / 1e6,
-                                    strategists_->seconds_to_hear());
-    results.spread = {.seconds = delay_s, .block_interval_seconds = interval_s()};
+    const double delay_s =
+        std::max(static_cast<double>(undisturbed_spread(engine_).microseconds) / 1e6,
+                 strategists_->seconds_to_hear());
+    results.spread = {
+        .seconds = delay_s,
+        .block_interval_seconds = static_cast<double>(mean_interval().microseconds) / 1e6};
     results.broken_assumption = broken_assumption(results.spread);
     if (results.spread.favours_large_miners()) {
         RelayWorld control{honest_control(scenario_, summary.blocks.main_chain), network_};

@@ -323,6 +323,11 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     Scenario& scenario = loaded.scenario;
+    // The user has not chosen these, so workload and attack may raise them without a warning.
+    if (source->is_built_in) {
+        std::erase(scenario.keys_given, "network.allocation");
+        std::erase(scenario.keys_given, "workload.blocks");
+    }
     if (auto done = apply(scenario, *settings); !done)
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);

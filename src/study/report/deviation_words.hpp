@@ -25,4 +25,10 @@ namespace bezant::report {
     return text;
 }
 
+/// Whether theory may stand beside a mean over runs, of which some have none. The runs that have
+/// one are no random sample, so they must be nearly all.
+[[nodiscard]] constexpr bool did_theory_hold(std::uint64_t runs_without, std::uint64_t runs) {
+    return 20 * runs_without <= runs;
+}
+
 }  // namespace bezant::report

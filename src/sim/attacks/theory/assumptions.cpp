@@ -14,20 +14,23 @@
 namespace bezant::sim {
 
 std::string SpreadTime::text() const {
-    return fmt::format("blocks took {:.3g} s to spread, {:.0f} % of the time between them", seconds,
-                       100 * seconds / block_interval_seconds);
+    return fmt::format("blocks took {:.3g} s or more to spread, {:.0f} % of the time between them",
+                       seconds, 100 * seconds / block_interval_seconds);
 }
 
-SpreadTime spread_time_of(const World& world, Time until) {
+SpreadTime spread_time_of(const World& world) {
     const BlockTree& blocks = world.archive().blocks();
     const std::vector<std::uint32_t> attackers = attackers_of(world.scenario().attack);
     Quantiles times;
-    for (BlockIndex block{1}; block.value < blocks.size(); ++block.value) {
-        const BlockHistory* history = world.history(block);
-        if (history == nullptr || std::ranges::count(attackers, history->miner) > 0) continue;
+    Time next_found = world.now();
+    for (auto block = static_cast<std::uint32_t>(blocks.size() - 1); block > 0; --block) {
+        const BlockHistory* history = world.history(BlockIndex{block});
+        if (history == nullptr) continue;
+        const Duration gap = std::exchange(next_found, history->mined) - history->mined;
+        if (history->reached.empty() || std::ranges::count(attackers, history->miner) > 0) continue;
         Duration last;
         for (const auto& after : history->reached)
-            if (after && history->mined + *after < until) last = std::max(last, *after);
+            if (after && *after <= gap) last = std::max(last, *after);
         if (last > Duration{}) times.add(last);
     }
     const Duration interval = mean_time_of_block(blocks[world.common_tip()].header.target,

@@ -33,8 +33,9 @@ struct SpreadTime {
 };
 
 /// Measures the median time until a recent block of an honest miner has reached the last
-/// participant. Arrivals after `until` do not count. Takes time linear in the number of blocks.
-[[nodiscard]] SpreadTime spread_time_of(const World& world, Time until = {INT64_MAX});
+/// participant. Arrivals after the next block was found do not count, because a tie or a partition
+/// may have held them up. Takes time linear in the number of blocks.
+[[nodiscard]] SpreadTime spread_time_of(const World& world);
 
 /// Whether rival branches of equal length often differed in work, as they do if the target changes
 /// with each block. Takes time linear in the number of blocks.

@@ -13,10 +13,11 @@ namespace bezant::report {
 
 /// How a run can be repeated.
 struct RunSource {
-    std::string command;   ///< as it is typed into a shell
-    std::string version;   ///< of the program
-    std::string scenario;  ///< all settings, as a scenario file
-    std::string sources;   ///< SHA-256 over the files that the run was read from
+    std::string command;               ///< as it is typed into a shell
+    std::string version;               ///< of the program
+    std::string scenario;              ///< all settings, as a scenario file
+    std::string sources;               ///< SHA-256 over the files that the run was read from
+    bool needs_scenario_file = false;  ///< whether the command reads `scenario` from a file
 };
 
 /// A run on one HTML page: what happened, the key figures with their intervals, charts, settings,
