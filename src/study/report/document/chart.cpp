@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "core/text/csv.hpp"
 #include "study/report/display_width.hpp"
@@ -23,8 +24,8 @@ constexpr double plot_inset = 14;     ///< between the y axis and the lowest x
 constexpr double text_height = 17;    ///< from line to line
 constexpr double letter_width = 7.2;  ///< about, in a wide font
 constexpr double title_letter_width = 9.6;
+constexpr double bold_line_width = picture_width * letter_width / title_letter_width;
 constexpr double sample_width = 34;  ///< of a line in the legend
-constexpr double series_shift = 5;   ///< between bars of two series at the same x
 
 using TextLines = std::vector<std::string>;
 
@@ -93,12 +94,13 @@ bool has_markers(const ChartSeries& series) {
            series.mark == ChartSeries::Mark::joined_points;
 }
 
-/// Draws a chart from the top down: title, legend, plot, x axis.
+/// Draws a chart from the top down: title, warning, legend, plot, x axis.
 class ChartPicture {
 public:
     explicit ChartPicture(const Chart& chart)
         : chart_(chart), x_(x_scale_of(chart)), y_(y_scale_of(chart)) {
         add_title();
+        add_warning();
         add_legend();
         add_y_axis();
         add_x_axis();
@@ -118,29 +120,51 @@ private:
     }
 
     void add_title() {
-        const TextLines lines =
-            lines_within(chart_.title, picture_width * letter_width / title_letter_width);
+        const TextLines lines = lines_within(chart_.title, bold_line_width);
         svg_ += svg_text(lines, "title", 4, 20);
         height_ = 10 + height_of_lines(lines);
     }
 
+    void add_warning() {
+        const TextLines lines = lines_within(chart_.warning, bold_line_width);
+        svg_ += svg_text(lines, "warning", 4, height_ + text_height - 2);
+        height_ += height_of_lines(lines);
+    }
+
+    /// The theories of several series share one entry.
     void add_legend() {
-        double left = picture_width;
+        const TextLines title = lines_within(chart_.legend_title, plot_right);
+        svg_ += svg_text(title, "name", 4, height_ + text_height + 2);
+        if (!title.empty()) height_ += height_of_lines(title) + 2;
+        const auto theories = std::ranges::count_if(chart_.series, &ChartSeries::is_theory);
+        const bool shares_theory = theories > 0 && std::ssize(chart_.series) - theories > 1;
         for (const ChartSeries& series : chart_.series) {
-            const TextLines name = lines_within(series.name, plot_right - sample_width - 10);
-            const double width = sample_width + 6 + width_of_text(series.name);
-            if (left + width > picture_width) {
-                left = 4;
-                height_ += text_height + 2;
-            }
+            if (shares_theory && series.is_theory) continue;
+            const auto [left, middle] =
+                add_entry(series.label.empty() ? series.name : series.label);
             const ChartPen pen{series};
             if (has_line(series))
-                svg_ += pen.line(fmt::format("M{:.1f} {:.1f}h{}", left, height_ - 4, sample_width));
-            if (has_markers(series)) svg_ += pen.marker(left + sample_width / 2, height_ - 4);
-            svg_ += svg_text(name, "name", left + sample_width + 6, height_);
-            if (name.size() > 1) height_ += height_of_lines(name) - text_height;
-            left += width + 16;
+                svg_ += pen.line(fmt::format("M{:.1f} {:.1f}h{}", left, middle, sample_width));
+            if (has_markers(series)) svg_ += pen.marker(left + sample_width / 2, middle);
         }
+        if (!shares_theory) return;
+        const auto [left, middle] = add_entry("Theory");
+        svg_ += ChartPen::theory_sample(left, middle, sample_width);
+    }
+
+    /// Writes a name into the legend. Returns the point at which its sample begins.
+    std::pair<double, double> add_entry(std::string_view text) {
+        const TextLines name = lines_within(text, plot_right - sample_width - 10);
+        const double width = sample_width + 6 + width_of_text(text);
+        if (legend_left_ + width > picture_width) {
+            legend_left_ = 4;
+            height_ += text_height + 2;
+        }
+        const std::pair sample{legend_left_, height_ - 4};
+        svg_ += svg_text(name, "name", legend_left_ + sample_width + 6, height_);
+        if (name.size() > 1) height_ += height_of_lines(name) - text_height;
+        legend_left_ += width + 16;
+        return sample;
     }
 
     void add_y_axis() {
@@ -183,21 +207,10 @@ private:
         height_ += height_of_lines(label);
     }
 
-    /// How far series with markers are drawn beside their x, so that no bar hides another.
-    [[nodiscard]] double shift_of(const ChartSeries& series) const {
-        if (!has_markers(series)) return 0;
-        std::size_t last = 0;
-        for (const ChartSeries& other : chart_.series)
-            last = std::max(last, other.look % chart_looks);
-        const double step = std::min(series_shift, 20 / static_cast<double>(last + 1));
-        return step *
-               (static_cast<double>(series.look % chart_looks) - static_cast<double>(last) / 2);
-    }
-
-    [[nodiscard]] std::string path_of(const ChartSeries& series, double shift) const {
+    [[nodiscard]] std::string path_of(const ChartSeries& series) const {
         std::string path;
         for (const ChartPoint& point : series.points) {
-            const double across = x(point.x) + shift;
+            const double across = x(point.x);
             if (path.empty()) {
                 path = fmt::format("M{:.1f} {:.1f}", across, y(point.y));
             } else if (series.mark == ChartSeries::Mark::steps) {
@@ -211,11 +224,10 @@ private:
 
     void add_series(const ChartSeries& series) {
         const ChartPen pen{series};
-        const double shift = shift_of(series);
-        if (has_line(series)) svg_ += pen.line(path_of(series, shift));
+        if (has_line(series)) svg_ += pen.line(path_of(series));
         if (!has_markers(series)) return;
         for (const ChartPoint& point : series.points) {
-            const double across = x(point.x) + shift;
+            const double across = x(point.x);
             if (point.interval)
                 svg_ += pen.bar(across, y(point.interval->low), y(point.interval->high));
             svg_ += pen.marker(across, y(point.y));
@@ -226,10 +238,15 @@ private:
     ChartScale x_;
     ChartScale y_;
     std::string svg_;
-    double height_ = 0;  ///< of what is drawn so far
-    double left_ = 0;    ///< of the plot
-    double bottom_ = 0;  ///< of the plot
+    double height_ = 0;                   ///< of what is drawn so far
+    double legend_left_ = picture_width;  ///< where the next entry of the legend may begin
+    double left_ = 0;                     ///< of the plot
+    double bottom_ = 0;                   ///< of the plot
 };
+
+std::string description_of(const Chart& chart) {
+    return chart.warning.empty() ? chart.caption : chart.warning + ". " + chart.caption;
+}
 
 }  // namespace
 
@@ -237,7 +254,7 @@ std::string svg_element(const Chart& chart) {
     const ChartPicture picture{chart};
     return fmt::format(
         R"(<svg class="chart" viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
-        picture_width, picture.height(), escaped(chart.title + ". " + chart.caption),
+        picture_width, picture.height(), escaped(chart.title + ". " + description_of(chart)),
         picture.elements());
 }
 
@@ -248,7 +265,7 @@ std::string svg_file(const Chart& chart) {
         "<title>{2}</title><desc>{3}</desc><style>{4}</style>"
         R"(<rect class="paper" width="{0}" height="{1}"/>{5}</svg>)"
         "\n",
-        picture_width, picture.height(), escaped(chart.title), escaped(chart.caption),
+        picture_width, picture.height(), escaped(chart.title), escaped(description_of(chart)),
         chart_style(), picture.elements());
 }
 
@@ -256,6 +273,7 @@ std::string_view chart_style() {
     // Colour-blind people can tell these colours apart.
     return ".chart text{font-size:13px;font-family:system-ui,'DejaVu Sans',sans-serif;fill:#1b2733}"
            ".chart .title{font-size:15px;font-weight:600}"
+           ".chart .warning{font-weight:600;fill:#b3261e}"
            ".chart .end{text-anchor:end}"
            ".chart .middle{text-anchor:middle}"
            ".chart .paper{fill:#fff}"

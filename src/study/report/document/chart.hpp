@@ -32,6 +32,7 @@ struct ChartSeries {
     std::size_t look = 0;
     bool is_theory = false;  ///< drawn with a broken line and hollow markers
     std::vector<ChartPoint> points;
+    std::string label{};  ///< replaces the name in the legend, unless it is empty
 };
 
 struct ChartAxis {
@@ -51,6 +52,7 @@ struct Chart {
     std::vector<ChartSeries> series;
     /// One short line that is drawn in the picture, if its runs were not as asked. May be empty.
     std::string warning{};
+    std::string legend_title{};  ///< what the labels of the series are values of; may be empty
 };
 
 /// The chart as an element of an HTML page that has `chart_style` among its styles.

@@ -22,19 +22,20 @@ struct MarkerShape {
 struct PenLook {
     std::string_view colour;  ///< a class of `chart_style`
     std::string_view dashes;
-    std::string_view theory_dashes;
     MarkerShape marker;
 };
 
+constexpr std::string_view theory_dashes = "5 4";
+
 constexpr std::array<PenLook, chart_looks> pen_looks{{
-    {"first", "none", "7 4", {16, 0, 3.8, 3.8}},
-    {"second", "7 4", "2 3", {4, 45, 4.9, 4.9}},
-    {"third", "2 3", "9 3 2 3", {3, 0, 5.4, 5.4}},
-    {"fourth", "9 3 2 3", "14 5", {4, 0, 5, 5}},
-    {"first", "14 5", "9 3 2 3 2 3", {3, 180, 5.4, 5.4}},
-    {"second", "9 3 2 3 2 3", "2 7", {10, 0, 6, 2.6}},
-    {"third", "2 7", "4 8", {8, 45, 6.2, 2.2}},
-    {"fourth", "4 8", "14 3 5 3", {3, 90, 5.4, 5.4}},
+    {"first", "none", {16, 0, 3.8, 3.8}},
+    {"second", "7 4", {4, 45, 4.9, 4.9}},
+    {"third", "2 3", {3, 0, 5.4, 5.4}},
+    {"fourth", "9 3 2 3", {4, 0, 5, 5}},
+    {"first", "14 5", {3, 180, 5.4, 5.4}},
+    {"second", "9 3 2 3 2 3", {10, 0, 6, 2.6}},
+    {"third", "2 7", {8, 45, 6.2, 2.2}},
+    {"fourth", "4 8", {3, 90, 5.4, 5.4}},
 }};
 
 }  // namespace
@@ -42,7 +43,7 @@ constexpr std::array<PenLook, chart_looks> pen_looks{{
 std::string ChartPen::line(std::string_view path) const {
     const PenLook& look = pen_looks[look_];
     return fmt::format(R"(<path class="line {}" stroke-dasharray="{}" d="{}"/>)", look.colour,
-                       is_theory_ ? look.theory_dashes : look.dashes, path);
+                       is_theory_ ? theory_dashes : look.dashes, path);
 }
 
 std::string ChartPen::marker(double x, double y) const {
@@ -63,6 +64,12 @@ std::string ChartPen::bar(double x, double bottom, double top) const {
     return fmt::format(
         R"(<path class="line thin {0}" d="M{1:.1f} {2:.1f}V{3:.1f}M{4:.1f} {2:.1f}h6M{4:.1f} {3:.1f}h6"/>)",
         pen_looks[look_].colour, x, bottom, top, x - 3);
+}
+
+std::string ChartPen::theory_sample(double x, double y, double width) {
+    return fmt::format(R"(<path class="axis" stroke-dasharray="{0}" d="M{1:.1f} {2:.1f}h{3}"/>)"
+                       R"(<circle class="axis" cx="{4:.1f}" cy="{2:.1f}" r="3.8"/>)",
+                       theory_dashes, x, y, width, x + width / 2);
 }
 
 }  // namespace bezant::report

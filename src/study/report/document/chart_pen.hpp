@@ -10,7 +10,7 @@
 namespace bezant::report {
 
 /// Draws the parts of one series as SVG elements. The first `chart_looks` looks differ in dashes
-/// and marker, so they need no colour. Theory has broken lines and hollow markers.
+/// and marker, so they need no colour. All theory has the same broken line, and hollow markers.
 class ChartPen {
 public:
     explicit ChartPen(const ChartSeries& series)
@@ -21,6 +21,8 @@ public:
     [[nodiscard]] std::string marker(double x, double y) const;
     /// A vertical bar with a cap at each end.
     [[nodiscard]] std::string bar(double x, double bottom, double top) const;
+    /// What stands in a legend for the theory of all series: a line from `x` on, with a marker.
+    [[nodiscard]] static std::string theory_sample(double x, double y, double width);
 
 private:
     std::size_t look_;

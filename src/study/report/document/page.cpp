@@ -32,6 +32,7 @@ figcaption,.save{color:var(--soft);font-size:.9rem}
 @media screen and (prefers-color-scheme:dark){
 :root{--ink:#e6ebf0;--soft:#a9b5c1;--paper:#141a21;--box:#1e2731;--rule:#36434f;--link:#7cc0f2}
 figure .chart text{fill:#e6ebf0}figure .chart .axis{stroke:#a9b5c1}figure .chart .grid{stroke:#36434f}
+figure .chart .warning{fill:#ff9c94}
 figure .chart .first{color:#7cc0f2}figure .chart .second{color:#f0a35e}
 figure .chart .third{color:#5fd0b0}figure .chart .fourth{color:#d9a0d5}}
 @media print{body{max-width:none;padding:0;font-size:11pt}.save{display:none}h2{break-after:avoid}tr{break-inside:avoid}}

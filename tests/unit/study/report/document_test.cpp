@@ -146,7 +146,7 @@ TEST(ChartPen, SeriesDoNotDifferByColourAlone) {
             lines.insert(std::regex_replace(pen.line("M0 0h9"), colour, ""));
             markers.insert(std::regex_replace(pen.marker(9, 9), colour, ""));
         }
-        EXPECT_EQ(lines.size(), report::chart_looks);
+        EXPECT_EQ(lines.size(), is_theory ? 1U : report::chart_looks) << "theory has one legend";
     }
     EXPECT_EQ(markers.size(), 2 * report::chart_looks);
 }
