@@ -151,6 +151,7 @@ class Samples:
         self.assertIn("nothing was run: small.sweep holds the finished runs of Bezant 0.1.0, and this is", result.stderr)
         printed, expected = json.loads(result.stdout), self.expected_sweep("small.sweep")
         self.assertEqual((printed["version"], printed["runs"]), ("0.1.0", expected["runs"]))
+        self.assertIsNone(printed["cells"][0]["not_as_asked"], "that release did not compare its runs")
         for cell, old in zip(printed["cells"], expected["cells"], strict=True):
             for name, measure in old["measures"].items():
                 self.assertAlmostEqual(cell["measures"][name]["mean"], measure["mean"])

@@ -11,6 +11,21 @@ from support.program import CHECK_FAILED, ENVIRONMENT, INPUT, USAGE, bezant
 from sweep_test import PLAN, SCENARIO, STOP, SweepCase
 
 SHORT_PLAN = PLAN.replace("seeds = 8", "seeds = 4")
+ONLY_MORE = "seeds can only be added: after those of the file, to the same plan, by the same version"
+# In the second cell payers have too little money. In the third, blocks spread too slowly for the theory.
+DEVIATING_PLAN = """
+scenario = "selfish"
+seeds = 2
+measures = ["attack.figures.revenue_share"]
+set.workload.blocks = 20
+set.attack.gamma = "none"
+[[cell]]
+[[cell]]
+network.allocation = 10
+workload = { amount_min = 100, amount_max = 100, payments_per_1000_seconds = 20 }
+[[cell]]
+link.latency_max = "60 s"
+"""
 
 
 class StoredSweepTest(SweepCase):
@@ -76,8 +91,6 @@ participants = 6
         self.sweep("out")
         shutil.copy(self.folder / "small.toml", self.folder / "other.toml")
         for old, new, reason in (
-                ("seeds = 4", "seeds = 5", "seeds of the plan: 4 in the file, 5 now"),
-                ("seeds = 4", "seeds = 4\nfirst_seed = 7", "first_seed of the plan: 1 in the file, 7 now"),
                 ("seeds = 4", "seeds = 4\nmeasures = ['blocks.stale']",
                  "measures of the plan: not set in the file, blocks.stale now"),
                 ("rounds = 1", "rounds = 2", "set.workload.rounds of the plan: 1 in the file, 2 now"),
@@ -89,6 +102,13 @@ participants = 6
                 ("small.toml", "other.toml", "scenario: small.toml in the file, other.toml now")):
             self.write_plan(SHORT_PLAN.replace(old, new))
             self.assertEqual(self.reasons(), [reason])
+        for new, *reasons in (("seeds = 3", "seeds of the plan: 4 in the file, 3 now"),
+                              ("seeds = 4\nfirst_seed = 7", "first_seed of the plan: 1 in the file, 7 now"),
+                              ("seeds = [1, 2, 3, 5]", "listed_seeds of the plan: not set in the file, 1, 2, 3, 5 now")):
+            self.write_plan(SHORT_PLAN.replace("seeds = 4", new))
+            self.assertEqual(self.reasons(), [*reasons, ONLY_MORE])
+        self.write_plan(SHORT_PLAN.replace("rounds = 1", "rounds = 2"))
+        self.assertIn("set.workload.rounds of the plan: 1 in the file, 2 now", self.reasons("--seeds", 5))
         self.write_plan(SHORT_PLAN + STOP)
         self.assertIn("stop.relative_half_width of the plan: not set in the file, 0.2 now", self.reasons())
         self.write_plan(SHORT_PLAN)
@@ -101,8 +121,37 @@ participants = 6
                            "DELETE FROM measures WHERE number = 3")
         printed = json.loads(self.sweep("out", "--json"))
         self.assertEqual((printed["version"], printed["runs"]), ("0.0.9", 18), "a finished sweep gets no runs")
+        self.assertEqual(self.reasons("--seeds", 5), ["seeds of the plan: 4 in the file, 5 now", ONLY_MORE,
+                                                      f"version of Bezant: 0.0.9 in the file, {version} now"])
         self.change("out", "UPDATE sweep SET finished = 0")
         self.assertEqual(self.reasons(), [f"version of Bezant: 0.0.9 in the file, {version} now"])
+
+    def test_more_seeds_give_the_files_of_a_fresh_sweep(self):
+        self.sweep("out", "--seeds", 2)
+        clock = "SELECT cell, number, wall_seconds FROM runs WHERE number < 2"
+        before = self.asked("out", clock)
+        self.assertEqual(self.sweep("out", "--json"), self.sweep("fresh", "--json"))
+        self.assertEqual(self.asked("out", clock), before, "stored runs are not repeated")
+        self.assertEqual(self.content("out"), self.content("fresh"))
+
+    def test_no_output_is_silent_about_deviations_and_missing_theory(self):
+        self.write_plan(DEVIATING_PLAN)
+        chart = self.folder / "attack.figures.revenue_share.svg"
+        for words in (("small.sweep.toml", "--out", "out"), ("--show", "out")):
+            done = bezant("sweep", *words, "--report", "report.html", "--plot", chart.name, folder=self.folder)
+            report = (self.folder / "report.html").read_text()
+            for text in (done.stderr, report):
+                self.assertEqual(text.count("not as asked in 2 of 6 runs: load\n  2 of 2 runs of cell 1: "), 1, text)
+                self.assertRegex(text, "in cell 1 with seed 1, the workload made 0 of .*too little")
+            for text in (done.stdout, report):
+                self.assertRegex(text, r"(?s)No theory for cell 2.*it\s+assumes\s+no\s+delays")
+            self.assertEqual([line.endswith(" !2") for line in done.stdout.splitlines()[5:8]], [False, True, False])
+            self.assertIn(">Not as asked in 2 of 6 runs: load</text>", chart.read_text())
+        cells = json.loads(self.run_good("sweep", "--show", "out", "--json"))["cells"]
+        self.assertEqual([(cell["not_as_asked"], list(cell["deviations"]), bool(cell["no_theory"])) for cell in cells],
+                         [(0, [], False), (2, ["load"], False), (0, [], True)])
+        self.assertEqual([row["deviations"] for row in self.rows("out/runs.csv")], ["", "", "load", "load", "", ""])
+        self.assertEqual([bool(row["theory"]) for row in self.rows("out/cells.csv")], [True, True, False])
 
     def test_damaged_and_foreign_files_are_named(self):
         self.sweep("good")
@@ -113,6 +162,7 @@ participants = 6
                                     ("DELETE FROM cells WHERE cell = 2", "numbered from 0"),
                                     ("UPDATE runs SET cell = 6 WHERE cell = 5", "'runs' names an unknown cell"),
                                     ("UPDATE statistics SET cell = -1 WHERE cell = 0", "'statistics' names an unknown cell"),
+                                    ("INSERT INTO no_theory VALUES (6, 0, '')", "'no_theory' names an unknown cell"),
                                     ("UPDATE differences SET baseline = 'x'", "names an unknown baseline"),
                                     (f"DROP TABLE runs; CREATE VIEW runs AS {endless}", "the table 'runs' is missing")):
             shutil.copytree(self.folder / "good", self.folder / "out", dirs_exist_ok=True)

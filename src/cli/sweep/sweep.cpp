@@ -141,6 +141,8 @@ ExitCode present(const SweepOptions& options, const sweep::Plan& plan,
         if (!options.figures.report.empty())
             fmt::print("report written to {}\n", options.figures.report);
     }
+    for (const std::string& warning : sweep::deviation_warnings(plan, result.results.remarks))
+        print_warning(warning);
     const ExitCode code = exit_code_of(outcome);
     if (result.results.failed.empty()) return code;
     const auto& first = result.results.failed.front();
@@ -243,8 +245,8 @@ Command add_sweep(CLI::App& program) {
     app->add_flag("--list", options->list, "List the built-in plans");
     add_colour_flag(*app, options->colour);
     app->footer(
-        "An interrupted sweep continues when the same command is run again. Under mpirun\n"
-        "it uses several machines.\n"
+        "The same command continues an interrupted sweep, and with more seeds it adds\n"
+        "runs to a finished one. Under mpirun it uses several machines.\n"
         "Example: bezant sweep latency --threads 2");
     return {app, [options] { return run_sweep(*options); }};
 }

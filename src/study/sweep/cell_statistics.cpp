@@ -6,6 +6,7 @@
 
 #include "study/report/measure_law.hpp"
 #include "study/sweep/estimate.hpp"
+#include "study/sweep/results/measure_words.hpp"
 
 namespace bezant::sweep {
 
@@ -63,29 +64,37 @@ private:
     std::map<std::string, std::map<std::int64_t, double>> values_;
 };
 
+/// Removes the numbers from the estimate of a theory that held in too few of these runs.
+Estimate if_unbiased(const Estimate& estimate, const JudgedMeasure& measure, std::uint64_t runs) {
+    if (!is_theory(measure.name) || holds_in_cell(estimate.runs, runs)) return estimate;
+    return {estimate.runs, std::nullopt};
+}
+
 Estimate estimate_of(const StoredCell& cell, const JudgedMeasure& measure) {
     Estimator estimator{measure.law};
     for (const std::int64_t run : cell.runs()) {
         if (const auto value = cell.value(measure, run)) estimator.add(*value);
     }
-    return estimator.estimate();
+    return if_unbiased(estimator.estimate(), measure, cell.runs().size());
 }
 
 /// Compares the runs that both cells have; a failed run has no partner.
 Estimate difference_of(const StoredCell& cell, const StoredCell& baseline,
                        const JudgedMeasure& measure) {
     PairedValues pairs;
+    std::uint64_t common = 0;
     auto partner = baseline.runs().begin();
     for (const std::int64_t run : cell.runs()) {
         while (partner != baseline.runs().end() && *partner < run) ++partner;
         if (partner == baseline.runs().end() || *partner != run) continue;
+        ++common;
         const auto value = cell.value(measure, run);
         const auto other = baseline.value(measure, run);
         if (!value || !other) continue;
         pairs.cell.push_back(*value);
         pairs.baseline.push_back(*other);
     }
-    return difference_of(measure.law, pairs);
+    return if_unbiased(difference_of(measure.law, pairs), measure, common);
 }
 
 /// Whether the cell sets the model "relay", whose runs have no lists of counts.

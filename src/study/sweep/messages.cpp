@@ -39,6 +39,14 @@ void encode(Encoder& out, const RunResult& result) {
         encode(out, value);
         out.u8(static_cast<std::uint8_t>(kind));
     }
+    out.size(result.deviations.size());
+    for (const sim::Deviation& each : result.deviations) {
+        out.u8(static_cast<std::uint8_t>(each.kind));
+        encode(out, each.asked);
+        encode(out, each.happened);
+        out.text(each.warning);
+    }
+    out.text(result.no_theory);
 }
 
 RunResult decode_result(Decoder& in) {
@@ -53,6 +61,14 @@ RunResult decode_result(Decoder& in) {
         value = decode_double(in, "value");
         kind = static_cast<report::MeasureKind>(in.u8("kind"));
     }
+    result.deviations.resize(in.size("deviations", 18));
+    for (sim::Deviation& each : result.deviations) {
+        each.kind = static_cast<sim::DeviationKind>(in.u8("kind"));
+        each.asked = decode_double(in, "asked");
+        each.happened = decode_double(in, "happened");
+        each.warning = in.text(text_bytes_max, "warning");
+    }
+    result.no_theory = in.text(text_bytes_max, "no_theory");
     return result;
 }
 

@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace bezant::sweep {
 
 namespace {
@@ -36,6 +38,19 @@ void add_stop(Writer& writer, const std::optional<StopRule>& stop) {
 
 }  // namespace
 
+bool is_own_key(std::string_view key) {
+    return key == "network" || key == "strategies" || key == "fork_choice" || key == "workload" ||
+           key.starts_with("own.");
+}
+
+void Plan::set_seeds(std::vector<std::int64_t> list) {
+    seeds = static_cast<std::uint32_t>(list.size());
+    first_seed = list.front();
+    const auto is_gap = [](std::int64_t seed, std::int64_t next) { return next != seed + 1; };
+    if (std::ranges::adjacent_find(list, is_gap) == list.end()) list.clear();
+    listed_seeds = std::move(list);
+}
+
 std::vector<Setting> Plan::settings_of(std::uint32_t cell) const {
     std::vector<Setting> all = settings;
     for (std::size_t i = 0; i < keys.size(); ++i) {
@@ -49,6 +64,7 @@ Hash256 hash_of(const Plan& plan, const std::vector<Hash256>& sources) {
     writer.add(plan.scenario);
     writer.add(std::uint64_t{plan.seeds});
     writer.add(static_cast<std::uint64_t>(plan.first_seed));
+    for (const std::int64_t seed : plan.listed_seeds) writer.add(fmt::format("seed {}", seed));
     writer.add(plan.measures.size());
     for (const std::string& measure : plan.measures) writer.add(measure);
     add_stop(writer, plan.stop);

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -38,6 +39,10 @@ struct KeyValue {
 /// Returns the value as people read it: without quotes, or "not set".
 [[nodiscard]] std::string value_text(const KeyValue& value);
 
+/// Whether a key is none of the scenario, and chooses what a caller in Python has given: a network,
+/// functions, or the value of their parameter. Its values are numbers or texts.
+[[nodiscard]] bool is_own_key(std::string_view key);
+
 /// The rule that ends a cell early: the interval of a measure must be narrow enough by one of the
 /// two limits.
 struct StopRule {
@@ -61,10 +66,16 @@ struct Plan {
     std::optional<StopRule> stop;
     /// For each cell, the one that it is compared with; empty: the first one for all.
     std::vector<std::uint32_t> baselines{};
+    /// All seeds, unless they follow each other from `first_seed` on.
+    std::vector<std::int64_t> listed_seeds{};
 
     /// The maximum number of runs.
     [[nodiscard]] std::uint64_t runs() const { return std::uint64_t{seeds} * cells.size(); }
-    [[nodiscard]] std::int64_t seed_of(std::uint32_t number) const { return first_seed + number; }
+    [[nodiscard]] std::int64_t seed_of(std::uint32_t number) const {
+        return listed_seeds.empty() ? first_seed + number : listed_seeds[number];
+    }
+    /// Replaces the seeds by these, of which there must be at least one.
+    void set_seeds(std::vector<std::int64_t> list);
     /// The cell that this one is compared with, which may be itself.
     [[nodiscard]] std::uint32_t baseline_of(std::uint32_t cell) const {
         return baselines.empty() ? 0 : baselines[cell];

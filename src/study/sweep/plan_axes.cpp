@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <sstream>
 
 #include "core/text/toml_reader.hpp"
@@ -20,6 +21,7 @@ public:
     explicit Item(const KeyNode& item) : item_(item) {}
 
     [[nodiscard]] const toml::node& node() const { return *item_.node; }
+    [[nodiscard]] bool is_own() const { return is_own_key(item_.key); }
 
     [[nodiscard]] unexpected<Error> error(std::string what, std::string_view advice) const {
         return error_at(node(), std::move(what), advice);
@@ -73,11 +75,22 @@ std::string toml_of(const toml::node& node) {
     return text.str();
 }
 
+Result<KeyValue> own_value_of(const Item& item, const toml::node& node) {
+    if (const auto* whole = node.as_integer()) return KeyValue{toml_of(node), whole->get()};
+    if (const auto* text = node.as_string()) return KeyValue{toml_of(node), text->get()};
+    const auto* number = node.as_floating_point();
+    if (number == nullptr || !std::isfinite(number->get()))
+        return item.bad_value("write a number or a text");
+    return KeyValue{fmt::to_string(number->get()), number->get()};
+}
+
 Result<KeyValue> value_of(const Item& item, const toml::node& node) {
+    if (item.is_own()) return own_value_of(item, node);
     const std::string written = toml_of(node);
     if (auto good = item.accepts(written); !good) return unexpected(good.error());
     const auto quantity = quantity_of(item.type());
-    if (quantity) {
+    // The word "none" empties a key of any type.
+    if (quantity && node.value<std::string_view>() != "none") {
         const auto units = quantity->read(node);
         if (!units) return item.bad_value(units.error().advice);
         return KeyValue{quantity->write(*units), quantity->store(*units)};

@@ -41,6 +41,10 @@ public:
         for (const auto& [key, node] : table) {
             if (auto done = read_one(key.str(), node); !done) return done;
         }
+        if (table["seeds"].is_array() && table.contains("first_seed")) {
+            return error_at(*table.get("first_seed"), "'first_seed' is given with a list of seeds",
+                            "remove it, or give the number of seeds");
+        }
         if (auto done = change(changes); !done) return done;
         if (plan_.seeds < (plan_.stop ? plan_.stop->seeds_min : 1)) {
             return error_at(
@@ -96,7 +100,25 @@ private:
     }
 
     Outcome seeds(std::string_view key, const toml::node& node) {
+        if (node.is_array()) return seed_list(key, *node.as_array());
         return toml_value::whole_number(1, seeds_max).read_into(plan_.seeds, key, node);
+    }
+
+    Outcome seed_list(std::string_view key, const toml::array& list) {
+        if (list.empty() || list.size() > seeds_max)
+            return wrong_value_at(list, key, fmt::format("list 1 to {} seeds", seeds_max));
+        std::vector<std::int64_t> all;
+        std::set<std::int64_t> seen;
+        for (const toml::node& item : list) {
+            std::int64_t& seed = all.emplace_back();
+            auto done = toml_value::whole_number(0, first_seed_max).read_into(seed, key, item);
+            if (!done) return done;
+            if (!seen.insert(seed).second)
+                return error_at(item, fmt::format("the seed {} is listed twice", seed),
+                                "list it once");
+        }
+        plan_.set_seeds(std::move(all));
+        return {};
     }
 
     Outcome first_seed(std::string_view key, const toml::node& node) {
@@ -311,6 +333,10 @@ private:
                 return change_error(fmt::format("--seeds {}", *changes.seeds),
                                     "wrong value for 'seeds'",
                                     fmt::format("write a whole number from 1 to {}", seeds_max));
+            }
+            if (!plan_.listed_seeds.empty()) {
+                return change_error(fmt::format("--seeds {}", *changes.seeds),
+                                    "the plan lists its seeds", "change that list");
             }
             plan_.seeds = static_cast<std::uint32_t>(*value);
         }

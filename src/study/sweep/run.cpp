@@ -46,6 +46,8 @@ RunResult result_of(const report::ModelRun& run, const report::RunOutcome& outco
     if (!result.error.empty()) return result;
     result.digest = outcome.digest;
     result.measures = run.measures();
+    result.deviations = outcome.deviations;
+    if (outcome.attack) result.no_theory = outcome.attack->no_theory.with_names({});
     return result;
 }
 

@@ -27,6 +27,8 @@ struct RunResult {
     double wall_seconds = 0;
     std::vector<report::Measure> measures;
     Hash256 source;  ///< `PreparedRun::source`; zero if the run could not be prepared
+    std::vector<sim::Deviation> deviations{};
+    std::string no_theory{};  ///< the assumption of its attack's theory that did not hold, if any
 };
 
 /// A scenario with its network, ready to run.

@@ -103,7 +103,7 @@ SweepOutcome finish(const Task& task, const Hash256& plan_hash, ResultFile& file
     SweepResult result{.plan_hash = plan_hash, .results = {}, .version = file.version()};
     if (file.error().empty())
         result.results = results_of(file.database(), task.plan, file.measures());
-    const auto written = write_tables(file, task.plan, task.folder);
+    const auto written = write_tables(file, task.plan, result.results, task.folder);
     const std::string error = written ? file.error() : written.error().what;
     if (!error.empty()) {
         return unexpected(

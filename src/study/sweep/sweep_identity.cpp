@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <charconv>
 #include <set>
 
 #include "core/base/hex.hpp"
@@ -33,10 +34,14 @@ void add_stop_facts(PlanFacts& facts, const StopRule& stop) {
         facts["stop.relative_half_width"] = fmt::to_string(*stop.relative_half_width);
 }
 
+bool is_of_seeds(std::string_view fact) {
+    return fact == "seeds" || fact == "first_seed" || fact == "listed_seeds";
+}
+
 /// Whether a fact is a key of the plan that runs depend on.
 bool decides_runs(std::string_view fact) {
-    return fact == "seeds" || fact == "first_seed" || fact == "measures" ||
-           fact.starts_with("stop.") || fact.starts_with("set.");
+    return is_of_seeds(fact) || fact == "measures" || fact.starts_with("stop.") ||
+           fact.starts_with("set.");
 }
 
 void compare_values(Mismatches& found, std::string_view name, std::string_view stored,
@@ -77,9 +82,16 @@ void compare_facts(Mismatches& found, const StoredSweep& stored, const Plan& pla
                    const SweepIdentity& identity) {
     PlanFacts now = identity.facts;
     for (const auto& [name, value] : stored.facts) now.try_emplace(name);
+    bool has_other_seeds = false;
     for (const auto& [name, value] : now) {
+        has_other_seeds = has_other_seeds || (is_of_seeds(name) && stored.fact(name) != value);
         if (decides_runs(name))
             compare_values(found, fmt::format("{} of the plan", name), stored.fact(name), value);
+    }
+    if (has_other_seeds) {
+        found.emplace_back(
+            "seeds can only be added: after those of the file, to the same plan, by the same "
+            "version");
     }
     if (stored.plan.scenario == plan.scenario && stored.fact("sources") != now["sources"]) {
         found.push_back(
@@ -121,17 +133,32 @@ SweepIdentity identity_of(const Plan& plan, const std::vector<Hash256>& sources,
                     {"first_seed", fmt::to_string(plan.first_seed)},
                     {"measures", fmt::format("{}", fmt::join(plan.measures, ", "))}};
     for (const auto& [key, value] : plan.settings) facts["set." + key] = value;
+    if (!plan.listed_seeds.empty())
+        facts["listed_seeds"] = fmt::format("{}", fmt::join(plan.listed_seeds, ", "));
     if (plan.stop) add_stop_facts(facts, *plan.stop);
     return {.version = version,
             .plan_hash = hash_of(plan, sources),
             .facts = std::move(facts),
-            .other_inputs = source.other_inputs};
+            .other_inputs = source.other_inputs,
+            .sources = sources};
+}
+
+bool adds_seeds(const StoredSweep& stored, const Plan& plan, const SweepIdentity& identity) {
+    const std::string text = stored.fact("seeds");
+    std::uint32_t count = 0;
+    std::from_chars(text.data(), text.data() + text.size(), count);
+    if (stored.version != identity.version || count == 0 || count >= plan.seeds) return false;
+    std::vector<std::int64_t> first(count);
+    for (std::uint32_t number = 0; number < count; ++number) first[number] = plan.seed_of(number);
+    Plan shorter = plan;
+    shorter.set_seeds(std::move(first));
+    return hash_of(shorter, identity.sources) == stored.plan_hash;
 }
 
 Mismatches mismatches(const StoredSweep& stored, const Plan& plan, const SweepIdentity& identity) {
     Mismatches found;
     compare_cells(found, stored.plan, plan);
-    if (stored.plan_hash != identity.plan_hash) {
+    if (stored.plan_hash != identity.plan_hash && !adds_seeds(stored, plan, identity)) {
         compare_values(found, "scenario", stored.plan.scenario, plan.scenario);
         if (stored.facts.empty()) {
             compare_runs(found, stored, plan);

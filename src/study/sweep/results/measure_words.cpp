@@ -91,6 +91,7 @@ constexpr std::array measure_entries{
     WordsEntry{"attack.figures.hash_share", "Attacker's share of the hash rate", "%"},
     WordsEntry{"attack.figures.revenue_share", "Attacker's share of the main chain", "%"},
     WordsEntry{"attack.figures.honest_share", "Attacker's share if it mined honestly", "%"},
+    WordsEntry{"attack.figures.luck", "Share that luck adds in 1 of 100 runs", "%"},
     WordsEntry{"attack.figures.found_share", "Attacker's share of all blocks found", "%"},
     WordsEntry{"attack.figures.tie_share", "Others' hash rate on the attacker's block in a tie",
                "%"},
@@ -227,6 +228,7 @@ Words words_of_measure(std::string_view measure) {
 }
 
 Words words_of_key(std::string_view key) {
+    if (key.starts_with("own.")) return words_from_name(key.substr(key.find('.') + 1));
     Words words = words_in(key_entries, key).value_or(words_from_name(key));
     const auto keys = sim::scenario_keys();
     const auto found = std::ranges::find(keys, key, &sim::ScenarioKey::path);
@@ -243,6 +245,11 @@ std::string theory_of(std::string_view measure) {
     if (measure == "attack.succeeded") return "attack.theory_odds";
     if (measure == "stale_share") return "stale_share_expected";
     return {};
+}
+
+bool is_theory(std::string_view measure) {
+    return measure.starts_with(theory_prefix) || measure == theory_of("attack.succeeded") ||
+           measure == theory_of("stale_share");
 }
 
 }  // namespace bezant::sweep

@@ -26,4 +26,7 @@ struct Words {
 /// Returns the measure that says what theory expects of this one; empty if there is none.
 [[nodiscard]] std::string theory_of(std::string_view measure);
 
+/// Whether a measure is the theory of another one.
+[[nodiscard]] bool is_theory(std::string_view measure);
+
 }  // namespace bezant::sweep

@@ -2,11 +2,15 @@
 #include "study/sweep/results/result_charts.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
+#include <charconv>
+#include <cmath>
 #include <map>
 #include <optional>
+#include <set>
 
 namespace bezant::sweep {
 
@@ -23,9 +27,27 @@ std::optional<double> number_of(const KeyValue& value) {
     return std::nullopt;
 }
 
+/// Returns where a value is on an axis of numbers. Numbers of some keys are stored as texts.
+std::optional<double> position_of(const KeyValue& value) {
+    const auto* text = std::get_if<std::string>(&value.stored);
+    if (text == nullptr) return number_of(value);
+    double number = 0;
+    const auto [end, error] = std::from_chars(text->data(), text->data() + text->size(), number);
+    const bool is_number = error == std::errc{} && end == text->data() + text->size();
+    return is_number && std::isfinite(number) ? std::optional{number} : std::nullopt;
+}
+
+/// Whether a key has more than two numbers, whose distances equal steps would misstate.
+bool has_distances(const Plan& plan, std::size_t key) {
+    std::set<double> numbers;
+    for (const auto& cell : plan.cells)
+        if (const auto number = position_of(cell[key])) numbers.insert(*number);
+    return numbers.size() > 2;
+}
+
 bool has_numbers(const Plan& plan, std::size_t key) {
-    return std::ranges::all_of(plan.cells,
-                               [&](const auto& cell) { return number_of(cell[key]).has_value(); });
+    return std::ranges::all_of(
+        plan.cells, [&](const auto& cell) { return position_of(cell[key]).has_value(); });
 }
 
 bool varies(const Plan& plan, std::size_t key) {
@@ -66,26 +88,50 @@ struct CellLayout {
     std::string keys;      ///< the key of the axis, and those that change with it
     bool is_curve = true;  ///< whether a line between neighbouring points has a meaning
     std::vector<std::string> series{};  ///< names; one empty name if no key makes series
+    std::vector<std::string> labels{};  ///< of the series: their values without the keys
+    std::string legend_title{};
     struct Place {
         std::size_t series = 0;
         double x = 0;
     };
-    std::vector<Place> places{};  ///< by cell
+    std::vector<std::optional<Place>> places{};  ///< by cell; nothing if its x is no number
 };
 
-/// Names the values that a cell has for these keys; `words` has those of all keys.
-std::string series_name(const std::vector<KeyValue>& cell, const std::vector<std::size_t>& keys,
-                        const std::vector<Words>& words) {
-    std::string name;
+/// Returns the words for a key, with the unit unless its values are shown with it.
+std::string key_words(const KeyValue& value, const Words& words) {
+    return std::holds_alternative<std::int64_t>(value.stored) && !words.is_share()
+               ? words.with_unit()
+               : words.text;
+}
+
+/// Returns the series of a cell, which is added if it is new. `keys` make the series, and `words`
+/// has those of all keys.
+std::size_t series_in(CellLayout& layout, const std::vector<KeyValue>& cell,
+                      const std::vector<std::size_t>& keys, const std::vector<Words>& words) {
+    std::vector<std::string> named;
+    std::vector<std::string> values;
     for (const std::size_t key : keys) {
-        if (!cell[key].is_set) continue;
-        const Words& named = words[key];
-        const bool is_whole = std::holds_alternative<std::int64_t>(cell[key].stored);
-        name +=
-            fmt::format("{}{}: {}", name.empty() ? "" : "; ",
-                        is_whole ? named.with_unit() : named.text, shown_value(cell[key], named));
+        values.push_back(shown_value(cell[key], words[key]));
+        if (cell[key].is_set)
+            named.push_back(key_words(cell[key], words[key]) + ": " + values.back());
     }
-    return name.empty() && !keys.empty() ? "As in the scenario" : name;
+    if (named.empty() && !keys.empty()) named.emplace_back("As in the scenario");
+    const std::size_t series = index_in(layout.series, fmt::format("{}", fmt::join(named, "; ")));
+    if (series == layout.labels.size())
+        layout.labels.push_back(fmt::format("{}", fmt::join(values, "; ")));
+    return series;
+}
+
+std::string legend_title_of(const Plan& plan, const std::vector<std::size_t>& keys,
+                            const std::vector<Words>& words) {
+    std::vector<std::string> titles;
+    for (const std::size_t key : keys) {
+        const auto cell = std::ranges::find_if(
+            plan.cells, [&](const auto& each) { return number_of(each[key]).has_value(); });
+        titles.push_back(cell == plan.cells.end() ? words[key].text
+                                                  : key_words((*cell)[key], words[key]));
+    }
+    return keys.empty() ? "" : fmt::format("{}:", fmt::join(titles, "; "));
 }
 
 Result<CellLayout> layout_of(const Plan& plan) {
@@ -94,7 +140,7 @@ Result<CellLayout> layout_of(const Plan& plan) {
         return unexpected(input_error("the sweep has only one cell", "give a key several values"));
     std::vector<Words> words;
     for (const std::string& key : plan.keys) words.push_back(words_of_key(key));
-    const bool is_number = has_numbers(plan, *x);
+    const bool is_number = has_numbers(plan, *x) || has_distances(plan, *x);
     const bool is_share = is_number && words[*x].is_share();
     CellLayout layout{
         .axis = {.label = is_number && !is_share ? words[*x].with_unit() : words[*x].text,
@@ -111,12 +157,14 @@ Result<CellLayout> layout_of(const Plan& plan) {
             series_keys.push_back(key);
         }
     }
+    layout.legend_title = legend_title_of(plan, series_keys, words);
     for (const auto& cell : plan.cells) {
         auto& categories = layout.axis.categories;
-        layout.places.push_back({index_in(layout.series, series_name(cell, series_keys, words)),
-                                 is_number ? *number_of(cell[*x])
-                                           : static_cast<double>(index_in(
-                                                 categories, shown_value(cell[*x], words[*x])))});
+        auto& place = layout.places.emplace_back();
+        const auto at =
+            is_number ? position_of(cell[*x])
+                      : static_cast<double>(index_in(categories, shown_value(cell[*x], words[*x])));
+        if (at) place = CellLayout::Place{series_in(layout, cell, series_keys, words), *at};
         if (layout.series.size() > report::chart_looks || categories.size() > categories_max) {
             return unexpected(input_error(
                 fmt::format("a chart over {} would have more than {} series, or more than {} names "
@@ -137,38 +185,50 @@ std::array<ChartSeries, 2> series_of(const CellLayout& layout, std::size_t serie
     ChartSeries measured{.name = name.empty() ? "Simulated" : name,
                          .mark = is_joined ? Mark::joined_points : Mark::points,
                          .look = series,
-                         .points = {}};
+                         .points = {},
+                         .label = layout.labels[series]};
     ChartSeries theory{.name = name.empty() ? "Theory" : name + " (theory)",
                        .mark = layout.axis.categories.empty() ? Mark::joined_points : Mark::points,
                        .look = series,
                        .is_theory = true,
-                       .points = {}};
+                       .points = {},
+                       .label = "Theory"};
     for (std::size_t cell = 0; cell < layout.places.size(); ++cell) {
-        if (layout.places[cell].series != series) continue;
-        const double x = layout.places[cell].x;
+        if (!layout.places[cell] || layout.places[cell]->series != series) continue;
+        const double x = layout.places[cell]->x;
         const Estimate& estimate = results.estimates[measure][cell];
         if (estimate.mean) measured.points.push_back({x, *estimate.mean, estimate.interval});
         if (const auto& expected = results.theory[measure][cell])
             theory.points.push_back({x, *expected});
     }
+    // A line would claim values for the cells that have no theory.
+    if (theory.points.size() < measured.points.size()) theory.mark = Mark::points;
     std::ranges::stable_sort(measured.points, {}, &report::ChartPoint::x);
     std::ranges::stable_sort(theory.points, {}, &report::ChartPoint::x);
     return {std::move(measured), std::move(theory)};
 }
 
+std::string caption_of(const CellLayout& layout, const std::string& measure) {
+    std::string caption =
+        fmt::format("Means of {} over the runs of each cell, with 95 % intervals, by {}.", measure,
+                    layout.keys);
+    if (std::ranges::any_of(layout.places, [](const auto& place) { return !place; }))
+        caption += " Cells in which that is no number are not drawn.";
+    return caption;
+}
+
 report::Chart chart_of(const CellLayout& layout, const Results& results, std::size_t measure) {
     const std::string& name = results.measures[measure].name;
     const Words words = words_of_measure(name);
-    report::Chart chart{
-        .name = name,
-        .title = words.text,
-        .caption = fmt::format(
-            "Means of {} over the runs of each cell, with 95 % intervals, by {}.{}", name,
-            layout.keys, layout.series.size() > 1 ? " Series are drawn slightly apart." : ""),
-        .x = layout.axis,
-        .y = {.label = words.is_share() ? words.text : words.with_unit(),
-              .is_share = words.is_share()},
-        .series = {}};
+    report::Chart chart{.name = name,
+                        .title = words.text,
+                        .caption = caption_of(layout, name),
+                        .x = layout.axis,
+                        .y = {.label = words.is_share() ? words.text : words.with_unit(),
+                              .is_share = words.is_share()},
+                        .series = {},
+                        .warning = deviations_line(results.remarks),
+                        .legend_title = layout.legend_title};
     for (std::size_t series = 0; series < layout.series.size(); ++series) {
         for (ChartSeries& drawn : series_of(layout, series, results, measure)) {
             if (!drawn.points.empty()) chart.series.push_back(std::move(drawn));

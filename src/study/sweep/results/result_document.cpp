@@ -63,6 +63,9 @@ report::Page::Table figures_of(const Plan& plan, const Results& results, std::si
     std::vector<Words> keys;
     for (const std::string& key : plan.keys) keys.push_back(words_of_key(key));
     report::Page::Table table{.head = head_of(plan, keys, words, has_theory), .rows = {}};
+    const bool deviates = std::ranges::any_of(
+        results.remarks, [](const CellRemarks& cell) { return !cell.deviations.empty(); });
+    if (deviates) table.head.emplace_back("Runs not as asked");
     for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
         std::vector<std::string> row;
         for (std::size_t key = 0; key < keys.size(); ++key)
@@ -74,9 +77,16 @@ report::Page::Table figures_of(const Plan& plan, const Results& results, std::si
         if (has_theory)
             row.push_back(theory ? report::rounded_text(*theory * factor, estimate.interval) : "-");
         if (compares) add_estimate(row, scaled(results.differences[measure][cell], factor));
+        if (deviates) row.push_back(std::to_string(results.remarks[cell].not_as_asked.value_or(0)));
         table.rows.push_back(std::move(row));
     }
     return table;
+}
+
+void add_remark_paragraphs(report::Page& page, const Plan& plan, const Remarks& remarks) {
+    for (const std::string& warning : deviation_warnings(plan, remarks))
+        page.literal("Warning: " + warning);
+    for (const std::string& note : theory_notes(plan, remarks)) page.paragraph(note);
 }
 
 void add_failed(report::Page& page, const std::vector<FailedRun>& failed) {
@@ -120,6 +130,7 @@ std::string sweep_document(const Plan& plan, const SweepResult& result,
         page.paragraph(
             fmt::format("Changes are from {}, in runs with the same seeds.", baseline_text(plan)));
     }
+    add_remark_paragraphs(page, plan, results.remarks);
     for (std::size_t i = 0; i < results.measures.size(); ++i) {
         const std::string& measure = results.measures[i].name;
         page.heading(words_of_measure(measure).text);

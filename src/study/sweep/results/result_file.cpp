@@ -49,6 +49,15 @@ constexpr const char* later_tables =
     "CREATE TABLE IF NOT EXISTS plan (name TEXT PRIMARY KEY NOT NULL, value TEXT NOT NULL)"
     " WITHOUT ROWID;";
 
+/// The finished runs of a release that did not compare them must not pass for runs that were as
+/// asked. So their file does not get these tables.
+constexpr const char* remark_tables =
+    "CREATE TABLE IF NOT EXISTS deviations (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
+    " position INTEGER NOT NULL, kind TEXT NOT NULL, asked REAL, happened REAL,"
+    " warning TEXT NOT NULL, PRIMARY KEY (cell, number, position)) WITHOUT ROWID;"
+    "CREATE TABLE IF NOT EXISTS no_theory (cell INTEGER NOT NULL, number INTEGER NOT NULL,"
+    " reason TEXT NOT NULL, PRIMARY KEY (cell, number)) WITHOUT ROWID;";
+
 /// The measures of a plan that are stored: those that it names, their theory, and those that count
 /// the cases of which they are shares. Empty if it keeps all.
 std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
@@ -113,6 +122,7 @@ Result<void> ResultFile::check(const std::string& path, const SweepIdentity& ide
     if (!stored) return unexpected(stored.error());
     version_ = stored->version;
     const auto reasons = mismatches(*stored, *plan_, identity);
+    adds_seeds_ = stored->plan_hash != identity.plan_hash;
     if (reasons.empty()) return {};
     return unexpected(input_error(
         fmt::format("{} holds the results of another sweep:\n  {}", path,
@@ -129,6 +139,8 @@ void ResultFile::prepare_to_write(const SweepIdentity& identity, bool is_new) {
     database_.run("PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN");
     if (is_new) create(identity);
     database_.run(later_tables);
+    if (version_ == identity.version) database_.run(remark_tables);
+    if (adds_seeds_) reopen(identity);
     auto add_fact = database_.prepare("INSERT OR REPLACE INTO plan VALUES (?, ?)");
     for (const auto& [name, value] : identity.facts) add_fact.bind(name).bind(value).run();
     database_.run("COMMIT");
@@ -163,6 +175,14 @@ void ResultFile::create(const SweepIdentity& identity) {
         .bind(plan_->name)
         .bind(plan_->scenario)
         .bind(identity.version)
+        .bind(to_hex(identity.plan_hash.view()))
+        .run();
+}
+
+/// Makes the file that of an interrupted sweep with more seeds.
+void ResultFile::reopen(const SweepIdentity& identity) {
+    database_.run("DROP VIEW IF EXISTS results; DELETE FROM statistics; DELETE FROM differences");
+    database_.prepare("UPDATE sweep SET plan_hash = ?, finished = 0")
         .bind(to_hex(identity.plan_hash.view()))
         .run();
 }
@@ -204,13 +224,28 @@ void ResultFile::add(Job job, const RunResult& result, std::optional<std::uint32
         add_measure_->bind(std::string_view{measure.name}).bind(measure.value).run();
         add_kind_->bind(std::string_view{measure.name}).bind(name_of(measure.kind)).run();
     }
+    add_remarks(job, result);
     if (closed_at) {
-        for (const char* table : {"runs", "measures"}) {
+        for (const char* table : {"runs", "measures", "deviations", "no_theory"}) {
             database_.run(fmt::format("DELETE FROM {} WHERE cell = {} AND number >= {}", table,
                                       job.cell, *closed_at));
         }
     }
     database_.run("COMMIT");
+}
+
+void ResultFile::add_remarks(Job job, const RunResult& result) {
+    std::int64_t position = 0;
+    for (const sim::Deviation& each : result.deviations) {
+        auto row = database_.prepare("INSERT INTO deviations VALUES (?, ?, ?, ?, ?, ?, ?)");
+        row.bind(std::int64_t{job.cell}).bind(std::int64_t{job.number}).bind(position++);
+        row.bind(to_text(each.kind)).bind(each.asked).bind(each.happened);
+        row.bind(std::string_view{each.warning}).run();
+    }
+    if (result.no_theory.empty()) return;
+    auto row = database_.prepare("INSERT INTO no_theory VALUES (?, ?, ?)");
+    row.bind(std::int64_t{job.cell}).bind(std::int64_t{job.number});
+    row.bind(std::string_view{result.no_theory}).run();
 }
 
 std::vector<KnownMeasure> ResultFile::measures() {

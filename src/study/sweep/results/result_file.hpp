@@ -24,8 +24,8 @@ namespace bezant::sweep {
 /// at all.
 class ResultFile {
 public:
-    /// Creates the file, or opens it to continue the same sweep. A file that is refused is not
-    /// changed. The plan must outlive this object.
+    /// Creates the file, or opens it to continue the same sweep or to add seeds. A file that is
+    /// refused is not changed. The plan must outlive this object.
     [[nodiscard]] static Result<ResultFile> open(const std::string& path, const Plan& plan,
                                                  const SweepIdentity& identity);
 
@@ -58,11 +58,14 @@ private:
     [[nodiscard]] Result<void> check(const std::string& path, const SweepIdentity& identity);
     void prepare_to_write(const SweepIdentity& identity, bool is_new);
     void create(const SweepIdentity& identity);
+    void reopen(const SweepIdentity& identity);
+    void add_remarks(Job job, const RunResult& result);
     void make_view();
 
     sqlite::Database database_;
     const Plan* plan_;
     std::string version_;
+    bool adds_seeds_ = false;
     std::set<std::string, std::less<>> stored_measures_;  ///< empty: all
     std::optional<sqlite::Statement> add_run_;
     std::optional<sqlite::Statement> add_measure_;

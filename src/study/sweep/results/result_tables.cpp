@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <functional>
 
 #include "core/text/csv.hpp"
 #include "study/statistics/sample_mean.hpp"
@@ -23,16 +24,21 @@ std::string field_of(const sqlite::Statement& row, int column) {
     return fmt::format("{}", row.number(column));
 }
 
+using Fields = std::vector<std::string>;
+/// Appends to the fields of a row those that its query does not have.
+using MoreFields = std::function<void(const sqlite::Statement&, Fields&)>;
+
 /// Writes the rows of a query to a CSV file, below a line with the names of the columns.
-Result<void> write_csv(ResultFile& file, const std::string& path,
-                       const std::vector<std::string>& columns, const std::string& query) {
+Result<void> write_csv(ResultFile& file, const std::string& path, const Fields& columns,
+                       const std::string& query, const MoreFields& add_more = {}) {
     std::ofstream out{path, std::ios::binary | std::ios::trunc};
     out << csv_line(columns);
     auto rows = file.database().prepare(query);
-    std::vector<std::string> fields(columns.size());
+    Fields fields;
     while (rows.step()) {
-        for (std::size_t i = 0; i < fields.size(); ++i)
-            fields[i] = field_of(rows, static_cast<int>(i));
+        fields.clear();
+        for (int i = 0; i < rows.columns(); ++i) fields.push_back(field_of(rows, i));
+        if (add_more) add_more(rows, fields);
         out << csv_line(fields);
     }
     out.close();
@@ -84,13 +90,16 @@ std::vector<std::vector<Estimate>> estimates_in(sqlite::Database& database, cons
     return estimates;
 }
 
-/// Returns for each cell the mean of the theory of a measure, if its runs have one.
+/// Returns for each cell the mean of the theory of a measure, if nearly all runs that have the
+/// measure have that, too.
 std::vector<std::optional<double>> theory_in(sqlite::Database& database, const Plan& plan,
-                                             const std::string& measure) {
+                                             const std::string& measure,
+                                             const std::vector<Estimate>& estimates) {
     std::vector<std::optional<double>> means(plan.cells.size());
     const std::string theory = theory_of(measure);
     if (theory.empty()) return means;
     std::vector<statistics::SampleMean> values(plan.cells.size());
+    std::vector<std::uint64_t> runs(plan.cells.size());
     auto rows = database.prepare(
         "SELECT cell, value FROM measures WHERE measure = ? ORDER BY cell, number");
     rows.bind(std::string_view{theory});
@@ -98,22 +107,58 @@ std::vector<std::optional<double>> theory_in(sqlite::Database& database, const P
         if (rows.integer(0) < 0 || rows.integer(0) >= std::ssize(values)) continue;
         const auto cell = static_cast<std::size_t>(rows.integer(0));
         values[cell].add(rows.number(1));
-        means[cell] = values[cell].mean();
+        if (holds_in_cell(++runs[cell], estimates[cell].runs)) means[cell] = values[cell].mean();
     }
     return means;
 }
 
-/// Writes a table of estimates with the keys of their cells. `columns` come after the keys.
+/// Writes a table of estimates with the keys of their cells. `columns` come after the keys, and
+/// then those of `add_more`.
 Result<void> write_estimates(ResultFile& file, const Plan& plan, const std::string& path,
-                             std::string_view table, const std::vector<std::string>& columns) {
+                             std::string_view table, const Fields& columns,
+                             const Fields& more_columns = {}, const MoreFields& add_more = {}) {
     std::vector<std::string> head{"cell"};
     head.insert(head.end(), plan.keys.begin(), plan.keys.end());
     head.insert(head.end(), columns.begin(), columns.end());
+    head.insert(head.end(), more_columns.begin(), more_columns.end());
     return write_csv(
         file, path, head,
         fmt::format("SELECT cells.cell{}, {} FROM {} JOIN cells USING (cell) "
                     "ORDER BY cells.cell, {}",
-                    key_columns(plan), fmt::join(columns, ", "), table, order_of(file.measures())));
+                    key_columns(plan), fmt::join(columns, ", "), table, order_of(file.measures())),
+        add_more);
+}
+
+/// Appends the fields theory, no_theory, not_as_asked and deviations.
+void add_remark_fields(Fields& fields, const Results& results, std::size_t cell,
+                       const std::string& name) {
+    const auto measure = static_cast<std::size_t>(
+        std::ranges::find(results.measures, name, &KnownMeasure::name) - results.measures.begin());
+    const auto& theory = results.theory.at(measure).at(cell);
+    const CellRemarks& remarks = results.remarks[cell];
+    const bool lacks_theory = remarks.no_theory && name.starts_with("attack.");
+    std::string kinds;
+    for (const auto& [kind, remark] : remarks.deviations)
+        kinds += (kinds.empty() ? "" : " ") + kind;
+    fields.push_back(theory ? fmt::to_string(*theory) : "");
+    fields.push_back(lacks_theory ? remarks.no_theory->example : "");
+    fields.push_back(remarks.not_as_asked ? fmt::to_string(*remarks.not_as_asked) : "");
+    fields.push_back(std::move(kinds));
+}
+
+Result<void> write_runs(ResultFile& file, const Plan& plan, const std::string& path) {
+    Fields head{"cell", "number", "seed"};
+    head.insert(head.end(), plan.keys.begin(), plan.keys.end());
+    head.insert(head.end(), {"error", "digest"});
+    for (const KnownMeasure& measure : file.measures()) head.push_back(measure.name);
+    // The view lacks this column: released programs would take it for a measure.
+    head.emplace_back("deviations");
+    const char* kinds =
+        "(SELECT group_concat(kind, ' ') FROM (SELECT DISTINCT kind FROM deviations"
+        " WHERE cell = results.cell AND number = results.number ORDER BY kind))";
+    return write_csv(file, path, head,
+                     fmt::format("SELECT *, {} FROM results ORDER BY cell, number",
+                                 has_table(file.database(), "deviations") ? kinds : "NULL"));
 }
 
 }  // namespace
@@ -129,9 +174,15 @@ Results results_of(sqlite::Database& database, const Plan& plan,
                     .differences = estimates_in(database, plan, measures, "differences"),
                     .theory = {},
                     .runs = std::vector<std::uint32_t>(plan.cells.size()),
-                    .failed = {}};
-    for (const KnownMeasure& measure : measures)
-        results.theory.push_back(theory_in(database, plan, measure.name));
+                    .failed = {},
+                    .remarks = remarks_in(database, plan)};
+    for (std::size_t i = 0; i < measures.size(); ++i)
+        results.theory.push_back(theory_in(database, plan, measures[i].name, results.estimates[i]));
+    const auto is_of_attack = [](const KnownMeasure& each) {
+        return each.name.starts_with("attack.");
+    };
+    if (std::ranges::none_of(measures, is_of_attack))
+        for (CellRemarks& cell : results.remarks) cell.no_theory.reset();
     auto runs =
         database.prepare("SELECT cell, number, seed, error FROM runs ORDER BY cell, number");
     while (runs.step()) {
@@ -143,16 +194,17 @@ Results results_of(sqlite::Database& database, const Plan& plan,
     return results;
 }
 
-Result<void> write_tables(ResultFile& file, const Plan& plan, const std::string& folder) {
-    std::vector<std::string> of_runs{"cell", "number", "seed"};
-    of_runs.insert(of_runs.end(), plan.keys.begin(), plan.keys.end());
-    of_runs.insert(of_runs.end(), {"error", "digest"});
-    for (const KnownMeasure& measure : file.measures()) of_runs.push_back(measure.name);
-    auto done = write_csv(file, folder + "/runs.csv", of_runs,
-                          "SELECT * FROM results ORDER BY cell, number");
+Result<void> write_tables(ResultFile& file, const Plan& plan, const Results& results,
+                          const std::string& folder) {
+    auto done = write_runs(file, plan, folder + "/runs.csv");
     if (!done) return done;
+    const auto add_remarks = [&](const sqlite::Statement& row, Fields& fields) {
+        add_remark_fields(fields, results, static_cast<std::size_t>(row.integer(0)),
+                          row.text(static_cast<int>(plan.keys.size()) + 1));
+    };
     done = write_estimates(file, plan, folder + "/cells.csv", "statistics",
-                           {"measure", "n", "mean", "low", "high"});
+                           {"measure", "n", "mean", "low", "high"},
+                           {"theory", "no_theory", "not_as_asked", "deviations"}, add_remarks);
     if (!done) return done;
     return write_estimates(file, plan, folder + "/differences.csv", "differences",
                            {"baseline", "measure", "n", "mean", "low", "high"});

@@ -7,6 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "study/sweep/estimate.hpp"
+#include "study/sweep/results/cell_remarks.hpp"
 #include "study/sweep/results/result_file.hpp"
 
 namespace bezant::sweep {
@@ -25,10 +26,12 @@ struct Results {
     /// How much each cell differs from its baseline, by measure, then by cell. Empty estimates for
     /// cells that are their own baseline.
     std::vector<std::vector<Estimate>> differences;
-    /// The mean of what theory expects in the runs, by measure, then by cell.
+    /// The mean of what theory expects in the runs, by measure, then by cell. Nothing where it held
+    /// in too few.
     std::vector<std::vector<std::optional<double>>> theory;
     std::vector<std::uint32_t> runs;  ///< number of runs, by cell
     std::vector<FailedRun> failed;
+    Remarks remarks{};
 
     /// Whether any cell has a theory of the measure with this number.
     [[nodiscard]] bool has_theory(std::size_t measure) const;
@@ -40,7 +43,7 @@ struct Results {
 
 /// Writes runs.csv, cells.csv and differences.csv (docs/sweeps.md) into this folder. An error names
 /// the file.
-[[nodiscard]] Result<void> write_tables(ResultFile& file, const Plan& plan,
+[[nodiscard]] Result<void> write_tables(ResultFile& file, const Plan& plan, const Results& results,
                                         const std::string& folder);
 
 }  // namespace bezant::sweep

@@ -8,7 +8,9 @@
 
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
+#include "study/report/display_width.hpp"
 #include "study/report/document/rounded.hpp"
+#include "study/report/wrapped_text.hpp"
 
 namespace bezant::sweep {
 
@@ -22,9 +24,9 @@ public:
     explicit Table(std::vector<std::string> head) { add(std::move(head)); }
 
     void add(std::vector<std::string> row) {
-        widths_.resize(row.size());
+        widths_.resize(std::max(widths_.size(), row.size()));
         for (std::size_t i = 0; i < row.size(); ++i)
-            widths_[i] = std::max(widths_[i], row[i].size());
+            widths_[i] = std::max(widths_[i], report::display_width(row[i]));
         rows_.push_back(std::move(row));
     }
 
@@ -34,7 +36,7 @@ public:
         for (const auto& row : rows_) {
             std::string line;
             for (std::size_t i = 0; i < row.size(); ++i) {
-                const std::size_t padding = widths_[i] - row[i].size();
+                const std::size_t padding = widths_[i] - report::display_width(row[i]);
                 const std::string spaces(padding, ' ');
                 line += "  " + (i >= first_right ? spaces + row[i] : row[i] + spaces);
             }
@@ -74,6 +76,8 @@ std::string table_of(const Plan& plan, const Results& results, std::size_t measu
         if (has_theory)
             row.push_back(theory ? report::rounded_text(*theory, estimate.interval) : "-");
         if (compares) add_numbers(row, results.differences[measure][cell]);
+        if (const std::uint32_t runs = results.remarks[cell].not_as_asked.value_or(0); runs > 0)
+            row.push_back(fmt::format("!{}", runs));
         table.add(std::move(row));
     }
     return table.text(plan.keys.size());
@@ -92,6 +96,15 @@ std::string failed_text(const report::TextStyle& style, const std::vector<Failed
     return text;
 }
 
+std::string remarks_text(const report::TextStyle& style, const Plan& plan, const Remarks& remarks) {
+    std::string text;
+    for (const std::string& note : theory_notes(plan, remarks))
+        text += '\n' + report::wrapped(style, "", note);
+    if (const std::string line = deviations_line(remarks); !line.empty())
+        text += '\n' + report::wrapped(style, "", line + ". !N marks a cell with N such runs.");
+    return text;
+}
+
 std::uint64_t sum_of(const std::vector<std::uint32_t>& runs) {
     return std::accumulate(runs.begin(), runs.end(), std::uint64_t{0});
 }
@@ -107,6 +120,20 @@ json::object json_of(const Estimate& estimate) {
             {"mean", value_or_null(estimate.mean)},
             {"low", value_or_null(interval ? std::optional{interval->low} : std::nullopt)},
             {"high", value_or_null(interval ? std::optional{interval->high} : std::nullopt)}};
+}
+
+json::object json_of(const Remark& remark) {
+    return {{"runs", remark.runs}, {"seed", remark.seed}, {"example", remark.example}};
+}
+
+void add_remark_members(json::object& cell, const CellRemarks& remarks) {
+    json::object deviations;
+    for (const auto& [kind, remark] : remarks.deviations) deviations[kind] = json_of(remark);
+    cell["not_as_asked"] = nullptr;
+    if (remarks.not_as_asked) cell["not_as_asked"] = *remarks.not_as_asked;
+    cell["deviations"] = std::move(deviations);
+    cell["no_theory"] = nullptr;
+    if (remarks.no_theory) cell["no_theory"] = json_of(*remarks.no_theory);
 }
 
 json::object json_of(const Plan& plan, const Results& results, std::size_t cell) {
@@ -129,7 +156,10 @@ json::object json_of(const Plan& plan, const Results& results, std::size_t cell)
         }
         measures[results.measures[i].name] = std::move(measure);
     }
-    return {{"cell", cell}, {"keys", std::move(keys)}, {"measures", std::move(measures)}};
+    json::object object{
+        {"cell", cell}, {"keys", std::move(keys)}, {"measures", std::move(measures)}};
+    add_remark_members(object, results.remarks[cell]);
+    return object;
 }
 
 }  // namespace
@@ -147,7 +177,8 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
         text += '\n' + report::toned(style, report::Tone::strong, result.results.measures[i].name);
         text += '\n' + table_of(plan, result.results, i);
     }
-    return text + failed_text(style, result.results.failed);
+    return text + remarks_text(style, plan, result.results.remarks) +
+           failed_text(style, result.results.failed);
 }
 
 std::string result_json(const Plan& plan, const SweepResult& result) {

@@ -18,7 +18,8 @@ namespace {
 /// The tables that every release writes, besides `sweep`.
 constexpr std::array first_tables{"cells", "runs", "measures", "measure_kinds", "statistics"};
 /// The tables whose rows belong to cells.
-constexpr std::array tables_of_cells{"runs", "statistics", "differences"};
+constexpr std::array tables_of_cells{"runs", "statistics", "differences", "deviations",
+                                     "no_theory"};
 
 std::optional<Quantity> quantity_of_key(std::string_view key) {
     const auto keys = sim::scenario_keys();

@@ -7,6 +7,7 @@
 #include <boost/json.hpp>
 #include <fstream>
 #include <map>
+#include <regex>
 #include <sstream>
 
 #include "core/base/hex.hpp"
@@ -87,20 +88,21 @@ Numbers in_database(const Task& task, const std::string& table) {
     return numbers;
 }
 
-/// Reads the last five columns of a table.
+/// Reads the column "measure" of a table, and the four after it.
 Numbers in_csv(const std::string& text) {
     std::istringstream lines{text};
     std::string line;
     std::getline(lines, line);
+    const auto at =
+        static_cast<std::size_t>(std::ranges::count(line.substr(0, line.find("measure")), ','));
     Numbers numbers;
     while (std::getline(lines, line)) {
         std::vector<std::string> fields;
         std::istringstream rest{line};
         for (std::string field; std::getline(rest, field, ',');) fields.push_back(field);
         std::vector<double> values;
-        for (std::size_t i = fields.size() - 4; i < fields.size(); ++i)
-            values.push_back(std::stod(fields[i]));
-        numbers[{std::stoll(fields[0]), fields[fields.size() - 5]}] = values;
+        for (std::size_t i = at + 1; i <= at + 4; ++i) values.push_back(std::stod(fields[i]));
+        numbers[{std::stoll(fields[0]), fields[at]}] = values;
     }
     return numbers;
 }
@@ -159,6 +161,81 @@ TEST_F(SweepResults, HaveTheirTheoryThoughThePlanDoesNotNameIt) {
         EXPECT_EQ(chart.series[1].points[cell].y, results.theory[0][cell]);
     }
     EXPECT_FALSE(results.has_theory(1));
+}
+
+/// Runs that are made up. As many of the first runs as the cell has participants have no theory,
+/// and the run with seed 700 has two deviations of one kind.
+Result<PreparedRun> made_up(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+    RunResult result{
+        .digest = "d", .error = {}, .measures = {{"attack.succeeded", 1}}, .source = {}};
+    if (seed <= std::get<std::int64_t>(plan.cells[cell][0].stored)) {
+        result.no_theory = fmt::format("it assumes more than {}", seed);
+    } else {
+        result.measures.push_back({"attack.theory_odds", 0.25});
+    }
+    if (seed == 700) result.deviations = {{{}, 2, 1, "one is missing"}, {{}, 2, 0, "a second"}};
+    PreparedRun run;
+    run.scenario.attack.kind = sim::AttackKind::race;
+    run.runner = [result] { return result; };
+    return run;
+}
+
+TEST_F(SweepResults, HaveNoMeanOfATheoryThatHeldInFewRuns) {
+    Task done = task("seeds = 40\ngrid.participants = [2, 3, 4]\n");
+    done.prepare = made_up;
+    const SweepResult result = good(done);
+    EXPECT_EQ(result.results.theory[0],
+              (std::vector<std::optional<double>>{0.25, std::nullopt, std::nullopt}));
+    EXPECT_THAT(file_of(done, "cells.csv"),
+                HasSubstr(",0.25,,0,\n0,2,attack.theory_odds,38,0.25,"));
+    EXPECT_THAT(file_of(done, "cells.csv"),
+                HasSubstr("\n1,3,attack.theory_odds,37,,,,,it assumes more than 1,0,\n"));
+    EXPECT_FALSE(result.results.differences[1][1].mean);
+    EXPECT_THAT(
+        theory_notes(done.plan, result.results.remarks),
+        testing::ElementsAre(
+            "No theory for cell 1: participants = 3. An assumption failed in 3 of 40 "
+            "runs; with seed 1, it assumes more than 1. The same reason holds for 1 more cell."));
+}
+
+TEST_F(SweepResults, CountADeviatingRunOnceAndSayThatItMayBeChance) {
+    Task done = task("seeds = 700\ngrid.participants = [2]\n");
+    done.prepare = made_up;
+    EXPECT_THAT(deviation_warnings(done.plan, good(done).results.remarks),
+                testing::ElementsAre("not as asked in 1 of 700 runs: load; so few may be chance\n"
+                                     "  in cell 0 with seed 700, one is missing"));
+    EXPECT_THAT(file_of(done, "runs.csv"),
+                testing::EndsWith(",0.25,\n0,699,700,2,,d,1,0.25,load\n"));
+}
+
+TEST_F(SweepResults, AreNotDrawnInEqualStepsBecauseOneValueIsNoNumber) {
+    Task done =
+        task("seeds = 3\n[grid]\nparticipants = [2]\nattack.gamma = [\"none\", 0, 0.1, 1]\n");
+    done.prepare = made_up;
+    const report::Chart chart = charts_of(done.plan, good(done).results).at(0);
+    EXPECT_THAT(report::chart_csv(chart),
+                testing::ContainsRegex("high\nSimulated,0,.*\nSimulated,0.1,.*\nSimulated,1,"));
+    EXPECT_TRUE(chart.x.categories.empty());
+    EXPECT_THAT(chart.caption, HasSubstr("no number are not drawn"));
+}
+
+TEST_F(SweepResults, AreDrawnAtTheirTrueXWithALegendThatSaysEachThingOnce) {
+    Task done = task(
+        "seeds = 40\n[grid]\nparticipants = [2]\nlink.loss = [0, 0.1]\nattack.trail = [1, 2, 3]\n");
+    done.prepare = made_up;
+    report::Chart chart = charts_of(done.plan, good(done).results).at(0);
+    chart.warning = "Not as asked: load";
+    const std::string svg = report::svg_element(chart);
+    const auto all = [&](const std::regex& pattern) {
+        return std::vector<std::string>(
+            std::sregex_token_iterator{svg.begin(), svg.end(), pattern, 1}, {});
+    };
+    EXPECT_THAT(all(std::regex{R"re(class="(?:name|warning)"[^>]*>([^<]*))re"}),
+                testing::ElementsAre(chart.warning, "Blocks that the attacker may trail:", "1", "2",
+                                     "3", "Theory"));
+    const auto bars = all(std::regex{R"(d="M([0-9.]+) [0-9.]+V[0-9.]+M)"});
+    EXPECT_EQ(bars.size(), 6U);
+    EXPECT_EQ(std::set(bars.begin(), bars.end()).size(), 2U);
 }
 
 TEST(MeasureWords, NoFigureShowsTheNameOfAMeasureOrKey) {
@@ -251,7 +328,7 @@ TEST_F(SweepResults, OfTheFirstFormatOpenWholeAndCanBeContinued) {
     }
     const SweepResult result = good(old);
     EXPECT_EQ(result.results.runs, (std::vector{6U, 6U}));
-    EXPECT_THAT(file_of(old, "runs.csv"), HasSubstr("\n0,0,1,10000,,a,0.5,25,\n"));
+    EXPECT_THAT(file_of(old, "runs.csv"), HasSubstr("\n0,0,1,10000,,a,0.5,25,,\n"));
     const Estimate& never = result.results.estimates[0][1];
     EXPECT_EQ(never.mean, 0);
     EXPECT_GT(never.interval->high, 0);

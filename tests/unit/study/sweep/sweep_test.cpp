@@ -21,6 +21,7 @@
 #include "study/sweep/parallel.hpp"
 #include "study/sweep/plan_file.hpp"
 #include "study/sweep/results/result_text.hpp"
+#include "study/sweep/results/stored_results.hpp"
 #include "study/sweep/several_processes.hpp"
 #include "tests/support/temporary_folder.hpp"
 
@@ -48,6 +49,19 @@ Result<PreparedRun> small_world(const Plan& plan, std::uint32_t cell, std::int64
         return unexpected(input_error("thirteen at a table", "invite one"));
     run.topology.graph = sim::ring(scenario.participants).value();
     run.source.bytes[0] = 1;
+    return run;
+}
+
+/// The same, but runs with odd seeds have a deviation, and a third of the runs have no theory.
+Result<PreparedRun> deviating_world(const Plan& plan, std::uint32_t cell, std::int64_t seed) {
+    auto run = small_world(plan, cell, seed);
+    run->runner = [plain = *run, seed] {
+        auto result = result_of(plain);
+        if (seed % 2 == 1)
+            result->deviations.push_back({sim::DeviationKind::gamma, 0.5, 0.25, "odd"});
+        if (seed % 3 == 0) result->no_theory = "it assumes another seed";
+        return result;
+    };
     return run;
 }
 
@@ -88,6 +102,8 @@ protected:
              {"SELECT * FROM sweep", "SELECT * FROM cells ORDER BY cell",
               "SELECT cell, number, seed, digest, error FROM runs ORDER BY cell, number",
               "SELECT * FROM measures ORDER BY cell, number, measure",
+              "SELECT * FROM deviations ORDER BY cell, number, position",
+              "SELECT * FROM no_theory ORDER BY cell, number",
               "SELECT * FROM measure_kinds ORDER BY measure",
               "SELECT * FROM statistics ORDER BY cell, measure",
               "SELECT * FROM results ORDER BY cell, number"}) {
@@ -190,6 +206,32 @@ TEST_F(Sweep, ContinuesAfterAnInterruption) {
     }
 }
 
+TEST_F(Sweep, WithMoreSeedsDoesOnlyTheMissingRunsThoughItIsInterrupted) {
+    for (const std::string_view plan : {small_plan, stopping_plan}) {
+        Task fresh = task(plan, fmt::format("{}-fresh", plan.size()), 2);
+        fresh.prepare = deviating_world;
+        const auto runs = good(fresh).results.runs;
+        Task longer = fresh;
+        longer.folder += "-longer";
+        longer.threads = 1;
+        std::uint64_t done = 0;
+        longer.report = [&](const Progress&) { ++done; };
+        Task first = longer;
+        first.plan.seeds = 4;
+        good(first);
+        Task cut = longer;
+        cut.prepare = [&, before = done](const Plan& whole, std::uint32_t cell, std::int64_t seed) {
+            return done == before ? deviating_world(whole, cell, seed)
+                                  : unexpected(as_kind(ErrorKind::interrupted, {}));
+        };
+        EXPECT_EQ(error_of(cut), "the sweep was interrupted");
+        EXPECT_FALSE(read_results(cut.folder)->result.is_finished);
+        good(longer);
+        EXPECT_EQ(all_of(longer), all_of(fresh));
+        EXPECT_EQ(done, std::accumulate(runs.begin(), runs.end(), 0U));
+    }
+}
+
 TEST_F(Sweep, RefusesResultsOfAnotherPlan) {
     const Task first = task(small_plan, "results");
     good(first);
@@ -247,7 +289,7 @@ TEST_F(Sweep, StoresFailedRunsWithTheirErrors) {
     EXPECT_EQ(result.results.failed[1].seed, 2);
     EXPECT_THAT(result.results.failed[1].error, HasSubstr("no_convergence: "));
     EXPECT_THAT(file_of(failing, "runs.csv"), HasSubstr("\n0,1,2,1,\"no_convergence: "));
-    EXPECT_THAT(file_of(failing, "cells.csv"), HasSubstr("\n0,1,blocks.mined,0,,,\n"));
+    EXPECT_THAT(file_of(failing, "cells.csv"), HasSubstr("\n0,1,blocks.mined,0,,,,,,0,\n"));
     EXPECT_THAT(result_text({}, failing.plan, result), HasSubstr("2 runs failed"));
     EXPECT_THAT(result_json(failing.plan, result), HasSubstr("\"failed\":2"));
 }
@@ -255,7 +297,8 @@ TEST_F(Sweep, StoresFailedRunsWithTheirErrors) {
 TEST_F(Sweep, HasNoMeasuresIfAllRunsFail) {
     const Task failing = task("seeds = 2\n[set]\nvirtual_time_max = \"1 s\"\n", "hopeless");
     EXPECT_EQ(good(failing).results.failed.size(), 2U);
-    EXPECT_EQ(file_of(failing, "cells.csv"), "cell,measure,n,mean,low,high\n");
+    EXPECT_EQ(file_of(failing, "cells.csv"),
+              "cell,measure,n,mean,low,high,theory,no_theory,not_as_asked,deviations\n");
 }
 
 // The stored measures of a run are exactly those of its summary.
@@ -316,9 +359,12 @@ private:
 
 TEST_F(Sweep, IsTheSameOnSeveralProcesses) {
     for (const std::string_view plan : {small_plan, stopping_plan}) {
-        const Task alone = task(plan, fmt::format("{}-alone", plan.size()));
+        Task alone = task(plan, fmt::format("{}-alone", plan.size()));
+        Task together = task(plan, fmt::format("{}-together", plan.size()), 2);
+        alone.prepare = together.prepare = deviating_world;
         good(alone);
-        const Task together = task(plan, fmt::format("{}-together", plan.size()), 2);
+        EXPECT_THAT(content_of(alone), HasSubstr("|gamma|0.5|0.25|odd|"));
+        EXPECT_THAT(content_of(alone), HasSubstr("|it assumes another seed|"));
         PostOffice office{3};
         std::vector<std::jthread> helpers;
         for (const int rank : {1, 2}) {
