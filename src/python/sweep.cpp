@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "study/sweep/sweep.hpp"
 
+#include <algorithm>
 #include <exception>
 #include <functional>
 #include <map>
@@ -19,6 +20,20 @@ namespace bezant::python {
 
 namespace {
 
+/// Removes from the settings of a cell those that are not the scenario's, and returns their values.
+py::dict take_own_keys(const sweep::Plan& plan, std::uint32_t cell,
+                       std::vector<std::string>& settings) {
+    py::dict labels;
+    for (std::size_t i = 0; i < plan.keys.size(); ++i) {
+        const std::string& key = plan.keys[i];
+        if (!sweep::is_own_key(key) || !plan.cells[cell][i].is_set) continue;
+        labels[py::str(key)] = plan.cells[cell][i].stored;
+        std::erase_if(settings,
+                      [&](const std::string& each) { return each.starts_with(key + '='); });
+    }
+    return labels;
+}
+
 /// Lets a bezant._sweep.Runner load and do the runs of a sweep. Its first exception interrupts the
 /// sweep.
 class Runs {
@@ -30,8 +45,9 @@ public:
                                        std::int64_t seed) {
         Result<sweep::PreparedRun> run = unexpected(as_kind(ErrorKind::interrupted, {}));
         guarded([&] {
-            py::object loaded =
-                call(runner_.attr("load"), sweep::choice_of(plan, cell, seed).settings, seed);
+            std::vector<std::string> settings = sweep::choice_of(plan, cell, seed).settings;
+            const py::dict labels = take_own_keys(plan, cell, settings);
+            py::object loaded = call(runner_.attr("load"), settings, seed, labels);
             if (py::isinstance<py::str>(loaded)) {
                 run = unexpected(input_error(loaded.cast<std::string>()));
                 return;
@@ -110,6 +126,8 @@ py::list carry_out(const std::string& plan, const std::vector<std::string>& own_
         warnings.push_back(to_text(measured.error()));
     for (std::string& warning : sweep::measure_warnings(task.plan, result.results))
         warnings.push_back(std::move(warning));
+    for (std::string& warning : sweep::deviation_warnings(task.plan, result.results.remarks))
+        warnings.push_back(std::move(warning));
     if (result.version != task.version)
         warnings.push_back("nothing was run: the folder holds the finished runs of Bezant " +
                            result.version);
@@ -120,6 +138,12 @@ py::list carry_out(const std::string& plan, const std::vector<std::string>& own_
 
 }  // namespace
 
-void bind_sweep(py::module_& module) { module.def("sweep", &carry_out); }
+void bind_sweep(py::module_& module) {
+    module.def("sweep", &carry_out);
+    module.def("is_scenario_key", [](const std::string& key) {
+        const auto keys = sim::scenario_keys();
+        return std::ranges::find(keys, key, &sim::ScenarioKey::path) != keys.end();
+    });
+}
 
 }  // namespace bezant::python

@@ -3,6 +3,7 @@
 import re
 import textwrap
 import threading
+import warnings
 
 import networkx
 import numpy
@@ -14,6 +15,7 @@ from common import TestCase, honest, program, python, selfish
 
 GRID = {"link.latency_max": ["80 ms", "2 s"]}
 QUICK = {"workload.rounds": 1}
+POOR = {"network.allocation": 10, "workload.amount_min": 100, "workload.amount_max": 100}
 
 
 class Sweeps(TestCase):
@@ -67,14 +69,87 @@ class Sweeps(TestCase):
         arguments = {"settings": {"workload.blocks": 20, "attack.gamma": None}, "seeds": 1, "out": self.folder}
         for _ in range(2):
             bezant.sweep("selfish", strategies={9: selfish}, network="ring", **arguments)
-        with self.refuses("(?s)another sweep.*The network"):
+        with self.refuses("(?s)another sweep.*the network"):
             bezant.sweep("selfish", strategies={9: selfish}, network="line", **arguments)
-        with self.refuses("(?s)another sweep.*which of your functions"):
+        with self.refuses("(?s)another sweep.*which functions you give"):
             bezant.sweep("selfish", network="ring", strategies={9: selfish}, fork_choice=bool, **arguments)
         with self.refuses("the strategy of 9, or something that it names, has changed.*functions.json"):
             bezant.sweep("selfish", strategies={9: honest}, network="ring", **arguments)
         (self.folder / "functions.json").unlink()
         bezant.sweep("selfish", strategies={9: honest}, network="ring", **arguments)
+
+    def test_more_seeds_repeat_no_run(self):
+        log = self.folder / "log"
+
+        def seed(run):
+            with log.open("a") as file:
+                print(run.summary["seed"], file=file)
+
+        arguments = {"settings": QUICK, "threads": 1, "measures": ["events", {"seed": lambda run: seed(run) or 1}]}
+        for seeds in (2, numpy.array([1, 2, 9]), [1, 2, 9, 4]):
+            table = bezant.sweep(seeds=seeds, out=self.folder, **arguments)
+        self.assertEqual(log.read_text().split(), list("1294"))
+        pandas.testing.assert_frame_equal(table, bezant.sweep(seeds=iter([1, 2, 9, 4]), **arguments))
+        self.assertEqual(table["digest"][2], bezant.simulate(seed=9, settings=QUICK).digest)
+        for seeds in (2, [1, 2, 4, 9, 5]):
+            with self.refuses("seeds can only be added"):
+                bezant.sweep(seeds=seeds, out=self.folder, **arguments)
+
+    def test_none_is_a_value_of_a_grid_and_its_numbers_stay_numbers(self):
+        short = {"workload.blocks": 20, "attack.trail": None}
+        table = bezant.sweep("selfish", grid={"attack.gamma": [None, 0.5]}, cells=[{"attack.branch_max": None}], settings=short,
+                             seeds=1)
+        self.assertEqual(list(table["attack.gamma"]), ["none", 0.5])
+        self.assertEqual(table["digest"][0], bezant.simulate("selfish", seed=1, settings=short | {"attack.gamma": None}).digest)
+
+    def test_each_cell_has_its_own_graph_and_a_folder_notices_a_change_of_any(self):
+        graphs = {"ring": networkx.cycle_graph(5), "star": networkx.star_graph(3), "made": "line"}
+        arguments = {"settings": QUICK, "seeds": 1, "out": self.folder}
+        for _ in range(2):
+            table = bezant.sweep(grid={"network": graphs, "network.subsidy": [50]}, **arguments)
+        self.assertEqual(dict(zip(table["network"], table["digest"])),
+                         {label: bezant.simulate(seed=1, network=graph, settings=QUICK | {"network.subsidy": 50}).digest
+                          for label, graph in graphs.items()})
+        for change in ({"star": networkx.star_graph(4)}, {"made": "complete"}):
+            with self.refuses("(?s)another sweep.*the network"):
+                bezant.sweep(grid={"network": graphs | change, "network.subsidy": [50]}, **arguments)
+
+    def test_nested_keys_are_not_taken_for_labels(self):
+        table = bezant.sweep(grid={"network": {"subsidy": [1, 2]}, "workload": {"rounds": [1]}}, seeds=1)
+        self.assertEqual(table[["network.subsidy", "workload.rounds"]].values.tolist(), [[1, 1], [2, 1]])
+
+    def test_each_cell_has_its_own_strategy_and_parameters(self):
+        def sometimes(race, chance):
+            return selfish(race) if race.random.random() < chance else honest(race)
+
+        def digest(strategy):
+            return bezant.simulate("selfish", seed=1, settings=arguments["settings"], strategies={9: strategy}).digest
+
+        arguments = {"settings": {"workload.blocks": 60}, "seeds": 1, "out": self.folder}
+        grid = {"strategies": {"mixed": {9: sometimes}, "honest": {9: honest}}, "own.chance": numpy.linspace(1, 1 / 3, 2)}
+        table = bezant.sweep("selfish", grid=grid, **arguments)
+        self.assertEqual(table[["strategies", "own.chance"]].values.tolist(),
+                         [[label, chance] for label in grid["strategies"] for chance in grid["own.chance"]])
+        self.assertEqual(list(table["digest"]),
+                         [digest(selfish), digest(lambda race: sometimes(race, 1 / 3)), *[digest(honest)] * 2])
+        grid["strategies"]["honest"] = {9: selfish}
+        with self.refuses("strategies 'honest', or something that it names, has changed"):
+            bezant.sweep("selfish", grid=grid, **arguments)
+
+    def test_a_deviation_is_one_warning_and_a_column_also_when_nothing_is_run(self):
+        arguments = {"cells": [{}, POOR], "settings": QUICK, "seeds": 2, "out": self.folder, "measures": "events"}
+        for table, kinds in (("runs", ["", "", "load", "load"]), ("cells", ["", "load"])):
+            with warnings.catch_warnings(record=True) as said:
+                warnings.simplefilter("always", bezant.BezantWarning)
+                frame = bezant.sweep(table=table, **arguments)
+            self.assertEqual([str(each.message).split("\n")[0] for each in said], ["not as asked in 2 of 4 runs: load"])
+            self.assertEqual(list(frame["deviations"].fillna("")), kinds)
+        self.assertEqual(list(frame["not_as_asked"]), [0, 2])
+
+    def test_the_table_of_cells_has_the_theory(self):
+        cells = bezant.sweep("selfish", settings={"workload.blocks": 50, "attack.gamma": 0, "attack.hash_share": 0.3}, seeds=2,
+                             measures="attack.figures.revenue_share", table="cells")
+        self.assertAlmostEqual(cells["theory"][0], bezant.theory.selfish_revenue(0.3, 0))
 
     def test_failed_runs_are_rows_and_a_warning(self):
         cut = [{"kind": "disconnect", "at": "2 s", "participants": [2], "neighbour": 3}]
@@ -85,6 +160,11 @@ class Sweeps(TestCase):
     def test_wrong_plans_are_refused_before_the_first_run(self):
         for pattern, arguments in [("did you mean", {"grid": {"link.los": [0]}}), ("list of values", {"grid": {"link.loss": 0.1}}),
                                    ("cell 1.*no message would", {"grid": {"link.loss": [0, 1]}}), ("seeds", {"seeds": 0}),
+                                   ("a seed is 1.5", {"seeds": [1.5]}), ("seed 2 is listed twice", {"seeds": [2, 2]}),
+                                   ("label each value", {"grid": {"network": [networkx.path_graph(3)]}}),
+                                   ("the network 'a'", {"grid": {"network": {"a": 5}}}),
+                                   ("remove one", {"network": "ring", "grid": {"network": ["line"]}}),
+                                   ("no function takes own.lead", {"strategies": {1: selfish}, "grid": {"own.lead": [1]}}),
                                    ("stale_share", {"measures": ["stale_shar"]}), ("with a name", {"measures": [lambda run: 1]})]:
             with self.subTest(pattern), self.refuses(pattern):
                 bezant.sweep(**arguments)
