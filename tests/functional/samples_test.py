@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Files that released programs have written (tests/samples) open with their whole content."""
 import itertools
+import csv
 import json
 import os
 import shutil
@@ -203,6 +204,20 @@ class ClubOfBecb13a(ProgramTest):
             self.assertEqual(node.stop(), 0)
             self.assertNotRegex(node.log(), "warning +wallet")
         self.assertIn("intact", self.run_good("verify", self.data))
+
+
+class SweepOfBecb13a(ProgramTest):
+    def test_it_is_shown_with_its_theory_and_its_plan_and_claims_no_comparison(self):
+        folder = shutil.copytree(SAMPLES / "becb13a/selfish.sweep", self.folder / "old")
+        shown = json.loads(self.run_good("sweep", "--show", "old", "--json", "--report", "report.html"))
+        rows = csv.DictReader((folder / "cells.csv").read_text().splitlines())
+        for cell, row, theory in zip(shown["cells"], rows, (0.1297, 0.4837), strict=True):
+            measure = cell["measures"][row["measure"]]
+            for part in ("n", "mean", "low", "high"):
+                self.assertEqual(measure[part], float(row[part]))
+            self.assertAlmostEqual(measure["theory"], theory, places=4)  # the formula of Eyal and Sirer
+            self.assertIsNone(cell["not_as_asked"])
+        self.assertIn("attack.hash_share = [0.2, 0.4]", (self.folder / "report.html").read_text())
 
 
 class AllSamples(unittest.TestCase):
