@@ -95,9 +95,11 @@ std::vector<KeyEntry> network_keys() {
         entry("network.block_bytes_max", whole_number(1'000, 32'000'000),
               FIELD(network.block_bytes_max), "The maximum size of a block."),
         entry("network.allocation", amount(), FIELD(network.allocation),
-              "How much the genesis block gives to each participant."),
+              "How much the genesis block gives to each participant; left out: more if the "
+              "workload needs it."),
         entry("network.allocation_coins", whole_number(1, 1'000), FIELD(network.allocation_coins),
-              "The number of equal coins in which each participant gets it."),
+              "The number of equal coins in which each participant gets it; left out: more if the "
+              "workload needs them."),
     };
 }
 
