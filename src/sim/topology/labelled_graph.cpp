@@ -32,6 +32,19 @@ bool is_number_below(std::string_view id, std::size_t count) {
     return number < count && (id.size() == 1 || id.front() != '0');
 }
 
+/// Returns a name without spaces, whether they may break or not, and with A to Z in lower case.
+std::string folded(std::string_view name) {
+    constexpr std::string_view no_break_space = "\xc2\xa0";
+    std::string letters;
+    for (const char letter : name) {
+        if (letter == ' ') continue;
+        letters += letter >= 'A' && letter <= 'Z' ? static_cast<char>(letter - 'A' + 'a') : letter;
+        if (letters.ends_with(no_break_space))
+            letters.resize(letters.size() - no_break_space.size());
+    }
+    return letters;
+}
+
 /// A value that links may lack.
 struct LinkValueKind {
     LinkAttributes::Meaning meaning;
@@ -274,6 +287,27 @@ void LabelledGraph::note_loops(Topology& topology) const {
                      counted(loop_count_, "link"), also, in_quotes(first_loop_id_))});
 }
 
+/// Notes names that may be two spellings of one.
+void LabelledGraph::note_similar_names(const Members& members, Topology& topology) const {
+    const auto name_of = [this](NodeIndex node) -> const std::string& {
+        return nodes_[node].facts.name.empty() ? ids_[node] : nodes_[node].facts.name;
+    };
+    boost::unordered_flat_map<std::string, NodeIndex> by_letters;
+    std::vector<std::pair<NodeIndex, NodeIndex>> similar;
+    for (const NodeIndex node : members) {
+        const NodeIndex earlier = by_letters.try_emplace(folded(name_of(node)), node).first->second;
+        if (name_of(earlier) != name_of(node)) similar.emplace_back(earlier, node);
+    }
+    if (similar.empty()) return;
+    const auto [earlier, later] = similar.front();
+    topology.notes.push_back({nodes_[later].declared_line,
+                              fmt::format("kept {} whose name differs from another only in case or "
+                                          "spaces; the first is {} beside {}; "
+                                          "spell them alike if they are one",
+                                          counted(similar.size(), "participant"),
+                                          in_quotes(name_of(later)), in_quotes(name_of(earlier)))});
+}
+
 /// Notes ids that are numbers, but not those by which scenarios and results name the participants.
 void LabelledGraph::note_numbering(const Members& members, Topology& topology) const {
     std::size_t count = 0;
@@ -319,6 +353,7 @@ Result<Topology, TopologyError> LabelledGraph::finish(NodeOrder order,
     Topology topology{graph_of(members), {}, {}};
     topology.notes = links_.notes(ids_);
     note_loops(topology);
+    note_similar_names(members, topology);
     if (options.largest_part) keep_largest_part(members, topology);
     note_numbering(members, topology);
     note_missing(members, attributes, topology);

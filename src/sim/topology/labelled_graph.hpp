@@ -96,6 +96,7 @@ private:
     Status add_hash_rates(const Members& members, const std::string& attribute,
                           Topology& topology) const;
     void note_loops(Topology& topology) const;
+    void note_similar_names(const Members& members, Topology& topology) const;
     void note_numbering(const Members& members, Topology& topology) const;
     void note_missing(const Members& members, const LinkAttributes& attributes,
                       Topology& topology) const;

@@ -74,8 +74,10 @@ Result<std::uint64_t, TopologyError> link_bandwidth_from_text(std::string_view t
                         in_quotes(text))});
     }
     const bool in_range = *value >= 1 && *value <= static_cast<double>(link_bandwidth_bps_max);
-    const auto whole = in_range ? static_cast<std::uint64_t>(*value) : 0;
-    if (!in_range || static_cast<double>(whole) < *value) {
+    const auto whole = in_range ? static_cast<std::uint64_t>(*value + 0.5) : 0;
+    // A small number with a fraction is more likely a weight, or has another unit.
+    constexpr double rounded_from = 1'000;
+    if (!in_range || (*value < rounded_from && static_cast<double>(whole) != *value)) {
         return unexpected(TopologyError{
             TopologyErrorKind::out_of_range, line,
             fmt::format("the bandwidth {} is out of range; write a whole number of bits a second, "
