@@ -7,6 +7,7 @@ import statistics
 import subprocess
 import sys
 import time
+from collections.abc import Callable
 from typing import Any
 
 import bezant
@@ -20,6 +21,14 @@ CASES: list[tuple[str, dict[str, Any]]] = [
     ("internet", {}),
     ("ten-thousand", {"workload.duration": "20 min"}),
 ]
+STEPS = 300
+STEPPED = {"workload.kind": "stream", "workload.blocks": 1, "workload.payments_per_1000_seconds": 500,
+           "network.proof_of_work": "sampled", "network.block_interval_seconds": 10}
+READERS: dict[str, Callable[[bezant.World], object]] = {
+    "balance": lambda world: [who.balance for who in world],
+    "spendable": lambda world: [who.spendable for who in world],
+    "participants": lambda world: world.participants,
+}
 
 
 def processor_seconds(who: int) -> float:
@@ -48,6 +57,24 @@ def steps_a_second(steps: int, **arguments: Any) -> float:
         return steps / (time.process_time() - started)
 
 
+def seconds_of_steps(steps: int, read: Callable[[bezant.World], object]) -> float:
+    """Returns the processor time of so many steps of a world, each of which has a block and five payments on average."""
+    world = bezant.World(settings=STEPPED, progress=False)
+    started = time.process_time()
+    for _ in range(steps):
+        world.run_for(10)
+        read(world)
+    return time.process_time() - started
+
+
+def print_growth() -> None:
+    for name, read in READERS.items():
+        seconds_of_steps(1, read)  # imports pandas
+        ratio = statistics.median(seconds_of_steps(10 * STEPS, read) / seconds_of_steps(STEPS, read) for _ in range(3))
+        print(f"world {name:<16} {10 * STEPS:,} steps take {ratio:.1f} times as long as {STEPS:,}; "
+              f"target at most 12: {'met' if ratio <= 12 else 'missed'}", flush=True)
+
+
 def main(program: str) -> None:
     for scenario, settings in CASES:
         pairs = [pair_of(program, scenario, settings) for _ in range(PAIRS)]
@@ -58,6 +85,7 @@ def main(program: str) -> None:
     print(f"ideal network          {ideal:,.0f} steps/s; target at least 30,000: {'met' if ideal >= 30_000 else 'missed'}")
     simulated = statistics.median(steps_a_second(3_000, scenario="selfish") for _ in range(PAIRS))
     print(f"simulated network      {simulated:,.0f} steps/s")
+    print_growth()
 
 
 if __name__ == "__main__":

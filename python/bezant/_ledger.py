@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import difflib
-import numbers
 from dataclasses import dataclass, field
 from decimal import Decimal
 from functools import cached_property
 from typing import Any, Union
 
 from . import _core
-from ._values import bezants_of, whole_number, wrong
+from ._values import bezants_of, is_number, whole_number, without_noise, wrong
 from .errors import InputError
 
 
@@ -24,16 +23,16 @@ class Roster:
     def _numbers(self) -> dict[str, int]:
         return {name: number for number, name in enumerate(self.names)}
 
-    def number_of(self, who: object) -> int:
-        """A text is always a name, and an integer always a number."""
+    def number_of(self, who: object, name: str = "the participant") -> int:
+        """A text is always a name, even "5"."""
         if isinstance(who, Participant):
             who = who.name
-        if isinstance(who, numbers.Integral):
-            return whole_number("the participant", who, 0, len(self.names) - 1)
+        if is_number(without_noise(who)):
+            return whole_number(name, who, 0, len(self.names) - 1)
         if isinstance(who, str) and who in self._numbers:
             return self._numbers[who]
         near = difflib.get_close_matches(who, self.names[:1_000], 1) if isinstance(who, str) else []
-        raise wrong("the participant", who, f"did you mean {near[0]!r}?" if near else
+        raise wrong(name, who, f"did you mean {near[0]!r}?" if near else
                     f"give a name such as {self.names[0]!r}, or a number from 0 to {len(self.names) - 1}")
 
     def block_of(self, fields: dict[str, Any]) -> Block:
@@ -89,12 +88,12 @@ class Participant:
     @property
     def balance(self) -> Decimal:
         """Its coins on its own chain, in BZT."""
-        return bezants_of(self._control.balance(self._running())[0])
+        return bezants_of(self._control.balance(self._running()))
 
     @property
     def spendable(self) -> Decimal:
         """The balance without new rewards, and without coins that a waiting payment spends."""
-        return bezants_of(self._control.balance(self._running())[1])
+        return bezants_of(self._control.spendable(self._running()))
 
     @property
     def pending(self) -> int:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import csv
 import io
-import numbers
 import os
 import sys
+from collections import Counter
 from collections.abc import Mapping, Set
 from typing import Any
 
-from ._values import encodable, is_list, text_of, wrong
+from ._matrix import graphml_of_frame, graphml_of_matrix, is_matrix
+from ._values import encodable, is_list, is_number, is_truth, text_of, without_noise, wrong
 
 FILE_IN_MEMORY = "network"
 
@@ -20,16 +21,27 @@ def network_of(network: Any) -> tuple[str, dict[str, bytes]]:
     if isinstance(network, (str, os.PathLike)):
         name = encodable("network", os.fsdecode(network))
         return os.path.abspath(name) if isinstance(network, os.PathLike) else name, {}
+    return FILE_IN_MEMORY, {FILE_IN_MEMORY: encodable("network", _file_of(network)).encode()}
+
+
+def _file_of(network: Any) -> str:
     if _is_instance(network, "networkx", "Graph"):
-        text = _graphml_of(network)
-    elif _is_instance(network, "pandas", "DataFrame"):
-        has_titles = all(isinstance(title, str) for title in network.columns)
-        text = network.to_csv(index=False, header=has_titles)
-    elif is_list(network) or isinstance(network, Set):
-        text = _edge_list_of(network)
-    else:
-        raise wrong("network", network, 'give a graph of NetworkX, a table or list of links, a file, or a generator like "ring"')
-    return FILE_IN_MEMORY, {FILE_IN_MEMORY: encodable("network", text).encode()}
+        return _graphml_of(network)
+    if _is_instance(network, "pandas", "DataFrame"):
+        return graphml_of_frame(network) or _csv_of(network)
+    if not is_list(network) and not isinstance(network, Set):
+        raise wrong("network", network, "give a graph of NetworkX, a table or list of links, a matrix of latencies, a file, "
+                    'or a generator like "ring"')
+    rows = list(network.A if _is_instance(network, "numpy", "matrix") else network)
+    if type(network).__module__ == "networkx.classes.reportviews":
+        has_keys = "Multi" in type(network).__name__ and bool(network.keys)
+        return _edge_list_of([row[:2] + row[3:] for row in rows] if has_keys else rows)
+    if isinstance(network, (set, frozenset)):
+        rows.sort(key=_texts_of)
+    elif is_matrix(rows):
+        return graphml_of_matrix(rows, [str(number) for number in range(len(rows))])
+    _refuse_keys(rows)
+    return _edge_list_of(rows)
 
 
 def _is_instance(value: object, module: str, name: str) -> bool:
@@ -51,20 +63,46 @@ def _graphml_of(graph: Any) -> str:
 def _plain(attributes: dict[Any, Any]) -> dict[str, float | str]:
     """GraphML has only numbers and texts, and one type for each attribute."""
     texts = ("name", "label", "region")
-    return {str(name): float(value) if isinstance(value, numbers.Real) and name not in texts else text_of(value)
+    return {str(name): float(value) if (is_number(value) or is_truth(value)) and name not in texts else text_of(value)
             for name, value in attributes.items() if value is not None}
 
 
-def _edge_list_of(links: Any) -> str:
-    rows = []
+def _csv_of(frame: Any) -> str:
+    has_titles = all(isinstance(title, str) for title in frame.columns)
+    if not has_titles and frame.shape[1] in (3, 4):
+        _refuse_keys(list(frame.itertuples(index=False, name=None)))
+    frame = frame.apply(lambda column: column.map(text_of, na_action="ignore") if column.dtype.kind == "m" else column)
+    return str(frame.to_csv(index=False, header=has_titles))
+
+
+def _refuse_keys(links: list[Any]) -> None:
+    """Refuses links whose third values count the links of each pair from 0, as the keys in `list(multigraph.edges)` do."""
+    counts: Counter[tuple[str, ...]] = Counter()
+    keys = []
     for link in links:
-        if not is_list(link) or not hasattr(link, "__len__") or not 2 <= len(link) <= 4:
-            raise wrong("a link of network", link, "give its two ends, and perhaps its latency in ms and its bandwidth in bit/s")
-        if any(isinstance(field, Mapping) for field in link):
-            raise wrong("a link of network", link, "give the graph itself, or the link's two ends and its latency in ms")
-        rows.append([text_of(field) for field in link])
-    if isinstance(links, (set, frozenset)):
-        rows.sort()
+        texts = _texts_of(link)
+        if len(texts) < 3:
+            return
+        pair = tuple(texts[:2])
+        keys.append((pair, texts[2]))
+        counts[pair] += 1
+    if keys and sorted(keys) == sorted((pair, str(key)) for pair, count in counts.items() for key in range(count)):
+        raise wrong("the first link of network", links[0], "the third values look like the keys of a MultiGraph; "
+                    "give the graph itself, or 0.0 for a latency of 0")
+
+
+def _texts_of(link: Any) -> list[str]:
+    """An array with latencies has floats as ends, too."""
+    if not is_list(link) or not hasattr(link, "__len__") or not 2 <= len(link) <= 4:
+        raise wrong("a link of network", link, "give its two ends, and perhaps its latency in ms and its bandwidth in bit/s; "
+                    "or give a square matrix")
+    if any(isinstance(field, Mapping) for field in link):
+        raise wrong("a link of network", link, "give the graph itself, or the link's two ends and its latency in ms")
+    return [text_of(without_noise(field) if place < 2 else field) for place, field in enumerate(link)]
+
+
+def _edge_list_of(links: list[Any]) -> str:
+    rows = [_texts_of(link) for link in links]
     width = max(map(len, rows), default=2)
     text = io.StringIO()
     writer = csv.writer(text, quoting=csv.QUOTE_ALL, lineterminator="\n")

@@ -167,7 +167,8 @@ def simulate(scenario: str | os.PathLike[str] = "classroom", *, seed: int | None
     Args:
         scenario: The name of a built-in scenario, or a file.
         seed: Decides the whole run. By default it is the scenario's.
-        network: A graph of NetworkX, a DataFrame or a list of links, a file, or a generator such as "regular:8".
+        network: A graph of NetworkX, a DataFrame or a list of links, a square matrix of latencies in milliseconds, a file,
+            or a generator such as "regular:8".
         settings: Keys of the scenario with their values, such as {"link.latency_max": "2 s"}.
         strategies: For each of some miners, a function that gets a Race and returns an Action.
         fork_choice: Gets a Fork, and returns whether the participant follows the rival chain.

@@ -10,7 +10,7 @@ from . import _core
 from ._behaviour import Behaviour, Callbacks
 from ._ledger import Roster
 from ._network import network_of
-from ._values import Settings, encodable, flattened, toml_of, wrong
+from ._values import SHARES, Settings, encodable, flattened, is_labelled, share_of, toml_of, wrong
 from .errors import InputError
 
 _NETWORK_KEYS = ("topology", "topology.generator", "topology.file")
@@ -27,6 +27,8 @@ class Request:
     """Those that exist only in memory."""
     is_steered: bool = False
     """Whether Python may pay and cause faults."""
+    shares: tuple[tuple[Any, float], ...] = ()
+    """The miners' shares by number or name, if they have labels. Only the loaded scenario has the names."""
 
     @staticmethod
     def of(scenario: object, network: object, keys: list[str]) -> Request:
@@ -49,7 +51,8 @@ class Request:
         values: dict[str, Any] = flattened("settings", settings)
         if seed is not None and values.setdefault("seed", seed) is not seed:
             raise InputError("both seed and the setting seed are given; remove one")
-        return Request.of(scenario, network, list(values)).then(*(f"{key}={toml_of(key, values[key])}" for key in values))
+        request = replace(Request.of(scenario, network, list(values)), shares=_take_labelled_shares(values))
+        return request.then(*(f"{key}={toml_of(key, values[key])}" for key in values))
 
     def then(self, *settings: str) -> Request:
         return replace(self, settings=self.settings + settings)
@@ -61,7 +64,40 @@ class Request:
         return replace(self, is_steered=True)
 
     def load(self) -> _core.Setup:
-        return _core.Setup(self.scenario, list(self.settings), self.files, self.is_steered)
+        def load_with(*settings: str) -> _core.Setup:
+            return _core.Setup(self.scenario, [*self.settings, *settings], self.files, self.is_steered)
+
+        if not self.shares:
+            return load_with()
+        return load_with(f"{SHARES}={_in_order(self.shares, Roster(load_with(f'{SHARES}=[]').names()))}")
+
+
+def _take_labelled_shares(values: dict[str, Any]) -> tuple[tuple[Any, float], ...]:
+    """Removes shares that have labels from the settings, and returns them. Names from the same table give their order."""
+    shares: Any = values.get(SHARES)
+    if not is_labelled(shares):
+        return ()
+    names: Any = values.get("names")
+    if type(names) is type(shares) and hasattr(names, "index") and names.index.equals(shares.index):
+        values[SHARES] = list(shares)
+        return ()
+    del values[SHARES]
+    return tuple((who, share_of(f"the share of {who} in {SHARES}", share)) for who, share in shares.items())
+
+
+def _in_order(shares: tuple[tuple[Any, float], ...], roster: Roster) -> list[float]:
+    """Returns the share of each participant. Refuses numbers that may as well be the names of other participants."""
+    if {str(who) for who, _ in shares} <= set(roster.names):
+        for who, _ in shares:
+            if not isinstance(who, str) and (number := roster.number_of(str(who))) != who:
+                raise wrong(f"a label of {SHARES}", who, f"the node {who} is participant {number}; give names, such as '{who}'")
+    by_number: dict[int, float] = {}
+    for who, share in shares:
+        number = roster.number_of(who, f"a label of {SHARES}")
+        if number in by_number:
+            raise InputError(f"{SHARES} names participant {number} ({roster.names[number]}) twice; remove one")
+        by_number[number] = share
+    return [by_number.get(number, 0) for number in range(len(roster.names))]
 
 
 class Prepared:

@@ -112,7 +112,7 @@ class World(WorldControl):
         return self._table("participants")
 
     def _table(self, name: str) -> pandas.DataFrame:
-        return frame_of(name, self._simulation.tables()[f"{name}.csv"], self._roster.names)
+        return frame_of(name, self._simulation.table_so_far(name), self._roster.names)
 
     def finish(self) -> Run:
         """Runs the rest of the scenario, and until all agree. Afterwards only the results are left.

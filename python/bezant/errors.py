@@ -31,7 +31,7 @@ class InternalError(Error):
 
 
 class BezantWarning(UserWarning):
-    """A setting changes nothing, or may not mean what was meant."""
+    """A setting changes nothing or may not mean what was meant, or a run was not as it was asked for."""
 
 
 def warn(*messages: str) -> None:

@@ -2,6 +2,7 @@
 #include "python/control.hpp"
 
 #include <algorithm>
+#include <tuple>
 #include <vector>
 
 #include "core/base/hex.hpp"
@@ -31,6 +32,13 @@ const Participant& running(const Control& control, ParticipantId who) {
     const Participant* participant = control.world().participant(who);
     CHECK(participant != nullptr, "the caller has asked whether it runs");
     return *participant;
+}
+
+/// Participant::balance would look up every coin of the wallet.
+std::uint64_t balance_of(const Control& control, ParticipantId who) {
+    const Participant& participant = running(control, who);
+    std::ignore = participant.spendable(Amount{});  // completes the wallet after a restart
+    return participant.wallet().confirmed(participant.chain()).value;
 }
 
 std::vector<ParticipantId> peers_of(const Control& control, ParticipantId who) {
@@ -88,10 +96,10 @@ void bind_questions(py::class_<Control, std::shared_ptr<Control>>& control) {
              })
         .def("is_honest",
              [](const Control& self, ParticipantId who) { return self.world().is_honest(who); })
-        .def("balance",
+        .def("balance", &balance_of)
+        .def("spendable",
              [](const Control& self, ParticipantId who) {
-                 const Balance balance = running(self, who).balance();
-                 return std::pair{balance.confirmed.value, balance.spendable.value};
+                 return running(self, who).spendable(Amount{UINT64_MAX}).value;
              })
         .def("pending", [](const Control& self,
                            ParticipantId who) { return running(self, who).mempool().size(); })

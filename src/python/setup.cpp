@@ -8,6 +8,7 @@
 
 #include "python/interpreter.hpp"
 #include "sim/attacks/strategies/strategists.hpp"
+#include "sim/scenario/scenario_keys.hpp"
 #include "study/report/people.hpp"
 #include "system/files.hpp"
 #include "web/run_loader.hpp"
@@ -37,9 +38,22 @@ py::list warnings_of(const Setup& setup) {
     return all;
 }
 
+/// Returns the type of each key, such as "duration" for "link.latency" and for "fault.at".
+std::map<std::string, std::string> key_types() {
+    std::map<std::string, std::string> types;
+    for (const sim::KeyEntry& entry : sim::key_entries()) types.emplace(entry.path, entry.type);
+    sim::Scenario any;
+    sim::for_each_table(any, [&](std::string_view table, const auto& entries, auto& /*items*/) {
+        for (const auto& entry : entries)
+            types.emplace(std::string{table}.append(".").append(entry.path), entry.type);
+    });
+    return types;
+}
+
 }  // namespace
 
 void bind_setup(py::module_& module) {
+    module.def("key_types", &key_types);
     py::class_<Setup>(module, "Setup")
         .def(py::init(&load))
         .def("warnings", &warnings_of)

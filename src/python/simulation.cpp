@@ -11,6 +11,7 @@
 #include "core/version/version.hpp"
 #include "python/behaviour.hpp"
 #include "sim/results/wording.hpp"
+#include "study/report/tables/run_tables.hpp"
 
 namespace bezant::python {
 
@@ -72,10 +73,22 @@ void Simulation::finish(const py::object& tick) {
     enter(State::finished);
 }
 
-py::dict Simulation::tables() {
+py::bytes Simulation::table_so_far(const std::string& name) {
     if (state_ != State::finished) need_ready();
+    const sim::World& world = *run_->world();
+    report::RunTables* tables = run_->run_tables();
+    CHECK(tables != nullptr, "a World has tables");
+    report::Table table;
+    work([&] {
+        table = tables->table_so_far(name, world, report::People{world, loaded_.topology.labels});
+    });
+    return table.text;
+}
+
+py::dict Simulation::tables() {
+    const report::ModelRun& run = finished();
     std::vector<report::Table> tables;
-    work([&] { tables = run_->tables(); });
+    work([&] { tables = run.tables(); });
     if (arrivals_) tables.push_back(*arrivals_);
     py::dict all;
     for (const auto& [name, text] : tables) all[py::str{name}] = py::bytes{text};
@@ -164,6 +177,7 @@ void bind_simulation(py::module_& module) {
         .def("hold", &Simulation::hold)
         .def("run_for", &Simulation::run_for)
         .def("finish", &Simulation::finish)
+        .def("table_so_far", &Simulation::table_so_far)
         .def("tables", &Simulation::tables)
         .def("error", [](const Simulation& self) { return self.result().error; })
         .def("failure", &Simulation::failure)

@@ -35,8 +35,10 @@ public:
                                                        const py::object& tick);
     void finish(const py::object& tick);
 
-    [[nodiscard]] py::dict tables();
+    /// Returns "blocks", "payments" or "participants" of a world with tables.
+    [[nodiscard]] py::bytes table_so_far(const std::string& name);
     // Only after `finish`
+    [[nodiscard]] py::dict tables();
     [[nodiscard]] sweep::RunResult result() const { return sweep::result_of(finished(), outcome_); }
     [[nodiscard]] sim::Sentence failure() const { return outcome_.error; }
     [[nodiscard]] sim::Sentence attack_detail() const {

@@ -3,6 +3,7 @@
 import gc
 import random
 import sys
+import warnings
 import weakref
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
@@ -89,11 +90,46 @@ class Steps(TestCase):
         with self.refuses("eight decimals"):
             world.pay("Bob", "Alice", 1 + Fraction(1, 10**20))
 
+    def test_balances_and_revenues_that_are_added_up_on_the_way_agree_with_the_whole_tables(self):
+        settings = {"participants": 4, "workload.kind": "stream", "workload.blocks": 1, "workload.payments_per_1000_seconds": 0,
+                    "network.proof_of_work": "sampled", "network.block_interval_seconds": 10, "network.coinbase_maturity": 5}
+        world = bezant.World(network="complete", settings={**settings, "mining.shares": [0.1, 0.1, 0.1, 0.7]})
+
+        def compare():
+            table, blocks = world.participants, world.blocks
+            main = blocks[blocks["main_chain"]]
+            for column, expected in [("blocks_mined", blocks.groupby("miner").size()),
+                                     ("blocks_main_chain", main.groupby("miner").size()),
+                                     ("revenue", main.groupby("miner")["reward"].sum())]:
+                self.assertEqual(list(table[column]), list(expected.reindex(range(4), fill_value=0)), column)
+            return main
+
+        world.partition(3)
+        for _ in range(10):
+            world.run_for(500)
+            before = compare()
+        world.heal()
+        world.crash(0)
+        world.run_for(300)
+        world.restart(0)
+        world.run_for(300)
+        main = compare()
+        self.assertGreater(len(set(before["block"]) - set(main["block"])), 110, "even buried blocks have left the main chain")
+        for who in world:
+            own = main[(main["miner"] == who.number) & (main["height"] <= who.height)]
+            mature = own[own["height"] <= who.height - 4]
+            self.assertEqual((who.balance, who.spendable),
+                             tuple(10 + Decimal(int(rows["reward"].sum())) / bezant.UNITS_PER_BZT for rows in (own, mature)))
+        balance, spendable = world[0].balance, world[0].spendable
+        world.pay(0, 1, 1)
+        self.assertEqual(world[0].balance, balance)
+        self.assertLess(world[0].spendable, spendable)
+
     def test_wrong_actions_are_refused(self):
         world = bezant.World(settings={"mining.miners": 3})
         world.crash("Heidi")
         for pattern, action in [("did you mean 'Alice'", lambda: world["Alise"]), ("from 0 to 9", lambda: world[10]),
-                                ("eight decimals", lambda: world.pay(0, 1, 0.1 + 0.2)),
+                                ("eight decimals", lambda: world.pay(0, 1, 1 / 3)),
                                 ("itself", lambda: world.pay(0, "Alice", 1)),
                                 ("cannot pay 11", lambda: world.pay(0, 1, 11)), ("no link", lambda: world.cut(0, 9)),
                                 ("no hash rate", lambda: world.mine(5)), ("does not run", lambda: world["Heidi"].balance),
@@ -109,6 +145,7 @@ class Steps(TestCase):
                          [True, False, False, False])
 
     def test_after_any_actions_and_their_repair_all_agree(self):
+        warnings.filterwarnings("ignore", "the partition at .* left|the workload made")  # these actions cause such deviations
         for seed in range(30):
             chance = random.Random(seed)
             world = bezant.World(seed=seed, network="complete", automatic=seed % 2 == 0,

@@ -40,6 +40,7 @@ public:
     }
 
     sim::World* world() override { return &world_; }
+    RunTables* run_tables() override { return tables_ ? &*tables_ : nullptr; }
     RunProgress progress() const override {
         return {world_.progress(), world_.elapsed(), world_.events()};
     }
@@ -106,6 +107,7 @@ public:
     }
 
     sim::World* world() override { return nullptr; }
+    RunTables* run_tables() override { return nullptr; }
     RunProgress progress() const override {
         return {world_.progress(), Duration{static_cast<std::int64_t>(world_.engine().now_us())},
                 world_.engine().events()};

@@ -40,6 +40,8 @@ struct RunOutcome {
     std::vector<sim::Deviation> deviations{};
 };
 
+class RunTables;
+
 /// A run of either model: of full nodes, or of participants that only relay blocks.
 class ModelRun {
 public:
@@ -50,6 +52,9 @@ public:
 
     /// Returns the world of full nodes; null in the other model.
     [[nodiscard]] virtual sim::World* world() = 0;
+    /// Returns what makes that world's tables; null in the other model, and in a run without
+    /// tables.
+    [[nodiscard]] virtual RunTables* run_tables() = 0;
     [[nodiscard]] virtual RunProgress progress() const = 0;
     /// Returns the network with the latencies that the run drew.
     [[nodiscard]] virtual sim::Topology network() const = 0;

@@ -10,7 +10,9 @@ namespace bezant::report {
 std::vector<Table> tables_of(const sim::RelayWorld& world, const sim::Graph& graph,
                              const Roster& names) {
     std::vector<BlockRow> rows;
+    std::vector<std::uint64_t> mined(graph.node_count());
     for (const sim::RelayBlock& block : world.engine().blocks().subspan(1)) {
+        ++mined[block.miner];
         rows.push_back({.parent = block.parent,
                         .height = block.height,
                         .miner = block.miner,
@@ -27,7 +29,7 @@ std::vector<Table> tables_of(const sim::RelayWorld& world, const sim::Graph& gra
         row.is_on_main_chain = true;
         row.reward = subsidy_at(Height{row.height}, parameters);
     }
-    return {blocks_table(rows), participants_table(names, graph, world.chain_figures(), rows)};
+    return {blocks_table(rows), participants_table(names, graph, world.chain_figures(), mined)};
 }
 
 RelayArrivals::RelayArrivals(LineSink sink) : sink_(std::move(sink)) { sink_(arrivals_head()); }

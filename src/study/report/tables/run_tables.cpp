@@ -49,6 +49,18 @@ std::array<std::string, 4> fields_of_payment(const Transaction& payment,
             std::to_string(story.fee.value)};
 }
 
+/// Adds the blocks of the chain of `tip` that follow its ancestor `after`.
+void add_blocks(sim::ChainFigures& figures, const sim::World& world, BlockIndex after,
+                BlockIndex tip) {
+    const Archive& archive = world.archive();
+    const Time start = world.now() - world.elapsed();
+    for (BlockIndex block = tip; block != after; block = archive.blocks()[block].parent) {
+        if (const sim::BlockHistory* history = world.history(block))
+            figures.add(history->miner.value(), history->published_at() - start,
+                        sim::reward_of(archive.sums(block)));
+    }
+}
+
 }  // namespace
 
 RunTables::RunTables(LineSink arrivals) : arrivals_(std::move(arrivals)) {
@@ -58,8 +70,11 @@ RunTables::RunTables(LineSink arrivals) : arrivals_(std::move(arrivals)) {
 void RunTables::noticed(const sim::ObservedWorld& world, sim::ParticipantId who,
                         const Notice& notice) {
     if (const auto* mined = std::get_if<BlockMined>(&notice)) {
-        if (numbers_.try_emplace(mined->block, std::ssize(mined_) + 1).second)
+        if (numbers_.try_emplace(mined->block, std::ssize(mined_) + 1).second) {
             mined_.push_back(mined->block);
+            mined_by_.resize(world.size());
+            ++mined_by_[who];
+        }
         if (arrivals_) is_first_copy(block_holders_, mined->block.value, who, world.size());
     } else if (const auto* accepted = std::get_if<PaymentAccepted>(&notice)) {
         if (arrivals_ && !accepted->from)
@@ -108,9 +123,41 @@ std::optional<std::int64_t> RunTables::number_of(BlockIndex block) const {
 std::vector<Table> RunTables::tables(const sim::World& world, const Roster& names) const {
     const std::vector<BlockRow> rows = block_rows(world);
     std::vector all{blocks_table(rows), payments_table(world, rows),
-                    participants_table(names, world.graph(), world.chain_figures(), rows)};
+                    participants_table(world, names, world.chain_figures())};
     if (counts_messages_) all.push_back(messages_table());
     return all;
+}
+
+Table RunTables::table_so_far(std::string_view name, const sim::World& world, const Roster& names) {
+    if (name == "participants") return participants_table(world, names, revenues_so_far(world));
+    if (name == "blocks") return blocks_table(block_rows(world));
+    CHECK(name == "payments", "the caller names a table");
+    return payments_table(world, block_rows(world));
+}
+
+sim::ChainFigures RunTables::revenues_so_far(const sim::World& world) {
+    constexpr std::uint32_t depth = sim::Measurement::buried_depth;
+    const BlockTree& blocks = world.archive().blocks();
+    const BlockIndex tip = world.common_tip();
+    if (buried_ == genesis_index || !blocks.is_ancestor(buried_, tip)) {
+        buried_ = genesis_index;
+        buried_figures_ = {world.scenario(), {}};
+    }
+    const std::uint32_t height = blocks[tip].height.value;
+    if (height > blocks[buried_].height.value + depth) {
+        const BlockIndex next = blocks.ancestor(tip, Height{height - depth});
+        add_blocks(buried_figures_, world, std::exchange(buried_, next), next);
+    }
+    sim::ChainFigures figures = buried_figures_;
+    add_blocks(figures, world, buried_, tip);
+    return figures;
+}
+
+Table RunTables::participants_table(const sim::World& world, const Roster& names,
+                                    const sim::ChainFigures& chain) const {
+    std::vector<std::uint64_t> mined = mined_by_;
+    mined.resize(chain.revenues.size());
+    return report::participants_table(names, world.graph(), chain, mined);
 }
 
 std::vector<BlockRow> RunTables::block_rows(const sim::World& world) const {

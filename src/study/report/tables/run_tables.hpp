@@ -27,6 +27,10 @@ public:
 
     /// Returns the tables of blocks, payments, participants and messages.
     [[nodiscard]] std::vector<Table> tables(const sim::World& world, const Roster& names) const;
+    /// Returns one of the first three by its name, such as "blocks", in a run that goes on. The
+    /// cost of "participants" depends on the blocks since the last call, not on all blocks.
+    [[nodiscard]] Table table_so_far(std::string_view name, const sim::World& world,
+                                     const Roster& names);
 
 private:
     struct Traffic {
@@ -43,11 +47,18 @@ private:
     [[nodiscard]] std::vector<BlockRow> block_rows(const sim::World& world) const;
     [[nodiscard]] Table payments_table(const sim::World& world,
                                        std::span<const BlockRow> rows) const;
+    [[nodiscard]] Table participants_table(const sim::World& world, const Roster& names,
+                                           const sim::ChainFigures& chain) const;
     [[nodiscard]] Table messages_table() const;
+    /// Returns the revenues of World::chain_figures. It goes on from `buried_`, and moves that up.
+    [[nodiscard]] sim::ChainFigures revenues_so_far(const sim::World& world);
 
     LineSink arrivals_;
     bool counts_messages_ = true;
-    std::vector<BlockIndex> mined_;  ///< in the order of finding
+    std::vector<BlockIndex> mined_;        ///< in the order of finding
+    std::vector<std::uint64_t> mined_by_;  ///< how many of them each participant has found
+    BlockIndex buried_ = genesis_index;    ///< so deep in the main chain that it seldom leaves it
+    sim::ChainFigures buried_figures_;     ///< of the chain up to that block
     std::map<BlockIndex, std::int64_t> numbers_{{genesis_index, 0}};
     std::map<std::pair<sim::ParticipantId, std::string_view>, Traffic> traffic_;  ///< by kind
     Holders block_holders_;

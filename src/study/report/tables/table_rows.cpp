@@ -37,9 +37,7 @@ Table blocks_table(std::span<const BlockRow> blocks) {
 }
 
 Table participants_table(const Roster& names, const sim::Graph& graph,
-                         const sim::ChainFigures& chain, std::span<const BlockRow> blocks) {
-    std::vector<std::uint64_t> mined(chain.revenues.size());
-    for (const BlockRow& block : blocks) ++mined[block.miner];
+                         const sim::ChainFigures& chain, std::span<const std::uint64_t> mined) {
     std::string text =
         csv_line_of("participant", "name", "attacker", "links", "hash_share", "blocks_mined",
                     "blocks_main_chain", "revenue", "revenue_share", "revenue_per_hour");

@@ -50,10 +50,10 @@ struct BlockRow {
 
 [[nodiscard]] Table blocks_table(std::span<const BlockRow> blocks);
 
-/// `graph` has the participants' links.
+/// `graph` has the participants' links, and `mined` how many blocks each has found.
 [[nodiscard]] Table participants_table(const Roster& names, const sim::Graph& graph,
                                        const sim::ChainFigures& chain,
-                                       std::span<const BlockRow> blocks);
+                                       std::span<const std::uint64_t> mined);
 
 /// The first copy of a block or payment that came to a participant.
 struct ArrivalRow {
