@@ -19,9 +19,9 @@ def selfish(ours, theirs, fork):
     return ADOPT if theirs > ours else OVERRIDE if ours == theirs + 1 > 1 else MATCH  # where that is impossible, it waits
 
 
-def play(env, policy, seed):
+def play(env, policy, seed, options=None):
     """Returns the sum of an episode's rewards, and its last info."""
-    observation, info = env.reset(seed=seed)
+    observation, info = env.reset(seed=seed, options=options)
     total, is_over = 0, False
     while not is_over:
         observation, reward, _, is_over, info = env.step(policy(*observation))
@@ -88,6 +88,24 @@ class Environments(TestCase):
             print(os.wait()[1])
         """)
         self.assertRegex(process.communicate()[0], "another process; call reset\n0\n")
+
+    def test_options_of_reset_are_not_ignored_and_last_one_episode(self):
+        for usual in ({"blocks": 300}, {"scenario": "selfish", "settings": {"workload.blocks": 40}}):
+            env = make(render_mode=None, **usual)
+            for options in ({"share": 0.2}, {"gamma": 1}, {"blocks": 30.0}, {"baseline": 0}):
+                with self.subTest(usual=usual, options=options):
+                    same = make(**{**usual, **({"settings": None} if "blocks" in options else {}), **options})
+                    with_options, expected = play(env, selfish, 3, options), play(same, selfish, 3)
+                    self.assertEqual((with_options[0], with_options[1]["won"]), (expected[0], expected[1]["won"]))
+                    self.assertNotEqual(with_options[0], play(env, selfish, 3)[0])
+
+    def test_wrong_options_are_refused_by_name(self):
+        for options, pattern in [({"gama": 1}, "'gama'; give one of share, gamma"), ({"race_max": 3}, "'race_max'"),
+                                 ({"share": 0.7}, "share is 0.7"), ([1], r"options is \[1\]")]:
+            with self.refuses(pattern):
+                make().reset(options=options)
+        with self.refuses("render_mode is 'human'"):
+            bezant.mining.MiningEnv(render_mode="human")
 
     def test_wrong_use_is_refused(self):
         for arguments in ({"share": 0.5}, {"gamma": 2}, {"network": "ring"}, {"scenario": "nowhere"}):
