@@ -17,6 +17,10 @@ def at_random(race):
     return race.random.choice(race.actions)
 
 
+def coin_toss(fork):
+    return fork.candidate.work > fork.tip.work or fork.random.random() < 0.5
+
+
 class Strategies(TestCase):
     def test_selfish_mining_is_the_built_in_strategy(self):
         for seed in range(5):
@@ -74,21 +78,45 @@ class Strategies(TestCase):
 class ForkChoice(TestCase):
     def test_first_seen_is_the_built_in_rule(self):
         forks = []
-        run = bezant.simulate("selfish", settings=SHORT,
-                              fork_choice=lambda fork: forks.append(fork) or fork.candidate.work > fork.tip.work)
-        self.assertEqual(run.digest, bezant.simulate("selfish", settings=SHORT).digest)
+
+        def runs_of(settings):
+            return [bezant.simulate("selfish", settings=settings, fork_choice=rule)
+                    for rule in (lambda fork: forks.append(fork) or fork.candidate.work > fork.tip.work, None)]
+
+        run, built_in = runs_of({**SHORT, "attack.gamma": None})
+        self.assertEqual(run.digest, built_in.digest)
         self.assertEqual({fork.participant for fork in forks}, set(run.names) - {"Judy"})
+        # Under a rule, the hub of attack.gamma sends more messages. They change no block's fate.
+        own, built_in = (each.blocks[["parent", "miner", "main_chain"]] for each in runs_of(SHORT))
+        self.assertTrue(own.equals(built_in))
         self.assertTrue(all(fork.depth > 0 and fork.candidate.work >= fork.tip.work for fork in forks))
 
     def test_a_coin_toss_takes_the_gain_from_a_fast_selfish_miner(self):
-        def coin_toss(fork):
-            return fork.candidate.work > fork.tip.work or fork.random.random() < 0.5
-
+        warnings.filterwarnings("ignore", ".*gamma")
         settings = {"attack.gamma": 1, "attack.hash_share": 0.2, "workload.blocks": 2_000}
         first_seen, tossed = (statistics.mean(revenue(bezant.simulate("selfish", seed=seed, settings=settings, fork_choice=rule))
                                               for seed in range(3)) for rule in (None, coin_toss))
         self.assertGreater(first_seen, 0.2)
         self.assertLess(tossed, 0.2)
+
+    def test_a_coin_toss_gives_half_of_the_miners_because_the_hub_does_not_toss(self):
+        for gamma in (0, 0.5, 1):
+            asked = set()
+            with self.subTest(gamma=gamma), warnings.catch_warnings(record=True) as caught:
+                warnings.simplefilter("always")
+                run = bezant.simulate("selfish", settings={"attack.gamma": gamma, "workload.blocks": 1_000},
+                                      fork_choice=lambda fork: asked.add(fork.participant) or coin_toss(fork))
+                self.assertAlmostEqual(run.summary["attack"]["figures"]["tie_share"], 0.5, delta=0.06)
+                self.assertEqual(asked, set(run.participants.query("hash_share > 0 and not attacker")["name"]))
+                self.assertEqual([each["kind"] for each in run.summary["deviations"]], [] if gamma == 0.5 else ["gamma"])
+                self.assertEqual(len(caught), len(run.summary["deviations"]))
+
+    def test_a_deviation_is_a_warning_of_simulate_and_of_finish(self):
+        arguments = {"settings": {**SHORT, "attack.gamma": 1}, "fork_choice": coin_toss}
+        for finish in (lambda: bezant.simulate("selfish", **arguments), bezant.World("selfish", **arguments).finish):
+            with self.warns("gamma") as caught:
+                [deviation] = finish().summary["deviations"]
+            self.assertEqual((deviation["kind"], deviation["asked"], caught.filename), ("gamma", 1, __file__))
 
     def test_the_honest_control_run_does_not_ask_the_rule(self):
         times = []
@@ -124,7 +152,7 @@ class Workloads(TestCase):
             world.pay("Heidi", "Bob", 1)
             world.pay("Bob", "Alice", 1)
 
-        with self.warns("2 of the workload's payments could not be made"):
+        with self.warns("2 of your 3 payments could not be made"):
             self.assertEqual(len(bezant.simulate(workload=workload, settings=self.SETTINGS).payments), 1)
 
     def test_it_may_repair_its_faults_later(self):
@@ -139,8 +167,9 @@ class Workloads(TestCase):
             for who in world:
                 world.restart(who)
 
-        bezant.simulate(workload=workload, settings=self.SETTINGS)
-        bezant.simulate(workload=workload, settings={"workload.blocks": 100})
+        for settings in (self.SETTINGS, {"workload.blocks": 100}):
+            with self.warns("4 parts, not 2"):  # the others are linked only through these two
+                bezant.simulate(workload=workload, settings=settings)
         with self.assertRaisesRegex(bezant.RunError, "permanently cut off"):
             bezant.simulate(workload=lambda world: world.partition("Alice"), settings=self.SETTINGS)
 
