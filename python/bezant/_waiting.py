@@ -7,6 +7,7 @@ import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import Future
+from importlib import import_module
 from typing import Any, TypeVar
 
 Value = TypeVar("Value")
@@ -21,6 +22,22 @@ def is_colab() -> bool:
 
 def is_notebook() -> bool:
     return "ipykernel" in sys.modules and hasattr(sys.stderr, "pub_thread") or is_colab()
+
+
+class _NotebookLine:
+    """A file for tqdm that replaces one output of a cell. Of standard error, an executed notebook would keep every line."""
+
+    encoding = "utf-8"
+
+    def __init__(self) -> None:
+        self._output = import_module("IPython.display").display({"text/plain": ""}, raw=True, display_id=True)
+
+    def write(self, text: str) -> None:
+        if text:
+            self._output.update({"text/plain": text.strip()}, raw=True)
+
+    def flush(self) -> None:
+        pass
 
 
 class ProgressBar:
@@ -40,8 +57,9 @@ class ProgressBar:
             from tqdm import tqdm
 
             form = None if self._unit else "{l_bar}{bar}| {elapsed}<{remaining}"
+            place: dict[str, Any] = {"file": _NotebookLine(), "position": 0} if is_notebook() else {}
             self._bar = tqdm(desc=self._title, total=total, initial=done, unit=self._unit, bar_format=form, leave=False,
-                             miniters=0, smoothing=0)  # a smoothed rate would count a look without progress as no time
+                             miniters=0, smoothing=0, **place)  # a smoothed rate would count a look without progress as no time
         self._bar.total = total
         self._bar.update(done - self._bar.n)
 
