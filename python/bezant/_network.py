@@ -12,6 +12,7 @@ from typing import Any
 
 from ._matrix import graphml_of_frame, graphml_of_matrix, is_matrix
 from ._values import encodable, is_list, is_number, is_truth, text_of, without_noise, wrong
+from .errors import InputError
 
 FILE_IN_MEMORY = "network"
 
@@ -102,8 +103,10 @@ def _texts_of(link: Any) -> list[str]:
 
 
 def _edge_list_of(links: list[Any]) -> str:
+    if not links:
+        raise InputError("network has no links; give at least one")
     rows = [_texts_of(link) for link in links]
-    width = max(map(len, rows), default=2)
+    width = max(map(len, rows))
     text = io.StringIO()
     writer = csv.writer(text, quoting=csv.QUOTE_ALL, lineterminator="\n")
     writer.writerow(["source", "target", "latency_ms", "bandwidth_bps"][:width])

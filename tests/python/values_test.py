@@ -145,6 +145,10 @@ class Networks(TestCase):
             runs = [run_of(form) for form in (links, numpy.array(links), pandas.DataFrame(links, columns=titles))]
             self.assertEqual({(run.digest, run.participants["links"].sum()) for run in runs}, {(runs[0].digest, 2 * len(links))})
 
+    def test_no_links_are_not_a_network_of_two(self):
+        with self.refuses("no links"):
+            run_of([])
+
     def test_a_column_of_durations_is_a_latency(self):
         frame = pandas.DataFrame({"source": [0, 1], "target": [1, 2], "latency": pandas.to_timedelta([0.5, 0.25], unit="s")})
         self.assertEqual(run_of(frame).digest, run_of([(0, 1, 500), (1, 2, 250)]).digest)
