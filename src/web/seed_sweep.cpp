@@ -88,7 +88,7 @@ json::object SeedSweep::in_json() const {
                                           std::min(seen.runs, runs), runs, report::words_for(kind),
                                           seen.first));
     }
-    const bool has_theory = report::did_theory_hold(no_theory_.runs, runs);
+    const bool has_theory = report::did_theory_hold(runs - std::min(no_theory_.runs, runs), runs);
     if (!has_theory)
         warnings.emplace_back("theory does not apply to these runs: " + no_theory_.first);
     return {{"seeds", runs},

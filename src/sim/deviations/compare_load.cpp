@@ -2,6 +2,8 @@
 // Compares the payments that were made with those that were asked for.
 #include <cmath>
 
+#include <utility>
+
 #include "core/base/check.hpp"
 #include "sim/deviations/chance.hpp"
 #include "sim/deviations/comparison.hpp"
@@ -26,9 +28,23 @@ std::string_view cause_of_unpaid(Unpaid reason) {
         case Unpaid::invalid:
             return "their amounts were 0 or too large";
         case Unpaid::no_payer:
-            return "the payers were offline, or were attackers";
+            return "payers were offline or were attackers";
     }
     CHECK(false, "every reason has a cause");
+}
+
+/// Whether a reason explains a tenth or more of the payments that were not made.
+bool is_frequent(const LoadCensus::Tally& tally, Unpaid reason) {
+    return 10 * tally.unpaid.at(std::to_underlying(reason)) >= tally.due - tally.made;
+}
+
+std::string causes_in(const LoadCensus::Tally& tally) {
+    std::string causes;
+    for (std::size_t i = 0; i < tally.unpaid.size(); ++i) {
+        if (const auto reason = static_cast<Unpaid>(i); is_frequent(tally, reason))
+            causes.append(causes.empty() ? "" : ", or ").append(cause_of_unpaid(reason));
+    }
+    return causes;
 }
 
 Deviation load_deviation(double asked, std::uint64_t made, std::string_view cause) {
@@ -73,8 +89,8 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
     // The number of payments in a stream varies by its square root anyway.
     if (missing <= std::fmax(missing_share_max * due, is_stream ? std::sqrt(due) : 0))
         return is_stream ? compare_with_rate(run, tally.made) : std::nullopt;
-    std::string cause{cause_of_unpaid(tally.main_reason())};
-    if (tally.main_reason() == Unpaid::no_funds) {
+    std::string cause = causes_in(tally);
+    if (is_frequent(tally, Unpaid::no_funds)) {
         cause += run.wishes.are_coins_given
                      ? "; raise network.allocation and network.allocation_coins, or remove them "
                        "from the scenario"
@@ -87,12 +103,13 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
 std::optional<Deviation> compare_user_payments(const EndedRun& run) {
     const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::user);
     if (tally.made == tally.due) return std::nullopt;
-    return Deviation{
-        .kind = DeviationKind::load,
-        .asked = static_cast<double>(tally.due),
-        .happened = static_cast<double>(tally.made),
-        .warning = sentence("{} of the {} that you ordered could not be made: {}", tally.due - tally.made,
-                            counted(tally.due, "payment"), cause_of_unpaid(tally.main_reason()))};
+    const std::string which =
+        tally.due == 1 ? "your payment"
+                       : fmt::format("{} of your {} payments", tally.due - tally.made, tally.due);
+    return Deviation{.kind = DeviationKind::load,
+                     .asked = static_cast<double>(tally.due),
+                     .happened = static_cast<double>(tally.made),
+                     .warning = sentence("{} could not be made: {}", which, causes_in(tally))};
 }
 
 }  // namespace bezant::sim

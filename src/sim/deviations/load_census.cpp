@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "sim/deviations/load_census.hpp"
 
-#include <algorithm>
 #include <utility>
 
 namespace bezant::sim {
@@ -14,10 +13,6 @@ Unpaid unpaid_for(PayError error) {
 }
 
 }  // namespace
-
-Unpaid LoadCensus::Tally::main_reason() const {
-    return static_cast<Unpaid>(std::ranges::max_element(unpaid) - unpaid.begin());
-}
 
 void LoadCensus::ordered(PaymentSource source, std::uint64_t order) {
     ++tallies_.at(std::to_underlying(source)).due;

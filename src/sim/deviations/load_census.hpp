@@ -31,9 +31,6 @@ public:
         std::uint64_t due = 0;
         std::uint64_t made = 0;
         std::array<std::uint64_t, 5> unpaid{};  ///< by Unpaid
-
-        /// Returns the most frequent reason for a payment that was not made.
-        [[nodiscard]] Unpaid main_reason() const;
     };
 
     /// Counts a payment that was ordered under this number.

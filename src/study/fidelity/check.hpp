@@ -17,7 +17,7 @@
 
 namespace bezant::fidelity {
 
-/// The confidence of each finding. There are about eighty, so twelve of thirteen runs of the
+/// The confidence of each finding. There are about ninety, so eleven of twelve runs of the
 /// suite have no finding that disagrees by chance. The default seed of the suite gives such a run.
 inline constexpr double confidence = 0.999;
 

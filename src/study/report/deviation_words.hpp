@@ -25,10 +25,10 @@ namespace bezant::report {
     return text;
 }
 
-/// Whether theory may stand beside a mean over runs, of which some have none. The runs that have
-/// one are no random sample, so they must be nearly all.
-[[nodiscard]] constexpr bool did_theory_hold(std::uint64_t runs_without, std::uint64_t runs) {
-    return 20 * runs_without <= runs;
+/// Whether a theory held in at least 95 % of some runs, so that it may stand beside their mean.
+/// Whether it holds can depend on how a run went, so its mean over fewer runs would be biased.
+[[nodiscard]] constexpr bool did_theory_hold(std::uint64_t runs_with_theory, std::uint64_t runs) {
+    return 20 * runs_with_theory >= 19 * runs;
 }
 
 }  // namespace bezant::report

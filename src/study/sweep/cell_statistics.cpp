@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 
+#include "study/report/deviation_words.hpp"
 #include "study/report/measure_law.hpp"
 #include "study/sweep/estimate.hpp"
 #include "study/sweep/results/measure_words.hpp"
@@ -66,7 +67,7 @@ private:
 
 /// Removes the numbers from the estimate of a theory that held in too few of these runs.
 Estimate if_unbiased(const Estimate& estimate, const JudgedMeasure& measure, std::uint64_t runs) {
-    if (!is_theory(measure.name) || holds_in_cell(estimate.runs, runs)) return estimate;
+    if (!is_theory(measure.name) || report::did_theory_hold(estimate.runs, runs)) return estimate;
     return {estimate.runs, std::nullopt};
 }
 

@@ -10,7 +10,6 @@
 
 #include "study/report/deviation_words.hpp"
 #include "study/report/text_style.hpp"
-#include "study/sweep/cell_statistics.hpp"
 #include "study/sweep/results/stored_sweep.hpp"
 
 namespace bezant::sweep {
@@ -53,13 +52,14 @@ void read_deviations(sqlite::Database& database, Remarks& remarks) {
 }
 
 void read_no_theory(sqlite::Database& database, Remarks& remarks) {
-    for_each_cell_row(database,
-                      "SELECT cell, count(*), seed, reason, min(number) FROM no_theory"
-                      " JOIN runs USING (cell, number) GROUP BY cell",
-                      remarks, [](CellRemarks& cell, const auto& row) {
-                          if (!holds_in_cell(cell.good_runs - runs_in(row), cell.good_runs))
-                              cell.no_theory = remark_in(row);
-                      });
+    for_each_cell_row(
+        database,
+        "SELECT cell, count(*), seed, reason, min(number) FROM no_theory"
+        " JOIN runs USING (cell, number) GROUP BY cell",
+        remarks, [](CellRemarks& cell, const auto& row) {
+            if (!report::did_theory_hold(cell.good_runs - runs_in(row), cell.good_runs))
+                cell.no_theory = remark_in(row);
+        });
 }
 
 /// A kind of a later release keeps its name.

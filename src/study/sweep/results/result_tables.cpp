@@ -9,6 +9,7 @@
 #include <functional>
 
 #include "core/text/csv.hpp"
+#include "study/report/deviation_words.hpp"
 #include "study/statistics/sample_mean.hpp"
 #include "study/sweep/results/measure_words.hpp"
 
@@ -107,7 +108,8 @@ std::vector<std::optional<double>> theory_in(sqlite::Database& database, const P
         if (rows.integer(0) < 0 || rows.integer(0) >= std::ssize(values)) continue;
         const auto cell = static_cast<std::size_t>(rows.integer(0));
         values[cell].add(rows.number(1));
-        if (holds_in_cell(++runs[cell], estimates[cell].runs)) means[cell] = values[cell].mean();
+        if (report::did_theory_hold(++runs[cell], estimates[cell].runs))
+            means[cell] = values[cell].mean();
     }
     return means;
 }
