@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "core/participant/limits.hpp"
+
 namespace bezant::sim {
 
 namespace {
@@ -21,14 +23,22 @@ bool history_may_be_asked_for(const Scenario& scenario) {
 Pruning::Pruning(const Scenario& scenario, bool is_attacked, const Engine& engine)
     : engine_(engine),
       is_allowed_(!is_attacked && !history_may_be_asked_for(scenario)),
+      blocks_kept_(scenario.participant.block_relay == BlockRelay::compact
+                       ? std::uint32_t{replaced_blocks_max}
+                       : 0),
       count_min_(scenario.participant.transactions_in_memory_min),
       prune_at_(count_min_) {}
 
 std::optional<BlockIndex> Pruning::common_block() {
     const Archive& archive = engine_.archive();
-    auto settled = archive.all_judged() ? engine_.agreement().common_ancestor() : std::nullopt;
-    if (!settled) done();
-    return settled;
+    const auto settled =
+        archive.all_judged() ? engine_.agreement().common_ancestor() : std::nullopt;
+    if (settled && archive.blocks()[*settled].height.value >= blocks_kept_) {
+        const Height height{archive.blocks()[*settled].height.value - blocks_kept_};
+        return archive.blocks().ancestor(*settled, height);
+    }
+    done();
+    return std::nullopt;
 }
 
 void Pruning::done() {

@@ -38,6 +38,8 @@ public:
 private:
     const Engine& engine_;
     bool is_allowed_;
+    /// A compact block of a stale branch is completed from the last blocks of the chain.
+    std::uint32_t blocks_kept_;
     std::size_t count_min_;  ///< with fewer transactions in memory nothing is pruned
     std::size_t prune_at_;   ///< transactions in memory at which it is next due
 };

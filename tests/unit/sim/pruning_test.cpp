@@ -124,6 +124,18 @@ TEST(OldFacts, StayWhileAMessageRefersToThem) {
     EXPECT_GT(forgetful.world.archive().payments_settled(), 300U);
 }
 
+TEST(OldFacts, StayForACompactBlockOfAStaleBranch) {
+    Random random{3};
+    Scenario scenario = restless(random);
+    scenario.chaos.until = {};
+    scenario.participant.block_relay = BlockRelay::compact;
+    scenario.participant.transactions_in_memory_min = 20;
+    scenario.workload.duration = seconds(3'000);
+    const Ran whole{scenario, links_of(scenario), History::kept};
+    const Ran forgetful{scenario, links_of(scenario), History::forgotten};
+    expect_same(forgetful.summary, whole.summary);
+}
+
 /// Unspent coins stay, however old they are. Spent coins are forgotten.
 TEST(OldFacts, LeaveOnlyUnspentCoins) {
     Random random{3};

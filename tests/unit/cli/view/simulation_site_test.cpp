@@ -200,12 +200,18 @@ TEST_F(Site, AltersHistoryAndSaysWhyItFails) {
         EXPECT_FALSE(last.at("passed").as_bool());
         for (const json::value& block : answer.at("blocks").as_array())
             EXPECT_FALSE(block.at("isValid").as_bool());
-        return std::string{last.at("detail").as_string()};
+        return fmt::format("{}: {}", std::string_view{last.at("what").as_string()},
+                           std::string_view{last.at("detail").as_string()});
     };
-    EXPECT_THAT(first_fault("payment"), StartsWith("merkle_root_mismatch"));
-    EXPECT_THAT(first_fault("root"), StartsWith("insufficient_work"));
-    EXPECT_THAT(first_fault("work"), StartsWith("coinbase_bad_signature"));
-    EXPECT_THAT(first_fault("miner"), StartsWith("bad_signature"));
+    EXPECT_THAT(first_fault("payment"),
+                StartsWith("The header names exactly these payments: Found "));
+    EXPECT_THAT(first_fault("root"), StartsWith("The hash proves the work: Found hash "));
+    EXPECT_THAT(first_fault("work"),
+                StartsWith("The miner has signed the block: Found an invalid signature"));
+    EXPECT_THAT(
+        first_fault("miner"),
+        StartsWith(
+            "The owners of the coins have signed: In payment 1: found an invalid signature"));
     const json::object same = altered("payment", 0);
     for (const json::value& block : same.at("blocks").as_array())
         EXPECT_TRUE(block.at("isValid").as_bool());

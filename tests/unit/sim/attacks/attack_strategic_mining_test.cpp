@@ -77,7 +77,8 @@ TEST(StrategicMining, EarnsWhatTheorySays) {
         EXPECT_NEAR(revenue.value, revenue.theory.value(), tolerance(blocks))
             << run.outcome().name << " with " << share << ", " << gamma;
         EXPECT_NEAR(revenue.value, counted_share(run), 1e-9);
-        EXPECT_EQ(run.outcome().succeeded, revenue.value > run.figure("hash_share").value);
+        EXPECT_EQ(run.outcome().succeeded,
+                  revenue.value > run.figure("honest_share").value + run.figure("luck").value);
     }
 }
 
@@ -107,6 +108,7 @@ TEST(StrategicMining, WithRealWorkTheFinderKeepsItsHashRate) {
     Scenario scenario = race(AttackKind::selfish, 10, 300'000, 1'000'000);
     scenario.network.proof_of_work = ProofOfWork::searched;
     scenario.network.hashes_per_block = 500;
+    scenario.mining.hash_rate = 1;  // theory needs blocks that are slower than the links
     const AttackRun run{std::move(scenario), line_of(12)};
     ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     EXPECT_NEAR(run.figure("tie_share").theory.value(), 0.9, 1e-6);
@@ -151,6 +153,7 @@ TEST(StrategicMining, WorksOnAnyNetworkWithRealWorkAndPayments) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(6); ++seed) {
         Scenario scenario = test::attacked(test::classroom(seed), AttackKind::optimal_selfish, 9);
         scenario.network.hashes_per_block = 500;
+        scenario.mining.hash_rate = 1;  // theory needs blocks that are slower than the links
         scenario.workload.kind = WorkloadKind::stream;
         scenario.workload.blocks = 60;
         scenario.workload.payments_per_1000_seconds = 500;
