@@ -114,6 +114,7 @@ struct Participant {
                 fmt::print("  {} refuses a payment: a double spend\n", number);
             return;
         }
+        // A coin that the chain has spent is not found, so this refuses a double spend too.
         const CoinLookup coin = blocks[tip].find(name);
         if (!check_payment(payment, std::span{&coin, 1}, next(blocks[tip].height), {}, network(),
                            signatures))
@@ -159,6 +160,7 @@ struct Participant {
                                     .time = time,
                                     .median_time_past = time,
                                     .target = parent.block.header.target};
+        // All rules: proof of work, signatures, sums, and that no coin is spent twice.
         const auto effect = check_block(block, context, parent, network(), signatures);
         if (!effect)
             return fmt::print("  {} refuses a block: {}\n", number, to_text(effect.error().reason));

@@ -26,7 +26,11 @@ def is_matrix(rows: Sequence[Any]) -> bool:
     cells = [[_milliseconds_of(cell) for cell in row] for row in rows]
     if any(None in row or row[number] != 0 for number, row in enumerate(cells)):
         return False
-    return count > 2 or cells[0][1] == cells[1][0]
+    # Three links with latencies may have zeros there too. They are tuples, and hardly symmetric.
+    pairs = [(cells[one][other], cells[other][one]) for one in range(count) for other in range(one + 1, count)]
+    is_one_half = not any(there for there, _ in pairs) or not any(back for _, back in pairs)
+    could_be_links = count == 2 or all(isinstance(row, tuple) for row in rows)
+    return all(there == back for there, back in pairs) or (count > 2 and is_one_half) or not could_be_links
 
 
 def graphml_of_matrix(rows: Sequence[Any], names: list[str]) -> str:
@@ -86,8 +90,8 @@ def graphml_of_frame(frame: Any) -> str | None:
     if sorted(names) == sorted(titles) and len(set(names)) == len(names):
         places = {title: place for place, title in enumerate(titles)}
         rows = rows[:, [places[name] for name in names]]
-        has_words = any(isinstance(label, str) for label in frame.columns)
-        return graphml_of_matrix(rows, names) if has_words or is_matrix(rows) else None
+        has_names = list(frame.columns) != list(range(len(names)))
+        return graphml_of_matrix(rows, names) if has_names or is_matrix(rows) else None
     if "source" in titles or not is_matrix(rows) or any(_milliseconds_of(row[number]) != 0 for number, row in enumerate(rows)):
         return None
     raise InputError(f"network is a matrix whose rows are {', '.join(names[:5])} and whose columns are {', '.join(titles[:5])}; "

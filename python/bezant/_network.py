@@ -12,7 +12,7 @@ from typing import Any
 
 from ._matrix import graphml_of_frame, graphml_of_matrix, is_matrix
 from ._values import encodable, is_list, is_number, is_truth, text_of, without_noise, wrong
-from .errors import InputError
+from .errors import InputError, warn
 
 FILE_IN_MEMORY = "network"
 
@@ -77,7 +77,10 @@ def _csv_of(frame: Any) -> str:
 
 
 def _refuse_keys(links: list[Any]) -> None:
-    """Refuses links whose third values count the links of each pair from 0, as the keys in `list(multigraph.edges)` do."""
+    """Refuses links whose third values count the links of each pair from 0, as the keys in `list(multigraph.edges)` do.
+
+    Without parallel links all keys are 0, which may be latencies. That gives a warning.
+    """
     counts: Counter[tuple[str, ...]] = Counter()
     keys = []
     for link in links:
@@ -88,8 +91,10 @@ def _refuse_keys(links: list[Any]) -> None:
         keys.append((pair, texts[2]))
         counts[pair] += 1
     if keys and sorted(keys) == sorted((pair, str(key)) for pair, count in counts.items() for key in range(count)):
-        raise wrong("the first link of network", links[0], "the third values look like the keys of a MultiGraph; "
-                    "give the graph itself, or 0.0 for a latency of 0")
+        advice = "look like the keys of a MultiGraph; give the graph itself, or 0.0 for a latency of 0"
+        if max(counts.values()) > 1:
+            raise wrong("the first link of network", links[0], f"the third values {advice}")
+        warn(f"all links of network have the latency 0, but their third values {advice}")
 
 
 def _texts_of(link: Any) -> list[str]:

@@ -110,6 +110,7 @@ std::uint64_t World::pay(ParticipantId payer, ParticipantId payee, Amount amount
 bool World::mine(ParticipantId who) { return parts_->actions.mine(who); }
 
 void World::inflict(const Fault& fault) {
+    parts_->census.inflicted.emplace_back(fault).at = elapsed();
     parts_->fault_source = FaultSource::user;
     parts_->faults.inflict(fault);
     parts_->actions.update();

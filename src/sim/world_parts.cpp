@@ -45,8 +45,7 @@ struct World::Parts::Reaction {
     Parts& parts;
 
     void operator()(const FaultDue& due) const {
-        parts.fault_source =
-            parts.attackers_faults.erase(due.fault) > 0 ? FaultSource::attack : FaultSource::user;
+        parts.fault_source = parts.fault_sources[due.fault];
         parts.faults.strike(due.fault);
     }
     void operator()(const ChaosDue&) const {
@@ -90,9 +89,9 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
 
 void World::Parts::begin() {
     const Time start = engine.timeline().start();
-    for (const Fault& fault : scenario.faults) faults.schedule(fault, start);
+    for (const Fault& fault : scenario.faults) schedule_fault(fault, FaultSource::user);
     for (const Fault& fault : churn_faults(scenario, Random{scenario.seed}))
-        faults.schedule(fault, start);
+        schedule_fault(fault, FaultSource::churn);
     for (std::size_t i = 0; i < scenario.hash_rate_changes.size(); ++i)
         engine.schedule_for_world(start + scenario.hash_rate_changes[i].at, HashRateDue{i});
     for (ParticipantId who = 0; who < engine.size(); ++who) engine.start(who);
@@ -158,6 +157,11 @@ void World::Parts::prune() {
 void World::Parts::apply_rate(ParticipantId who, HashRate rate) {
     engine.set_hash_rate(who, rate);
     census.hash_rates.set_rate(who, rate, self.elapsed());
+}
+
+void World::Parts::schedule_fault(const Fault& fault, FaultSource source) {
+    faults.schedule(fault, engine.timeline().now());
+    fault_sources.push_back(source);
 }
 
 void World::Parts::report_fault(const FaultEvent& what) {
@@ -329,8 +333,6 @@ void World::Parts::set_hash_share(ParticipantId who, PartsPerMillion share) {
     rates.set_start_rate(who, {scenario.mining.hash_rate * share});
 }
 
-void World::Parts::inflict(const Fault& fault) {
-    attackers_faults.insert(faults.schedule(fault, engine.timeline().now()));
-}
+void World::Parts::inflict(const Fault& fault) { schedule_fault(fault, FaultSource::attack); }
 
 }  // namespace bezant::sim

@@ -6,7 +6,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "core/rules/signature_verifier.hpp"
@@ -48,6 +47,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     /// Ends the run as a failure of this check. `groups` are participants that were cut apart.
     void fail(const std::string& check, const Sentence& detail,
               const std::vector<std::vector<ParticipantId>>& groups = {});
+    void schedule_fault(const Fault& fault, FaultSource source);  ///< its `at` counts from now
     void report_fault(const FaultEvent& what);
     /// Returns the groups of honest participants that are cut off from each other, if there are any
     /// and no fault to come can change that.
@@ -136,7 +136,7 @@ struct World::Parts final : EngineListener, WorkloadHost, AttackControl {
     std::vector<Observer*> observers;
     std::vector<Observer*> message_observers;      ///< those that want messages
     std::function<bool()> gives_up;                ///< may be empty
-    std::set<std::size_t> attackers_faults;        ///< their numbers
+    std::vector<FaultSource> fault_sources;        ///< by the number of a scheduled fault
     FaultSource fault_source = FaultSource::user;  ///< of the fault that strikes now
     bool is_in_own_workload = false;
     Hold hold = Hold::none;

@@ -68,6 +68,29 @@ class WarningsTest(ProgramTest):
             self.assertEqual(summary["warnings"], [])
         self.assertEqual(self.summary("classroom", "workload.payments_per_round=100")["transactions"]["created"], 500)
 
+    def test_the_allocation_of_a_built_in_scenario_does_not_limit_the_rate(self):
+        summary = self.summary("empty-blocks", "workload.payments_per_1000_seconds=10000", "workload.blocks=5")
+        self.assertEqual(summary["warnings"], [])
+
+    def test_the_allocation_leaves_room_for_mining(self):
+        self.summary("classroom", "network.proof_of_work=sampled", "network.subsidy=21000000", "network.halving_blocks=4390",
+                     "workload.amount_max=21000000", "workload.payments_per_round=100")
+
+    def test_a_generator_is_not_dropped_for_the_scenarios_file(self):
+        self.run_good("simulate", "--participants", 5, "--rounds", 1, "--set", "topology.generator=complete", "--out", "out")
+        self.assertEqual((self.folder / "out" / "network.graphml").read_text().count("<edge "), 10)
+
+    def test_churn_that_splits_the_network(self):
+        churn = [*STREAM, "workload.duration=10min", "churn.until=10min", "churn.online_mean=2min", "churn.offline_mean=30s"]
+        self.assert_warns("partition", "churn split", "classroom", *churn)
+        kinds = [each["kind"] for each in self.summary("classroom", *churn, "topology.generator=complete")["deviations"]]
+        self.assertNotIn("partition", kinds)
+
+    def test_theory_does_not_follow_the_luck_of_ties(self):
+        theories = {self.summary("selfish", "model=relay", "relay.block_bytes=1000", "workload.blocks=100", f"seed={seed}")
+                    ["attack"]["theory"]["revenue_share"] for seed in range(4)}
+        self.assertEqual([round(theory, 3) for theory in theories], [0.416])
+
     def test_an_attacker_does_not_swallow_payments(self):
         summary = self.summary("classroom", "attack.kind=forge", "workload.payments_per_round=10")
         self.assertEqual((summary["transactions"]["confirmed"], summary["warnings"]), (50, []))

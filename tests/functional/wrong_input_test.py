@@ -69,7 +69,7 @@ FLAGS = [
     (["--set", "link.loss="], "write a number from 0 to 1"),
     (["--set", "link.loss=nan"], "write a number from 0 to 1"),
     (["--set", "mining.shares=[0.5]"], "1 share for 10 participants"),
-    (["--set", "topology.generator=ring"], "both a generator and a file"),
+    (["--set", "topology.generator=ring", "--set", "topology.file=a.edges"], "both a generator and a file"),
     (["--set", "link.latency_max=1ms"], "link.latency_min: it is above latency_max"),
     (["--seed", "3", "--topology", "ring:x"], "error: --topology ring:x: "),
     (["--seed"], "--seed needs a value"),

@@ -145,6 +145,19 @@ class Workloads(TestCase):
         self.assertEqual((set(run.payments["payer"]), set(run.payments["amount"])), ({0}, {1_000_000}))
         self.assertEqual(run.digest, bezant.simulate(workload=workload, settings=self.SETTINGS).digest)
 
+    def test_honest_mining_does_not_succeed_by_luck_or_by_a_fault_of_the_caller(self):
+        runs = [bezant.simulate("selfish", seed=seed, strategies={9: honest}, settings={"workload.blocks": 50}) for seed in range(30)]
+        self.assertFalse([run for run in runs if run.summary["attack"]["succeeded"]])
+        world = bezant.World("selfish", network="complete", strategies={9: honest},
+                             settings={"workload.blocks": 0, "workload.duration": 200_000, "attack.gamma": None})
+        world.run_for(10)
+        world.partition([0, 1, 2, 3])
+        world.run_for(190_000)
+        world.heal()
+        attack = world.finish().summary["attack"]
+        self.assertGreater(attack["figures"]["honest_share"], 0.42)
+        self.assertFalse(attack["succeeded"])
+
     def test_payments_that_fail_are_counted(self):
         def workload(world):
             world.crash("Heidi")

@@ -96,13 +96,22 @@ class Shares(TestCase):
 
 
 class Networks(TestCase):
+    def test_three_links_are_no_matrix_and_a_labelled_matrix_is_no_list(self):
+        self.assertEqual(run_of([(0, 1, 5), (2, 0, 5), (1, 2, 0)]).digest, run_of([(0, 1, 5), (0, 2, 5), (1, 2, 0)]).digest)
+        frame = pandas.DataFrame([[1, 5, 6], [5, 1, 7], [6, 7, 1]], index=[10, 20, 30], columns=[10, 20, 30])
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # of the diagonal
+            self.assertEqual(list(run_of(frame).names), ["10", "20", "30"])
+
     def test_the_keys_of_a_multigraph_are_no_latencies(self):
         graph = networkx.MultiGraph(networkx.cycle_graph(5))
         for form in (graph, graph.edges, graph.edges(), graph.edges(keys=True)):
             self.assertEqual(run_of(form).digest, run_of(networkx.cycle_graph(5)).digest)
         for form in (list(graph.edges), set(graph.edges), numpy.array(list(graph.edges)), pandas.DataFrame(list(graph.edges))):
-            with self.refuses("keys of a MultiGraph"):
+            with self.warns("keys of a MultiGraph"):
                 run_of(form)
+        with self.refuses("keys of a MultiGraph"):
+            run_of(list(networkx.MultiGraph([(0, 1), (0, 1), (1, 2)]).edges))
         networkx.set_edge_attributes(graph, 7, "latency_ms")
         self.assertEqual(run_of(graph.edges(keys=True, data="latency_ms")).digest, run_of(graph).digest)
 

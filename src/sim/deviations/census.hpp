@@ -15,6 +15,7 @@ struct Census {
     FaultCensus faults{};
     /// Whether a [[hash_rate]] table or a switcher has changed a hash rate during the workload.
     bool have_rates_changed = false;
+    std::vector<Fault> inflicted{};  ///< the faults that a program has caused, with their times
     std::uint32_t rounds = 0;
     bool was_held = false;  ///< a program has decided how long the run lasts
 };

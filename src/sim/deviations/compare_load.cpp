@@ -23,8 +23,8 @@ std::string_view cause_of_unpaid(Unpaid reason) {
         case Unpaid::no_payee:
             return "payers had nobody to pay within workload.hops_max, other than attackers";
         case Unpaid::refused:
-            return "the payers' mempools refused them, because these were full or the fee was too "
-                   "low, or a payment was too large";
+            return "the payers' own mempools refused them (see participant.mempool_bytes_max, "
+                   "participant.fee_per_kilobyte_min and network.block_bytes_max)";
         case Unpaid::invalid:
             return "their amounts were 0 or too large";
         case Unpaid::no_payer:
@@ -51,7 +51,8 @@ Deviation load_deviation(double asked, std::uint64_t made, std::string_view caus
     return {.kind = DeviationKind::load,
             .asked = asked,
             .happened = static_cast<double>(made),
-            .warning = sentence("the workload made {} of {:.0f} payments: {}", made, asked, cause)};
+            .warning = sentence("only {} of the workload's {:.0f} payments were sent: {}", made,
+                                asked, cause)};
 }
 
 /// Compares a stream that `workload.payments_max` may have cut short with its rate.
@@ -91,11 +92,9 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
         return is_stream ? compare_with_rate(run, tally.made) : std::nullopt;
     std::string cause = causes_in(tally);
     if (is_frequent(tally, Unpaid::no_funds)) {
-        cause += run.wishes.are_coins_given
-                     ? "; raise network.allocation and network.allocation_coins, or remove them "
-                       "from the scenario"
-                     : "; set network.allocation and network.allocation_coins higher, or lower "
-                       "workload.amount_max";
+        cause +=
+            "; raise network.allocation and network.allocation_coins, which follow the "
+            "workload only if they are left out";
     }
     return load_deviation(due, tally.made, cause);
 }

@@ -31,7 +31,7 @@ struct EndedRun {
     std::vector<Deviation> all;
     for (const auto& found :
          {compare_workload_payments(run), compare_user_payments(run), compare_block_interval(run),
-          compare_hash_shares(run), run.census.faults.wrong_partition(), compare_length(run)})
+          compare_hash_shares(run), run.census.faults.wrong_parts(), compare_length(run)})
         if (found) all.push_back(*found);
     if (attack) all.insert(all.end(), attack->deviations.begin(), attack->deviations.end());
     return all;

@@ -10,6 +10,9 @@ namespace bezant::sim {
 
 namespace {
 
+/// So many departures show whether churn splits the network.
+constexpr std::uint32_t departures_checked = 300;
+
 bool is_disturbance(FaultEvent::Kind kind) {
     using enum FaultEvent::Kind;
     return kind == partition || kind == crash || kind == leave || kind == disconnect;
@@ -41,8 +44,26 @@ void FaultCensus::struck(const FaultEvent& event, FaultSource source, const Engi
     if (event.kind == FaultEvent::Kind::partition && source != FaultSource::chaos &&
         !wrong_partition_)
         wrong_partition_ = partition_deviation(engine, graph, at);
+    if (source == FaultSource::churn && at > Duration{} && departures_ < departures_checked) {
+        const auto [sides, parts] = count_parts(engine, graph);
+        ++departures_;
+        splits_ += parts > sides ? 1U : 0U;
+        parts_max_ = std::max(parts_max_, parts);
+    }
     if (source != FaultSource::attack && first_disturbance_.empty())
         first_disturbance_ = sentence("at {} {}", seconds_text(at), sentence_of(event));
+}
+
+std::optional<Deviation> FaultCensus::wrong_parts() const {
+    if (wrong_partition_ || 10 * splits_ <= departures_) return wrong_partition_;
+    return Deviation{
+        .kind = DeviationKind::partition,
+        .asked = 1,
+        .happened = static_cast<double>(parts_max_),
+        .warning = sentence("churn split the network into up to {} parts, after {} of {} that were "
+                            "checked: the participants that stayed had no path between them; "
+                            "choose a network with more links, or discovery",
+                            parts_max_, splits_, counted(departures_, "departure"))};
 }
 
 }  // namespace bezant::sim

@@ -14,7 +14,8 @@ class Graph;
 
 /// Who causes a fault.
 enum class FaultSource : std::uint8_t {
-    user,  ///< a [[fault]] table, churn, or a program
+    user,  ///< a [[fault]] table, or a program
+    churn,
     chaos,
     attack,
 };
@@ -22,7 +23,8 @@ enum class FaultSource : std::uint8_t {
 /// Notes what the faults of a run have done.
 class FaultCensus {
 public:
-    /// Notes a fault that has just struck. A partition takes O(participants + links).
+    /// Notes a fault that has just struck. A partition or a departure takes O(participants +
+    /// links).
     void struck(const FaultEvent& event, FaultSource source, const Engine& engine,
                 const Graph& graph);
     /// Tells that the workload has ended, so that later faults miss it.
@@ -31,14 +33,17 @@ public:
     /// Describes the first fault that stopped a participant or cut a link during the workload, and
     /// that the attack did not cause. It is empty if there was none.
     [[nodiscard]] const Sentence& first_disturbance() const { return first_disturbance_; }
-    /// The first partition that did not give the parts that were asked for.
-    [[nodiscard]] const std::optional<Deviation>& wrong_partition() const {
-        return wrong_partition_;
-    }
+    /// Returns the first partition that did not give the parts that were asked for; or else that
+    /// churn has often split the network, which nobody asked for.
+    [[nodiscard]] std::optional<Deviation> wrong_parts() const;
 
 private:
     Sentence first_disturbance_;
     std::optional<Deviation> wrong_partition_;
+    // Of the first departures by churn
+    std::uint32_t departures_ = 0;
+    std::uint32_t splits_ = 0;  ///< those after which the network had more parts than sides
+    std::size_t parts_max_ = 0;
     bool is_closed_ = false;
 };
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "sim/attacks/make_attack.hpp"
-#include "sim/scenario_file.hpp"
 
 namespace bezant::sim {
 
@@ -33,8 +32,6 @@ Wishes::Wishes(const Scenario& scenario)
           std::ranges::count(scenario.keys_given, "workload.payments_max")),
       are_blocks_given(workload.blocks > 1 &&
                        (scenario.attack.kind == AttackKind::none ||
-                        std::ranges::count(scenario.keys_given, "workload.blocks") > 0)),
-      are_coins_given(is_key_set(scenario, "network.allocation") ||
-                      is_key_set(scenario, "network.allocation_coins")) {}
+                        std::ranges::count(scenario.keys_given, "workload.blocks") > 0)) {}
 
 }  // namespace bezant::sim

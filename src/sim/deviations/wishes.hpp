@@ -19,7 +19,6 @@ struct Wishes {
     bool is_limit_inherited = false;
     /// Whether the number of blocks is a wish. An attack's own scenario leaves it to the attack.
     bool are_blocks_given = false;
-    bool are_coins_given = false;  ///< whether keys fix the allocation or its number of coins
 };
 
 }  // namespace bezant::sim

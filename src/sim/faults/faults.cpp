@@ -3,10 +3,9 @@
 
 namespace bezant::sim {
 
-std::size_t Faults::schedule(const Fault& fault, Time since) {
+void Faults::schedule(const Fault& fault, Time since) {
     engine_.schedule_for_world(since + fault.at, FaultDue{faults_.size()});
     faults_.push_back(fault);
-    return faults_.size() - 1;
 }
 
 void Faults::strike(std::size_t number) {

@@ -22,8 +22,8 @@ public:
     Faults(Engine& engine, const Graph& graph, Report report)
         : engine_(engine), graph_(graph), report_(std::move(report)) {}
 
-    /// Schedules a fault. Its `at` counts from `since`. Returns its number.
-    std::size_t schedule(const Fault& fault, Time since);
+    /// Schedules a fault. Its `at` counts from `since`.
+    void schedule(const Fault& fault, Time since);
     /// Inflicts the fault with this number; a FaultDue is due.
     void strike(std::size_t number);
     /// Inflicts a fault now.

@@ -192,7 +192,7 @@ void check_attack(Checks& checks, const Scenario& scenario) {
     if (attack.kind == AttackKind::none) return;
     checks.need(is_participant(scenario, attack.attacker), "attack.attacker",
                 fmt::format("there is no participant {}", attack.attacker),
-                participants_advice(scenario));
+                participants_advice(scenario) + "; set attack.attacker to one of them");
     checks.need(is_participant(scenario, attack.victim.value_or(0)), "attack.victim",
                 "there is no such participant", participants_advice(scenario));
     checks.need(attack.victim != attack.attacker, "attack.victim", "the attacker is its own victim",

@@ -19,6 +19,7 @@
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
+#include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
 
@@ -148,6 +149,14 @@ void note_idle_topology(LoadedScenario& loaded, const std::string& value) {
         loaded.scenario.topology.file.empty() ? "topology.generator" : "topology.file";
     const std::string_view reason = reason_for_idleness(key, loaded.scenario, loaded.topology);
     if (!reason.empty()) loaded.idle.push_back({"--topology " + value, {key, reason}});
+}
+
+/// Lets a flag that sets the generator or the file of the network replace the scenario's other one.
+void replace_other_network(TopologySettings& topology, const Settings& settings) {
+    const bool sets_generator = flag_of("topology.generator", settings) != nullptr;
+    const bool sets_file = flag_of("topology.file", settings) != nullptr;
+    if (sets_generator && !sets_file && !topology.generator.empty()) topology.file.clear();
+    if (sets_file && !sets_generator && !topology.file.empty()) topology.generator.clear();
 }
 
 /// Takes the network of the flag --topology, if there is one. If only the number of participants
@@ -323,14 +332,12 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     texts.update(as_bytes(source->text));
     LoadedScenario loaded{*read, {}, {}, {}, {}, {}, {}};
     Scenario& scenario = loaded.scenario;
-    // The user has not chosen these, so workload and attack may raise them without a warning.
-    if (source->is_built_in) {
-        std::erase(scenario.keys_given, "network.allocation");
-        std::erase(scenario.keys_given, "workload.blocks");
-    }
+    // The user has not chosen this length, so the attack may go beyond it without a warning.
+    if (source->is_built_in) std::erase(scenario.keys_given, "workload.blocks");
     if (auto done = apply(scenario, *settings); !done)
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
+    replace_other_network(scenario.topology, *settings);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -365,6 +372,10 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
+    // The allocation of a built-in scenario is a minimum, unless its coins are fixed too.
+    if (source->is_built_in && flag_of("network.allocation", *settings) == nullptr &&
+        scenario.model == Model::ledger && !is_key_set(scenario, "network.allocation_coins"))
+        scenario.network.allocation = allocation_for_workload(scenario);
     doubt_long_search(loaded);
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);

@@ -14,8 +14,6 @@ namespace bezant::sim {
 namespace {
 
 constexpr double allocated_coins_max = 1e6;
-/// Leaves room for the rewards of mining below the most money that a network can have.
-constexpr double allocated_units_max = 1e18;
 /// A payment with two inputs and two outputs. Once coins have been split, that is the mean.
 constexpr double typical_payment_bytes = 360;
 
@@ -75,31 +73,49 @@ WaitingPayments waiting_in_rounds(const WorkloadSettings& workload, const Parame
     return {.often = load.payments + load.backlog(), .at_most = 3 * load.payments + load.backlog()};
 }
 
-}  // namespace
-
-void allocate_for_workload(Scenario& scenario) {
+/// Returns how many coins each participant needs; 0 if nobody pays.
+double coins_needed(const Scenario& scenario) {
     const WorkloadSettings& workload = scenario.workload;
     const Parameters parameters = parameters_of(scenario, {});
     const WaitingPayments waiting = workload.kind == WorkloadKind::stream
                                         ? waiting_in_stream(scenario, parameters)
                                         : waiting_in_rounds(workload, parameters);
-    if (waiting.often == 0) return;
+    if (waiting.often == 0) return 0;
     const double all = scenario.participants;
-    const double payers = std::max(1.0, all - static_cast<double>(workload.excluded.size()));
-    const double wanted = waiting.often <= payers ? 1 : std::ceil(waiting.at_most / payers);
-    double coins = std::max(1.0, std::min(wanted, std::floor(allocated_coins_max / all)));
-    // One coin is enough for any payment.
-    const double coin = static_cast<double>(workload.amount_max.value) +
-                        static_cast<double>(workload.fee_max.value);
+    const double payers =
+        std::max(1.0, all - static_cast<double>(attackers_of(scenario.attack).size()));
+    if (waiting.often <= payers) return 1;
+    return std::max(
+        1.0, std::min(std::ceil(waiting.at_most / payers), std::floor(allocated_coins_max / all)));
+}
+
+/// Returns the amount of a coin that is enough for any payment.
+double coin_for_payment(const WorkloadSettings& workload) {
+    return static_cast<double>(workload.amount_max.value) +
+           static_cast<double>(workload.fee_max.value);
+}
+
+}  // namespace
+
+Amount allocation_for_workload(const Scenario& scenario) {
+    const Amount mined =
+        checked_maximum_supply(parameters_of(scenario, {})).value_or(Amount{UINT64_MAX});
+    // Half of the room that mining leaves, so that no rounding can exceed it.
+    const std::uint64_t most = (UINT64_MAX - mined.value) / scenario.participants / 2;
+    const double needed = std::min(coins_needed(scenario) * coin_for_payment(scenario.workload),
+                                   static_cast<double>(most));
+    return std::max(scenario.network.allocation, Amount{static_cast<std::uint64_t>(needed)});
+}
+
+void allocate_for_workload(Scenario& scenario) {
     NetworkSettings& network = scenario.network;
-    if (!is_key_set(scenario, "network.allocation")) {
-        const double needed = std::min(coins * coin, allocated_units_max / all);
-        network.allocation =
-            std::max(network.allocation, Amount{static_cast<std::uint64_t>(needed)});
-    }
+    if (!is_key_set(scenario, "network.allocation"))
+        network.allocation = allocation_for_workload(scenario);
     if (is_key_set(scenario, "network.allocation_coins")) return;
-    coins = std::min(coins, std::floor(static_cast<double>(network.allocation.value) / coin));
-    network.allocation_coins = static_cast<std::uint32_t>(std::max(1.0, coins));
+    const double affordable = std::floor(static_cast<double>(network.allocation.value) /
+                                         coin_for_payment(scenario.workload));
+    network.allocation_coins =
+        static_cast<std::uint32_t>(std::max(1.0, std::min(coins_needed(scenario), affordable)));
 }
 
 }  // namespace bezant::sim

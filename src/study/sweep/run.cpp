@@ -32,6 +32,7 @@ PreparedRun prepared_run_of(sim::LoadedScenario loaded) {
     for (const sim::IdleSetting& setting : std::exchange(loaded.idle, {}))
         idle.push_back(setting.what);
     std::vector<std::string> doubts = sim::warnings_of(loaded);
+    doubts.insert(doubts.end(), loaded.remarks.begin(), loaded.remarks.end());
     return {std::move(loaded.scenario),
             std::move(loaded.topology),
             std::move(loaded.regions),

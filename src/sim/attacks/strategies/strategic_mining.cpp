@@ -2,6 +2,7 @@
 #include "sim/attacks/strategies/strategic_mining.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "sim/attacks/strategies/strategic_miner.hpp"
@@ -19,6 +20,7 @@ std::optional<MinerShare> found_if_honest(const World& attacked, ParticipantId m
                                           std::uint64_t height) {
     if (attacked.progress() < 1) return std::nullopt;  // the run has failed, or was given up
     Scenario scenario = honest_control(attacked.scenario(), height);
+    std::ranges::copy(attacked.census().inflicted, std::back_inserter(scenario.faults));
     // The same faults strike only in a run of the same length.
     if (!attacked.census().faults.first_disturbance().empty()) {
         scenario.workload.blocks = 0;

@@ -191,7 +191,11 @@ std::optional<Deviation> Strategists::gamma_deviation(const RaceResults& results
 AttackOutcome Strategists::outcome(const RaceResults& results) const {
     const Sentence broken = broken_assumption(results);
     std::optional<double> theory;
-    if (broken.empty()) theory = all_.front().strategy->revenue(odds(results));
+    auto deviation = gamma_deviation(results);
+    // Theory that followed the measured gamma would follow the luck that it is to check.
+    RaceOdds race = odds(results);
+    if (gamma_ && !deviation) race.tie_share = *gamma_;
+    if (broken.empty()) theory = all_.front().strategy->revenue(race);
     AttackOutcome outcome{.name = std::string{all_.front().own ? "own-strategy" : to_text(kind_)},
                           .succeeded = has_gained(results),
                           .detail = detail(results, theory),
@@ -199,8 +203,7 @@ AttackOutcome Strategists::outcome(const RaceResults& results) const {
                           .theory_odds = {},
                           .figures = figures(results, theory)};
     state_theory(outcome, broken);
-    if (auto deviation = gamma_deviation(results))
-        outcome.deviations.push_back(*std::move(deviation));
+    if (deviation) outcome.deviations.push_back(*std::move(deviation));
     return outcome;
 }
 
