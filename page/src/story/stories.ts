@@ -173,7 +173,8 @@ export function paymentRefused({ run }: Scene, event: EventOf<"paymentRefused">)
 }
 
 export function doubleSpend({ run }: Scene, event: EventOf<"doubleSpend" | "paymentRefused">): Story {
-  const { from } = payerAndPayee(run.world, run.payments[event.payment]);
+  // The payment that was held may be an honest one that only builds on one of the two.
+  const { from } = payerAndPayee(run.world, run.payments[event.kind === "doubleSpend" ? event.refused : event.payment]);
   const deed = event.kind === "doubleSpend" ? "has seen both" : "had one of them, and refused the other";
   return {
     title: `${from} has signed two payments of one coin`,
