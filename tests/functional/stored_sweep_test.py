@@ -142,7 +142,7 @@ participants = 6
             report = (self.folder / "report.html").read_text()
             for text in (done.stderr, report):
                 self.assertEqual(text.count("not as asked in 2 of 6 runs: load\n  2 of 2 runs of cell 1: "), 1, text)
-                self.assertRegex(text, "in cell 1 with seed 1, the workload made 0 of .*too little")
+                self.assertRegex(text, "in cell 1 with seed 1, only 0 of .*too little")
             for text in (done.stdout, report):
                 self.assertRegex(text, r"(?s)No theory for cell 2.*it\s+assumes\s+no\s+delays")
             self.assertEqual([line.endswith(" !2") for line in done.stdout.splitlines()[5:8]], [False, True, False])

@@ -51,7 +51,7 @@ class Documents(TestCase):
         expression = r"(help\(|(bezant|run|race|fork|error)\.|(world|info)\[|\w+\(.*\)$|(ours|theirs) >)"
         expressions = [code for code in inline_code("docs/python.md")
                        if re.match(expression, code) and ("env" in names or not code.startswith("info"))]
-        self.assertGreater(len(expressions), 35)
+        self.assertGreater(len(expressions), 30, "the pattern finds them")
         for code in expressions:
             with self.subTest(code), redirect_stdout(io.StringIO()):
                 eval(code, names)

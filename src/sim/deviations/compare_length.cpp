@@ -25,7 +25,8 @@ Deviation length_deviation(double asked, double happened, std::string_view unit,
 
 std::optional<Deviation> compare_stream(const EndedRun& run) {
     const WorkloadSettings& asked = run.wishes.workload;
-    const bool is_attacked = run.scenario.attack.kind != AttackKind::none;
+    const AttackKind attack = run.scenario.attack.kind;
+    const bool has_goal = attack != AttackKind::none && !is_mining_strategy(attack);
     const double span = in_seconds(run.census.hash_rates.span());
     const double duration = in_seconds(asked.duration);
     if (duration > 0 && span > 1.1 * duration)
@@ -34,7 +35,7 @@ std::optional<Deviation> compare_stream(const EndedRun& run) {
     if (run.wishes.are_blocks_given && is_longer(height, asked.blocks)) {
         return length_deviation(
             asked.blocks, height, "blocks",
-            is_attacked ? attack_went_on : "it goes on until all participants agree");
+            has_goal ? attack_went_on : "it goes on until all participants agree");
     }
     const bool was_time_over = duration > 0 && span >= duration;
     if (!was_time_over && is_longer(asked.blocks, height))
@@ -57,7 +58,8 @@ std::optional<Deviation> compare_with_late_events(const EndedRun& run) {
         if (change.at > end) return late(change.at, "change of hash rates");
     for (const Fault& fault : run.scenario.faults) {
         const bool is_repair = fault.kind == FaultKind::heal || fault.kind == FaultKind::restart ||
-                               fault.kind == FaultKind::reconnect || fault.kind == FaultKind::clock_skew;
+                               fault.kind == FaultKind::reconnect ||
+                               fault.kind == FaultKind::clock_skew;
         if (fault.at > end && !is_repair) return late(fault.at, "fault");
     }
     return std::nullopt;

@@ -96,7 +96,13 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
             "; raise network.allocation and network.allocation_coins, which follow the "
             "workload only if they are left out";
     }
-    return load_deviation(due, tally.made, cause);
+    Deviation deviation = load_deviation(due, tally.made, cause);
+    if (is_stream && tally.made == run.scenario.workload.payments_max && tally.made > 0) {
+        deviation.warning =
+            sentence("the workload skipped {:.0f} payments before it had sent its {}: {}", missing,
+                     tally.made, cause);
+    }
+    return deviation;
 }
 
 std::optional<Deviation> compare_user_payments(const EndedRun& run) {

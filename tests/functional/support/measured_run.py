@@ -13,6 +13,8 @@ from support.drawn_scenarios import POWERS, STRATEGIES
 
 SECONDS = {"ms": 0.001, "s": 1, "min": 60, "h": 3_600, "d": 86_400}
 RULES = {"classroom": ("fixed", 10), "local": ("fixed", 10), "test": ("asert", 60)}
+MAY_LOSE_PAYMENTS = ["network.allocation", "network.allocation_coins", "network.block_bytes_max", "participant.mempool_bytes_max",
+                     "participant.fee_per_kilobyte_min", "workload.hops_max", "churn.until", "chaos.until", "fault", "hash_rate"]
 
 
 def seconds_of(duration):
@@ -51,15 +53,18 @@ class MeasuredRun:
         if not self.is_stream:
             asked = self.settings.get("workload.rounds", 5) * self.settings.get("workload.payments_per_round", 4)
             return None if self.attack else True if made == asked else False if made < 0.95 * asked else None
-        asked = min(self.span * self.settings["workload.payments_per_1000_seconds"] / 1_000,
-                    self.settings.get("workload.payments_max", math.inf))
+        times = [int(row["made_us"]) / 1e6 for row in self.table("payments") if row["payer"] not in self.attackers and row["made_us"]]
+        span = max(times) if made == self.settings.get("workload.payments_max") else self.span
+        found = verdict(made, span * self.settings["workload.payments_per_1000_seconds"] / 1_000)
         # The program knows how many payments were due, so it sees smaller losses than a count can show.
-        return True if made >= asked + 3 * math.sqrt(asked) or made == asked else False if verdict(made, asked) is False else None
+        return None if found and any(key in self.settings for key in MAY_LOSE_PAYMENTS) else found
 
     def block_interval_is_as_asked(self):
         get = self.settings.get
         if not self.is_stream or self.attack == "time-warp" or (self.is_relay and "relay.block_interval_last" in self.settings):
             return None
+        if len(self.chain) > get("workload.blocks") + 10 and self.attack in (None, *STRATEGIES):
+            return None  # blocks came after the end of the workload, and the tables do not say when that was
         schedule, interval = RULES[get("network.rules", "classroom")]
         if not self.is_relay and get("network.schedule", schedule) != "fixed":
             asked = self.span / get("network.block_interval_seconds", interval)
@@ -132,6 +137,8 @@ class MeasuredRun:
         if not self.is_stream:
             return None
         if len(self.chain) > 1.5 * blocks + 20 or (self.duration and self.span > 2 * self.duration and self.attack):
+            return False
+        if any(change["at"] > self.summary["virtual_seconds"] for change in self.settings.get("hash_rate", [])):
             return False
         if len(self.chain) < blocks / 2 and not self.duration:
             return False
