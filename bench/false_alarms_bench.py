@@ -49,7 +49,8 @@ def main(program: str) -> None:
         warned, withheld = count_alarms(program, scenario, seeds, settings)
         print(f"{scenario:14}{seeds:6} runs, {warned} with a deviation, {withheld} without theory", flush=True)
         runs, alarms = runs + seeds, alarms + warned + withheld
-    print(f"{alarms} false alarms in {runs} runs; target at most 1 in {1 / TARGET:.0f}: {'met' if alarms <= TARGET * runs else 'not met'}")
+    verdict = "met" if alarms <= TARGET * runs else "not met"
+    print(f"{alarms} false alarms in {runs} runs; target at most 1 in {1 / TARGET:.0f}: {verdict}")
 
 
 if __name__ == "__main__":

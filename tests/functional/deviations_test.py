@@ -146,8 +146,8 @@ class WarningsTest(ProgramTest):
 
     def test_luck_is_no_success(self):
         # At the threshold, selfish mining earns what honest mining does, and more than that in half of all runs.
-        attacks = [self.summary("selfish", "model=relay", "relay.block_bytes=1000", "attack.hash_share=0.25", "workload.blocks=1000",
-                                f"seed={seed}")["attack"] for seed in range(30)]
+        attacks = [self.summary("selfish", "model=relay", "relay.block_bytes=1000", "attack.hash_share=0.25",
+                                "workload.blocks=1000", f"seed={seed}")["attack"] for seed in range(30)]
         self.assertGreater(sum(attack["figures"]["revenue_share"] > 0.25 for attack in attacks), 9)
         self.assertLess(sum(attack["succeeded"] for attack in attacks), 5)
 

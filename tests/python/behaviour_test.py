@@ -146,7 +146,8 @@ class Workloads(TestCase):
         self.assertEqual(run.digest, bezant.simulate(workload=workload, settings=self.SETTINGS).digest)
 
     def test_honest_mining_does_not_succeed_by_luck_or_by_a_fault_of_the_caller(self):
-        runs = [bezant.simulate("selfish", seed=seed, strategies={9: honest}, settings={"workload.blocks": 50}) for seed in range(30)]
+        runs = [bezant.simulate("selfish", seed=seed, strategies={9: honest}, settings={"workload.blocks": 50})
+                for seed in range(30)]
         self.assertFalse([run for run in runs if run.summary["attack"]["succeeded"]])
         world = bezant.World("selfish", network="complete", strategies={9: honest},
                              settings={"workload.blocks": 0, "workload.duration": 200_000, "attack.gamma": None})

@@ -145,7 +145,8 @@ class Steps(TestCase):
                          [True, False, False, False])
 
     def test_after_any_actions_and_their_repair_all_agree(self):
-        warnings.filterwarnings("ignore", "the partition at .* left|only .* payments were sent")  # these actions cause such deviations
+        # These actions cause such deviations.
+        warnings.filterwarnings("ignore", "the partition at .* left|only .* payments were sent")
         for seed in range(30):
             chance = random.Random(seed)
             world = bezant.World(seed=seed, network="complete", automatic=seed % 2 == 0,

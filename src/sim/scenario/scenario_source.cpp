@@ -159,6 +159,14 @@ void replace_other_network(TopologySettings& topology, const Settings& settings)
     if (sets_file && !sets_generator && !topology.file.empty()) topology.generator.clear();
 }
 
+/// Raises the allocation of a built-in scenario to what its workload needs, unless a flag sets it
+/// or its number of coins is fixed.
+void raise_allocation(Scenario& scenario, const Settings& settings) {
+    if (scenario.model == Model::ledger && flag_of("network.allocation", settings) == nullptr &&
+        !is_key_set(scenario, "network.allocation_coins"))
+        scenario.network.allocation = allocation_for_workload(scenario);
+}
+
 /// Takes the network of the flag --topology, if there is one. If only the number of participants
 /// was changed and the scenario's network is a file, a generated network replaces it, with a
 /// remark.
@@ -372,10 +380,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
-    // The allocation of a built-in scenario is a minimum, unless its coins are fixed too.
-    if (source->is_built_in && flag_of("network.allocation", *settings) == nullptr &&
-        scenario.model == Model::ledger && !is_key_set(scenario, "network.allocation_coins"))
-        scenario.network.allocation = allocation_for_workload(scenario);
+    if (source->is_built_in) raise_allocation(scenario, *settings);
     doubt_long_search(loaded);
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);

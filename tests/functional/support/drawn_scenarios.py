@@ -24,8 +24,9 @@ VALUES = {
     "link.latency": ["1 ms", "1 s"], "link.latency_min": ["1 ms"], "link.latency_max": ["1 s", "3 s"], "link.jitter": ["200 ms"],
     "link.bandwidth_bps": [100_000], "link.loss": [0.1], "link.retransmit_after": ["1 s"], "link.latency_law": ["pareto"],
     "link.shared_upload": [True],
-    "mining.hash_rate": [500, 4_000], "mining.shares": [[0.6, 0.3, 0.1], [0.05] * 7 + [0.65]], "mining.law": ["zipf:1", "normal:0.25"],
-    "mining.miners": [2, 5], "mining.switchers": [[1, 2]], "mining.switch_off_above": [1.05], "mining.switch_on_below": [0.9],
+    "mining.hash_rate": [500, 4_000], "mining.shares": [[0.6, 0.3, 0.1], [0.05] * 7 + [0.65]],
+    "mining.law": ["zipf:1", "normal:0.25"], "mining.miners": [2, 5],
+    "mining.switchers": [[1, 2]], "mining.switch_off_above": [1.05], "mining.switch_on_below": [0.9],
     "relay.block_bytes": [1_000], "relay.block_bytes_last": [100_000], "relay.block_interval_last": ["5 min"],
     "relay.message_time": ["10 ms"], "relay.message_bytes": [150], "relay.send_time": ["2 ms"], "relay.one_at_a_time": [True],
     "relay.compact_share": [1], "relay.compact_bytes": [500], "relay.churning_share": [0.5], "relay.failure_staying": [0.2],
@@ -47,7 +48,8 @@ VALUES = {
     "attack.kind": STRATEGIES, "attack.attacker": [0, 7], "attack.victim": [3], "attack.hash_share": [0.2, 0.4],
     "attack.gamma": [0, 0.5, 1], "attack.trail": [2], "attack.branch_max": [4], "attack.connections": [0.5],
     "attack.confirmations": [1, 6], "attack.groups": [4],
-    "fault": [[{"kind": "partition", "at": 100, "participants": side}, {"kind": "heal", "at": 400}] for side in ([0, 1, 2], [1, 4], [7])]
+    "fault": [[{"kind": "partition", "at": 100, "participants": side}, {"kind": "heal", "at": 400}]
+              for side in ([0, 1, 2], [1, 4], [7])]
     + [[{"kind": "leave", "at": 1, "participants": [1, 2, 3, 4]}, {"kind": "restart", "at": 9_000, "participants": [1, 2, 3, 4]}]],
     "action": [[{"kind": "pay", "at": 5, "participant": 1, "payee": 2, "amount": amount}] for amount in (0.1, 5_000)],
     "hash_rate": [[{"at": 600, "factor": 0.5}], [{"at": 60, "participants": [1], "factor": 8}], [{"at": 10**7, "factor": 2}]],

@@ -53,7 +53,8 @@ class MeasuredRun:
         if not self.is_stream:
             asked = self.settings.get("workload.rounds", 5) * self.settings.get("workload.payments_per_round", 4)
             return None if self.attack else True if made == asked else False if made < 0.95 * asked else None
-        times = [int(row["made_us"]) / 1e6 for row in self.table("payments") if row["payer"] not in self.attackers and row["made_us"]]
+        times = [int(row["made_us"]) / 1e6 for row in self.table("payments")
+                 if row["payer"] not in self.attackers and row["made_us"]]
         span = max(times) if made == self.settings.get("workload.payments_max") else self.span
         found = verdict(made, span * self.settings["workload.payments_per_1000_seconds"] / 1_000)
         # The program knows how many payments were due, so it sees smaller losses than a count can show.
@@ -104,7 +105,8 @@ class MeasuredRun:
         for block in self.blocks:
             if block["miner"] in self.attackers or block["parent"] not in by_number:
                 continue
-            public = [other for other in self.blocks if other["published_us"] and int(other["published_us"]) < int(block["found_us"])]
+            public = [other for other in self.blocks
+                      if other["published_us"] and int(other["published_us"]) < int(block["found_us"])]
             best = max(int(other["height"]) for other in public) if public else 0
             sides = {other["miner"] in self.attackers for other in public if int(other["height"]) == best}
             if sides == {True, False} and int(block["height"]) == best + 1:

@@ -35,7 +35,8 @@ SpreadTime spread_time_of(const World& world) {
     }
     const Duration interval = mean_time_of_block(blocks[world.common_tip()].header.target,
                                                  sum_of(hash_rates(world.scenario())));
-    return {.seconds = static_cast<double>(times.at(one_million / 2).microseconds) / 1e6,
+    const Duration median = times.at(one_million / 2);
+    return {.seconds = static_cast<double>(median.microseconds) / 1e6,
             .block_interval_seconds = static_cast<double>(interval.microseconds) / 1e6};
 }
 
