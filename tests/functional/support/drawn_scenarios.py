@@ -50,7 +50,7 @@ VALUES = {
     "attack.confirmations": [1, 6], "attack.groups": [4],
     "fault": [[{"kind": "partition", "at": 100, "participants": side}, {"kind": "heal", "at": 400}]
               for side in ([0, 1, 2], [1, 4], [7])]
-    + [[{"kind": "leave", "at": 1, "participants": [1, 2, 3, 4]}, {"kind": "restart", "at": 9_000, "participants": [1, 2, 3, 4]}]],
+    + [[{"kind": "leave", "at": 1, "participants": [1, 2, 3, 4]}, {"kind": "restart", "at": 10**5, "participants": [1, 2, 3, 4]}]],
     "action": [[{"kind": "pay", "at": 5, "participant": 1, "payee": 2, "amount": amount}] for amount in (0.1, 5_000)],
     "hash_rate": [[{"at": 600, "factor": 0.5}], [{"at": 60, "participants": [1], "factor": 8}], [{"at": 10**7, "factor": 2}]],
     "attacker": [[{"participant": 5, "hash_share": 0.1}]],

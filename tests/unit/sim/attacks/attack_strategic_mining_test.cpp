@@ -107,8 +107,8 @@ TEST(StrategicMining, ATieSplitsTheNetworkAsAskedFor) {
 TEST(StrategicMining, WithRealWorkTheFinderKeepsItsHashRate) {
     Scenario scenario = race(AttackKind::selfish, 10, 300'000, 1'000'000);
     scenario.network.proof_of_work = ProofOfWork::searched;
-    scenario.network.hashes_per_block = 500;
-    scenario.mining.hash_rate = 1;  // theory needs blocks that are slower than the links
+    scenario.network.hashes_per_block = 5'000;
+    scenario.mining.hash_rate = 100;  // theory needs blocks that are slower than the links
     const AttackRun run{std::move(scenario), line_of(12)};
     ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
     EXPECT_NEAR(run.figure("tie_share").theory.value(), 0.9, 1e-6);
