@@ -17,6 +17,8 @@ import { partsAt } from "./reach";
 export interface Story {
   title: string;
   text: string;
+  /** Tells of the same subject at a later moment. A story without it holds only for its own moment. */
+  retell?: (later: Scene) => Story;
 }
 
 /** What a story is told about. */
@@ -37,6 +39,9 @@ function sentences(text: string): string {
   const whole = capital(first.join(" "));
   return /[.!?]$/.test(whole) ? whole : `${whole}.`;
 }
+
+/** For a story of what has happened, which no later event makes untrue. */
+const lasting = (story: Story): Story => ({ ...story, retell: () => story });
 
 const nameOf = (world: World, who: Owner | null): string => (who === null ? "Somebody" : ownerName(world, who));
 
@@ -74,6 +79,7 @@ export function paymentSpreads({ run, moment }: Scene, number: PaymentNumber): S
   return {
     title: paymentText(run, number),
     text: `The payer has signed it, and it goes from peer to peer. Each checks it before passing it on. ${whereText(run, moment, number)}`,
+    retell: (later) => paymentSpreads(later, number),
   };
 }
 
@@ -102,6 +108,7 @@ export function blockSpreads({ run, moment, names }: Scene, number: BlockNumber)
   return {
     title: miner === null ? `Block ${names[number]} has appeared` : `${nameOf(run.world, miner)} found block ${names[number]}`,
     text: `It contains ${counted(payments.length, "payment")}.${reward} ${soManyHave(run, holders)} it. Each checks a block before building on it.`,
+    retell: (later) => blockSpreads(later, number),
   };
 }
 
@@ -157,29 +164,29 @@ export function roundsOver(): Story {
 
 export function blockRefused({ run, names }: Scene, event: EventOf<"blockRefused">): Story {
   const rule = ruleOf(event.rule);
-  return {
+  return lasting({
     title: `Block ${names[event.block]} is refused`,
     text: `${nameOf(run.world, event.who)} checked it, and it breaks a rule. ${rule.title}. ${rule.meaning}`,
-  };
+  });
 }
 
 export function paymentRefused({ run }: Scene, event: EventOf<"paymentRefused">): Story {
   const rule = ruleOf(event.rule);
   const { from } = payerAndPayee(run.world, run.payments[event.payment]);
-  return {
+  return lasting({
     title: `A payment of ${from}'s coin is refused`,
     text: `${nameOf(run.world, event.who)} does not pass it on. ${rule.title}. ${rule.meaning}`,
-  };
+  });
 }
 
 export function doubleSpend({ run }: Scene, event: EventOf<"doubleSpend" | "paymentRefused">): Story {
   // The payment that was held may be an honest one that only builds on one of the two.
   const { from } = payerAndPayee(run.world, run.payments[event.kind === "doubleSpend" ? event.refused : event.payment]);
   const deed = event.kind === "doubleSpend" ? "has seen both" : "had one of them, and refused the other";
-  return {
+  return lasting({
     title: `${from} has signed two payments of one coin`,
     text: `${nameOf(run.world, event.who)} ${deed}. At most one of them can be in a chain.`,
-  };
+  });
 }
 
 export function crashed(scene: Scene, who: ParticipantNumber): Story {

@@ -14,6 +14,7 @@ import { trailsAt } from "../../src/network/trails";
 import { genesis, participantNumber, paymentNumber } from "../../src/numbers";
 import type { Action, Choice, Start } from "../../src/protocol";
 import { standingsAt } from "../../src/standings";
+import type { Story } from "../../src/story/stories";
 import { tell } from "../../src/story/tell";
 import type { Traveller } from "../../src/view";
 import { Program } from "../browser/program";
@@ -58,6 +59,7 @@ function checkCards(run: Run, what: string): void {
   const unfinished = { ...run, isOver: false, result: undefined };
   const witness = new Witness(run, names);
   const random = randomOf(run.events.length);
+  let retell: Story["retell"];
   for (const [index, event] of run.events.slice(0, eventsMax).entries()) {
     witness.see(event);
     if (run.events.at(index + 1)?.kind === "search" || event.at === 0) continue;
@@ -67,8 +69,12 @@ function checkCards(run: Run, what: string): void {
     const scene = { run, moment, names, ...standingsAt(run, moment) };
     const check = (subject: Partial<Subject>, ...texts: string[]): void =>
       assert.deepEqual(untrue(witness, { block: genesis, payments: [], who: null, at, ...subject }, ...texts), [], `${what} at ${at}: ${texts.join(" | ")}`);
-    const { title, text } = tell(scene);
-    check({}, title, text);
+    const told = tell(scene);
+    check({}, told.title, told.text);
+    // While the run plays, the card may keep to an earlier subject.
+    const kept = retell?.(scene);
+    if (kept) check({}, kept.title, kept.text);
+    retell = told.retell ?? retell;
     // While the run is still simulated, the page does not know the attack's own story.
     const early = tell({ ...scene, run: unfinished });
     check({}, early.title, early.text);
