@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, useSyncExternalStore, type ReactNode } from "react";
+import { Boundary } from "./boundary";
 import { Explorer } from "./explorer/explorer";
 import { Files } from "./files/files";
 import type { Navigation } from "./navigation";
@@ -40,7 +41,9 @@ export function App({ session, navigation }: { session: Session; navigation: Nav
           )}
         </Problem>
       )}
-      {takesFiles && <Files session={session} navigation={navigation} start={start} isOpen={areFilesOpen} setOpen={setFilesOpen} />}
+      <Boundary name="The list of files">
+        {takesFiles && <Files session={session} navigation={navigation} start={start} isOpen={areFilesOpen} setOpen={setFilesOpen} />}
+      </Boundary>
     </>
   );
 }

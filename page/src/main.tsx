@@ -1,12 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 import "./style.css";
-import { createRoot } from "react-dom/client";
 import { App } from "./app";
 import { Navigation } from "./navigation";
+import { openRoot } from "./root";
 import { Session } from "./session";
-import { followTheme } from "./theme";
 
-followTheme();
+const show = openRoot();
 const session = new Session();
 const navigation = new Navigation(session);
 void navigation.open();
@@ -14,5 +13,4 @@ window.addEventListener("pagehide", (event) => {
   // A page that the browser keeps may be shown again.
   if (!event.persisted) session.close();
 });
-const root = document.getElementById("page");
-if (root) createRoot(root).render(<App session={session} navigation={navigation} />);
+show(<App session={session} navigation={navigation} />);

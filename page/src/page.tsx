@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from "react";
+import { Boundary } from "./boundary";
 import { blockNames } from "./branches";
 import { HashView } from "./by_hand/hash";
 import { SignatureView } from "./by_hand/signature";
@@ -116,21 +117,31 @@ export function Page({ session, navigation, shown }: { session: Session; navigat
   return (
     <ClockContext.Provider value={player}>
       <div className={lesson ? "frame in-lesson" : "frame"}>
-        <Header {...props} attack={() => open("attacks")} save={() => open("saving")} />
+        <Boundary name="The menu" shows={run.number}>
+          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} />
+        </Boundary>
         <main className="stage" data-run={run.number} aria-busy={isLoading}>
-          {lesson && <LessonCard {...props} progress={lesson} turn={turn} />}
+          <Boundary name="The lesson" shows={lesson}>
+            {lesson && <LessonCard {...props} progress={lesson} turn={turn} />}
+          </Boundary>
           <div className={`view ${view}`} ref={box}>
             {View !== NeedsSimulation && <Parts {...props} />}
-            <View key={run.number} {...props} />
+            <Boundary name="This view" key={`${run.number} ${view}`}>
+              <View {...props} />
+            </Boundary>
           </div>
         </main>
         <footer className="player">
-          <Controls player={player} playing={playing} isLive={start.kind === "nodes"} />
-          <Timeline run={run} moment={playing.moment} names={names} player={player} />
+          <Boundary name="The time line" shows={run.number}>
+            <Controls player={player} playing={playing} isLive={start.kind === "nodes"} />
+            <Timeline run={run} moment={playing.moment} names={names} player={player} />
+          </Boundary>
         </footer>
       </div>
-      {dialog === "attacks" && <Attacks {...props} close={() => open(null)} />}
-      {dialog === "saving" && <Saving run={run} close={() => open(null)} />}
+      <Boundary name="This window" shows={dialog} close={() => open(null)}>
+        {dialog === "attacks" && <Attacks {...props} close={() => open(null)} />}
+        {dialog === "saving" && <Saving run={run} close={() => open(null)} />}
+      </Boundary>
     </ClockContext.Provider>
   );
 }

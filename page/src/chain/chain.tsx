@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The tree of blocks at the moment that is shown, and beside it what the visitor has chosen.
 import type { ReactNode } from "react";
+import { Boundary } from "../boundary";
 import { headsAt, type Standing, standingsAt } from "../standings";
 import type { ViewProps } from "../view";
 import { BlockDetails } from "./block_details";
@@ -25,7 +26,9 @@ export function Chain(props: ViewProps): ReactNode {
   return (
     <div className="explorer">
       <section className="card chain-picture" aria-label="The tree of blocks">
-        <TreePicture {...props} {...state} />
+        <Boundary name="The tree of blocks">
+          <TreePicture {...props} {...state} />
+        </Boundary>
         <ul className="legend">
           <li>← block before</li>
           {legend
@@ -45,8 +48,12 @@ export function Chain(props: ViewProps): ReactNode {
         </ul>
       </section>
       <aside className="chain-side">
-        <SearchField {...props} isMain={(block) => standings.get(block) === "main"} />
-        <Details {...props} {...state} />
+        <Boundary name="The search">
+          <SearchField {...props} isMain={(block) => standings.get(block) === "main"} />
+        </Boundary>
+        <Boundary name="The details" shows={selection}>
+          <Details {...props} {...state} />
+        </Boundary>
       </aside>
     </div>
   );

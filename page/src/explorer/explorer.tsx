@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a node serves about its own ledger. It needs nothing of the simulation.
 import { useEffect, useRef, useState, useSyncExternalStore, type ReactNode } from "react";
+import { Boundary } from "../boundary";
 import { Logo, ThemeSwitch } from "../header";
 import type { NodeStart } from "../protocol";
 import "../chain/chain.css";
@@ -43,12 +44,18 @@ export function Explorer({ start }: { start: NodeStart }): ReactNode {
           {state ? (
             <div className="explorer node">
               <div className="node-side chain-side">
-                <SearchField state={state} />
+                <Boundary name="The search">
+                  <SearchField state={state} />
+                </Boundary>
                 <Chosen start={start} state={state} selection={selection} />
               </div>
               <div className="node-ledger">
-                <NewestBlocks state={state} selection={selection} showMore={watch.showMore} />
-                <WaitingPayments pool={state.pool} selection={selection} />
+                <Boundary name="The newest blocks">
+                  <NewestBlocks state={state} selection={selection} showMore={watch.showMore} />
+                </Boundary>
+                <Boundary name="The waiting payments">
+                  <WaitingPayments pool={state.pool} selection={selection} />
+                </Boundary>
               </div>
             </div>
           ) : (
@@ -97,10 +104,12 @@ function Chosen({ start, state, selection }: { start: NodeStart; state: NodeStat
           Back to the node
         </a>
       )}
-      {selection === null && <Summary start={start} state={state} />}
-      {selection?.kind === "block" && <BlockDetails key={selection.hash} state={state} hash={selection.hash} />}
-      {selection?.kind === "payment" && <PaymentDetails key={selection.id} state={state} {...selection} />}
-      {selection?.kind === "address" && <AddressDetails key={selection.address} state={state} {...selection} />}
+      <Boundary name="The details" shows={selection}>
+        {selection === null && <Summary start={start} state={state} />}
+        {selection?.kind === "block" && <BlockDetails key={selection.hash} state={state} hash={selection.hash} />}
+        {selection?.kind === "payment" && <PaymentDetails key={selection.id} state={state} {...selection} />}
+        {selection?.kind === "address" && <AddressDetails key={selection.address} state={state} {...selection} />}
+      </Boundary>
     </div>
   );
 }

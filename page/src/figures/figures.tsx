@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What was measured in the whole run, as charts and numbers.
 import type { ReactNode } from "react";
+import { Boundary } from "../boundary";
 import type { ViewProps } from "../view";
 import { Chart } from "./chart";
 import "./figures.css";
@@ -21,12 +22,16 @@ export function Figures({ run }: ViewProps): ReactNode {
     <div className="measured">
       <div className="charts">
         {result.figures.map((figure) => (
-          <Chart key={`${run.number} ${figure.name}`} run={run.number} figure={figure} />
+          <Boundary name="This chart" key={`${run.number} ${figure.name}`}>
+            <Chart run={run.number} figure={figure} />
+          </Boundary>
         ))}
         {result.figures.length === 0 && <p className="card">This run has no charts.</p>}
       </div>
       <aside className="card">
-        <KeyFigures run={run} result={result} />
+        <Boundary name="The key figures">
+          <KeyFigures run={run} result={result} />
+        </Boundary>
       </aside>
     </div>
   );

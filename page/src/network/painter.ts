@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws the network on three canvases, one above the other: links, participants, messages. Each is drawn only when
 // something on it changes.
+import type { Attempt } from "../boundary";
 import { Flights } from "./flights";
 import { Geometry } from "./geometry";
 import { drawLinks, linkChanges } from "./links";
@@ -13,6 +14,7 @@ const stillness = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class Painter {
   readonly geometry: Geometry;
+  private readonly attempt: Attempt;
   private readonly layers: HTMLCanvasElement[];
   private readonly flights = new Flights();
   private palette: Palette = readPalette();
@@ -24,8 +26,9 @@ export class Painter {
   /** What the next frame draws. */
   private due = { links: false, participants: false };
 
-  constructor(layers: HTMLCanvasElement[], scene: Scene) {
+  constructor(layers: HTMLCanvasElement[], scene: Scene, attempt: Attempt) {
     this.layers = layers;
+    this.attempt = attempt;
     this.scene = scene;
     this.geometry = new Geometry(scene.run.world, (text, size) => {
       const context = this.contextOf(0);
@@ -79,7 +82,7 @@ export class Painter {
   }
 
   private plan(): void {
-    if (this.frame === 0) this.frame = requestAnimationFrame(this.draw);
+    if (this.frame === 0) this.frame = requestAnimationFrame(() => this.attempt(this.draw));
   }
 
   private readonly draw = (): void => {

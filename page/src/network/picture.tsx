@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useContext, useEffect, useMemo, useRef, useState, type ReactNode } from "react";
+import { useAttempt } from "../boundary";
 import { ClockContext } from "../clock";
 import type { Moment, Run } from "../moment";
 import type { ByBlock, ParticipantNumber } from "../protocol";
@@ -38,13 +39,14 @@ export function NetworkPicture({ run, moment, names, selection, select, followed
   );
   const latest = useRef({ scene, select });
   latest.current = { scene, select };
+  const attempt = useAttempt();
 
   useEffect(() => {
     const element = box.current;
     if (!element) return undefined;
-    const made = new Painter(Array.from(element.querySelectorAll("canvas")), latest.current.scene);
+    const made = new Painter(Array.from(element.querySelectorAll("canvas")), latest.current.scene, attempt);
     painter.current = made;
-    const resizing = new ResizeObserver(() => made.resize(element.clientWidth, element.clientHeight));
+    const resizing = new ResizeObserver(() => attempt(() => made.resize(element.clientWidth, element.clientHeight)));
     resizing.observe(element);
     const handling = new Handling(element, made, {
       point,
@@ -57,7 +59,7 @@ export function NetworkPicture({ run, moment, names, selection, select, followed
       endTheme();
       made.end();
     };
-  }, [run.world]);
+  }, [run.world, attempt]);
 
   useEffect(() => painter.current?.show(scene), [scene]);
 

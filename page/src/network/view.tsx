@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import { Boundary } from "../boundary";
 import { Participants } from "../participants/participants";
 import { Laboratory } from "../laboratory/laboratory";
 import { Panel } from "../participants/panel";
@@ -15,20 +16,28 @@ export function NetworkView(props: ViewProps & { actions?: ReactNode }): ReactNo
   return (
     <>
       <section className="card network" aria-label="Network">
-        <NetworkPicture run={run} moment={moment} names={names} selection={selection} select={select} followed={followed}>
-          <FollowMenu {...props} />
-        </NetworkPicture>
+        <Boundary name="The network">
+          <NetworkPicture run={run} moment={moment} names={names} selection={selection} select={select} followed={followed}>
+            <FollowMenu {...props} />
+          </NetworkPicture>
+        </Boundary>
       </section>
       <div className="aside">
-        <StoryCard run={run} moment={moment} names={names} followed={followed} />
-        <NewestBlocks {...props} />
-        {selection?.kind === "participant" ? (
-          <Panel {...props} who={selection.number}>
-            {props.actions ?? <Laboratory {...props} who={selection.number} />}
-          </Panel>
-        ) : (
-          <Participants {...props} />
-        )}
+        <Boundary name="The story">
+          <StoryCard run={run} moment={moment} names={names} followed={followed} />
+        </Boundary>
+        <Boundary name="The newest blocks">
+          <NewestBlocks {...props} />
+        </Boundary>
+        <Boundary name="The participants" shows={selection}>
+          {selection?.kind === "participant" ? (
+            <Panel {...props} who={selection.number}>
+              {props.actions ?? <Laboratory {...props} who={selection.number} />}
+            </Panel>
+          ) : (
+            <Participants {...props} />
+          )}
+        </Boundary>
       </div>
     </>
   );

@@ -2,10 +2,9 @@
 // The page on a student's phone.
 import "../../style.css";
 import "./phone.css";
-import { createRoot } from "react-dom/client";
 import { Problem } from "../../problem";
+import { openRoot } from "../../root";
 import { recall, remember } from "../../storage";
-import { followTheme } from "../../theme";
 import { Simulator } from "../../worker/simulator";
 import { Device } from "../device";
 import { Phone } from "./phone";
@@ -19,20 +18,19 @@ async function openDevice(): Promise<Device> {
   });
 }
 
-followTheme();
-const root = createRoot(document.getElementById("page") ?? document.body);
-root.render(<p className="soft phone">Bezant loads …</p>);
+const show = openRoot();
+show(<p className="soft phone">Bezant loads …</p>);
 openDevice().then(
   (device) => {
     // The QR code has the code of the class after the #.
     const code = location.hash.slice(1);
     const isBack = recall("localStorage", "bezant-class-joined") === device.visit().code && (code === "" || code === device.visit().code);
     if (isBack) device.join();
-    root.render(<Phone device={device} code={code} isBack={isBack} />);
+    show(<Phone device={device} code={code} isBack={isBack} />);
   },
   (error: unknown) => {
     const advice = `Reload the page. If that does not help, use a newer browser, or leave its lockdown mode. (${String(error)})`;
-    root.render(
+    show(
       <main className="phone">
         <Problem failure={{ what: "Bezant does not start on this device", advice }}>{null}</Problem>
       </main>,

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frame of a phone's page: who and where the student is, the task, and the screens.
 import { useEffect, useState, type ReactNode } from "react";
+import { Boundary } from "../../boundary";
 import { Problem } from "../../problem";
 import { remember } from "../../storage";
 import { counted } from "../../texts";
@@ -51,7 +52,9 @@ function Lesson(props: ScreenProps): ReactNode {
           </h2>
           <p>{trouble || task.text}</p>
         </section>
-        <Screen {...props} />
+        <Boundary name="This screen" shows={Screen}>
+          <Screen {...props} />
+        </Boundary>
       </main>
       {shown && (
         <nav aria-label="Screens">

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wall after the start: the task, and the views of the page that shows any network.
 import { useState, useSyncExternalStore, type ReactNode } from "react";
+import { Boundary } from "../../boundary";
 import { blockNames } from "../../branches";
 import { Chain } from "../../chain/chain";
 import { ClockContext } from "../../clock";
@@ -131,20 +132,24 @@ export function Lesson(props: WallProps & { run: Run; player: Player }): ReactNo
           </div>
         </header>
         <main className="stage">
-          <TaskBar {...props} loss={task >= firstTaskOf.cut ? lossText(run, moment) : ""} />
+          <Boundary name="The task" shows={task}>
+            <TaskBar {...props} loss={task >= firstTaskOf.cut ? lossText(run, moment) : ""} />
+          </Boundary>
           <div className={`view ${shown}`}>
-            {shown === "people" && <People {...props} />}
-            {shown === "bank" && <BankView {...props} />}
-            {shown === "network" && <NetworkView key={run.number} {...view} actions={<Links {...props} moment={moment} links={run.world.links} who={who} />} />}
-            {shown === "chain" && <Chain key={run.number} {...view} />}
+            <Boundary name="This view" shows={shown}>
+              {shown === "people" && <People {...props} />}
+              {shown === "bank" && <BankView {...props} />}
+              {shown === "network" && <NetworkView key={run.number} {...view} actions={<Links {...props} moment={moment} links={run.world.links} who={who} />} />}
+              {shown === "chain" && <Chain key={run.number} {...view} />}
+            </Boundary>
           </div>
         </main>
         <footer className="player">
           {(shown === "network" || shown === "chain") && (
-            <>
+            <Boundary name="The time line">
               <Controls player={player} playing={playing} isLive />
               <Timeline run={run} moment={moment} names={names} player={player} />
-            </>
+            </Boundary>
           )}
         </footer>
       </div>

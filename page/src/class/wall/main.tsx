@@ -3,9 +3,8 @@
 import "../../style.css";
 import "../../page.css";
 import { useSyncExternalStore, type ReactNode } from "react";
-import { createRoot } from "react-dom/client";
 import { Problem } from "../../problem";
-import { followTheme } from "../../theme";
+import { openRoot } from "../../root";
 import { Lesson } from "./lesson";
 import { Lobby } from "./lobby";
 import { Watch } from "./watch";
@@ -34,7 +33,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
   );
 }
 
-followTheme();
+const show = openRoot();
 const watch = new Watch();
 void watch.follow();
-createRoot(document.getElementById("page") ?? document.body).render(<WallPage watch={watch} />);
+show(<WallPage watch={watch} />);

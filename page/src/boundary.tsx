@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+import { Component, useCallback, useState, type ReactNode } from "react";
+
+interface Props {
+  /** What the children are, as the beginning of a sentence: "The time line". */
+  name: string;
+  /** The children are tried again when this changes. */
+  shows?: unknown;
+  /** Of a part that can be closed, such as a dialog. */
+  close?: () => void;
+  children: ReactNode;
+}
+
+interface State {
+  error: string | null;
+}
+
+/** Keeps an error of its children from the rest of the page: says in their place what failed, and offers a way on. */
+export class Boundary extends Component<Props, State> {
+  override state: State = { error: null };
+
+  static getDerivedStateFromError(error: unknown): State {
+    return { error: String(error) };
+  }
+
+  override componentDidUpdate(before: Props, { error }: State): void {
+    if (error !== null && before.shows !== this.props.shows) this.retry();
+  }
+
+  override render(): ReactNode {
+    const { name, close, children } = this.props;
+    if (this.state.error === null) return children;
+    return (
+      <section className={close ? "card failed problem" : "card failed"} role="alert">
+        <h2>{name} cannot be shown</h2>
+        <p>
+          This is a bug in Bezant: <code>{this.state.error}</code>
+        </p>
+        <p className="problem-buttons">
+          <button type="button" className="primary" onClick={close ?? this.retry}>
+            {close ? "Close" : "Try again"}
+          </button>
+          <button type="button" onClick={() => location.reload()}>
+            Reload the page
+          </button>
+        </p>
+      </section>
+    );
+  }
+
+  private readonly retry = (): void => this.setState({ error: null });
+}
+
+/** Does some work, and hands its error to a boundary. */
+export type Attempt = (work: () => void) => void;
+
+/** For work that React does not call, such as drawing in a frame. Its error would otherwise reach no boundary. */
+export function useAttempt(): Attempt {
+  const [failure, fail] = useState<{ error: unknown } | null>(null);
+  if (failure) throw failure.error;
+  return useCallback((work) => {
+    try {
+      work();
+    } catch (error) {
+      fail({ error });
+    }
+  }, []);
+}

@@ -1,0 +1,13 @@
+// SPDX-License-Identifier: Apache-2.0
+import type { ReactNode } from "react";
+import { createRoot } from "react-dom/client";
+import { Boundary } from "./boundary";
+import { followTheme } from "./theme";
+
+/** Prepares the document as every page needs it. Gives the function that shows the page's content. */
+export function openRoot(): (content: ReactNode) => void {
+  const element = document.getElementById("page") ?? document.body;
+  followTheme();
+  const root = createRoot(element);
+  return (content) => root.render(<Boundary name="This page">{content}</Boundary>);
+}
