@@ -3,11 +3,13 @@ import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { Boundary } from "./boundary";
 import { followTheme } from "./theme";
+import { allowTranslation } from "./translation";
 
 /** Prepares the document as every page needs it. Gives the function that shows the page's content. */
 export function openRoot(): (content: ReactNode) => void {
   const element = document.getElementById("page") ?? document.body;
   followTheme();
+  allowTranslation(element);
   const root = createRoot(element);
   return (content) => root.render(<Boundary name="This page">{content}</Boundary>);
 }

@@ -23,7 +23,7 @@ export function HashView({ run }: ViewProps): ReactNode {
       ) : (
         <>
           <h3>Its hash (SHA-256)</h3>
-          <output className="whole-hash">
+          <output className="whole-hash" translate="no">
             {Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : digit))}
           </output>
           <p>{before === "" ? "Change one letter." : `Your last change altered ${Array.from(hash).filter(isChanged).length} of the 64 digits.`}</p>

@@ -40,7 +40,7 @@ export function SignatureView(props: ViewProps): ReactNode {
   const choice = (label: string, value: ParticipantNumber, set: (who: ParticipantNumber) => void): ReactNode => (
     <select aria-label={label} value={value} onChange={({ target }) => set(participantNumber(Number(target.value)))}>
       {participants.map(({ name }, number) => (
-        <option key={number} value={number}>
+        <option key={number} value={number} translate="no">
           {name}
         </option>
       ))}
@@ -72,7 +72,7 @@ export function SignatureView(props: ViewProps): ReactNode {
         </button>
         with the secret key of {choice("Signer", signer, setSigner)}
       </p>
-      <textarea aria-label="Signature" className="signature-digits" value={signature} spellCheck={false} onChange={({ target }) => setEdited(target.value)} />
+      <textarea aria-label="Signature" className="signature-digits" translate="no" value={signature} spellCheck={false} onChange={({ target }) => setEdited(target.value)} />
       <p role="status" className={`verdict ${look}`} aria-busy={!signing.isCurrent || (isWhole && !check.isCurrent)}>
         {text}
       </p>

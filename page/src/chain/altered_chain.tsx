@@ -44,7 +44,7 @@ export function AlteredChain({ altered, run, names }: Props): ReactNode {
                       <code>{start(hash)}</code>
                     ) : (
                       <>
-                        <s>{start(before)}</s> <code>{start(hash)}</code>
+                        <s translate="no">{start(before)}</s> <code>{start(hash)}</code>
                       </>
                     )}
                   </dd>

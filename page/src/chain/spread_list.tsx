@@ -24,7 +24,7 @@ export function SpreadList({ run, moment, what, select }: ViewProps & { what: Tr
         {shown.map(({ who, at, refused }) => (
           <li key={who}>
             <button type="button" className="plain" onClick={() => select({ kind: "participant", number: who })}>
-              {participants[who].name}
+              <bdi>{participants[who].name}</bdi>
             </button>
             <span className="spread-bar" aria-hidden="true">
               <i className={refused ? "refused" : ""} style={{ width: `${(100 * (at - start)) / longest}%` }} />

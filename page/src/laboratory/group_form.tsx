@@ -28,7 +28,7 @@ export function GroupForm(props: ViewProps & Faults & { who: ParticipantNumber }
           {participants.map(({ name }, number) => (
             <label key={number}>
               <input type="checkbox" checked={group.has(number)} onChange={() => toggle(number)} />
-              {name}
+              <bdi>{name}</bdi>
             </label>
           ))}
         </div>

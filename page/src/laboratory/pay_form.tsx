@@ -26,7 +26,7 @@ export function PayForm({ run, moment, act, now, who }: ViewProps & { who: Parti
         <select value={payee} onChange={(event) => setPayee(participantNumber(Number(event.target.value)))}>
           {participants.map(({ name }, number) =>
             number === who ? null : (
-              <option key={number} value={number}>
+              <option key={number} value={number} translate="no">
                 {name}
               </option>
             ),

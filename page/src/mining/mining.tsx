@@ -37,7 +37,7 @@ export function Mining(props: ViewProps): ReactNode {
   const miner = (
     <select aria-label="Miner" value={who} onChange={({ target }) => select({ kind: "participant", number: participantNumber(Number(target.value)) })}>
       {run.world.participants.map(({ name }, number) => (
-        <option key={number} value={number}>
+        <option key={number} value={number} translate="no">
           {name}
         </option>
       ))}

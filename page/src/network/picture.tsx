@@ -85,7 +85,7 @@ export function NetworkPicture({ run, moment, names, selection, select, followed
         <canvas />
         {pointed !== null && name && (
           <p className="pointed">
-            {name}, block {names[moment.tips[pointed]]}
+            <bdi>{name}</bdi>, block {names[moment.tips[pointed]]}
           </p>
         )}
       </div>

@@ -35,7 +35,7 @@ export function Panel(props: ViewProps & { who: ParticipantNumber; children: Rea
     <section className="card panel" onKeyDown={(event) => event.key === "Escape" && select(null)}>
       <header>
         <h2 ref={heading} tabIndex={-1}>
-          {name}
+          <bdi>{name}</bdi>
           {isAttacker && <span className="attacker"> attacker</span>}
         </h2>
         <button type="button" className="plain soft" onClick={() => select(null)}>

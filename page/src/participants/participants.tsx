@@ -43,7 +43,7 @@ function Table({ run, moment, names, select }: ViewProps): ReactNode {
               <td>
                 <button type="button" className="plain">
                   <i className={`mark ${looks[who]}`} />
-                  {name}
+                  <bdi>{name}</bdi>
                   {isAttacker && <span className="attacker"> attacker</span>}
                 </button>
               </td>

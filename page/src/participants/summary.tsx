@@ -54,7 +54,7 @@ export function Summary({ run, moment, names, select }: ViewProps): ReactNode {
         {found.slice(0, mostFound).map((who) => (
           <li key={who}>
             <button type="button" onClick={() => select({ kind: "participant", number: who })}>
-              {all[who].name}
+              <bdi>{all[who].name}</bdi>
             </button>
           </li>
         ))}

@@ -56,7 +56,7 @@ export function Classmate(props: ScreenProps & { label: string; seat: Seat; choo
         {others
           .sort((one, other) => one.name.localeCompare(other.name))
           .map(({ seat, name, key }) => (
-            <option key={seat} value={seat}>
+            <option key={seat} value={seat} translate="no">
               {name} · {key.slice(0, 4)}
             </option>
           ))}
