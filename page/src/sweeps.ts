@@ -1,8 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useEffect, useState } from "react";
 import { ask, askRun, cancelRun, failureOf, pause } from "./program";
-import type { Choice, Estimate, Failure, Measure, Sweep } from "./protocol";
-import { durationText, shareText } from "./texts";
+import type { Choice, Failure, Sweep } from "./protocol";
 
 interface Sweeps {
   /** Of the choices that have begun, in their order. */
@@ -49,17 +48,4 @@ export function useSweeps(choices: Choice[]): Sweeps {
     return () => fetching.abort();
   }, [choices]);
   return state;
-}
-
-export function measureText(value: number, unit: Measure["unit"]): string {
-  if (unit === "seconds") return durationText(value);
-  return unit === "number" ? value.toLocaleString("en", { maximumSignificantDigits: 3 }) : shareText(value);
-}
-
-/** "31.2 to 34.0 %"; empty if there is no interval yet. */
-export function intervalText({ interval }: Estimate, unit: Measure["unit"]): string {
-  if (!interval) return "";
-  const [low, high] = interval.map((value) => measureText(value, unit));
-  const ending = /\s\D+$/.exec(high)?.[0] ?? "";
-  return `${ending !== "" && low.endsWith(ending) ? low.slice(0, -ending.length) : low} to ${high}`;
 }

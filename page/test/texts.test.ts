@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { search } from "../src/chain/search";
+import { commonRange, intervalText } from "../src/estimates";
 import { deedsIn, withFault } from "../src/laboratory/faults";
 import { changeText } from "../src/moment";
 import { blockNumber, genesis } from "../src/numbers";
@@ -15,6 +16,18 @@ void test("the sign of a change stands next to its digits, even if they are not 
 
 void test("a small share does not read as none, nor a large one as all", () => {
   assert.deepEqual([0, 1e-9, 0.001, 0.35, 0.4162, 0.9999, 1].map(shareText), ["0 %", "< 0.001 %", "0.1 %", "35 %", "41.6 %", "> 99.9 %", "100 %"]);
+});
+
+void test("an interval does not begin below 0", () => {
+  assert.equal(intervalText({ interval: [-0.0129, 0.0367] }, "number"), "0 to 0.0367");
+});
+
+void test("two means differ only if their intervals are apart", () => {
+  const low = { mean: 2, interval: [1, 3] as [number, number] };
+  assert.deepEqual(commonRange(low, { mean: 4, interval: [3, 5] }), { interval: [1, 5] });
+  assert.equal(commonRange(low, { mean: 5, interval: [4, 6] }), null);
+  assert.equal(commonRange({ mean: 5, interval: [4, 6] }, low), null);
+  assert.deepEqual(commonRange(low, { mean: 9 }), {});
 });
 
 void test("a crash and its restart are one thing that the visitor has done", () => {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run beside its control: the same world with an honest attacker, or without what the visitor has done.
 import { type ReactNode, useMemo } from "react";
+import { Boundary } from "../boundary";
 import { blockNames } from "../branches";
 import { useTime } from "../clock";
 import { deedsIn } from "../laboratory/faults";
@@ -10,7 +11,7 @@ import { NetworkPicture } from "../network/picture";
 import { counted, sentence, timeText } from "../texts";
 import type { ViewProps } from "../view";
 import "./compare.css";
-import { firstDifference, movedText, rowsOf } from "./differences";
+import { aimText, firstDifference, movedText, rowsOf, verdictText } from "./differences";
 import { ManySeeds } from "./many_seeds";
 import { controlOf, useOtherRun } from "./other_run";
 
@@ -21,10 +22,26 @@ export function Compare(props: ViewProps): ReactNode {
   if (!isAttack && choice.actions.length === 0) return <NothingToCompare {...props} />;
   const problem = failure ?? control?.failure ?? (isAttack ? run.failure : undefined);
   return (
-    <div className={isAttack ? "comparison" : "comparison of-actions"}>
-      {run.result?.attack && (
-        <section className="card moved">
-          <h2>{movedText(run)}</h2>
+    <div className="comparison">
+      {isAttack ? (
+        <>
+          <Boundary name="The verdict">
+            <Verdict {...props} />
+          </Boundary>
+          <Boundary name="The table of many seeds">
+            <ManySeeds {...props} />
+          </Boundary>
+        </>
+      ) : (
+        <section className="card differences">
+          <h2>This seed: who happened to mine</h2>
+          {control?.result && run.result ? (
+            <Differences {...props} control={control} />
+          ) : (
+            <p className="soft" role="status">
+              {(problem ?? run.failure) ? "A run broke off, so it has no result." : "What differs at the end is shown when both runs are over."}
+            </p>
+          )}
         </section>
       )}
       <section className="card half">
@@ -35,28 +52,41 @@ export function Compare(props: ViewProps): ReactNode {
       </section>
       <section className="card half">
         <h2>{isAttack ? titled(run.world.attack) : "With what you have done"}</h2>
-        <p>{isAttack ? attackText(props) : `${counted(deedsIn(choice.actions), "thing")} changed.`}</p>
+        <p>
+          {!isAttack && `${counted(deedsIn(choice.actions), "thing")} changed. `}
+          {control?.result && run.result && <Parting {...props} control={control} />}
+        </p>
         <NetworkPicture run={run} moment={moment} names={names} selection={selection} select={select} />
-      </section>
-      {isAttack && <ManySeeds {...props} />}
-      <section className="card differences">
-        <h2>This seed: who happened to mine</h2>
-        {control?.result && run.result ? (
-          <Differences {...props} control={control} />
-        ) : (
-          <p className="soft" role="status">
-            {(problem ?? run.failure) ? "A run broke off, so it has no result." : "What differs at the end is shown when both runs are over."}
-          </p>
-        )}
       </section>
     </div>
   );
 }
 
-function attackText({ start, run }: ViewProps): string {
-  const meaning = start.attacks.find(({ name }) => name === run.world.attack)?.meaning ?? "";
-  const attacker = run.world.participants.find(({ isAttacker }) => isAttacker)?.name;
-  return attacker ? `${attacker} tries to ${meaning}.` : sentence(meaning);
+/** What the attack sets out to do, and whether it did. */
+function Verdict({ start, run }: ViewProps): ReactNode {
+  const attack = run.result?.attack;
+  return (
+    <section className="card outcome" aria-busy={!run.isOver}>
+      <p>{aimText(run, start.attacks)}</p>
+      <h2>{attack ? verdictText(attack) : run.failure ? "The run broke off" : "The run is being simulated …"}</h2>
+      {attack && (
+        <>
+          <p>{sentence(movedText(run))}</p>
+          <p className="soft small detail">{sentence(attack.detail)}</p>
+        </>
+      )}
+    </section>
+  );
+}
+
+function Parting({ run, control, seek }: ViewProps & { control: Run }): ReactNode {
+  const first = useMemo(() => firstDifference(control, run), [control, run]);
+  if (first === null) return null;
+  return (
+    <button type="button" className="plain link" onClick={() => seek(first)}>
+      The runs part at {timeText(first)}.
+    </button>
+  );
 }
 
 function ControlPicture({ run, moment, selection, select }: ViewProps): ReactNode {
@@ -67,8 +97,7 @@ function ControlPicture({ run, moment, selection, select }: ViewProps): ReactNod
   return <NetworkPicture run={run} moment={same} names={blockNames(run)} selection={selection} select={select} />;
 }
 
-function Differences({ run, control, choice, seek }: ViewProps & { control: Run }): ReactNode {
-  const first = useMemo(() => firstDifference(control, run), [control, run]);
+function Differences({ run, control, choice }: ViewProps & { control: Run }): ReactNode {
   const rows = useMemo(() => rowsOf(control, run, choice.actions), [control, run, choice]);
   return (
     <>
@@ -76,8 +105,8 @@ function Differences({ run, control, choice, seek }: ViewProps & { control: Run 
         <thead>
           <tr>
             <th scope="col">at the end</th>
-            <th scope="col">{run.world.attack === "" ? "without you" : "honest"}</th>
-            <th scope="col">{run.world.attack === "" ? "with you" : "attack"}</th>
+            <th scope="col">without you</th>
+            <th scope="col">with you</th>
           </tr>
         </thead>
         <tbody>
@@ -90,15 +119,7 @@ function Differences({ run, control, choice, seek }: ViewProps & { control: Run 
           ))}
         </tbody>
       </table>
-      <p className="soft small">
-        Any change deals the luck of mining anew, so one run says little about rewards.{" "}
-        {first !== null && (
-          <button type="button" className="plain link" onClick={() => seek(first)}>
-            The runs part at {timeText(first)}.
-          </button>
-        )}
-      </p>
-      {run.result?.attack && <p>{sentence(run.result.attack.detail)}</p>}
+      <p className="soft small">Any change deals the luck of mining anew, so one run says little about rewards.</p>
     </>
   );
 }

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // In what two runs of one seed differ.
 import { shortAmount } from "../amounts";
+import type { AttackRow } from "../attack_row";
 import { ownerName, totalOf } from "../chain/owners";
 import { amountText, type Run } from "../moment";
-import type { Action, Block, ParticipantNumber } from "../protocol";
+import type { Action, Block, ParticipantNumber, Result } from "../protocol";
 import { finalChainOf } from "../standings";
 
 const mostSubjects = 3;
@@ -19,22 +20,30 @@ export function firstDifference(plain: Run, changed: Run): number | null {
   return next?.at ?? null;
 }
 
+const attackerName = ({ participants }: Run["world"]): string => participants.find(({ isAttacker }) => isAttacker)?.name ?? "The attacker";
+
+/** What the attack of this run sets out to do; empty if it is not among these. */
+export function aimText({ world }: Run, attacks: AttackRow[]): string {
+  const attack = attacks.find(({ name }) => name === world.attack);
+  return attack ? `${attackerName(world)} tries to ${attack.meaning}.` : "";
+}
+
+export const verdictText = ({ succeeded }: NonNullable<Result["attack"]>): string => `The attack ${succeeded ? "succeeded" : "failed"} in this run`;
+
 /** The money that an attack has moved, in a run that is over. The rewards of miners do not count. */
 export function movedText({ world, result }: Run): string {
   const loss = result?.attack?.loss;
   if (!loss) return "The attack took nobody's coins";
-  const attacker = world.participants.find(({ isAttacker }) => isAttacker)?.name ?? "The attacker";
-  return `${attacker} took back ${amountText(loss.amount)} BZT from ${ownerName(world, loss.victim)}`;
+  return `${attackerName(world)} took back ${amountText(loss.amount)} BZT from ${ownerName(world, loss.victim)}`;
 }
 
-/** The attacker, or else those whom the visitor has let do something. */
-function subjectsOf({ world }: Run, actions: Action[]): ParticipantNumber[] {
-  const attackers = world.participants.flatMap(({ isAttacker }, who) => (isAttacker ? [who] : []));
+/** Those whom the visitor has let do something. */
+function subjectsOf(actions: Action[]): ParticipantNumber[] {
   const named = actions.flatMap((action) => {
     if (action.kind === "pay") return [action.participant, action.payee];
     return "participant" in action ? [action.participant] : "participants" in action ? action.participants : [];
   });
-  return attackers.length > 0 ? attackers : Array.from(new Set(named)).slice(0, mostSubjects);
+  return Array.from(new Set(named)).slice(0, mostSubjects);
 }
 
 /** What both runs came to: a name, the control's value, and the run's. Both must have a result. */
@@ -42,7 +51,7 @@ export function rowsOf(control: Run, changed: Run, actions: Action[]): [string, 
   const row = (what: string, value: (run: Run) => string): [string, string, string] => [what, value(control), value(changed)];
   const count = (what: string, value: (run: Run) => number | undefined): [string, string, string] =>
     row(what, (run) => (value(run) ?? 0).toLocaleString("en"));
-  const subjects = subjectsOf(changed, actions).flatMap((who) => {
+  const subjects = subjectsOf(actions).flatMap((who) => {
     const name = ownerName(changed.world, who);
     const mined = (run: Run): Block[] => run.blocks.filter(({ miner }, block) => miner === who && finalChainOf(run).has(block));
     return [

@@ -6,7 +6,7 @@ import { eventually, visits } from "./visit";
 const visit = visits();
 
 visit("an attack is run, and compared with the same run without it", async (visitor) => {
-  const { page, program } = visitor;
+  const { page } = visitor;
   await visitor.open("#scenario=classroom&set=seed=1&at=0");
   await visitor.press("Try an attack");
   await page.getByRole("radio", { name: /^Majority/ }).check();
@@ -18,8 +18,33 @@ visit("an attack is run, and compared with the same run without it", async (visi
   await page.getByRole("heading", { name: result.attack.succeeded ? "The attack succeeded" : "The attack failed" }).waitFor();
 
   await visitor.press("Compare");
-  const settings = ["seed=1", "attack.kind=majority"];
-  const plain = await program.simulate({ scenario: "classroom", settings, actions: [], control: result.height });
+  await page.locator(".outcome").getByText(/^Judy took back [\d.]+ BZT from Grace\.$/).waitFor();
+  await page.getByRole("heading", { name: "Over 100 seeds", exact: true }).waitFor();
+  assert.match(await page.locator(".many-seeds tbody tr").first().innerText(), /^the attack succeeds\s+100 %\s+96\.3 to 100 %\s+100 %$/);
+  assert.equal(await page.getByRole("img", { name: /^Network of 10 participants/ }).count(), 2);
+});
+
+visit(
+  "Compare leads with the verdict, and shows no difference that is luck",
+  async (visitor) => {
+    const { page } = visitor;
+    await visitor.open("#scenario=classroom&set=seed=1&set=attack.kind=forge&view=compare&at=0");
+    await page.getByRole("heading", { name: "Over 100 seeds", exact: true }).waitFor();
+    assert.match(await page.locator(".outcome").innerText(), /^Judy tries to spend coins of others.*\s+The attack failed in this run\s/);
+    const [verdict, network, player] = await Promise.all([".outcome", ".half", ".player"].map((part) => page.locator(part).first().boundingBox()));
+    assert.ok(verdict && network && player && verdict.y + verdict.height <= Math.min(network.y, player.y));
+    assert.match(await page.getByRole("row", { name: /share of the main chain/ }).innerText(), /chain\s+no clear difference\s+both within [\d.]+ to [\d.]+ %\s*$/);
+    assert.doesNotMatch(await page.getByRole("main").innerText(), /Judy's (balance|rewards|blocks)/);
+  },
+  { viewport: { width: 1366, height: 680 } },
+);
+
+visit("what the visitor has done is compared with the same run without it", async (visitor) => {
+  const { page, program } = visitor;
+  await visitor.open("#scenario=classroom&set=seed=1&do=pay:3:2:1:700000000&view=compare&at=0");
+  const changed = await visitor.run();
+  assert.ok(changed.result, changed.failure?.what);
+  const plain = await program.simulate({ scenario: "classroom", settings: ["seed=1"], actions: [] });
   const expected = [
     ["stale blocks", (run: Run) => run.result?.blocks.stale],
     ["length of the main chain", (run: Run) => run.result?.height],
@@ -29,15 +54,11 @@ visit("an attack is run, and compared with the same run without it", async (visi
     const rows = await page.locator(".differences tbody tr").allInnerTexts();
     assert.ok(rows.length > 0);
     for (const [what, count] of expected) {
-      const [before, after] = [count(plain), count(attacked)];
+      const [before, after] = [count(plain), count(changed)];
       const shown = rows.find((row) => row.startsWith(what))?.trimEnd();
       assert.equal(shown, `${what}\t${before}\t${after}`);
     }
   });
-  await page.getByRole("heading", { name: /^Judy took back [\d.]+ BZT from Grace$/ }).waitFor();
-  await page.getByRole("heading", { name: "Over 100 seeds", exact: true }).waitFor();
-  assert.match(await page.locator(".many-seeds tbody tr").first().innerText(), /^the attack succeeds\s+100 %\s+96\.3 to 100 %\s+100 %$/);
-  assert.equal(await page.getByRole("img", { name: /^Network of 10 participants/ }).count(), 2);
 });
 
 visit("the picture of the control goes on between the events of the run", async (visitor) => {

@@ -19,7 +19,7 @@ const subjects: Partial<Record<ViewName, string>> = {
   hash: "textarea, .whole-hash",
   signature: ".fields, .verdict",
   figures: "aside section > h2, aside section b",
-  compare: ".moved, .many-seeds tbody tr:first-child",
+  compare: ".outcome, .many-seeds tbody tr:first-child",
 };
 
 /** Those of these elements that are missing, or not whole on the screen, or that hide a part of their content. */

@@ -225,6 +225,8 @@ const claims: Record<string, Claim> = {
   },
   "{*} has published the branch, and the block with the payment is stale": (w, s, name) =>
     !w.isHonest(w.who(name)) && isStale(w, s.block) && narrow(s, (one) => w.run.blocks[s.block].payments.includes(one) && w.confirmed(one) === 0),
+  "{*} tries to {*}": (w, _, name) => w.run.world.attack !== "" && !w.isHonest(w.who(name)),
+  "The attack (succeeded|failed) in this run": (w, _, word) => w.run.result?.attack?.succeeded === (word === "succeeded"),
   "{*} took back {N} BZT from {*}": (w, s, from, amount, to) =>
     !w.isHonest(w.who(from)) &&
     (s.payments = paymentsOf(w, from, to)).some((one) => end(w).confirmed(one) + end(w).waiting(one) === 0 && isAmount(amount, w.run.payments[one].outputs[0].amount)),

@@ -6,7 +6,7 @@ import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { blockNames } from "../../src/branches";
 import { blockText, blockTitle, paymentState, paymentTitle } from "../../src/chain/sentences";
-import { movedText } from "../../src/compare/differences";
+import { aimText, movedText, verdictText } from "../../src/compare/differences";
 import { lessons } from "../../src/lessons/lessons_list";
 import { searchesIn } from "../../src/mining/searches";
 import { Replay, type Run } from "../../src/moment";
@@ -125,7 +125,10 @@ for (const { name } of start.attacks) {
       const [run, what] = await simulate({ scenario: name === "eclipse" ? name : "classroom", settings, actions: [] });
       checkCards(run, what);
       const subject = { block: genesis, payments: [], who: null, at: run.now };
-      const isTakenBack = run.result?.attack?.succeeded && /race|finney|vector76|majority|partition/.test(name);
+      assert.ok(run.result?.attack);
+      const verdict = [aimText(run, start.attacks), verdictText(run.result.attack)];
+      assert.deepEqual(untrue(new Witness(run, blockNames(run)), subject, ...verdict), [], what);
+      const isTakenBack = run.result.attack.succeeded && /race|finney|vector76|majority|partition/.test(name);
       if (isTakenBack) assert.deepEqual(untrue(new Witness(run, blockNames(run)), subject, movedText(run)), [], what);
       else assert.equal(movedText(run), "The attack took nobody's coins", what);
     }
