@@ -68,6 +68,15 @@ export function refusalOf(files: OwnFile[], added: { name: string; size: number 
   return `That would be ${bytes.toLocaleString("en")} bytes, and the page takes ${bytesMax.toLocaleString("en")}. ${advice}`;
 }
 
+/** Why this file is not taken, if it is in one of Bezant's binary formats (docs/formats.md); otherwise null. */
+export function binaryRefusalOf(name: string, bytes: Uint8Array): string | null {
+  const magic = String.fromCharCode(...bytes.subarray(0, 4));
+  if (!magic.startsWith("\x89BZ")) return null;
+  const takes = "The page takes a scenario, a network or a list of names.";
+  if (!magic.endsWith("T")) return `“${name}” is a file of Bezant's wallet. ${takes}`;
+  return `“${name}” is a ledger, which the command “bezant verify” checks. ${takes} To see a saved run again, drop its scenario.toml.`;
+}
+
 /** Gives one file this role. The file that had the role becomes spare. */
 export function withRole(files: OwnFile[], name: string, role: Role): OwnFile[] {
   return files.map((file) => (file.name === name ? { ...file, role } : file.role === role ? { ...file, role: "spare" } : file));

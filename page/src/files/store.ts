@@ -2,7 +2,7 @@
 // The files that the visitor has given the page. They outlive a reload if the browser has room, but not the tab.
 import { useSyncExternalStore } from "react";
 import { recall, remember } from "../storage";
-import { type OwnFile, ownFile, refusalOf, withFiles } from "./own_file";
+import { binaryRefusalOf, type OwnFile, ownFile, refusalOf, withFiles } from "./own_file";
 
 interface State {
   files: OwnFile[];
@@ -41,8 +41,9 @@ export async function addFiles(added: File[]): Promise<boolean> {
   const loaded: OwnFile[] = [];
   for (const file of refusal === null ? added : []) {
     const content = await file.arrayBuffer().catch(() => null);
-    if (content) loaded.push(ownFile(file.name, new Uint8Array(content)));
-    else refusal = `The browser cannot read “${file.name}”. If it is a folder, choose the files in it.`;
+    const bytes = content && new Uint8Array(content);
+    refusal ??= bytes ? binaryRefusalOf(file.name, bytes) : `The browser cannot read “${file.name}”. If it is a folder, choose the files in it.`;
+    if (bytes && refusal === null) loaded.push(ownFile(file.name, bytes));
   }
   if (refusal === null) setFiles(withFiles(current.files, loaded));
   else change({ ...current, refusal });

@@ -114,3 +114,10 @@ visit("ledger, report and charts are saved", async (visitor) => {
   command("simulate", "classroom", "--seed", "4", "--out", out);
   assert.ok(readFileSync(ledger.path).equals(readFileSync(join(out, "ledger.bzt"))), "it is the ledger of this run");
 });
+
+visit("a saved ledger that is dropped is called a ledger, and is not taken", async (visitor) => {
+  await visitor.open("#scenario=classroom&set=workload.rounds=1&at=0");
+  await visitor.drop({ "ledger.bzt": Buffer.from("89425a540d0a1a0a01000000", "hex") });
+  assert.match(await visitor.page.getByRole("alert").innerText(), /^“ledger.bzt” is a ledger, which the command “bezant verify” checks/);
+  assert.deepEqual(await roles(visitor), []);
+});
