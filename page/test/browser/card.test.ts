@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The story card while a run plays. The tests move the browser's clock themselves.
 import assert from "node:assert/strict";
+import { rooms } from "./rooms";
 import { visits, type Visitor } from "./visit";
 
 const visit = visits();
@@ -30,3 +31,21 @@ visit("while a run plays, the card counts the mempools that the table shows", as
   assert.deepEqual(counts.filter(({ card, table }) => Number(card) !== table), []);
   assert.ok(new Set(counts.map(({ table }) => table)).size >= 3, "the payment spreads meanwhile");
 });
+
+visit(
+  "on a phone the whole picture is on the first screen, and stays in its place while the card changes",
+  async (visitor) => {
+    const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&at=0", 50, () => {
+      const [picture, heading, player] = [".card.network", ".story h2", ".player"].map((part) => document.querySelector(part)?.getBoundingClientRect());
+      return {
+        text: document.querySelector(".story")?.textContent,
+        top: picture?.top,
+        isInSight: [picture, heading].every((part) => part && player && part.bottom <= player.top),
+      };
+    });
+    assert.ok(new Set(looks.map(({ text }) => text)).size > 2);
+    assert.equal(new Set(looks.map(({ top }) => top)).size, 1);
+    assert.ok(looks.every(({ isInSight }) => isInSight));
+  },
+  rooms.phone,
+);
