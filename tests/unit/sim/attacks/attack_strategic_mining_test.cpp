@@ -153,7 +153,6 @@ TEST(StrategicMining, WorksOnAnyNetworkWithRealWorkAndPayments) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(6); ++seed) {
         Scenario scenario = test::attacked(test::classroom(seed), AttackKind::optimal_selfish, 9);
         scenario.network.hashes_per_block = 500;
-        scenario.mining.hash_rate = 1;  // theory needs blocks that are slower than the links
         scenario.workload.kind = WorkloadKind::stream;
         scenario.workload.blocks = 60;
         scenario.workload.payments_per_1000_seconds = 500;
