@@ -285,9 +285,9 @@ void World::Parts::pay(PaymentSource source, ParticipantId payer, ParticipantId 
 
 std::optional<Duration> World::Parts::run_own_workload() {
     is_in_own_workload = true;
-    const std::optional<Duration> pause = scenario.own.workload(self);
+    const std::optional<Duration> wait = scenario.own.workload(self);
     is_in_own_workload = false;
-    return pause;
+    return wait;
 }
 
 bool World::Parts::wants_more() const {
