@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # The WebAssembly modules: the simulator, bezant.wasm.gz, and the phone of a student, phone.wasm.gz.
 set(folder ${PROJECT_SOURCE_DIR}/src/web/module)
-# Most of a run's time is spent in these layers. The others are optimised for size.
-foreach(layer base crypto chain participant sim)
+# Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB, and
+# costs about a tenth of the speed.
+foreach(layer base crypto chain participant)
   target_compile_options(bezant_${layer} PRIVATE -O2)
 endforeach()
 set(exports request_buffer answer reply_data reply_bytes reply_type advance)
