@@ -131,7 +131,9 @@ TEST(CompactBlockRelay, RequestsExactlyThePaymentsThatThePoolLacks) {
     std::uint64_t incomplete = 0;
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(2); ++seed) {
         Random random{seed};
-        World world{while_payments_spread(seconds(2), seed), random_graph(random, 30)};
+        Scenario scenario = while_payments_spread(seconds(2), seed);
+        scenario.keys_given = {"network.allocation_coins"};  // one coin each
+        World world{scenario, random_graph(random, 30)};
         LackedCounts lacked{world};
         world.add_observer(lacked);
         const auto summary = world.run();
