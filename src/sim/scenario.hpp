@@ -185,6 +185,7 @@ struct Fault {
 enum class ActionKind : std::uint8_t {
     pay,
     mine,  ///< the participant mines until it has found a block
+    hand,  ///< it signs a payment without its wallet, and gives it only to the payee
 };
 
 /// What the user of a participant does at a given moment, in addition to the workload. One
@@ -193,9 +194,11 @@ struct Action {
     ActionKind kind{};
     Duration at{};  ///< since the start
     std::uint32_t participant = 0;
-    std::uint32_t payee = 0;  ///< pay: who gets the money
+    std::uint32_t payee = 0;  ///< pay, hand: who gets the money
     Amount amount = bezants(1);
     Amount fee{100'000};
+    /// hand: whose coin is spent, if not the participant's own.
+    std::optional<std::uint32_t> owner{};
 };
 
 /// Random faults until some moment, at which all are repaired. Key prefix: chaos.

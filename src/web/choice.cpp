@@ -59,13 +59,14 @@ Result<void> read_action(const boost::json::value& value, Choice& choice) {
     JsonReader reader{value, "an action"};
     const std::string kind = reader.text("kind");
     const Duration at{std::llround(reader.seconds("at") * 1e6)};
-    if (kind == "pay") {
+    if (kind == "pay" || kind == "hand") {
         choice.actions.push_back(
-            {.kind = sim::ActionKind::pay,
+            {.kind = kind == "pay" ? sim::ActionKind::pay : sim::ActionKind::hand,
              .at = at,
              .participant = participant(reader, "participant"),
              .payee = participant(reader, "payee"),
              .amount = Amount{reader.whole_number("amount", exact_number_max)}});
+        if (kind == "hand") choice.actions.back().owner = participant(reader, "owner");
     } else if (kind == "mine") {
         choice.actions.push_back({.kind = sim::ActionKind::mine,
                                   .at = at,
@@ -75,7 +76,7 @@ Result<void> read_action(const boost::json::value& value, Choice& choice) {
                                              &std::pair<std::string_view, sim::FaultKind>::first);
         if (known == fault_kinds.end()) {
             reader.fail("kind",
-                        "give pay, mine, partition, heal, crash, restart, disconnect or "
+                        "give pay, mine, hand, partition, heal, crash, restart, disconnect or "
                         "reconnect");
         } else {
             read_fault(reader, known->second, at, choice);

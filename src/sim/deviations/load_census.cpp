@@ -19,6 +19,12 @@ void LoadCensus::ordered(PaymentSource source, std::uint64_t order) {
     open_orders_.emplace(order, source);
 }
 
+void LoadCensus::made(PaymentSource source) {
+    Tally& tally = tallies_.at(std::to_underlying(source));
+    ++tally.due;
+    ++tally.made;
+}
+
 void LoadCensus::skipped(PaymentSource source, Unpaid reason, std::uint64_t count) {
     Tally& tally = tallies_.at(std::to_underlying(source));
     tally.due += count;

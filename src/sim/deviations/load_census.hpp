@@ -35,6 +35,8 @@ public:
 
     /// Counts a payment that was ordered under this number.
     void ordered(PaymentSource source, std::uint64_t order);
+    /// Counts a payment that was made without an order.
+    void made(PaymentSource source);
     /// Counts payments that were due and could not be ordered.
     void skipped(PaymentSource source, Unpaid reason, std::uint64_t count = 1);
     /// Counts the answer to an order, if the notice is one.

@@ -168,7 +168,11 @@ void check_actions(Checks& checks, const Scenario& scenario) {
         checks.need(is_participant(scenario, action.participant), name + ".participant",
                     fmt::format("there is no participant {}", action.participant),
                     participants_advice(scenario));
-        if (action.kind != ActionKind::pay) continue;
+        checks.need(!action.owner || action.kind == ActionKind::hand, name + ".owner",
+                    "this kind of action has no owner", "remove it, or set kind = \"hand\"");
+        checks.need(is_participant(scenario, action.owner.value_or(0)), name + ".owner",
+                    "there is no such participant", participants_advice(scenario));
+        if (action.kind == ActionKind::mine) continue;
         checks.need(is_participant(scenario, action.payee), name + ".payee",
                     fmt::format("there is no participant {}", action.payee),
                     participants_advice(scenario));

@@ -56,7 +56,9 @@ const std::vector<TableKeyEntry<Fault>>& fault_key_entries() {
 const std::vector<TableKeyEntry<Action>>& action_key_entries() {
     static const std::vector<TableKeyEntry<Action>> entries = {
         needed(table_entry(
-            "kind", one_of<ActionKind>({{"pay", ActionKind::pay}, {"mine", ActionKind::mine}}),
+            "kind",
+            one_of<ActionKind>(
+                {{"pay", ActionKind::pay}, {"mine", ActionKind::mine}, {"hand", ActionKind::hand}}),
             &Action::kind, "What the user does.")),
         moment_entry<Action>(),
         table_entry("participant", participant_number(), &Action::participant,
@@ -64,6 +66,8 @@ const std::vector<TableKeyEntry<Action>>& action_key_entries() {
         table_entry("payee", participant_number(), &Action::payee, "Who gets the money."),
         table_entry("amount", amount(), &Action::amount, "How much."),
         table_entry("fee", amount(), &Action::fee, "The fee for the miner."),
+        table_entry("owner", participant_number(), &Action::owner,
+                    "Whose coin `hand` spends; left out: the participant's own."),
     };
     return entries;
 }

@@ -38,6 +38,7 @@ public:
     }
 
 private:
+    void hand_over(const Action& action);
     void keep_mining();
 
     const Scenario& scenario_;

@@ -5,6 +5,8 @@
 #include <gtest/gtest.h>
 
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "sim/scenario_file.hpp"
@@ -18,6 +20,7 @@ using test::classroom;
 using test::ten_participants;
 using test::text_of;
 using testing::ElementsAre;
+using testing::Field;
 using testing::HasSubstr;
 
 /// Remembers who paid and who mined, and when.
@@ -33,10 +36,13 @@ public:
         if (std::holds_alternative<BlockMined>(notice)) mined.push_back(entry);
         const auto* accepted = std::get_if<PaymentAccepted>(&notice);
         if (accepted != nullptr && !accepted->from) paid.push_back(entry);
+        if (const auto* refusal = std::get_if<PaymentRefused>(&notice))
+            refused.emplace_back(who, to_text(refusal->refusal));
     }
 
     std::vector<Entry> mined;
     std::vector<Entry> paid;
+    std::vector<std::pair<ParticipantId, std::string>> refused;
 };
 
 Scenario without_workload(std::vector<Action> actions) {
@@ -68,6 +74,39 @@ TEST(UserActions, PayAtTheirMoment) {
     EXPECT_GE(diary.paid.front().at, seconds(2));
     EXPECT_LT(diary.paid.front().at, seconds(2) + milliseconds(1));
     EXPECT_EQ(summary.transactions.confirmed, 1U);
+}
+
+Action handing(std::uint32_t payee, Amount amount) {
+    return {.kind = ActionKind::hand,
+            .at = seconds(2),
+            .participant = 9,
+            .payee = payee,
+            .amount = amount};
+}
+
+TEST(UserActions, HandOneCoinToTwoPayeesOfWhomOneKeepsIt) {
+    Diary diary;
+    const Summary summary =
+        run(without_workload({handing(6, bezants(8)), handing(8, bezants(8))}), diary);
+    EXPECT_THAT(diary.paid, testing::UnorderedElementsAre(Field(&Diary::Entry::who, 6U),
+                                                          Field(&Diary::Entry::who, 8U)));
+    EXPECT_EQ(summary.transactions.confirmed, 1U);
+    EXPECT_THAT(summary.deviations, testing::IsEmpty());
+}
+
+TEST(UserActions, CannotHandOverTheCoinOfAnother) {
+    Action forgery = handing(3, bezants(8));
+    forgery.owner = 0;
+    Diary diary;
+    EXPECT_EQ(run(without_workload({forgery}), diary).transactions.confirmed, 0U);
+    EXPECT_THAT(diary.refused, ElementsAre(testing::Pair(3U, "bad_signature")));
+}
+
+TEST(UserActions, WarnOfAHandedPaymentThatNoCoinCovers) {
+    Diary diary;
+    const Summary summary = run(without_workload({handing(3, bezants(10))}), diary);
+    EXPECT_TRUE(diary.paid.empty());
+    EXPECT_EQ(summary.deviations.size(), 1U);
 }
 
 // The last round has ended by then, and nobody else mines.
@@ -134,6 +173,9 @@ TEST(UserActions, AreReadFromAScenario) {
     EXPECT_THAT(error_of("kind = \"pay\"\nparticipant = 1\npayee = 1"),
                 HasSubstr("it would pay itself"));
     EXPECT_THAT(error_of("kind = \"pay\"\npayee = 1\namount = 0"), HasSubstr("it is 0"));
+    EXPECT_THAT(error_of("kind = \"pay\"\npayee = 1\nowner = 2"), HasSubstr("has no owner"));
+    EXPECT_THAT(error_of("kind = \"hand\"\npayee = 1\nowner = 10"),
+                HasSubstr("no such participant"));
 }
 
 }  // namespace

@@ -19,8 +19,10 @@ namespace {
 constexpr std::uint64_t only_run = 1;
 
 Result<void> check_payment(const sim::Action& action, std::uint32_t participants) {
-    if (action.kind != sim::ActionKind::pay)
+    if (action.kind == sim::ActionKind::mine)
         return unexpected(input_error("real nodes mine by themselves", "pay, and they will"));
+    if (action.kind != sim::ActionKind::pay)
+        return unexpected(input_error("real nodes pay only by their wallets", "use \"pay\""));
     if (action.participant >= participants || action.payee >= participants)
         return unexpected(input_error("there is no such participant",
                                       fmt::format("choose one from 0 to {}", participants - 1)));
