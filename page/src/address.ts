@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // The address's fragment says what is shown, so that a link shows it again:
-// #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3&follow=block:2
+// #scenario=classroom&set=seed=7&do=pay:8.5:2:3:100000000&view=chain&at=12.25&participant=3&follow=block:2, or #step=pay
+import { stepOfOldLesson } from "./lessons/old_links";
 import { blockNumber, participantNumber, paymentNumber } from "./numbers";
 import type { Action, Choice, Effort } from "./protocol";
-import { type Place, type Progress, type Selection, type Traveller, viewNames } from "./view";
+import { type Place, type Selection, type Traveller, viewNames } from "./view";
 
 export interface Address extends Place {
   /** Null if the address names no scenario. */
@@ -16,6 +17,7 @@ const efforts: Effort[] = ["payment", "root", "work", "miner"];
 /** The numbers of each action after its kind and its time. */
 const fieldsOf: Record<Action["kind"], string[]> = {
   pay: ["participant", "payee", "amount"],
+  hand: ["participant", "payee", "amount", "owner"],
   mine: ["participant"],
   crash: ["participant"],
   restart: ["participant"],
@@ -61,10 +63,10 @@ function followedOf(text: string | null): Traveller | null {
   return kind === "payment" ? { kind, number: paymentNumber(Number(number)) } : null;
 }
 
-/** People count lessons and steps from 1: "2.3", or "2" for its first step. */
-function progressOf(text: string | null): Progress | null {
-  const match = /^([1-9]\d?)(?:\.([1-9]\d?))?$/.exec(text ?? "");
-  return match && { lesson: Number(match[1]) - 1, step: Number(match.at(2) ?? 1) - 1 };
+function stepOf(values: URLSearchParams): string | null {
+  const lesson = values.get("lesson");
+  if (values.get("view") === "lessons") return "start";
+  return values.get("step") ?? (lesson === null ? null : stepOfOldLesson(lesson));
 }
 
 export function readAddress(fragment: string): Address {
@@ -80,14 +82,14 @@ export function readAddress(fragment: string): Address {
     selection: selectionOf(values),
     followed: followedOf(values.get("follow")),
     effort: efforts.find((effort) => effort === values.get("effort")) ?? "payment",
-    progress: progressOf(values.get("lesson")),
+    step: stepOf(values),
   };
 }
 
 /** The fragment that shows this again. */
-export function writeAddress({ choice, view, at, selection, followed, effort, progress }: Address): string {
+export function writeAddress({ choice, view, at, selection, followed, effort, step }: Address): string {
+  if (step !== null) return `#step=${encodeURIComponent(step)}`;
   const values = new URLSearchParams();
-  if (progress) values.set("lesson", `${progress.lesson + 1}.${progress.step + 1}`);
   if (choice) {
     values.set("scenario", choice.scenario);
     for (const setting of choice.settings) values.append("set", setting);

@@ -3,21 +3,24 @@ import { useState, useSyncExternalStore, type ReactNode } from "react";
 import { Boundary } from "./boundary";
 import { Explorer } from "./explorer/explorer";
 import { Files } from "./files/files";
+import { Lessons } from "./lessons/lessons";
 import type { Navigation } from "./navigation";
 import { Page } from "./page";
 import { Problem } from "./problem";
 import type { Session } from "./session";
 
-/** The page, as soon as there is a run or a node; until then, that it starts or why it cannot. */
+/** The lessons, or the laboratory as soon as there is a run or a node; until then, that it starts or why it cannot. */
 export function App({ session, navigation }: { session: Session; navigation: Navigation }): ReactNode {
   const { start, shown, failure } = useSyncExternalStore(session.subscribe, session.state);
+  const { step } = useSyncExternalStore(navigation.subscribe, navigation.state);
   const [areFilesOpen, setFilesOpen] = useState(false);
   if (start?.kind === "node") return <Explorer start={start} />;
   const takesFiles = start?.kind === "simulation";
   return (
     <>
-      {shown && <Page session={session} navigation={navigation} shown={shown} />}
-      {!shown && !failure && <p className="waiting soft">The simulation starts …</p>}
+      {step !== null && <Lessons session={session} name={step} go={navigation.teach} />}
+      {step === null && shown && <Page session={session} navigation={navigation} shown={shown} />}
+      {step === null && !shown && !failure && <p className="waiting soft">The simulation starts …</p>}
       {failure && (
         <Problem failure={failure}>
           {shown ? (

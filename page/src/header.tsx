@@ -10,7 +10,6 @@ const tabs: { title: string; views: { view: ViewName; title?: string }[] }[] = [
   { title: "Mining", views: [{ view: "mining", title: "Attempts" }, { view: "difficulty", title: "Difficulty" }] },
   { title: "By hand", views: [{ view: "hash", title: "A hash" }, { view: "signature", title: "A signature" }] },
   { title: "Figures", views: [{ view: "figures" }] },
-  { title: "Lessons", views: [{ view: "lessons" }] },
 ];
 
 const tabOf = (view: ViewName): (typeof tabs)[number] | undefined => tabs.find((tab) => tab.views.some((one) => one.view === view));
@@ -51,8 +50,8 @@ export function ThemeSwitch(): ReactNode {
   );
 }
 
-export function Header(props: ViewProps & { attack: () => void; save: () => void }): ReactNode {
-  const { run, start, view, move, attack, save } = props;
+export function Header(props: ViewProps & { attack: () => void; save: () => void; learn: () => void }): ReactNode {
+  const { run, start, view, move, attack, save, learn } = props;
   const { scenario, seed, attack: attackName } = run.world;
   return (
     <header className="header">
@@ -76,6 +75,11 @@ export function Header(props: ViewProps & { attack: () => void; save: () => void
             {tab.title}
           </button>
         ))}
+        {start.kind === "simulation" && (
+          <button type="button" data-title="Lessons" onClick={learn}>
+            Lessons
+          </button>
+        )}
       </nav>
       <div className="tools">
         {start.kind === "simulation" && (

@@ -1,23 +1,28 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where the visitor is, and the browser's history of that. Another run, view or step of a lesson is a new entry.
-import { isSameChoice, readAddress, writeAddress } from "./address";
-import { withClassNames } from "./lessons/lesson";
-import { stepAt } from "./lessons/lessons_list";
+import { type Address, isSameChoice, readAddress, writeAddress } from "./address";
+import { isServed } from "./program";
 import type { Choice } from "./protocol";
 import type { Session } from "./session";
-import type { Place, Progress } from "./view";
+import type { Place } from "./view";
 
 export interface Position extends Place {
-  /** Whether the run of a link or a lesson is still being simulated. */
+  /** Whether the run of a link is still being simulated. */
   isLoading: boolean;
 }
 
 const writeMilliseconds = 500;
 
+/** A site without a fragment shows the opening of the lessons. The program shows the run that it was started with. */
+function presentAddress(): Address {
+  const address = readAddress(location.hash);
+  return !isServed && location.hash.length <= 1 ? { ...address, step: "start" } : address;
+}
+
 export class Navigation {
   private readonly session: Session;
   private readonly listeners = new Set<() => void>();
-  private current: Position = { ...readAddress(location.hash), isLoading: false };
+  private current: Position = { ...presentAddress(), isLoading: false };
   /** Counts what the visitor has asked for: only the last one is shown. */
   private requests = 0;
   /** Whether the present entry names a run that could not be shown. It stays as it is, so that a reload can try again. */
@@ -58,50 +63,39 @@ export class Navigation {
     if (shown && !isSameChoice(shown.choice, choice)) history.pushState(null, "", location.hash);
     this.isDetached = false;
     const { selection } = this.current;
-    this.change({ selection: selection?.kind === "participant" ? selection : null, followed: null });
+    this.change({ selection: selection?.kind === "participant" ? selection : null, followed: null, step: null });
   }
 
-  readonly teach = (progress: Progress): void => {
-    const before = this.current.progress;
-    if (before?.lesson !== progress.lesson || before.step !== progress.step) this.leave(true);
-    void this.showScene(progress);
+  /** Shows a step of the lessons, which begin their own runs. */
+  readonly teach = (step: string): void => {
+    if (step !== this.current.step) this.leave(true);
+    this.showStep(step);
   };
 
-  private async showScene(progress: Progress): Promise<void> {
-    const step = stepAt(progress);
-    if (!step) return this.change({ progress: null });
-    const { shown } = this.session.state();
-    const choice = withClassNames(step.choice, shown?.run.world);
-    const isThere = shown?.run.isOver === true && isSameChoice(shown.choice, choice);
-    this.current = { ...this.current, progress };
-    const isShown = await this.load(() => (isThere ? this.session.stay() : this.session.begin(choice, { at: Infinity, plays: false })));
-    const now = this.session.state().shown;
-    if (!isShown || !now) return;
-    const { at = now.run.now, selection = null, followed = null } = step.find(now.run) ?? {};
-    now.player.seek(at);
+  private showStep(step: string): void {
+    this.requests += 1;
     this.isDetached = false;
-    this.change({ view: step.view, selection, followed, effort: step.effort ?? "payment" });
+    this.session.state().shown?.player.pause();
+    this.change({ step, isLoading: false });
   }
 
   private async restore(first: Choice): Promise<void> {
-    const { choice, at, ...place } = readAddress(location.hash);
+    const { choice, at, step, ...place } = presentAddress();
     const { shown, start } = this.session.state();
     const isSimulated = start?.kind === "simulation";
-    const progress = isSimulated && place.progress && stepAt(place.progress) ? place.progress : null;
-    // A link to a step that does not exist leads to the list of lessons.
-    if (isSimulated && place.progress && !progress) place.view = "lessons";
-    if (progress && !choice) return this.showScene(progress);
-    const wanted = (isSimulated ? choice : null) ?? shown?.choice ?? first;
-    const isThere = shown !== null && isSameChoice(shown.choice, wanted);
+    if (isSimulated && step !== null) return this.showStep(step);
+    const hasLaboratory = shown !== null && this.current.step === null;
+    const wanted = (isSimulated ? choice : null) ?? (hasLaboratory ? shown.choice : first);
+    const isThere = hasLaboratory && isSameChoice(shown.choice, wanted);
     const plays = (at === null || !isSimulated) && !matchMedia("(prefers-reduced-motion: reduce)").matches;
     const begin = (): Promise<boolean> => this.session.begin(wanted, { at: isSimulated ? at : null, plays });
     // A link may name a file that the visitor has yet to drop. Its place waits for that run.
-    if (!shown) this.current = { ...this.current, ...place, progress };
+    if (!shown) this.current = { ...this.current, ...place, step: null };
     this.isDetached = true;
     if (!(await this.load(isThere ? () => this.session.stay() : begin))) return;
     this.isDetached = false;
     if (isThere && isSimulated && at !== null) shown.player.seek(at);
-    this.change({ ...place, progress });
+    this.change({ ...place, step: null });
   }
 
   /** Gives false if the run was refused, or if the visitor has asked for something else since. */
@@ -125,9 +119,9 @@ export class Navigation {
   /** A link that is copied while the run plays has no moment, so that it plays too. */
   private write(keepsMoment = false): void {
     const { shown } = this.session.state();
-    if (!shown || this.current.isLoading || this.isDetached) return;
-    const { choice, player } = shown;
-    const hash = writeAddress({ ...this.current, choice, at: player.isPlaying() && !keepsMoment ? null : player.time() });
+    if ((!shown && this.current.step === null) || this.current.isLoading || this.isDetached) return;
+    const at = !shown || (shown.player.isPlaying() && !keepsMoment) ? null : shown.player.time();
+    const hash = writeAddress({ ...this.current, choice: shown?.choice ?? null, at });
     if (hash !== location.hash) history.replaceState(null, "", hash);
   }
 

@@ -12,9 +12,6 @@ import { Figures } from "./figures/figures";
 import { Header, Parts } from "./header";
 import { useKeys } from "./keys";
 import { Attacks } from "./laboratory/attacks";
-import { LessonCard } from "./lessons/card";
-import { Lessons } from "./lessons/lessons";
-import { stepAfter } from "./lessons/lessons_list";
 import { Difficulty } from "./mining/difficulty";
 import { Mining } from "./mining/mining";
 import type { Run } from "./moment";
@@ -36,7 +33,6 @@ const views: Record<ViewName, (props: ViewProps) => ReactNode> = {
   hash: HashView,
   signature: SignatureView,
   figures: Figures,
-  lessons: Lessons,
   compare: Compare,
 };
 
@@ -59,28 +55,22 @@ function existing<Chosen extends Selection>(selection: Chosen, run: Run): Chosen
 export function Page({ session, navigation, shown }: { session: Session; navigation: Navigation; shown: Shown }): ReactNode {
   const { start, choice, run, player } = shown;
   const place = useSyncExternalStore(navigation.subscribe, navigation.state);
-  const { view, progress, isLoading } = place;
+  const { view, isLoading } = place;
   const [dialog, open] = useState<"attacks" | "saving" | null>(null);
   const playing = useSyncExternalStore(player.subscribe, player.state);
   const names = blockNames(run);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (box.current) box.current.scrollTop = 0;
-  }, [view, progress]);
+  }, [view]);
 
-  const turn = (direction: 1 | -1): void => {
-    if (!progress) return player.skip(direction);
-    const next = stepAfter(progress, direction);
-    if (next) navigation.teach(next);
-    else if (direction === 1) navigation.move({ progress: null, view: "lessons" });
-  };
   useKeys({
     " ": () => player.toggle(),
     ArrowLeft: () => player.step(-1),
     ArrowRight: () => player.step(1),
     r: () => player.skip(1),
-    PageDown: () => turn(1),
-    PageUp: () => turn(-1),
+    PageDown: () => player.skip(1),
+    PageUp: () => player.skip(-1),
     Home: () => player.go(0),
     End: () => player.toEnd(),
     "+": () => player.changeSpeed(1),
@@ -110,20 +100,15 @@ export function Page({ session, navigation, shown }: { session: Session; navigat
       else restart({ ...choice, actions: [...choice.actions, action] }, action.at);
     },
     restart,
-    teach: navigation.teach,
   };
   const View = start.kind === "simulation" || view === "network" || view === "chain" ? views[view] : NeedsSimulation;
-  const lesson = view === "lessons" ? null : progress;
   return (
     <ClockContext.Provider value={player}>
-      <div className={lesson ? "frame in-lesson" : "frame"}>
+      <div className="frame">
         <Boundary name="The menu" shows={run.number}>
-          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} />
+          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} learn={() => navigation.teach("start")} />
         </Boundary>
         <main className="stage" data-run={run.number} aria-busy={isLoading}>
-          <Boundary name="The lesson" shows={lesson}>
-            {lesson && <LessonCard {...props} progress={lesson} turn={turn} />}
-          </Boundary>
           <div className={`view ${view}`} ref={box}>
             {View !== NeedsSimulation && <Parts {...props} />}
             <Boundary name="This view" key={`${run.number} ${view}`}>

@@ -61,6 +61,8 @@ export interface SentFile {
 
 export type Action =
   | { kind: "pay"; at: number; participant: ParticipantNumber; payee: ParticipantNumber; amount: number }
+  /** The participant signs a payment of the owner's largest coin, and gives it only to the payee. */
+  | { kind: "hand"; at: number; participant: ParticipantNumber; payee: ParticipantNumber; amount: number; owner: ParticipantNumber }
   /** The participant mines until it has found a block. */
   | { kind: "mine"; at: number; participant: ParticipantNumber }
   | { kind: "crash" | "restart"; at: number; participant: ParticipantNumber }

@@ -18,16 +18,9 @@ export const viewNames = [
   "hash",
   "signature",
   "figures",
-  "lessons",
   "compare",
 ] as const;
 export type ViewName = (typeof viewNames)[number];
-
-/** A step of a lesson. Both count from 0. */
-export interface Progress {
-  lesson: number;
-  step: number;
-}
 
 /** Where the visitor is in a run, apart from the moment. */
 export interface Place {
@@ -37,7 +30,8 @@ export interface Place {
   followed: Traveller | null;
   /** How far the forger goes in the view "alter". */
   effort: Effort;
-  progress: Progress | null;
+  /** The step of the lessons that is shown in place of the laboratory; "start" is their opening. */
+  step: string | null;
 }
 
 export interface ViewProps extends Place {
@@ -61,6 +55,4 @@ export interface ViewProps extends Place {
   act: (action: Action) => void;
   /** Starts another run, and plays it from this moment on, or from its start. */
   restart: (choice: Choice, at?: number) => void;
-  /** Shows the scene of a lesson's step. */
-  teach: (progress: Progress) => void;
 }

@@ -11,6 +11,7 @@ const shown: Address = {
     settings: ["seed=7", "network.allocation=10.00", "description=a & b = c"],
     actions: [
       { kind: "pay", at: 8.5, participant: bob, payee: carol, amount: 150_000_000 },
+      { kind: "hand", at: 9, participant: bob, payee: carol, amount: 1, owner: alice },
       { kind: "partition", at: 10, participants: [alice, carol] },
       { kind: "heal", at: 12 },
     ],
@@ -18,7 +19,7 @@ const shown: Address = {
   view: "alter",
   effort: "work",
   followed: { kind: "block", number: genesis },
-  progress: { lesson: 4, step: 2 },
+  step: null,
   at: 12.250001,
   selection: { kind: "participant", number: carol },
 };
@@ -30,9 +31,9 @@ void test("a link shows again what was shown", () => {
 });
 
 void test("an empty or a wrong address shows the beginning", () => {
-  const nothing: Address = { choice: null, view: "network", at: null, selection: null, followed: null, effort: "payment", progress: null };
+  const nothing: Address = { choice: null, view: "network", at: null, selection: null, followed: null, effort: "payment", step: null };
   assert.deepEqual(readAddress(""), nothing);
-  assert.deepEqual(readAddress("#view=nowhere&at=-1&participant=x&follow=block:x&lesson=0&effort=no"), nothing);
+  assert.deepEqual(readAddress("#view=nowhere&at=-1&participant=x&follow=block:x&effort=no"), nothing);
   const actions = "do=toString:1&do=pay:1:2&do=mine:x:1&do=crash:1:2";
   assert.deepEqual(readAddress(`#scenario=race&${actions}`).choice?.actions, [{ kind: "crash", at: 1, participant: 2 }]);
 });

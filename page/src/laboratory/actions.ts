@@ -10,6 +10,8 @@ export function actionText(world: World, action: Action): string {
   switch (action.kind) {
     case "pay":
       return `${name(action.participant)} pays ${name(action.payee)} ${amountText(action.amount)} BZT`;
+    case "hand":
+      return `${name(action.participant)} hands ${name(action.payee)} a payment of ${amountText(action.amount)} BZT from ${name(action.owner)}'s coin`;
     case "mine":
       return `${name(action.participant)} mines until it finds a block`;
     case "crash":

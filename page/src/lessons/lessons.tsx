@@ -1,40 +1,104 @@
 // SPDX-License-Identifier: Apache-2.0
-import type { ReactNode } from "react";
-import type { ViewProps } from "../view";
-import { lessons } from "./lessons_list";
+// The lessons fill the page: the opening, one step with its run, or the end.
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import { isSameChoice, readAddress, writeAddress } from "../address";
+import { Boundary } from "../boundary";
+import { Logo } from "../header";
+import { useKeys } from "../keys";
+import type { Run } from "../moment";
+import type { Choice } from "../protocol";
+import type { Session } from "../session";
+import { End, Opening } from "./covers";
 import "./lessons.css";
+import "./pictures/pictures.css";
+import { partOf, parts, placeAfter, stepNamed, steps, withAnswer } from "./path";
+import { noProgress, recallProgress, rememberProgress } from "./progress";
+import type { Answers, Step } from "./step";
+import { MovesContext } from "./task";
 
-/** All lessons. The card of the chosen one stays beside the other views. */
-export function Lessons({ progress, teach }: ViewProps): ReactNode {
-  const begin = (lesson: number): void => teach(progress?.lesson === lesson ? progress : { lesson, step: 0 });
+interface Scene {
+  step: Step;
+  answers: Answers;
+  run: Run;
+}
+
+const linkTo = (choice: Choice | null): string => writeAddress({ ...readAddress(""), choice });
+
+/** The step with the run of these answers. While that is simulated, the scene before it stays. */
+function useScene(session: Session, step: Step | undefined, answers: Answers): { scene: Scene | null; isLoading: boolean } {
+  const { start, shown, failure } = useSyncExternalStore(session.subscribe, session.state);
+  const link = step ? linkTo(step.choice(answers)) : "";
+  const mayBegin = start !== null && failure === null;
+  useEffect(() => {
+    const [{ choice }, now] = [readAddress(link), session.state().shown];
+    if (!choice || !mayBegin) return;
+    if (now?.run.isOver && isSameChoice(now.choice, choice)) void session.stay();
+    else void session.begin(choice, { at: Infinity, plays: false });
+  }, [session, link, mayBegin]);
+  const [last, setLast] = useState<Scene | null>(null);
+  const run = shown?.run.isOver && linkTo(shown.choice) === link ? shown.run : null;
+  if (!step && last) setLast(null);
+  if (!step || !run) return { scene: step ? last : null, isLoading: step !== undefined };
+  if (last?.step !== step || last.answers !== answers || last.run !== run) setLast({ step, answers, run });
+  return { scene: { step, answers, run }, isLoading: false };
+}
+
+function PartMenu({ name, go }: { name: string; go: (name: string) => void }): ReactNode {
   return (
-    <div className="lesson-list">
+    <select aria-label="Part of the lessons" value={partOf(name)?.steps[0].name ?? "end"} onChange={({ target }) => go(target.value)}>
+      {parts.map(({ title, steps: [first] }, index) => (
+        <option key={title} value={first.name}>{`${index + 1}. ${title}`}</option>
+      ))}
+      <option value="end">The end</option>
+    </select>
+  );
+}
+
+/** `name` is that of a step, "end", or anything else for the opening. */
+export function Lessons({ session, name, go }: { session: Session; name: string; go: (name: string) => void }): ReactNode {
+  const [progress, setProgress] = useState(recallProgress);
+  const step = stepNamed(name);
+  if (step && progress.step !== name) setProgress({ ...progress, step: name });
+  useEffect(() => rememberProgress(progress), [progress]);
+  const { answers } = progress;
+  const { scene, isLoading } = useScene(session, step, answers);
+  const give = (answer: string | undefined): void => {
+    // A control of the step before may still be shown.
+    if (scene?.step === step) setProgress({ step: name, answers: withAnswer(answers, name, answer) });
+  };
+  const turn = (direction: 1 | -1): void => go(placeAfter(name, direction));
+  const startAgain = (): void => {
+    setProgress(noProgress);
+    go(steps[0].name);
+  };
+  useKeys({
+    PageDown: () => (step && answers[name] === undefined ? give(step.example ?? "") : turn(1)),
+    PageUp: () => turn(-1),
+  });
+  const start = session.state().start;
+  const laboratory = linkTo(step?.choice(answers) ?? (start?.kind === "simulation" ? start.choice : null));
+  return (
+    <div className="lessons">
       <header>
-        <h2>Six lessons of five minutes</h2>
-        <p className="soft">Each shows one idea. Nothing has to be prepared, and a clicker turns the steps.</p>
+        <p className="brand">
+          <Logo /> <span translate="no">Bezant</span>
+        </p>
+        {(step ?? name === "end") && <PartMenu name={name} go={go} />}
+        {step && <progress aria-label="Steps done" max={steps.length} value={steps.indexOf(step)} />}
+        <a href={laboratory === "#" ? "#view=network" : laboratory}>Laboratory</a>
       </header>
-      <ol>
-        {lessons.map(({ title, goal, steps }, number) => (
-          <li key={title} className="card">
-            <span className="lesson-number" aria-hidden="true">
-              {number + 1}
-            </span>
-            <h2>{title}</h2>
-            <p>{goal}</p>
-            <footer>
-              <span className="soft small">{steps.length} steps</span>
-              <button
-                type="button"
-                className={progress?.lesson === number ? "primary" : ""}
-                onClick={() => begin(number)}
-              >
-                {progress?.lesson === number ? `Go on with step ${progress.step + 1}` : "Begin"}
-                <span className="unseen"> “{title}”</span>
-              </button>
-            </footer>
-          </li>
-        ))}
-      </ol>
+      <main aria-busy={isLoading} data-step={scene?.step.name}>
+        <Boundary name="This step" shows={name}>
+          {name === "end" && <End laboratory={laboratory} startAgain={startAgain} />}
+          {name !== "end" && !step && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
+          {step && !scene && <p className="waiting soft">The simulation starts …</p>}
+          {scene && (
+            <MovesContext.Provider value={{ turn, again: () => give(undefined) }}>
+              <scene.step.View key={scene.step.name} run={scene.run} answers={scene.answers} answer={scene.answers[scene.step.name]} give={give} />
+            </MovesContext.Provider>
+          )}
+        </Boundary>
+      </main>
     </div>
   );
 }

@@ -65,7 +65,7 @@ for (const colorScheme of ["light", "dark"] as const) {
     async (visitor) => {
       const { page } = visitor;
       const faint: string[] = [];
-      for (const view of ["network", "chain", "mining", "signature", "figures", "lessons", "compare"]) {
+      for (const view of ["network", "chain", "mining", "signature", "figures", "compare"]) {
         await visitor.open(`#scenario=classroom&set=seed=1&view=${view}&at=20&participant=2`);
         await page.reload();
         await visitor.goToEnd();

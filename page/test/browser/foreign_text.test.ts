@@ -37,7 +37,7 @@ visit("names that look like elements are shown as they are", async (visitor) => 
     assert.equal(await elements.count(), 0);
     await visitor.press("All participants");
   }
-  for (const view of ["Chain", "Mining", "By hand", "A signature", "Figures", "Lessons", "Compare"]) {
+  for (const view of ["Chain", "Mining", "By hand", "A signature", "Figures", "Compare"]) {
     await visitor.press(view);
     assert.equal(await elements.count(), 0, view);
   }

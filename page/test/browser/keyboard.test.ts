@@ -37,7 +37,7 @@ async function checkTabOrder(page: Page): Promise<void> {
   assert.notEqual((await page.evaluate(focused)).stop, `${count - 1}`, "Tab leaves the last element");
 }
 
-for (const view of ["network", "chain", "mining", "signature", "figures", "lessons", "compare"]) {
+for (const view of ["network", "chain", "mining", "signature", "figures", "compare"]) {
   visit(`Tab leads through the view “${view}” in reading order, and one sees where one is`, async (visitor) => {
     await visitor.open(`#scenario=classroom&set=seed=1&view=${view}&at=20&participant=2`);
     await visitor.goToEnd();

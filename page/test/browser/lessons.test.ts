@@ -1,122 +1,192 @@
 // SPDX-License-Identifier: Apache-2.0
-// Each step of each lesson, on a projector and on a phone. With PICTURES=FOLDER it leaves a screenshot of each.
+// Students take the path of lessons. With PICTURES=FOLDER they leave a screenshot of each screen.
 import assert from "node:assert/strict";
-import type { Page } from "playwright-core";
-import { lessons } from "../../src/lessons/lessons_list";
-import type { ViewName } from "../../src/view";
+import type { BrowserContextOptions, Locator, Page } from "playwright-core";
+import { stepOfOldLesson } from "../../src/lessons/old_links";
+import { violationsIn } from "../axe";
+import { look } from "../lessons/screen";
+import { stepNames, takePath } from "../lessons/script";
+import { type Hands, Student } from "../lessons/student";
 import { rooms } from "./rooms";
-import { eventually, visits, type Visitor } from "./visit";
+import { eventually, isSite, visits, type Visitor } from "./visit";
 
 const visit = visits();
+const still: BrowserContextOptions = { reducedMotion: "reduce" };
 
-/** What a step speaks of, and so must be seen whole. */
-const subjects: Partial<Record<ViewName, string>> = {
-  network: ".layers, .legend",
-  chain: ".chain-picture, .chain-side > .card:first-of-type h2, .tree-block.secret, .tree-block[aria-pressed=true], .tree-block:has(.mark)",
-  alter: ".forged-amount input, .verdict, .strip li:first-child dl",
-  mining: ".miner, .attempts, .own-nonce button",
-  difficulty: ".estimates",
-  hash: "textarea, .whole-hash",
-  signature: ".fields, .verdict",
-  figures: "aside section > h2, aside section b",
-  compare: ".outcome, .many-seeds tbody tr:first-child",
-};
+const button = (page: Page, name: string): Locator => page.getByRole("button", { name: new RegExp(`^${name}(:.*)?$`) });
 
-/** Those of these elements that are missing, or not whole on the screen, or that hide a part of their content. */
-function hiddenOf(page: Page, selector: string): Promise<string[]> {
-  return page.evaluate((all) => {
-    const elements = Array.from(document.querySelectorAll(all));
-    const isCut = (element: Element): boolean => {
-      const box = element.getBoundingClientRect();
-      for (let outer = element.parentElement; outer; outer = outer.parentElement) {
-        const edge = outer === document.documentElement ? new DOMRect(0, 0, innerWidth, innerHeight) : outer.getBoundingClientRect();
-        const clips = outer === document.documentElement || getComputedStyle(outer).overflow !== "visible";
-        const isOut = box.left < edge.left - 1 || box.right > edge.right + 1 || box.top < edge.top - 1 || box.bottom > edge.bottom + 1;
-        if (clips && isOut) return true;
-      }
-      return element.matches(".lesson-text") && element.scrollHeight > element.clientHeight + 1;
-    };
-    return elements.length === 0 ? [all] : elements.filter(isCut).map((element) => element.className || element.tagName);
-  }, selector);
+function mouse(page: Page): Hands {
+  return {
+    look: () => page.evaluate(look),
+    press: (name) => button(page, name).click(),
+    async set(label, value) {
+      const field = page.getByLabel(label);
+      await (["Amount", "Text"].includes(label) ? field.fill(value) : field.selectOption(value));
+    },
+  };
 }
 
-const settled = ({ page }: Visitor): Promise<void> => eventually(async () => assert.equal(await page.locator("[aria-busy=true]").count(), 0));
+function keyboard(page: Page): Hands {
+  const reach = async (target: Locator): Promise<void> => {
+    for (let tabs = 0; !(await target.evaluate((element) => element === document.activeElement)); tabs += 1) {
+      assert.ok(tabs < 40, "Tab leads to the control");
+      await page.keyboard.press("Tab");
+    }
+  };
+  return {
+    look: () => page.evaluate(look),
+    async press(name) {
+      await reach(button(page, name));
+      await page.keyboard.press("Enter");
+    },
+    async set(label, value) {
+      const field = page.getByLabel(label);
+      await reach(field);
+      const isTyped = ["Amount", "Text"].includes(label);
+      await page.keyboard.press(isTyped ? "Control+a" : "Home");
+      if (isTyped) await page.keyboard.type(value);
+      while ((await field.inputValue()) !== value) await page.keyboard.press("ArrowDown");
+    },
+  };
+}
+
+/** Also asks axe about each screen. A site has the same screens. */
+function inspected(page: Page, hands: Hands, room: string): Hands {
+  const inspect = async (name: string): Promise<void> => {
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${room}-${name}.png` });
+    assert.deepEqual(await violationsIn(page), [], name);
+  };
+  return isSite ? hands : { ...hands, inspect };
+}
+
+async function studentAt({ page, address, program }: Visitor, fragment: string, hands = mouse(page), seed = 1, knows = true): Promise<Student> {
+  await page.goto(address + fragment);
+  return new Student(hands, program, seed, knows);
+}
+
+const opening = isSite ? "" : "#step=start";
+
+visit(
+  "on a projector, a student who knows takes the path by keyboard",
+  async (visitor) => takePath(await studentAt(visitor, opening, inspected(visitor.page, keyboard(visitor.page), "projector"))),
+  { ...rooms.projector, ...still },
+);
+
+visit(
+  "on a phone in dark colours, a student guesses wrong and is told what happened",
+  async (visitor) => takePath(await studentAt(visitor, opening, inspected(visitor.page, mouse(visitor.page), "phone"), 2, false)),
+  { ...rooms.phone, ...still, colorScheme: "dark" },
+);
 
 for (const [room, options] of Object.entries(rooms)) {
-  lessons.forEach(({ title, steps }, number) =>
-    visit(
-      `on a ${room}, a clicker leads through “${title}”, and text, buttons and picture are seen together`,
-      async (visitor) => {
-        const { page } = visitor;
-        await visitor.open("#view=lessons&at=0");
-        await visitor.press(`Begin “${title}”`);
-        const card = page.getByRole("region", { name: `Lesson: ${title}` });
-        const hidden: string[] = [];
-        for (const [index, { find, view }] of steps.entries()) {
-          await card.getByRole("heading", { name: `${title}, step ${index + 1} of ${steps.length}` }).waitFor();
-          await settled(visitor);
-          await page.locator(`.view.${view}`).locator(subjects[view] ?? "").first().waitFor();
-          await settled(visitor);
-          const scene = find(await visitor.run());
-          assert.ok(scene, `the run of step ${index + 1} has its scene`);
-          assert.equal(await visitor.time(), Number(scene.at.toFixed(2)));
-          assert.ok((await card.innerText()).includes(scene.facts ?? ""));
-          const seen = `.lesson-text, .lesson-card button, .controls, ${(subjects[view] ?? "").replace(/(^|, )/g, "$1.view ")}`;
-          hidden.push(...(await hiddenOf(page, seen)).map((what) => `step ${index + 1}: ${what}`));
-          if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${room}-${number + 1}.${index + 1}.png` });
-          await page.keyboard.press("b");
-          await card.locator(".lesson-answer").getByText(scene.answer ?? "").waitFor();
-          hidden.push(...(await hiddenOf(page, seen)).map((what) => `answer ${index + 1}: ${what}`));
-          await page.keyboard.press("PageDown");
-        }
-        await page.getByRole("heading", { name: "Six lessons of five minutes" }).waitFor();
-        assert.deepEqual(hidden, []);
-      },
-      options,
-    ),
+  visit(
+    `on a ${room}, an idle student reads the hints and skips everything`,
+    async (visitor) => takePath(await studentAt(visitor, opening), () => true),
+    options,
   );
 }
 
-visit("a link restores the lesson and its step, and back and forward turn the steps", async (visitor) => {
+for (let seed = 3; seed < 3 + Number(process.env.BEZANT_SEEDS ?? 100) / 50; seed += 1) {
+  visit(
+    `the path is true for a student who chooses and skips by seed ${seed}`,
+    async (visitor) => {
+      const student = await studentAt(visitor, opening, mouse(visitor.page), seed, seed % 2 === 0);
+      await takePath(student, () => student.pick([true, false, false, false]));
+    },
+    still,
+  );
+}
+
+visit(
+  "a clicker shows each step done, and then the next",
+  async (visitor) => {
+    const student = await studentAt(visitor, opening);
+    await student.see();
+    for (const name of stepNames) {
+      for (const isDone of [false, true]) {
+        await visitor.page.keyboard.press("PageDown");
+        assert.doesNotMatch((await student.see((seen) => seen.step === name && seen.isDone === isDone)).title, /^(Right|Not quite)$/);
+      }
+    }
+    assert.deepEqual(student.faults, []);
+  },
+  { ...rooms.projector, ...still },
+);
+
+visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {
   const { page } = visitor;
-  const step = (number: number): Promise<void> => page.getByRole("heading", { name: `A fork, step ${number} of` }).waitFor();
-  await visitor.open("#lesson=3.2");
-  await page.getByRole("heading", { name: /^Block 1\w is stale$/ }).waitFor();
-  const time = await visitor.time();
-  await page.keyboard.press("Home");
-  await eventually(async () => assert.doesNotMatch(await page.locator(".lesson-text").innerText(), /is stale/));
-  await visitor.press("Show who has won");
-  await page.locator(".lesson-text").getByText("is stale").waitFor();
-  await visitor.begin(() => visitor.press("Next"));
-  await step(3);
-  await settled(visitor);
+  const student = await studentAt(visitor, opening);
+  assert.match((await student.see()).text, /blockchain/);
+  assert.equal(await page.evaluate(() => document.getAnimations().length), 0);
+  await studentAt(visitor, "#step=pay");
+  await student.see(({ step }) => step === "pay");
+  await page.evaluate(() => {
+    const counts = new Set<string>();
+    new MutationObserver(() => {
+      counts.add(`${document.querySelectorAll(".marked").length}${document.querySelector(".reply") ? " reply" : ""}`);
+      document.body.dataset.counts = Array.from(counts).join();
+    }).observe(document.querySelector("main") ?? document, { subtree: true, attributes: true, childList: true });
+  });
+  await student.press("Grace");
+  assert.match((await page.locator("body").getAttribute("data-counts")) ?? "", /^(\d+,)+10 reply$/);
   assert.equal(await page.locator(":focus").innerText(), "Next");
-  await visitor.press("Show the answer");
-  assert.equal(await page.locator(":focus").innerText(), "Answer");
-  const [link, later] = [page.url(), await visitor.time()];
-  await page.goBack();
-  await step(2);
-  assert.equal(await visitor.time(), time);
-  await page.goForward();
-  await step(3);
-  await page.goto("about:blank");
-  await page.goto(link);
-  await step(3);
-  assert.equal(await visitor.time(), later);
 });
 
-visit("a lesson keeps the names of the class, and says nothing of its own run beside another", async (visitor) => {
-  const { page } = visitor;
-  await visitor.open();
-  await visitor.drop({ "class.txt": Array.from({ length: 12 }, (_, index) => `Pupil${"ABCDEFGHIJKL"[index]}`).join("\n") });
-  await visitor.begin(() => visitor.press("Run it"));
-  await visitor.press("Lessons");
-  await visitor.press("Begin “A payment”");
-  const card = page.locator(".lesson-card");
-  await card.getByText(/Pupil\w pays Pupil\w/).waitFor();
-  await visitor.begin(() => visitor.press(/^Crash Pupil/));
-  await card.getByRole("button", { name: "Back to the lesson's run" }).waitFor();
-  assert.doesNotMatch(await card.innerText(), /Pupil/);
-  await visitor.begin(() => visitor.press("Back to the lesson's run"));
-  await card.getByText(/Pupil\w pays Pupil\w/).waitFor();
-});
+visit(
+  "progress outlasts a reload, a new answer removes those that built on it, and nonsense in the storage does no harm",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#step=twice");
+    await student.see();
+    await student.press("Bob");
+    await student.press("Next");
+    await student.press("Nobody can tell");
+    await page.goto("about:blank");
+    await studentAt(visitor, opening);
+    await student.see();
+    assert.equal((await student.press("Go on")).title, "Right");
+    assert.match((await student.press("Back")).picture, /to Bob/);
+    await student.press("Again");
+    await student.press("Erin");
+    assert.deepEqual((await student.press("Next")).options, ["Grace's", "Erin's", "Nobody can tell"]);
+    await page.goBack();
+    await student.see(({ step }) => step === "twice");
+
+    for (const nonsense of ["99999999999", "<i>-1 NaN"]) {
+      await page.evaluate((text) => localStorage.setItem("bezant-lessons", text), stepNames.map((name) => `${name}=${nonsense}`).join("&"));
+      await page.reload();
+      for (const name of stepNames) {
+        await page.evaluate((step) => (location.hash = `#step=${step}`), name);
+        assert.doesNotMatch((await student.see(({ step }) => step === name)).text, /NaN|undefined|bug/);
+      }
+    }
+  },
+  still,
+);
+
+visit(
+  "the laboratory is one click away with the student's run, and old links lead to the matching step",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#lesson=4.1&scenario=classroom&set=seed=1&at=3");
+    await student.see(({ step }) => step === "buy");
+    await student.press("Heidi");
+    await page.getByRole("link", { name: "Laboratory" }).click();
+    const run = await visitor.goToEnd();
+    assert.ok(run.payments.find(({ outputs }) => outputs[0].owner === 7));
+    await page.goBack();
+    assert.match((await student.see(({ step }) => step === "buy")).text, /Heidi/);
+    await page.goForward();
+    await visitor.press("Lessons");
+    await student.see(({ options }) => options.includes("Go on"));
+    for (const link of ["#view=lessons", "#lesson=7.1", "#step=nowhere"]) {
+      await page.goto("about:blank");
+      await studentAt(visitor, link);
+      await eventually(async () => assert.equal((await student.see()).title, "Money without a bank"));
+    }
+    [5, 6, 4, 3, 4, 4].forEach((count, lesson) => {
+      for (let step = 1; step <= count; step += 1) assert.ok(stepNames.includes(stepOfOldLesson(`${lesson + 1}.${step}`)));
+    });
+  },
+  still,
+);

@@ -65,7 +65,7 @@ async function measureSite(browser: Browser, form: string, address: string, file
   console.log(`${form}: ${bytes} bytes compressed (at most ${mostSiteBytes})`);
   const page = await browser.newPage();
   await page.addInitScript(notePlaying);
-  await page.goto(address);
+  await page.goto(`${address}#view=network`);
   console.log(`${form}: the classroom plays after ${(await page.evaluate(playingSince)).toFixed(0)} ms (2000)`);
   await page.close();
   return bytes;

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Makes the picture of README.md: the classroom at the moment when two blocks compete.
-import { firstFork } from "../../src/lessons/facts";
+import { blockNames } from "../../src/branches";
+import { Witness } from "../truth/witness";
 import { savePicture } from "./png";
 import { Program } from "./program";
 import { openBrowser, Visitor } from "./visit";
@@ -12,7 +13,12 @@ const browser = await openBrowser();
 try {
   const visitor = new Visitor(await browser.newPage({ viewport: size, colorScheme: "light" }), program);
   const run = await program.simulate({ scenario: "classroom", settings: ["seed=1"], actions: [] });
-  const fork = firstFork(run);
+  const witness = new Witness(run, blockNames(run));
+  const fork = run.events.find((event) => {
+    witness.see(event);
+    const branches = witness.branches();
+    return branches.length === 2 && witness.withTip((tip) => branches.includes(tip)).length === witness.everybody.length;
+  });
   if (!fork) throw new Error("no two blocks compete in this run: choose another seed");
   await visitor.open(`#scenario=classroom&set=seed=1&at=${fork.at}`);
   await visitor.page.getByRole("heading", { name: "Two blocks compete" }).waitFor();

@@ -69,7 +69,7 @@ export class Visitor {
   }
 
   /** Opens what a fragment such as "#view=chain" shows, and waits until a run is there. */
-  async open(fragment = ""): Promise<void> {
+  async open(fragment = this.address === this.program.address ? "" : "#view=network"): Promise<void> {
     await this.page.goto(this.address + fragment);
     await this.page.getByRole("slider", { name: "Time", includeHidden: true }).waitFor({ state: "attached" });
   }

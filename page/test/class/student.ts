@@ -1,23 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // A student with a phone in Chromium, and looks at pages.
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
-import type axe from "axe-core";
 import type { Browser, Page } from "playwright-core";
-
-const axeSource = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
+import { violationsIn } from "../axe";
 
 /** Asserts that axe finds nothing, and that nothing is wider than the screen. PICTURES names a folder for a screenshot. */
 export async function look(page: Page, name: string): Promise<void> {
   if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `class-${name}.png`) });
-  await page.evaluate(axeSource);
-  const found = await page.evaluate(async () => {
-    const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({ preload: false });
-    return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
-  });
-  assert.deepEqual(found, [], name);
+  assert.deepEqual(await violationsIn(page), [], name);
   assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is too wide`);
 }
 

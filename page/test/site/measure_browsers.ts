@@ -54,7 +54,7 @@ console.log(`native: hundred takes ${native.toFixed(1)} s of the processor`);
 
 async function measure(name: string, tab: Tab): Promise<void> {
   for (const [form, address] of [["site", site.address], ["single file", file]]) {
-    await tab.open(address);
+    await tab.open(`${address}#view=network`);
     console.log(`${name}, ${form}: the classroom plays after ${(await tab.evaluate(playingSince)).toFixed(0)} ms (2000)`);
   }
   // A page that is paused draws nothing.

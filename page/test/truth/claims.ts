@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Every sentence that a card or a lesson may say of a run, and what must be so for it to be true. A sentence that is not here
+// Every sentence that a card may say of a run, and what must be so for it to be true. A sentence that is not here
 // fails the test.
 import { readFileSync } from "node:fs";
 import { genesis } from "../../src/numbers";
@@ -59,16 +59,6 @@ const commonTip = (w: Witness): BlockNumber =>
   Array.from(w.tips.values()).flatMap((tip) => w.chain(tip)).sort((one, other) => other - one).find((block) => 2 * w.followers(block).length > w.tips.size) ?? genesis;
 const ends = new WeakMap<Witness, Witness>();
 const end = (w: Witness): Witness => ends.get(w) ?? ends.set(w, w.at(Infinity)).get(w) ?? w;
-
-/** The nonces that all miners have tried on top of a block until this time. */
-function attemptsOn(w: Witness, previous: BlockNumber | null, time: number): number {
-  return w.all("search").filter((search) => search.previous === previous).reduce((sum, search) => {
-    const later = w.past.slice(w.past.indexOf(search) + 1);
-    const next = later.find((event) => "who" in event && event.who === search.who && ["search", "mined", "rests", "stopped"].includes(event.kind));
-    const rate = w.run.world.hashRate * w.run.world.participants[search.who].hashShare;
-    return sum + Math.max(0, ((next?.at ?? time) - search.from) * rate);
-  }, 0);
-}
 
 /** Why the rival did not build on the first block, as things stood when it found its own. */
 function isCause(w: Witness, first: BlockNumber, rival: ParticipantNumber, cause: string): boolean {
@@ -184,47 +174,7 @@ const claims: Record<string, Claim> = {
   "The attack (succeeded|failed)": (w, _, word) => w.past.length === w.run.events.length && w.run.result?.attack?.succeeded === (word === "succeeded"),
   "Attack: {*}, at {T}": (w, s, name, time) => name === w.run.world.attack && isTime(time, w.run.result?.attack?.story.findLast(({ at }) => at <= s.at)?.at ?? NaN),
 
-  // Lessons
-  "{*} gets it last, {T} after the payer": (w, s, name, delay) =>
-    narrow(s, (payment) => {
-      const [paid, last] = [end(w).all("paid").find((one) => one.payment === payment), end(w).all("held").findLast((one) => one.payment === payment)];
-      return last?.who === w.who(name) && isTime(delay, last.at - (paid?.at ?? 0));
-    }),
-  "At {T} {*} still has {N} BZT": (w, s, time, name, amount) =>
-    isTime(time, s.at) &&
-    narrow(s, (payment) => w.run.payments[payment].outputs[0].owner === w.who(name)) && Array.from(w.tips.values()).every((tip) => isAmount(amount, w.balance(w.who(name), tip))),
-  "{*} has put the payment into block {B}": (w, s, name, block) => foundBy(w, name, w.block(block)) && narrow(s, (one) => w.run.blocks[w.block(block)].payments.includes(one)),
-  "{*} finds block {B} and loses its reward of {N} BZT": (w, _, name, block, amount) =>
-    foundBy(end(w), name, w.block(block)) && isStale(end(w), w.block(block)) && isAmount(amount, total(w.run.blocks[w.block(block)].created)) &&
-    !w.parts()[0].includes(w.who(name)),
-  "{*} needed {N} attempts?": (w, s, name, attempts) => foundBy(w, name, (s.block = w.all("mined")[0].block)) && w.run.blocks[s.block].nonce + 1 === count(attempts),
-  "All miners together had made {N} by then": (w, s, attempts) => Math.abs(attemptsOn(w, w.run.blocks[s.block].previous, s.at) - count(attempts)) <= w.everybody.length,
-  "Each mined block's hash begins with at least {N} zeros": (w, _, zeros) => count(zeros) > 0 && w.all("mined").every(({ block }) => w.run.blocks[block].hash.startsWith("0".repeat(count(zeros)))),
-  "{*} gets {N} BZT for block {B}": (w, s, name, amount, block) => foundBy(w, name, about(w, s, block)) && isAmount(amount, total(w.run.blocks[s.block].created)),
-  "Of that, {N} BZT are new money, and {N} BZT are fees": (w, s, fresh, fees) => {
-    const { created, payments } = w.run.blocks[s.block];
-    const paid = payments.reduce((sum, one) => sum + total(w.run.payments[one].inputs) - total(w.run.payments[one].outputs), 0);
-    return isAmount(fees, paid) && isAmount(fresh, total(created) - paid);
-  },
-  "All follow block {B} now": (w, _, block) => on(w, w.block(block)) === w.everybody.length,
-  "Now {N} blocks? (?:is|are) stale": (w, _, stale) => w.all("mined").filter(({ block }) => isStale(w, block)).length === count(stale),
-  "{*} has signed two payments of one coin: A to {*}, and B to {*}": (w, s, from, one, other) =>
-    paymentsOf(w, from, one).includes(s.payments[0]) && w.all("doubleSpend").some(({ payment, refused }) => payment === s.payments[0] && paymentsOf(w, from, other).includes(refused)),
-  "They meet at {*}": (w, _, name) => w.all("doubleSpend")[0].who === w.who(name),
-  "Block {B} contains {*}'s payment to {*}, and not the other one": (w, _, block, from, to) => {
-    const [{ payment, refused }] = w.all("doubleSpend");
-    const inside = [payment, refused].filter((one) => w.run.blocks[w.block(block)].payments.includes(one));
-    return inside.length === 1 && paymentsOf(w, from, to).includes(inside[0]);
-  },
-  "This attack on a shop succeeds in {N} % of all tries, by theory": (w, _, percent) => isAbout(percent, 100 * (w.run.result?.attack?.odds ?? NaN)),
-  "{*} has {N} % of the hash rate": (w, s, name, percent) => isAbout(percent, 100 * w.run.world.participants[(s.who = w.who(name))].hashShare),
-  "It has paid {*}, and has mined {N} secret blocks? without this payment": (w, s, to, blocks) => {
-    const secret = w.all("mined").filter(({ who, block }) => who === s.who && isOnlyFinders(w, block));
-    const isPaid = (payment: PaymentNumber): boolean => w.run.payments[payment].inputs[0].owner === s.who && w.run.payments[payment].outputs[0].owner === w.who(to);
-    return secret.length === count(blocks) && narrow(s, (one) => isPaid(one) && w.confirmed(one) > 0 && secret.every(({ block }) => !w.run.blocks[block].payments.includes(one)));
-  },
-  "{*} has published the branch, and the block with the payment is stale": (w, s, name) =>
-    !w.isHonest(w.who(name)) && isStale(w, s.block) && narrow(s, (one) => w.run.blocks[s.block].payments.includes(one) && w.confirmed(one) === 0),
+  // Compare
   "{*} tries to {*}": (w, _, name) => w.run.world.attack !== "" && !w.isHonest(w.who(name)),
   "The attack (succeeded|failed) in this run": (w, _, word) => w.run.result?.attack?.succeeded === (word === "succeeded"),
   "{*} took back {N} BZT from {*}": (w, s, from, amount, to) =>

@@ -1,32 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
-// Events are data: the page needs none of their sentences, and its types are those that the program sends.
+// The page's types are those that the program sends.
 import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { lessons } from "../../src/lessons/lessons_list";
 import type { Choice, Part, Start, Started } from "../../src/protocol";
 import { Program } from "../browser/program";
 import { assertTypes } from "./shapes";
 
 const program = await Program.start();
 after(() => program.end());
-
-void test("each lesson finds the same scenes if all sentences of the program are nonsense", async () => {
-  for (const { title, steps } of lessons) {
-    for (const { choice, find } of steps) {
-      const run = await program.simulate(choice);
-      const garbled = structuredClone(run);
-      for (const event of garbled.events) if ("detail" in event) event.detail = "blah";
-      const attack = garbled.result?.attack;
-      if (attack) attack.detail = "blah";
-      for (const step of attack?.story ?? []) step.what = "blah";
-      for (const figure of attack?.figures ?? []) figure.meaning = "blah";
-      const [scene, expected] = [find(garbled), find(run)].map((found) => found && [found.at, found.selection, found.followed]);
-      assert.ok(scene, title);
-      assert.deepEqual(scene, expected, title);
-    }
-  }
-});
 
 async function partsOf(choice: Choice): Promise<Part[]> {
   const { run } = await program.ask<Started>("api/run", choice);

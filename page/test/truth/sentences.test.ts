@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Goes through the cards at each event of many runs, and through the lessons, and checks each sentence against the events.
+// Goes through the cards at each event of many runs, and checks each sentence against the events.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { after, test } from "node:test";
@@ -7,7 +7,6 @@ import { setTimeout } from "node:timers/promises";
 import { blockNames } from "../../src/branches";
 import { blockText, blockTitle, paymentState, paymentTitle } from "../../src/chain/sentences";
 import { aimText, movedText, verdictText } from "../../src/compare/differences";
-import { lessons } from "../../src/lessons/lessons_list";
 import { searchesIn } from "../../src/mining/searches";
 import { Replay, type Run } from "../../src/moment";
 import { trailsAt } from "../../src/network/trails";
@@ -131,29 +130,6 @@ for (const { name } of start.attacks) {
       const isTakenBack = run.result.attack.succeeded && /race|finney|vector76|majority|partition/.test(name);
       if (isTakenBack) assert.deepEqual(untrue(new Witness(run, blockNames(run)), subject, movedText(run)), [], what);
       else assert.equal(movedText(run), "The attack took nobody's coins", what);
-    }
-  });
-}
-
-for (const { title, steps } of lessons) {
-  void test(`the lesson “${title}” is true of its own runs, and of those of other seeds`, async () => {
-    for (const [index, { choice, find, text, task = "", question, answer }] of steps.entries()) {
-      assert.doesNotMatch([text, task, question, answer].join(), /Alice|Bob|Carol|Dave|Erin|Frank|Grace|Heidi|Ivan|Judy|BZT/);
-      for (const seed of [null, ...seeds]) {
-        const [run, what] = await simulate({ ...choice, settings: seed === null ? choice.settings : [...choice.settings, `seed=${seed}`] });
-        const scene = find(run);
-        assert.ok(scene ?? seed !== null, `step ${index + 1} has its scene`);
-        if (!scene) continue;
-        const shown = [scene.selection, scene.followed];
-        const subject = {
-          block: shown.find((one) => one?.kind === "block")?.number ?? genesis,
-          payments: shown.flatMap((one) => (one?.kind === "payment" ? [one.number] : [])),
-          who: null,
-          at: scene.at,
-        };
-        const witness = new Witness(run, blockNames(run)).at(scene.at);
-        assert.deepEqual(untrue(witness, subject, scene.facts ?? "", scene.answer ?? ""), [], `step ${index + 1} in ${what}`);
-      }
     }
   });
 }

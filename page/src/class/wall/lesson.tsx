@@ -73,7 +73,7 @@ export function Lesson(props: WallProps & { run: Run; player: Player }): ReactNo
   const { wall, command, run, player } = props;
   const { task, isPaused } = wall.state;
   const playing = useSyncExternalStore(player.subscribe, player.state);
-  const [place, setPlace] = useState<Place>({ view: "network", selection: null, followed: null, effort: "payment", progress: null });
+  const [place, setPlace] = useState<Place>({ view: "network", selection: null, followed: null, effort: "payment", step: null });
   const [showsPeople, showPeople] = useState(false);
   const move = (other: Partial<Place>): void => setPlace((before) => ({ ...before, ...other }));
   const turn = (to: number): void => command({ kind: "task", task: Math.max(1, Math.min(to, tasks.length)) });
@@ -90,7 +90,7 @@ export function Lesson(props: WallProps & { run: Run; player: Player }): ReactNo
   const { moment } = playing;
   const names = blockNames(run);
   const view: ViewProps = {
-    ...{ ...place, start, run, choice, moment, names, move, isLoading: false, now: player.time, act: nothing, restart: nothing, teach: nothing },
+    ...{ ...place, start, run, choice, moment, names, move, isLoading: false, now: player.time, act: nothing, restart: nothing },
     select: (selection) => move({ selection }),
     seek: (at) => player.seek(at),
   };

@@ -1,0 +1,58 @@
+// SPDX-License-Identifier: Apache-2.0
+// The run of parts 4 and 5: the student hands one coin to two sellers, and then mines a block.
+import type { ReactNode } from "react";
+import { chainTo, type Moment, type Run } from "../../moment";
+import type { Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
+import { type Mark, People } from "../pictures/people";
+import type { Answers } from "../step";
+import { bezants, grace, ivan, lineOf, nameOf, others, personIn, present, quietClassroom, slot, you } from "../world";
+
+export function sellersOf(answers: Answers): [ParticipantNumber, ParticipantNumber] {
+  const first = personIn(answers.buy, others, grace);
+  return [first, personIn(answers.twice, others.filter((who) => who !== first), first === ivan ? grace : ivan)];
+}
+
+export const doubleSpend = (answers: Answers): Choice =>
+  quietClassroom([
+    ...sellersOf(answers).map((payee) => ({ kind: "hand", at: slot(0), participant: you, payee, amount: bezants(8), owner: you }) as const),
+    { kind: "mine", at: slot(1), participant: you },
+  ]);
+
+export const sides = [{ sign: "A", look: "first" }, { sign: "B", look: "second" }] as const;
+
+/** Which of the two payments a participant holds, waiting or in a block: 0, 1, or -1 for none. */
+export function sideOf(run: Run, moment: Moment, sellers: ParticipantNumber[], who: ParticipantNumber): number {
+  const held = [...moment.pools[who], ...chainTo(run.blocks, moment.tips[who]).flatMap((block) => run.blocks[block].payments)];
+  const paymentTo = (seller: ParticipantNumber): PaymentNumber =>
+    present(Array.from(run.payments.keys()).find((payment) => lineOf(run, payment).payee === seller), "payment to the seller");
+  return sellers.findIndex((seller) => held.includes(paymentTo(seller)));
+}
+
+interface Props {
+  run: Run;
+  moment: Moment;
+  /** Those whose payments have been signed. */
+  sellers: ParticipantNumber[];
+  choosable?: ParticipantNumber[];
+  choose?: (who: ParticipantNumber) => void;
+}
+
+/** Who holds which payment. */
+export function Camps({ run, moment, sellers, ...choosing }: Props): ReactNode {
+  const markOf = (who: ParticipantNumber): Mark | null => {
+    const side = sideOf(run, moment, sellers, who);
+    return side === -1 ? null : { ...sides[side], meaning: `holds the payment to ${nameOf(sellers[side])}` };
+  };
+  return (
+    <>
+      <People shown={{ run, moment }} markOf={markOf} handed={sellers.map((to, side) => ({ to, look: sides[side].look }))} {...choosing} />
+      <p className="camps">
+        {sellers.map((seller, side) => (
+          <span key={seller} className={sides[side].look}>
+            <b translate="no">{sides[side].sign}</b>: to {nameOf(seller)}
+          </span>
+        ))}
+      </p>
+    </>
+  );
+}

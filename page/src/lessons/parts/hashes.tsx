@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// Part 2: hashes chain the blocks.
+import type { ReactNode } from "react";
+import { type Calculated, useCalculation } from "../../calculation";
+import { searchesIn } from "../../mining/searches";
+import { amountText, type Run } from "../../moment";
+import { blockNumber } from "../../numbers";
+import type { BlockNumber, Calculations } from "../../protocol";
+import { readAmount } from "../../texts";
+import { AmountField, Blocks, changedAmount, Hash, LedgerLine, type ShownBlock } from "../pictures/ledger";
+import type { Part, StepProps } from "../step";
+import { Prediction, Task } from "../task";
+import { bezants, bob, lineOf, present } from "../world";
+import { threeBlocks } from "./bank";
+
+const firstText = "Alice pays Bob 3";
+
+function ChangeAText({ run, answer, give }: StepProps): ReactNode {
+  const text = (answer ?? firstText).slice(0, 40);
+  const first = useCalculation(run, "hash", { text: firstText });
+  const now = useCalculation(run, "hash", { text: text.replace(/\p{Cs}/gu, "\ufffd") });
+  const [old, hash] = [first.answer?.hash ?? "", now.answer?.hash ?? ""];
+  const isChanged = (digit: string, index: number): boolean => old !== "" && digit !== old[index];
+  const changed = Array.from(hash).filter(isChanged).length;
+  return (
+    <Task
+      title="A fingerprint for any text"
+      text="A hash is a long number that is calculated from a text. Change one letter of the text, and watch its hash."
+      hint="Click the text in the box, and type anything."
+      isBusy={!first.isCurrent || !now.isCurrent}
+      failure={first.failure ?? now.failure}
+      reply={changed > 0 && { title: `${changed} of 64 digits changed`, text: "Any change gives a completely different hash. Nobody can find a second text with the same hash." }}
+      picture={
+        <div className="sheet hashing">
+          <input aria-label="Text" maxLength={40} spellCheck={false} value={text} onChange={({ target }) => give(target.value)} />
+          <p className="soft">↓ hash</p>
+          <code translate="no">{Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : <span key={index}>{digit}</span>))}</code>
+        </div>
+      }
+    />
+  );
+}
+
+const chain = [1, 2, 3].map(blockNumber);
+const honestHashes = (run: Run): string[] => Array.from(run.blocks, ({ hash }) => hash);
+
+/** The payment that the student alters: Alice's, in the first block. */
+function alteredOf(run: Run): { payment: (typeof run.blocks)[BlockNumber]["payments"][number]; output: number } {
+  const payment = present(run.blocks[chain[0]].payments.find((one) => lineOf(run, one).payee === bob), "payment to Bob");
+  return { payment, output: run.payments[payment].outputs.findIndex(({ owner }) => owner === bob) };
+}
+
+/** The hash of the first block with another amount. */
+function useAltered(run: Run, amount: number | null): Calculated<Calculations["alter"]["answer"]> & { hash: string | undefined } {
+  const altered = useCalculation(run, "alter", amount === null ? null : { ...alteredOf(run), block: chain[0], amount, effort: "root" });
+  return { ...altered, hash: altered.answer?.blocks[0].hash };
+}
+
+/** The three blocks. `amount` stands in place of the altered payment's. */
+function blocksOf(run: Run, amount: ReactNode): ShownBlock[] {
+  return chain.map((number, index) => ({
+    previous: run.blocks[blockNumber(index)].hash,
+    hash: run.blocks[number].hash,
+    lines: run.blocks[number].payments.map((payment) => (
+      <LedgerLine key={payment} line={lineOf(run, payment)}>
+        {payment === alteredOf(run).payment ? amount : undefined}
+      </LedgerLine>
+    )),
+  }));
+}
+
+function AlterABlock({ run, answer, give }: StepProps): ReactNode {
+  const original = lineOf(run, alteredOf(run).payment).amount;
+  const amount = changedAmount(answer, original);
+  const { hash, failure, isCurrent } = useAltered(run, amount);
+  const blocks = blocksOf(run, <AmountField value={answer ?? original} change={give} />);
+  blocks[0].hash = hash ?? blocks[0].hash;
+  return (
+    <Task
+      title="A chain of blocks"
+      text={readAmount(answer ?? original) === null ? "Type an amount such as 9.50." : "Put the payments into blocks. Each block names the hash of the previous one: a blockchain. Now change an amount."}
+      hint="Click the amount in the box, and type another one."
+      isBusy={amount !== null && !isCurrent}
+      failure={failure}
+      reply={hash !== undefined && { title: "The chain breaks", text: "The first block has a new hash, but the second still names the old one. Anybody can see that." }}
+      picture={<Blocks blocks={blocks} honest={honestHashes(run)} />}
+    />
+  );
+}
+
+/** The hash of a block whose header names another previous block. */
+function useRelinked(run: Run, block: BlockNumber, previous: string | undefined): { hash: string | undefined } & Pick<Calculated<unknown>, "failure"> {
+  const { header } = present(searchesIn(run).flatMap((searches) => searches).find((search) => search.block === block), "search");
+  // A header has the version in 8 digits, and then the previous hash with its last byte first.
+  const relinked = previous && header.slice(0, 8) + (previous.match(/../g) ?? []).reverse().join("") + header.slice(72);
+  const { answer, failure } = useCalculation(run, "attempts", relinked ? { header: relinked, first: run.blocks[block].nonce, count: 1 } : null);
+  return { hash: answer?.attempts[0].hash, failure };
+}
+
+function CoverItUp(props: StepProps): ReactNode {
+  const { run, answers, answer } = props;
+  const amount = changedAmount(answers.alter, lineOf(run, alteredOf(run).payment).amount) ?? bezants(9);
+  const first = useAltered(run, amount);
+  const second = useRelinked(run, chain[1], answer === undefined ? undefined : first.hash);
+  const third = useRelinked(run, chain[2], second.hash);
+  const blocks = blocksOf(run, <mark>{amountText(amount)}</mark>);
+  [first, second, third].forEach(({ hash }, index) => {
+    if (hash !== undefined) blocks[index] = { ...blocks[index], hash, previous: blocks[index - 1]?.hash ?? blocks[0].previous };
+  });
+  return (
+    <Prediction
+      {...props}
+      title="Can you hide it?"
+      text="You repair the links with the new hashes. Others keep copies of the chain."
+      hint="A block's hash also depends on its line “previous”."
+      options={["They will notice", "It stays hidden"]}
+      right={0}
+      isBusy={third.hash === undefined}
+      failure={first.failure ?? second.failure ?? third.failure}
+      truth={{ text: "Each repair changes the next hash, down to the last. Comparing that one hash exposes any change in the whole history." }}
+      picture={
+        <>
+          <Blocks blocks={blocks} honest={honestHashes(run)} />
+          {third.hash !== undefined && (
+            <p className="others-hash">
+              the others have <Hash hash={run.blocks[chain[2]].hash} />
+            </p>
+          )}
+        </>
+      }
+    />
+  );
+}
+
+export const hashes: Part = {
+  title: "Hashes",
+  steps: [
+    { name: "hash", choice: threeBlocks, example: "Alice pays Bob 8", View: ChangeAText },
+    { name: "alter", choice: threeBlocks, example: "9.00", View: AlterABlock },
+    { name: "cover", choice: threeBlocks, View: CoverItUp },
+  ],
+};

@@ -1,0 +1,119 @@
+// SPDX-License-Identifier: Apache-2.0
+// Part 3: signatures, gossip, coins and change.
+import type { ReactNode } from "react";
+import { partsOf } from "../../chain/owners";
+import { amountText, type Run } from "../../moment";
+import type { Choice, Coin, EventOf, ParticipantNumber } from "../../protocol";
+import { delayText } from "../../texts";
+import { type Mark, People } from "../pictures/people";
+import { usePlayback } from "../playback";
+import type { Answers, Part, StepProps } from "../step";
+import { Prediction, Task } from "../task";
+import { alice, before, bezants, dave, grace, nameOf, others, personIn, present, quietClassroom, slot, spanOf, you } from "../world";
+
+const payeeOf = (answers: Answers): ParticipantNumber => personIn(answers.pay, others, grace);
+const cheatedOf = (answers: Answers): ParticipantNumber => personIn(answers.steal, others, dave);
+
+const choice = (answers: Answers): Choice =>
+  quietClassroom([
+    { kind: "pay", at: slot(0), participant: you, payee: payeeOf(answers), amount: bezants(3) },
+    { kind: "hand", at: slot(1), participant: you, payee: cheatedOf(answers), amount: bezants(8), owner: alice },
+  ]);
+
+const paidIn = (run: Run): EventOf<"paid"> => present(run.events.find((event) => event.kind === "paid"), "payment");
+
+function Pay({ run, answers, answer, give }: StepProps): ReactNode {
+  const { moment, isOver } = usePlayback(run, answer === undefined ? before(0) : spanOf(run, 0));
+  const { payment, at } = paidIn(run);
+  const markOf = (who: ParticipantNumber): Mark | null => (moment.pools[who].has(payment) ? { sign: "✓", look: "payment", meaning: "has your payment" } : null);
+  const holders = moment.pools.filter((pool) => pool.has(payment)).length;
+  return (
+    <Task
+      title="Pay without a bank"
+      text="All ten keep a copy of the ledger. You own a coin of 10 BZT. Choose somebody: your secret key signs a payment of 3 BZT."
+      hint="Click anybody in the picture."
+      isBusy={!isOver}
+      reply={
+        answer !== undefined && isOver && {
+          title: `Sent to ${nameOf(payeeOf(answers))}`,
+          text: `Each checked your signature and told its neighbours. After ${delayText(moment.at - at)}, all ${holders} had the payment.`,
+          bitcoin: "thousands of computers do this.",
+        }
+      }
+      picture={<People shown={{ run, moment }} markOf={markOf} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
+    />
+  );
+}
+
+function CoinPicture({ coin, look }: { coin: Coin; look: string }): ReactNode {
+  return (
+    <p className={`coin ${look}`}>
+      <b>{amountText(coin.amount)}</b>
+      {nameOf(coin.owner)}
+    </p>
+  );
+}
+
+function Change(props: StepProps): ReactNode {
+  const payment = props.run.payments[paidIn(props.run).payment];
+  const { paid, change } = partsOf(payment);
+  const isRevealed = props.answer !== undefined;
+  return (
+    <Prediction
+      {...props}
+      title="Where is the rest?"
+      text={`You paid ${nameOf(paid[0].owner)} 3 BZT with a coin of 10.`}
+      hint="What happens when you pay with a banknote?"
+      options={["It stays in my coin", "It becomes a new coin", "It is lost"]}
+      right={1}
+      truth={{ text: `A coin is always spent whole. Your payment makes two new coins: one for ${nameOf(paid[0].owner)}, and your change. The missing ${amountText(payment.fee)} BZT is a fee.` }}
+      picture={
+        <div className="coins">
+          <CoinPicture coin={payment.inputs[0]} look={isRevealed ? "spent" : "ink"} />
+          <span aria-hidden="true">→</span>
+          <div>
+            <CoinPicture coin={paid[0]} look="payment" />
+            {isRevealed ? <CoinPicture coin={{ owner: you, amount: change }} look="ink" /> : <p className="coin unknown">?</p>}
+          </div>
+        </div>
+      }
+    />
+  );
+}
+
+function Steal({ run, answers, answer, give }: StepProps): ReactNode {
+  const { moment } = usePlayback(run, answer === undefined ? before(1) : spanOf(run, 1), 0);
+  const refusers = Array.from(moment.refusedPayments.values()).flatMap(({ by }) => Array.from(by));
+  const markOf = (who: ParticipantNumber): Mark | null => (refusers.includes(who) ? { sign: "✕", look: "refused", meaning: "has refused it" } : null);
+  return (
+    <Task
+      title="Spend Alice's coin"
+      text="Your copy of the ledger shows Alice's coin too. Sign a payment of it with your key. Choose who gets it."
+      hint="Click anybody in the picture."
+      reply={
+        refusers.length > 0 && {
+          title: `${nameOf(refusers[0])} refuses it`,
+          text: "Everybody can check a signature with the owner's public key. Yours does not fit, so the payment goes no further. Only Alice's secret key can spend her coin.",
+        }
+      }
+      picture={
+        <People
+          shown={{ run, moment }}
+          markOf={markOf}
+          handed={answer === undefined ? [] : [{ to: cheatedOf(answers), look: "refused" }]}
+          choosable={answer === undefined ? others : []}
+          choose={(who) => give(`${who}`)}
+        />
+      }
+    />
+  );
+}
+
+export const paying: Part = {
+  title: "Pay",
+  steps: [
+    { name: "pay", choice, example: `${grace}`, View: Pay },
+    { name: "change", choice, View: Change },
+    { name: "steal", choice, example: `${dave}`, View: Steal },
+  ],
+};

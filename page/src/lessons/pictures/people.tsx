@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// The ten participants and their links. Those that the student may choose are buttons.
+import type { CSSProperties, ReactNode } from "react";
+import { linkName, type Moment, type Run } from "../../moment";
+import type { Link, ParticipantNumber } from "../../protocol";
+import { alice, bob, carol, dave, erin, everybody, frank, grace, heidi, ivan, nameOf, you } from "../world";
+
+export const links: Link[] = [[alice, bob], [alice, grace], [alice, heidi], [bob, carol], [carol, dave], [dave, erin], [dave, you], [erin, frank], [erin, ivan]];
+
+/** Where each participant stands, in percent of the picture. */
+const xs = [20, 35, 50, 65, 79, 93, 7, 7, 93, 79];
+const ys = [45, 45, 45, 45, 24, 11, 14, 76, 50, 78];
+
+/** What a participant knows: a sign in its ring, a class that gives the colour, and the same in words for a screen reader. */
+export interface Mark {
+  sign: string;
+  look: "first" | "second" | "payment" | "refused";
+  meaning: string;
+}
+
+interface Props {
+  /** Without it, all links are whole and nothing travels. */
+  shown?: { run: Run; moment: Moment };
+  markOf?: (who: ParticipantNumber) => Mark | null;
+  /** Those to whom the student hands a payment directly. */
+  handed?: { to: ParticipantNumber; look: Mark["look"] }[];
+  choosable?: ParticipantNumber[];
+  choose?: (who: ParticipantNumber) => void;
+}
+
+const placed = (x: number, y: number): CSSProperties => ({ left: `${x}%`, top: `${y}%` });
+
+function Flights({ run, moment: { at }, markOf }: NonNullable<Props["shown"]> & Pick<Props, "markOf">): ReactNode {
+  return run.transfers.map(({ from, to, leaves, arrives, what }, index) => {
+    if (at < leaves || at >= arrives) return null;
+    const along = (values: number[]): number => values[from] + ((values[to] - values[from]) * (at - leaves)) / (arrives - leaves);
+    return <i key={index} className={`flight is-${what} ${markOf?.(from)?.look ?? "ink"}`} style={placed(along(xs), along(ys))} />;
+  });
+}
+
+export function People({ shown, markOf, handed = [], choosable = [], choose }: Props): ReactNode {
+  const isCut = ([one, other]: Link): boolean => shown !== undefined && !shown.moment.connected.has(linkName(one, other));
+  return (
+    <div className="people" role="group" aria-label="The ten participants">
+      <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
+        {links.map((link) => !isCut(link) && <path key={link.join()} d={`M${link.map((who) => `${xs[who]} ${ys[who]}`).join("L")}`} />)}
+        {handed.map(({ to, look }) => (
+          <path key={to} className={`handed ${look}`} d={`M${xs[you]} ${ys[you]}Q${xs[to] + (xs[to] < 79 ? 8 : 10)} ${xs[to] < 79 ? 95 : 75} ${xs[to]} ${ys[to]}`} />
+        ))}
+      </svg>
+      {links.filter(isCut).map(([one, other]) => (
+        <span key={`${one} ${other}`} className="gap" role="img" aria-label={`The link between ${nameOf(one)} and ${nameOf(other)} is cut`} style={placed((xs[one] + xs[other]) / 2, ys[one])} />
+      ))}
+      {shown && <Flights {...shown} markOf={markOf} />}
+      {everybody.map((who) => {
+        const mark = markOf?.(who);
+        const classes = ["person", who === you ? "you" : "", mark ? `marked ${mark.look}` : "", shown?.moment.mining[who] ? "mines" : ""];
+        const label = mark ? `${nameOf(who)}: ${mark.meaning}` : nameOf(who);
+        const shared = { className: classes.join(" "), style: placed(xs[who], ys[who]), "aria-label": label, "data-sign": mark?.sign };
+        const content = <span translate={who === you ? undefined : "no"}>{nameOf(who)}</span>;
+        return choosable.includes(who) ? (
+          <button key={who} type="button" {...shared} onClick={() => choose?.(who)}>
+            {content}
+          </button>
+        ) : (
+          <div key={who} role="img" {...shared}>
+            {content}
+          </div>
+        );
+      })}
+    </div>
+  );
+}

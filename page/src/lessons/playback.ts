@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+import { useEffect, useMemo, useState } from "react";
+import { type Moment, Replay, type Run } from "../moment";
+import { TimeLaw } from "../timeline/law";
+
+export interface Playback {
+  moment: Moment;
+  isOver: boolean;
+}
+
+/** Plays a span of a run once, in at most so many seconds, and stays at its end. For a visitor who wants no motion it goes there at once. */
+export function usePlayback(run: Run, [from, until]: [number, number], mostSeconds = 6): Playback {
+  const film = useMemo(() => {
+    const law = new TimeLaw();
+    law.extend(run.transfers, run.now);
+    const [first, last] = [law.shownAt(from), law.shownAt(until)];
+    const isStill = from >= until || matchMedia("(prefers-reduced-motion: reduce)").matches;
+    const timeAt = (part: number): number => (isStill || part >= 1 ? until : law.timeAt(first + part * (last - first)));
+    return { timeAt, milliseconds: isStill ? 0 : 1000 * Math.min(last - first, mostSeconds) };
+  }, [run.transfers, run.now, from, until, mostSeconds]);
+  const replay = useMemo(() => new Replay(run), [run]);
+  const [played, setPlayed] = useState({ film, part: 0 });
+  useEffect(() => {
+    if (film.milliseconds === 0) return undefined;
+    const start = performance.now();
+    let frame = requestAnimationFrame(function advance() {
+      const part = (performance.now() - start) / film.milliseconds;
+      setPlayed({ film, part });
+      if (part < 1) frame = requestAnimationFrame(advance);
+    });
+    return () => cancelAnimationFrame(frame);
+  }, [film]);
+  const at = film.timeAt(played.film === film ? played.part : 0);
+  return { moment: replay.at(at), isOver: at >= until };
+}

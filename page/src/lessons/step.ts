@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a step of the path is.
+import type { ReactNode } from "react";
+import type { Run } from "../moment";
+import type { Choice } from "../protocol";
+
+/** What the student has chosen, by the name of the step. It comes from the browser's storage, so it may be any text. */
+export type Answers = Readonly<Record<string, string | undefined>>;
+
+export interface StepProps {
+  /** The whole run of the step's choice for these answers. */
+  run: Run;
+  answers: Answers;
+  /** The answer to this step. */
+  answer: string | undefined;
+  give: (answer: string) => void;
+}
+
+export interface Step {
+  /** Links and stored progress have this name, so it must not change. */
+  name: string;
+  /** The run that the step shows. Where the student has skipped a step, it has an example. */
+  choice: (answers: Answers) => Choice;
+  /** The answer that a clicker gives. A prediction has none, and is only revealed. */
+  example?: string;
+  View: (props: StepProps) => ReactNode;
+}
+
+export interface Part {
+  title: string;
+  /** A new answer to one of them removes the answers to those after it. */
+  steps: Step[];
+}

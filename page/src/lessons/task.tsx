@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// What every step looks like: what it asks or replies, its controls, its picture, and the way on.
+import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
+import { sentence } from "../texts";
+import type { Failure } from "../protocol";
+import type { StepProps } from "./step";
+
+interface Moves {
+  turn: (direction: 1 | -1) => void;
+  /** Withdraws the answer to the step. */
+  again: () => void;
+}
+
+export const MovesContext = createContext<Moves>({ turn: () => undefined, again: () => undefined });
+
+export interface Reply {
+  title: string;
+  text: string;
+  /** Where Bitcoin differs, as the rest of a sentence that begins with "In Bitcoin,". */
+  bitcoin?: string;
+  isWrong?: boolean;
+}
+
+interface TaskProps {
+  title: string;
+  text: string;
+  hint: string;
+  /** Takes the place of title and text when the step is done. */
+  reply: Reply | false | null | undefined;
+  /** Whether the reply is on its way. */
+  isBusy?: boolean;
+  failure?: Failure | null;
+  picture: ReactNode;
+  children?: ReactNode;
+}
+
+export function Task({ title, text, hint, reply, isBusy = false, failure, picture, children }: TaskProps): ReactNode {
+  const { turn, again } = useContext(MovesContext);
+  const [wantsHint, setWantsHint] = useState(false);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const next = useRef<HTMLButtonElement>(null);
+  // A control that has done its work disappears. The keyboard goes on from the heading, or from "Next".
+  useEffect(() => {
+    const isLost = document.activeElement === document.body || document.activeElement === heading.current;
+    if (isLost) (reply ? next : heading).current?.focus({ preventScroll: true });
+  });
+  return (
+    <div className="task" aria-busy={isBusy && !failure}>
+      <div className="task-text">
+        <div aria-live="polite" className={reply ? (reply.isWrong ? "reply wrong" : "reply") : undefined}>
+          <h1 ref={heading} tabIndex={-1}>
+            {reply ? reply.title : title}
+          </h1>
+          <p className={!reply && wantsHint ? "task-hint" : undefined}>{reply ? reply.text : wantsHint ? hint : text}</p>
+          {reply && reply.bitcoin && <p className="bitcoin">{`In Bitcoin, ${reply.bitcoin}`}</p>}
+        </div>
+        {failure && <p role="alert" className="impossible">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
+        <div className="task-controls">{children}</div>
+      </div>
+      <div className="task-picture">{picture}</div>
+      <footer>
+        <button type="button" onClick={() => turn(-1)}>
+          Back
+        </button>
+        <button type="button" aria-pressed={reply ? undefined : wantsHint} onClick={reply ? again : () => setWantsHint(!wantsHint)}>
+          {reply ? "Again" : "Hint"}
+        </button>
+        <button type="button" ref={next} className={reply ? "primary" : undefined} onClick={() => turn(1)}>
+          {reply ? "Next" : "Skip"}
+        </button>
+      </footer>
+    </div>
+  );
+}
+
+interface PredictionProps extends Omit<TaskProps, "reply" | "children">, Pick<StepProps, "answer" | "give"> {
+  options: string[];
+  /** The index of the option that the run bears out. */
+  right: number;
+  /** What really happened. It is told whatever the student has guessed. */
+  truth: Pick<Reply, "text" | "bitcoin">;
+}
+
+/** A task whose answer is the index of an option. Any other answer reveals the truth without a verdict. */
+export function Prediction({ options, right, truth, answer, give, ...task }: PredictionProps): ReactNode {
+  const guess = options.findIndex((_, index) => `${index}` === answer);
+  const isWrong = guess !== -1 && guess !== right;
+  const title = isWrong ? "Not quite" : guess === right ? "Right" : options[right];
+  const isBusy = answer !== undefined && task.isBusy;
+  return (
+    <Task {...task} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
+      {answer === undefined &&
+        options.map((option, index) => (
+          <button key={option} type="button" onClick={() => give(`${index}`)}>
+            {option}
+          </button>
+        ))}
+    </Task>
+  );
+}

@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+// What a student does in each step, and what must then be true of the screen. The facts come from the program's own run.
+import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
+import { readAddress } from "../../src/address";
+import { blockNumber, participantNumber, paymentNumber } from "../../src/numbers";
+import type { Choice, Owner, Started, Sweep } from "../../src/protocol";
+import { eventually } from "../browser/visit";
+import type { Witness } from "../truth/witness";
+import type { Seen } from "./screen";
+import type { Student } from "./student";
+
+const sha256 = (bytes: Buffer | string): Buffer => createHash("sha256").update(bytes).digest();
+const bzt = (amount: number): string => `${amount / 1e8}`.replace(/^(\d+)$/, "$1.00");
+const nameIn = (w: Witness, who: Owner): string => w.run.world.participants[participantNumber(Number(who))].name.replace("Judy", "You");
+const marked = ({ people }: Seen, meaning: string): string[] => people.filter((one) => one.includes(meaning)).map((one) => one.split(":")[0]);
+
+function says({ title, text, isDone }: Seen, ...phrases: string[]): void {
+  assert.ok(isDone, `“${title}” is a reply`);
+  for (const phrase of phrases) assert.ok(`${title} ${text}`.includes(phrase), `“${phrase}” is in “${title} ${text}”`);
+}
+
+/** The witness just before the first event of this kind. */
+function until(w: Witness, kind: "mines" | "mined"): Witness {
+  return w.at((w.at(Infinity).all(kind).at(0)?.at ?? NaN) - 0.001);
+}
+
+/** The hash of a block's header after `change` has altered its bytes. */
+function hashOf(w: Witness, height: number, change: (header: Buffer) => void): string {
+  const { miner, found, nonce } = w.run.blocks[blockNumber(height)];
+  const header = Buffer.from(w.at(found ?? NaN).all("search").findLast(({ who, previous }) => who === miner && previous === height - 1)?.header ?? "", "hex");
+  header.writeUInt32LE(nonce, 76);
+  change(header);
+  return sha256(sha256(header)).reverse().toString("hex");
+}
+
+const shownHashes = ({ picture }: Seen): string[] => picture.match(/[0-9a-f]{10}(?=…)/g) ?? [];
+
+/** The witnesses before and after the cut link is mended. */
+async function aroundHeal(s: Student): Promise<[Witness, Witness]> {
+  const w = await s.witness();
+  const at = w.at(Infinity).all("fault").find(({ fault }) => fault === "reconnect")?.at ?? NaN;
+  return [w.at(at - 1), w.at(at + 50)];
+}
+
+async function successes(s: Student, choice: Choice, ...settings: string[]): Promise<number> {
+  const { run } = await s.program.ask<Started>("api/run", { ...choice, settings: [...choice.settings, ...settings], seeds: 100 });
+  return eventually(async () => {
+    const sweep = await s.program.ask<Sweep>(`api/run?run=${run}`);
+    assert.ok(sweep.isOver && sweep.seeds === 100);
+    return Math.round(100 * (sweep.measures.find(({ name }) => name === "success")?.shown.mean ?? NaN));
+  });
+}
+
+const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
+  async bank(s) {
+    await s.set("Amount", "lots");
+    assert.ok(!(await s.see(({ text }) => text.includes("such as 9.50"))).isDone);
+    await s.set("Amount", s.pick(["200", "0,5", "999999"]));
+    await s.see(({ isDone }) => isDone);
+  },
+  async spot(s, { picture }) {
+    const w = await s.witness();
+    const { outputs } = w.run.payments.find(({ inputs }) => inputs[0].owner === w.who("Bob")) ?? assert.fail();
+    const [, shown] = /Bob → Grace ([\d.]+)/.exec(picture) ?? assert.fail();
+    assert.notEqual(Number(shown), outputs[0].amount / 1e8);
+    says(await s.predict("Bob → Grace"), `paid Grace ${(outputs[0].amount / 1e8).toFixed(2)}, not ${shown}`);
+  },
+  async hash(s) {
+    const text = s.pick(["Alice pays Bob 4", "<b>", "ü"]);
+    const [old, hash] = ["Alice pays Bob 3", text].map((one) => sha256(one).toString("hex"));
+    await s.set("Text", text);
+    says(await s.see(({ picture }) => picture.replaceAll(" ", "").includes(hash)), `${Array.from(hash).filter((digit, index) => digit !== old[index]).length} of 64`);
+  },
+  async alter(s, first) {
+    const honest = Array.from((await s.witness()).run.blocks, ({ hash }) => hash.slice(0, 10));
+    assert.deepEqual(shownHashes(first), [0, 1, 1, 2, 2, 3].map((height) => honest[height]));
+    await s.set("Amount", s.pick(["9", "0.01", "999999"]));
+    const hashes = shownHashes(await s.see(({ isDone }) => isDone));
+    assert.deepEqual(hashes.map((hash, index) => hash === shownHashes(first)[index]), [true, false, true, true, true, true]);
+  },
+  async cover(s) {
+    const w = await s.witness();
+    const [, first, named, second, namedToo, third, others] = shownHashes(await s.predict("They will notice"));
+    assert.deepEqual([named, namedToo, others], [first, second, hashOf(w, 3, () => undefined).slice(0, 10)]);
+    assert.notEqual(third, others);
+  },
+  async pay(s) {
+    const [name, seen] = await s.choose();
+    const w = until(await s.witness(), "mines");
+    const { inputs, outputs } = w.run.payments[w.all("paid")[0].payment];
+    assert.deepEqual([inputs, outputs[0]], [[{ owner: w.who("Judy"), amount: 10e8 }], { owner: w.who(name), amount: 3e8 }]);
+    const delay = (w.all("held").at(-1)?.at ?? NaN) - w.all("paid")[0].at;
+    says(seen, `Sent to ${name}`, delay < 1 ? `${Math.round(delay * 1000)} ms` : `${delay.toFixed(2)} s`, `all ${w.waiting(paymentNumber(0))} had`);
+    assert.equal(marked(seen, "has your payment").length, 10);
+  },
+  async change(s) {
+    const { outputs, fee } = (await s.witness()).run.payments[paymentNumber(0)];
+    const seen = await s.predict("It becomes a new coin");
+    says(seen, `${bzt(fee)} BZT is a fee`);
+    assert.ok(outputs.length === 2 && seen.picture.includes(`${bzt(outputs[1].amount)} You`));
+  },
+  async steal(s) {
+    const [name, seen] = await s.choose();
+    const w = (await s.witness()).at(Infinity);
+    const [refusal, ...more] = w.all("paymentRefused");
+    assert.deepEqual([refusal.who, refusal.rule, w.run.payments[refusal.payment].inputs[0].owner, more], [w.who(name), "bad_signature", w.who("Alice"), []]);
+    says(seen, `${name} refuses`);
+  },
+  async buy(s) {
+    const [name, seen] = await s.choose();
+    says(seen, `to ${name}`);
+  },
+  async twice(s) {
+    const [name, seen] = await s.choose();
+    const w = until(await s.witness(), "mines");
+    const counts = [0, 1].map((one) => w.waiting(paymentNumber(one)));
+    const [a, b] = w.run.payments[paymentNumber(1)].outputs[0].owner === w.who(name) ? counts : counts.reverse();
+    assert.ok(a > 0 && b > 0 && a + b === 10 && w.all("doubleSpend").length > 0);
+    says(seen, `${a} heard payment A first, and ${b} heard B`);
+    assert.equal(marked(seen, `to ${name}`).length, b);
+  },
+  async right(s) {
+    await s.predict("Nobody can tell");
+  },
+  async nonce(s, first) {
+    const w = await s.witness();
+    let seen = first;
+    while (!seen.isDone) {
+      assert.ok(shownHashes(seen).every((hash) => !hash.startsWith("0")));
+      seen = await s.press(seen.options[seen.options.length - 1]);
+    }
+    const { nonce, hash, miner } = w.run.blocks[blockNumber(1)];
+    const tried = Array.from({ length: nonce + 1 }, (_, one) => hashOf(w, 1, (header) => header.writeUInt32LE(one, 76)));
+    assert.deepEqual([miner, tried.findIndex((one) => one.startsWith("0")), tried[nonce]], [w.who("Judy"), nonce, hash]);
+    assert.deepEqual(shownHashes(seen), tried.slice(-4).map((one) => one.slice(0, 10)));
+    says(seen, `took you ${nonce + 1} tr`);
+  },
+  async settle(s) {
+    const seen = await s.predict("Everybody drops it");
+    const whole = await s.witness();
+    const { payments, found } = whole.run.blocks[blockNumber(1)];
+    const w = whole.at((found ?? NaN) + 5);
+    const lost = paymentNumber(1 - payments[0]);
+    assert.deepEqual([w.confirmed(payments[0]), w.waiting(lost), until(whole, "mined").pools.get(w.who("Judy"))], [10, 0, new Set(payments)]);
+    const [paid, unpaid] = [payments[0], lost].map((one) => nameIn(w, w.run.payments[one].outputs[0].owner));
+    says(seen, "All 10", `${paid} is paid, and ${unpaid} is not`);
+    assert.equal(marked(seen, `to ${paid}`).length, 10);
+  },
+  async reward(s) {
+    const { created, fees } = (await s.witness()).run.blocks[blockNumber(1)];
+    assert.ok(fees > 0);
+    says(await s.predict("New coins and the fee"), `${bzt(created[0].amount - fees)} new BZT`);
+  },
+  async cut(s, { options }) {
+    const seen = await s.press(s.pick(options));
+    const [w] = await aroundHeal(s);
+    const here = w.reachable(w.who("Judy")).length;
+    says(seen, `${here} people, and the other has ${10 - here}`);
+  },
+  async sides(s, first) {
+    let seen = first;
+    while (!seen.isDone) [, seen] = await s.choose();
+    const [w] = await aroundHeal(s);
+    const [here, there] = ["Judy", "Grace"].map((name) => w.run.blocks[w.tips.get(w.who(name)) ?? assert.fail()].height);
+    assert.equal(w.branches().length, 2);
+    says(seen, `length ${here}, and the other has length ${there}`);
+    assert.equal(marked(seen, `block ${here} of the chain “Your side”`).length, w.reachable(w.who("Judy")).length);
+  },
+  async heal(s) {
+    const [cut, healed] = await aroundHeal(s);
+    const [longest] = cut.branches().sort((one, other) => cut.chain(other).length - cut.chain(one).length);
+    assert.equal(healed.followers(longest).length, 10);
+    const isOwn = cut.tips.get(cut.who("Judy")) === longest;
+    const seen = await s.predict(isOwn ? "My side's" : "The other side's");
+    says(seen, `All 10 follow ${isOwn ? "your" : "the other"} side's`);
+    assert.equal(marked(seen, isOwn ? "Your side" : "Other side").length, 10);
+  },
+  async lost(s, { text }) {
+    const witnesses = await aroundHeal(s);
+    const who = witnesses[0].who(text.split(" ")[0].replace("You", "Judy"));
+    const [had, has] = witnesses.map((w) => w.balance(who, w.tips.get(who) ?? assert.fail()));
+    assert.ok(has < had);
+    says(await s.predict("It is gone"), `from ${bzt(had)} to ${bzt(has)} BZT`);
+  },
+  async attack(s) {
+    for (const percent of [10, s.pick([20, 30, 40]), 60]) {
+      const confirmations = s.pick([1, 2, 3, 6]);
+      if (percent > 10) await s.press("Again");
+      await s.set("Your hash rate", `${percent}`);
+      await s.set("Shop's confirmations", `${confirmations}`);
+      const seen = await s.press("Attack");
+      const { run } = await s.witness();
+      const { succeeded, odds = NaN, loss } = run.result?.attack ?? assert.fail();
+      const [honest, own] = (seen.picture.match(/\d+/g) ?? []).map(Number);
+      assert.equal(run.world.participants.find(({ isAttacker }) => isAttacker)?.hashShare, percent / 100);
+      assert.deepEqual([own > honest, loss !== undefined], [succeeded, succeeded], seen.picture);
+      assert.ok(honest >= confirmations && seen.picture.includes("goods delivered"), seen.picture);
+      says(seen, succeeded ? "You took it back" : "You lost the race");
+      const [, said] = /odds were (?:[<>] )?([\d.]+) %/.exec(seen.text) ?? assert.fail(seen.text);
+      assert.ok(Math.abs(Number(said) - 100 * odds) < 0.11, `${said} against ${odds}`);
+    }
+  },
+  async wait(s, { laboratory }) {
+    const seen = await s.predict("Much safer");
+    const choice = readAddress(laboratory).choice ?? assert.fail();
+    const [one, six] = [await successes(s, choice, "attack.confirmations=1"), await successes(s, choice)];
+    assert.ok(six > 0 && six * 5 < one);
+    says(seen, `${one} attacks beat one`, `${six} beat six`);
+  },
+  async majority(s, { laboratory }) {
+    says(await s.predict("Always"), "100 of 100");
+    assert.equal(await successes(s, readAddress(laboratory).choice ?? assert.fail()), 100);
+  },
+};
+
+export const stepNames = Object.keys(script);
+
+/** Takes the whole path from its opening. Where `skips` holds, the student only reads the hint. */
+export async function takePath(s: Student, skips: (step: string) => boolean = () => false): Promise<void> {
+  assert.deepEqual((await s.see()).options, ["Start"]);
+  let seen = await s.press("Start");
+  for (const [name, act] of Object.entries(script)) {
+    assert.deepEqual([seen.step, seen.isDone], [name, false]);
+    const isSkipped = skips(name);
+    if (isSkipped) {
+      assert.notEqual((await s.press("Hint")).text, seen.text);
+    } else {
+      await act(s, seen);
+    }
+    seen = await s.press(isSkipped ? "Skip" : "Next");
+  }
+  assert.equal(seen.title, "That is a blockchain");
+  assert.deepEqual(Array.from(new Set(s.faults)), []);
+}
