@@ -95,15 +95,29 @@ export class Firefox {
     await this.send("browsingContext.navigate", { context: this.context, url, wait: "complete" });
   }
 
-  /** Runs this function in the page. It gives a text or a number. */
-  async evaluate<Value extends string | number>(steps: () => Promise<Value>): Promise<Value> {
-    const call = { functionDeclaration: steps.toString(), target: { context: this.context }, awaitPromise: true };
-    const { result, exceptionDetails } = await this.send<{ result: { value: Value }; exceptionDetails?: { text: string } }>(
+  /** Runs this function in the page. Arguments and result travel as JSON. */
+  async evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Promise<Value>, ...values: Values): Promise<Value> {
+    const { result, exceptionDetails } = await this.send<{ result: { value: string }; exceptionDetails?: { text: string } }>(
       "script.callFunction",
-      call,
+      {
+        functionDeclaration: `async (json) => JSON.stringify({ value: await (${steps.toString()})(...JSON.parse(json)) })`,
+        arguments: [{ type: "string", value: JSON.stringify(values) }],
+        target: { context: this.context },
+        awaitPromise: true,
+      },
     );
     if (exceptionDetails) throw new Error(exceptionDetails.text);
-    return result.value;
+    return (JSON.parse(result.value) as { value: Value }).value;
+  }
+
+  /** Gives the page this size in CSS pixels. */
+  async resize(width: number, height: number): Promise<void> {
+    await this.send("browsingContext.setViewport", { context: this.context, viewport: { width, height } });
+  }
+
+  async screenshot(path: string): Promise<void> {
+    const { data } = await this.send<{ data: string }>("browsingContext.captureScreenshot", { context: this.context });
+    writeFileSync(path, data, "base64");
   }
 
   private async connect(): Promise<void> {
