@@ -12,7 +12,7 @@ export interface Browser {
   /** Waits until the page is loaded. An address that differs only after "#" does not load it again. */
   open(address: string): Promise<void>;
   /** Runs this function in the page, so it can use no variable or import around it. Arguments and result travel as JSON. */
-  evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Promise<Value>, ...values: Values): Promise<Value>;
+  evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Value | Promise<Value>, ...values: Values): Promise<Value>;
   /** Gives the page this size in CSS pixels, without the browser's own bars. WebKitGTK needs a width of 450 or more. */
   resize(width: number, height: number): Promise<void>;
   /** Writes the visible part of the page to a PNG file. */

@@ -96,7 +96,7 @@ export class Firefox {
   }
 
   /** Runs this function in the page. Arguments and result travel as JSON. */
-  async evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Promise<Value>, ...values: Values): Promise<Value> {
+  async evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Value | Promise<Value>, ...values: Values): Promise<Value> {
     const { result, exceptionDetails } = await this.send<{ result: { value: string }; exceptionDetails?: { text: string } }>(
       "script.callFunction",
       {

@@ -114,7 +114,7 @@ export class WebKit {
   }
 
   /** Runs this function in the page. Arguments and result travel as JSON. */
-  async evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Promise<Value>, ...values: Values): Promise<Value> {
+  async evaluate<Value, Values extends unknown[]>(steps: (...values: Values) => Value | Promise<Value>, ...values: Values): Promise<Value> {
     const script = `const done = arguments[1];
       const answer = (outcome) => done(JSON.stringify({ ...outcome, errors: window.notedErrors?.splice(0) ?? [] }));
       (async () => answer({ value: await (${steps.toString()})(...JSON.parse(arguments[0])) }))()
