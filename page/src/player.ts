@@ -3,6 +3,7 @@
 import type { Clock } from "./clock";
 import { Replay, type Moment, type Run } from "./moment";
 import type { Event } from "./protocol";
+import { firstNewsAt } from "./story/topics";
 import { TimeLaw } from "./timeline/law";
 
 /** What the page shows of the player. A new object whenever something of it changes. */
@@ -46,7 +47,7 @@ export class Player implements Clock {
       isFollowing: isLive,
       moment: this.replay.after(0),
     };
-    this.law.extend(run.transfers, run.now);
+    this.law.extend(run.transfers, run.now, firstNewsAt(run));
   }
 
   readonly time = (): number => this.at;
@@ -63,7 +64,7 @@ export class Player implements Clock {
   extend(run: Run): void {
     this.run = run;
     this.replay.extend(run);
-    this.law.extend(run.transfers, run.now);
+    this.law.extend(run.transfers, run.now, firstNewsAt(run));
     if (this.wanted !== null && (this.wanted <= run.now || run.isOver)) {
       const wanted = this.wanted;
       this.wanted = null;

@@ -45,6 +45,7 @@ const lasting = (story: Story): Story => ({ ...story, retell: () => story });
 
 const nameOf = (world: World, who: Owner | null): string => (who === null ? "Somebody" : ownerName(world, who));
 
+/** It must be read within the `opening` of timeline/law.ts. */
 export function beforeTheFirstRound({ run }: Scene): Story {
   const { participants } = run.world;
   const balances = balancesAt(run, genesis);
@@ -53,8 +54,8 @@ export function beforeTheFirstRound({ run }: Scene): Story {
   return {
     title: `${capital(numberText(participants.length))} participants, one ledger`,
     text:
-      `${isEqual ? `Each has ${shortAmount(first[0])} BZT and a copy of the ledger.` : "Each has a copy of the ledger."} ` +
-      "There is no bank, so they must agree among themselves who owns what. Lines show who is connected to whom.",
+      `Each has ${isEqual ? `${shortAmount(first[0])} BZT and ` : ""}a copy of the ledger, a blockchain. ` +
+      "Without a bank, they must agree who owns what.",
   };
 }
 

@@ -72,3 +72,6 @@ export function topicsBefore(run: Run, events: number, since: number): Topic[] {
   for (; next >= 0 && (topics.length === 0 || found[next].topic.at >= since); next -= 1) topics.push(found[next].topic);
   return topics;
 }
+
+/** When a topic first replaces the first card; undefined if none has so far. */
+export const firstNewsAt = (run: Run): number | undefined => searched(run).found.find(({ topic }) => topic.kind !== "round")?.topic.at;

@@ -7,8 +7,8 @@ export type Span = Pick<Transfer, "leaves" | "arrives">;
 
 /** Seconds on the screen that a transfer takes at least, at normal speed. */
 const leastFlight = 0.35;
-/** The run begins slowly, so that visitors can read who takes part. */
-const opening = 3;
+/** The run begins slowly, so that visitors can read the first card: 25 words, at five a second. */
+const opening = 5.5;
 /** A transfer shorter than this, in virtual seconds, is not stretched further. */
 const shortest = 0.015;
 
@@ -30,9 +30,13 @@ export class TimeLaw {
   /** Pieces and transfers that no later transfer can change. */
   private settled = { pieces: 1, transfers: 0 };
 
-  /** Takes in the run's transfers, in order of leaving, up to the moment until which everything is known. */
-  extend(transfers: Span[], now: number): void {
+  /**
+   * Takes in the run's transfers, in order of leaving, up to the moment until which everything is known. The opening ends with
+   * the first transfer, or at `firstNews` if that is earlier.
+   */
+  extend(transfers: Span[], now: number, firstNews = Infinity): void {
     this.virtual.length = this.shown.length = this.settled.pieces;
+    this.add(Math.min(now, firstNews, transfers.at(0)?.leaves ?? now), shownQuiet);
     let next = this.settled.transfers;
     while (next < transfers.length && transfers[next].leaves < now) {
       const start = Math.max(transfers[next].leaves, this.virtual[this.virtual.length - 1]);

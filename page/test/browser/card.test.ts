@@ -22,8 +22,15 @@ async function looksAt<Look>(visitor: Visitor, fragment: string, tenths: number,
   return looks;
 }
 
+visit("the first card does not vanish before it is read, at five words a second", async (visitor) => {
+  const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&at=0", 70, () => document.querySelector<HTMLElement>(".story")?.innerText ?? "");
+  const seconds = looks.findIndex((text) => text !== looks[0]) / 10;
+  assert.ok(seconds >= looks[0].split(/\s+/).length / 5, `it stays for ${seconds} s`);
+  assert.match(looks[0], /blockchain/);
+});
+
 visit("while a run plays, the card counts the mempools that the table shows", async (visitor) => {
-  const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&set=workload.payments_per_round=1&at=0", 60, () => ({
+  const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&set=workload.payments_per_round=1&at=0", 85, () => ({
     card: /mempools? of (\d+)/.exec(document.querySelector(".story")?.textContent ?? "")?.[1],
     table: Array.from(document.querySelectorAll(".participants td:last-child")).filter((cell) => cell.textContent !== "0").length,
   }));
@@ -35,12 +42,12 @@ visit("while a run plays, the card counts the mempools that the table shows", as
 visit(
   "on a phone the whole picture is on the first screen, and stays in its place while the card changes",
   async (visitor) => {
-    const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&at=0", 50, () => {
-      const [picture, heading, player] = [".card.network", ".story h2", ".player"].map((part) => document.querySelector(part)?.getBoundingClientRect());
+    const looks = await looksAt(visitor, "#scenario=classroom&set=seed=1&at=0", 75, () => {
+      const [picture, legend, heading, player] = [".card.network", ".legend", ".story h2", ".player"].map((part) => document.querySelector(part)?.getBoundingClientRect());
       return {
         text: document.querySelector(".story")?.textContent,
         top: picture?.top,
-        isInSight: [picture, heading].every((part) => part && player && part.bottom <= player.top),
+        isInSight: [picture, legend, heading].every((part) => part && player && part.bottom <= player.top),
       };
     });
     assert.ok(new Set(looks.map(({ text }) => text)).size > 2);

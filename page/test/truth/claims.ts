@@ -77,7 +77,7 @@ function isCause(w: Witness, first: BlockNumber, rival: ParticipantNumber, cause
 /** In a pattern, N is a number, B the name of a block, T a time, M "All 10" or "3 of 10", and * any words. */
 const claims: Record<string, Claim> = {
   "{*} participants, one ledger": (w, _, all) => count(all) === w.everybody.length,
-  "Each has {N} BZT and a copy of the ledger": (w, _, amount) => Array.from(w.tips).every(([who, tip]) => isAmount(amount, w.balance(who, tip))),
+  "Each has {N} BZT and a copy of the ledger, a blockchain": (w, _, amount) => Array.from(w.tips).every(([who, tip]) => isAmount(amount, w.balance(who, tip))),
   "Round {N} begins": (w, _, round) => w.all("round").at(-1)?.round === count(round),
   "No part hears what another one pays or mines": (w) => w.parts().length > 1,
   "Everyone mines": (w) => w.miners.size === w.everybody.length,
@@ -184,9 +184,8 @@ const claims: Record<string, Claim> = {
 
 /** Sentences that hold in every run. */
 const rules = new Set([
-  "Each has a copy of the ledger",
-  "There is no bank, so they must agree among themselves who owns what",
-  "Lines show who is connected to whom",
+  "Each has a copy of the ledger, a blockchain",
+  "Without a bank, they must agree who owns what",
   "First there is time to pay",
   "Then the miners search for the next block",
   "Each checks it before passing it on",
