@@ -90,12 +90,10 @@ std::string_view obstacle_of(Reason reason) {
             return "Now the header fits, but its hash is another one and proves no work.";
         case Reason::coinbase_bad_signature:
             return "The header passes, but the miner has signed other payments, and nobody else "
-                   "can "
-                   "sign for it.";
+                   "can sign for it.";
         case Reason::bad_signature:
             return "The block is the forger's own now, but the payer has signed another amount, "
-                   "and "
-                   "nobody else can sign for it.";
+                   "and nobody else can sign for it. No amount of mining helps.";
         default:
             return "Every participant refuses the block.";
     }
@@ -106,11 +104,16 @@ std::string conclusion_of(const AlteredChain& chain,
     if (verdict) return "The block obeys all rules: nothing that they protect was changed.";
     const Reason reason = verdict.error().reason;
     const std::size_t after = chain.links.size() - 1;
-    if (after == 0 || reason == Reason::merkle_root_mismatch)
-        return std::string{obstacle_of(reason)};
-    return fmt::format(
-        "{} {} after it would have to be mined again, faster than all others mine new ones.",
-        obstacle_of(reason), after == 1 ? "The block" : fmt::format("All {} blocks", after));
+    const bool is_miners_signature = reason == Reason::coinbase_bad_signature;
+    std::string text{obstacle_of(reason)};
+    // A forger can get past these two by mining a block of its own.
+    if (after > 0 && (reason == Reason::insufficient_work || is_miners_signature)) {
+        text += fmt::format(
+            " {} after it would have to be mined again, faster than all others mine new ones.",
+            after == 1 ? "The block" : fmt::format("All {} blocks", after));
+    }
+    if (is_miners_signature) text += " Unlike Bezant's, Bitcoin's miners do not sign their blocks.";
+    return text;
 }
 
 }  // namespace

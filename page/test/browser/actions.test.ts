@@ -118,6 +118,16 @@ visit("altering a payment makes all later blocks invalid", async (visitor) => {
   await page.locator(".verdict").getByText("The owners of the coins have signed").waitFor();
 });
 
+visit("a forger is not told to mine again where the payer's signature fails", async ({ program }) => {
+  const run = await program.simulate({ scenario: "classroom", settings: ["seed=5"], actions: [] });
+  const [payment] = run.blocks[blockNumber(1)].payments;
+  const conclusion = async (effort: string): Promise<string> =>
+    (await program.ask<Altered>("api/alter", { run: run.number, block: 1, payment, output: 0, amount: 1, effort })).conclusion;
+  assert.match(await conclusion("root"), /proves no work\. All \d blocks after it would have to be mined again/);
+  assert.match(await conclusion("work"), /the miner has signed.*Bitcoin's miners do not sign their blocks\.$/);
+  assert.match(await conclusion("miner"), /the payer has signed[^.]*\. No amount of mining helps\.$/);
+});
+
 visit("an action happens at the moment that is shown, also between two events of a run that plays", async (visitor) => {
   const { page } = visitor;
   await visitor.open("#scenario=classroom&set=seed=1&at=7&participant=1");
