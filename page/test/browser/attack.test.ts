@@ -74,3 +74,10 @@ visit("the picture of the control goes on between the events of the run", async 
   await visitor.press("Play");
   await seen;
 });
+
+visit("a clock that is two hours fast is not told in milliseconds", async ({ program }) => {
+  const settings = ["attack.kind=time-warp", "workload.kind=stream", "workload.blocks=3"];
+  const { events, result } = await program.simulate({ scenario: "classroom", settings, actions: [] });
+  assert.equal(events.find((event) => event.kind === "fault")?.detail, "the clock of Judy is 1 h 59 min 59 s fast");
+  assert.match(result?.attack?.story[0].what ?? "", /its clock 1 h 59 min 59 s ahead/);
+});

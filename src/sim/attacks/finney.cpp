@@ -89,7 +89,7 @@ AttackOutcome Finney::outcome(const World& world) const {
             "{0} watched for {1}, but could not see that a secret block had already spent the "
             "coin. {2} has the goods and the coin, and {0} has neither. No rule was broken: {0} "
             "would have lost nothing if it had waited for a confirmation.",
-            victim, seconds_text(patience), attacker);
+            victim, span_text(patience), attacker);
     } else if (!failure_.empty()) {
         outcome.detail = sentence("{} {}.", attacker, failure_);
     } else {

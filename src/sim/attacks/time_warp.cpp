@@ -62,7 +62,7 @@ void TimeWarp::begun(AttackControl& control) {
         StepKind::move, {},
         sentence("{} has {:.1f} % of the hash rate. It sets its clock {} ahead, so that its "
                  "blocks seem to come late",
-                 named(settings_.attacker), percent(hash_share_), seconds_text(ahead_)));
+                 named(settings_.attacker), percent(hash_share_), span_text(ahead_)));
 }
 
 AttackOutcome TimeWarp::outcome(const World& world) const {

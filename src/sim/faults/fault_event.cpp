@@ -32,8 +32,8 @@ Sentence sentence_of(const FaultEvent& event) {
         case reconnect:
             return sentence("the link of {} works again", them);
         case clock_skew:
-            return sentence("the clock of {} is {} ms {}", them,
-                            std::abs(event.skew.microseconds) / 1'000,
+            return sentence("the clock of {} is {} {}", them,
+                            span_text(Duration{std::abs(event.skew.microseconds)}),
                             event.skew < Duration{} ? "slow" : "fast");
         case leave:
             return sentence("{} leaves", them);

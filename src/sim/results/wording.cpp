@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace bezant::sim {
 
@@ -16,6 +17,16 @@ constexpr std::size_t hash_digits_min = 32;
 /// Digits that are shown of a hash or a key.
 constexpr std::size_t shown_digits = 12;
 
+/// Writes hours, minutes and whole seconds, and leaves out those that are 0.
+std::string long_span_text(Duration span) {
+    const std::int64_t all = (span + milliseconds(500)).microseconds / seconds(1).microseconds;
+    std::string text;
+    for (const auto& [count, unit] :
+         {std::pair{all / 3600, "h"}, {all / 60 % 60, "min"}, {all % 60, "s"}})
+        if (count > 0) text += fmt::format("{}{} {}", text.empty() ? "" : " ", count, unit);
+    return text;
+}
+
 }  // namespace
 
 std::string seconds_text(Duration span) {
@@ -24,6 +35,7 @@ std::string seconds_text(Duration span) {
 }
 
 std::string span_text(Duration span) {
+    if (span >= seconds(120)) return long_span_text(span);
     if (span >= milliseconds(100)) return seconds_text(span);
     return fmt::format("{:.1f} ms",
                        static_cast<double>(span.microseconds) / microseconds_per_millisecond);

@@ -18,7 +18,7 @@ namespace bezant::sim {
 /// Writes a duration in seconds, as in "4.20 s".
 [[nodiscard]] std::string seconds_text(Duration span);
 
-/// Writes a duration in seconds or, below a tenth of a second, in milliseconds, as in "42.0 ms".
+/// Writes a duration in units that fit it: "42.0 ms", "4.20 s", "10 min" or "1 h 59 min 59 s".
 [[nodiscard]] std::string span_text(Duration span);
 /// These mention participants, as an argument of `sentence`.
 [[nodiscard]] inline Sentence named(std::span<const ParticipantId> them) {

@@ -127,7 +127,7 @@ void Eclipse::restart(AttackControl& control) {
     control.wake(count_connections, down_time + until_look);
     control.wake(leave, until_end);
     story_.tell(StepKind::observation, world.elapsed(),
-                sentence("{} goes down for {}", named(victim_), seconds_text(down_time)));
+                sentence("{} goes down for {}", named(victim_), span_text(down_time)));
 }
 
 /// The address book on its disk decides whom the victim dials after the restart.
