@@ -81,3 +81,8 @@ visit("a clock that is two hours fast is not told in milliseconds", async ({ pro
   assert.equal(events.find((event) => event.kind === "fault")?.detail, "the clock of Judy is 1 h 59 min 59 s fast");
   assert.match(result?.attack?.story[0].what ?? "", /its clock 1 h 59 min 59 s ahead/);
 });
+
+visit("a payment does not reach the victim of a double spend unexplained", async (visitor) => {
+  await visitor.open("#scenario=classroom&set=attack.kind=double-spend&at=1.2");
+  await visitor.page.locator(".story").getByText("Judy hands the first directly to Grace").waitFor();
+});

@@ -19,8 +19,8 @@ void DoubleSpend::prepare(Scenario& scenario, Graph& graph) {
 Sentence DoubleSpend::describe_payments(const World& world) const {
     const auto hops = hop_distances(world.graph(), settings_.attacker)[trade_.victim()];
     return sentence(
-        "{0} signs two payments of the same coin of {1} BZT: one to {2}, one back to itself. The "
-        "first starts at {2}, the second at {0}, {3} away",
+        "{0} signs two payments of the same coin of {1} BZT: one to {2}, one back to itself. {0} "
+        "hands the first directly to {2}, {3} away, and sends the second to its own peers",
         named(settings_.attacker), to_text(trade_.amount()), named(trade_.victim()),
         counted(hops, "hop"));
 }
