@@ -15,6 +15,8 @@ namespace {
 constexpr std::uint32_t seeds_min = 10;
 /// A browser simulates so many events in about ten seconds.
 constexpr std::uint64_t events_max = 10'000'000;
+/// A block costs far more than another event, so a long chain in a small world has its own limit.
+constexpr std::uint64_t blocks_max = 40'000;
 constexpr int steps_at_once = 64;
 
 }  // namespace
@@ -25,7 +27,8 @@ SeedSweep::SeedSweep(Choice choice, Loader loader)
 }
 
 bool SeedSweep::is_over() const {
-    return seeds_ >= choice_.seeds || (seeds_ >= seeds_min && events_ >= events_max);
+    const bool is_enough = events_ >= events_max || blocks_ >= blocks_max;
+    return seeds_ >= choice_.seeds || (seeds_ >= seeds_min && is_enough);
 }
 
 bool SeedSweep::advance() {
@@ -50,6 +53,7 @@ void SeedSweep::end_world() {
     CHECK(world_, "a world runs");
     const auto summary = world_->finish();
     events_ += world_->events();
+    blocks_ += world_->archive().blocks().size();
     if (!summary) return end_seed(true);
     if (!shown_) count_warnings(*summary, {summary->participants, labels_});
     RunMeasures measured = measures_of(*world_, *summary);

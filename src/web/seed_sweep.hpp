@@ -19,8 +19,8 @@ class SeedSweep {
 public:
     SeedSweep(Choice choice, Loader loader);
 
-    /// Simulates a few events. Returns false after the last seed. Large worlds get fewer seeds than
-    /// the choice names, but at least ten.
+    /// Simulates a few events. Returns false after the last seed. Large or long runs get fewer
+    /// seeds than the choice names, but at least ten.
     bool advance();
 
     /// What is measured so far, as the page's `Sweep`.
@@ -54,6 +54,7 @@ private:
     std::uint32_t seeds_ = 0;   ///< that are done
     std::uint32_t failed_ = 0;  ///< those of them that gave no result
     std::uint64_t events_ = 0;
+    std::uint64_t blocks_ = 0;
 };
 
 }  // namespace bezant::web

@@ -86,3 +86,11 @@ visit("a payment does not reach the victim of a double spend unexplained", async
   await visitor.open("#scenario=classroom&set=attack.kind=double-spend&at=1.2");
   await visitor.page.locator(".story").getByText("Judy hands the first directly to Grace").waitFor();
 });
+
+visit("Compare of selfish mining does not go on for minutes, and has no theory where blocks are slow", async (visitor) => {
+  const { page } = visitor;
+  await visitor.open("#scenario=classroom&set=attack.kind=selfish&view=compare&at=0");
+  await page.locator(".many-seeds[aria-busy=false]").getByRole("heading", { name: /^Over [12]\d seeds$/ }).waitFor();
+  await page.locator(".many-seeds").getByText(/theory does not apply to these runs/i).waitFor();
+  assert.equal((await page.locator(".many-seeds tbody td:last-child").allInnerTexts()).join(""), "");
+});
