@@ -142,6 +142,8 @@ export interface World {
   isSearched: boolean;
   /** Name of the attack; empty if there is none. */
   attack: string;
+  /** Only of an eclipse: the participant whose connections the attacker wants. */
+  victim?: ParticipantNumber;
 }
 
 /** An owner of coins: a participant's number, or an address that belongs to none. */

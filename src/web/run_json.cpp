@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include "sim/attacks/make_attack.hpp"
+#include "sim/attacks/support/roles.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "study/report/drawing/network_shape.hpp"
 #include "study/report/plain_numbers.hpp"
@@ -85,15 +86,18 @@ json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& gr
     const sim::Scenario& scenario = world.scenario();
     const bool is_attacked = scenario.attack.kind != sim::AttackKind::none;
     const Parameters& parameters = world.archive().parameters();
-    return {{"scenario", scenario.name},
-            {"description", scenario.description},
-            {"seed", scenario.seed},
-            {"participants", participants_of(world, graph, people)},
-            {"links", links_of(scenario, graph)},
-            {"hashRate", hash_rate_of(scenario)},
-            {"hashesPerBlock", hashes_per_block(parameters.first_target())},
-            {"isSearched", parameters.proof_of_work == ProofOfWork::searched},
-            {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
+    json::object object{{"scenario", scenario.name},
+                        {"description", scenario.description},
+                        {"seed", scenario.seed},
+                        {"participants", participants_of(world, graph, people)},
+                        {"links", links_of(scenario, graph)},
+                        {"hashRate", hash_rate_of(scenario)},
+                        {"hashesPerBlock", hashes_per_block(parameters.first_target())},
+                        {"isSearched", parameters.proof_of_work == ProofOfWork::searched},
+                        {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
+    if (scenario.attack.kind == sim::AttackKind::eclipse)
+        object["victim"] = sim::victim_of(scenario.attack, graph);
+    return object;
 }
 
 json::object result_in_json(const sim::Summary& summary, std::span<const report::Chart> charts,

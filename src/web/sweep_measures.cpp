@@ -22,6 +22,7 @@ void set_distribution(RunMeasure& measure, std::string_view path,
         report::law_of(path, measure.unit == "chance" ? report::MeasureKind::proportion
                                                       : report::MeasureKind::number);
     measure.distribution = law.kind;
+    if (law.kind == statistics::Distribution::share) measure.unit = "share";
     for (const report::Measure& other : all)
         if (other.name == law.whole) measure.whole = other.value;
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where participants and their names are in a picture of a given size, in CSS pixels.
 import type { ParticipantNumber, World } from "../protocol";
+import { roleOf } from "../roles";
 
 export interface Size {
   width: number;
@@ -149,7 +150,11 @@ function cut(name: string, room: number, width: (text: string) => number): strin
 const marksWidth = 40;
 
 function columnLayout(world: World, { width, height }: Size, measure: Measure): Layout | null {
-  const names = Array.from(world.participants, ({ name, isAttacker }) => (isAttacker ? `${name} (attacker)` : name));
+  const names = Array.from(world.participants.keys(), (who) => {
+    const { name } = world.participants[who];
+    const role = roleOf(world, who);
+    return role ? `${name} (${role})` : name;
+  });
   const rows = Math.ceil(names.length / 2);
   const row = Math.min(44, (height - 8) / rows);
   if (row < leastRow) return null;

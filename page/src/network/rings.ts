@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Draws the participants: as rings with a name, as rows of two columns, or as dots.
 import type { ParticipantNumber } from "../protocol";
+import { roleOf } from "../roles";
 import type { Geometry } from "./geometry";
 import { labelDrop, labelSizeOf } from "./layout";
 import type { Look } from "./looks";
@@ -66,7 +67,8 @@ function drawRing(drawing: Drawing, who: ParticipantNumber): void {
   const label = geometry.labelOf(who);
   const size = labelSizeOf(radius);
   if (label !== null) drawName(drawing, who, label, x, y + labelDrop(radius), size);
-  if (label !== null && isAttacker) drawName(drawing, who, "attacker", x, y + labelDrop(radius) + size * 1.1, size);
+  const role = roleOf(scene.run.world, who);
+  if (label !== null && role) drawName(drawing, who, role, x, y + labelDrop(radius) + size * 1.1, size);
   if (look === "stopped") return;
   const flagSize = Math.max(radius < 11 ? 9 : 11, radius * 0.42);
   const text = scene.names[scene.moment.tips[who]];
@@ -119,7 +121,7 @@ function drawDots({ context, geometry, palette, scene }: Drawing): void {
   context.globalAlpha = 1;
   context.lineWidth = 2;
   scene.run.world.participants.forEach(({ isAttacker }, who) => {
-    if (who !== scene.selected && !isAttacker) return;
+    if (who !== scene.selected && !roleOf(scene.run.world, who)) return;
     context.strokeStyle = isAttacker ? palette.refused : palette.ink;
     circle(context, x[who], y[who], radius + 4);
     context.stroke();

@@ -45,6 +45,7 @@ function Table({ run, moment, names, select }: ViewProps): ReactNode {
                   <i className={`mark ${looks[who]}`} />
                   <bdi>{name}</bdi>
                   {isAttacker && <span className="attacker"> attacker</span>}
+                  {who === run.world.victim && <span className="soft small"> victim</span>}
                 </button>
               </td>
               <td>{shortAmount(ledgers.get(moment.tips[who])?.get(who) ?? 0)}</td>

@@ -94,3 +94,12 @@ visit("Compare of selfish mining does not go on for minutes, and has no theory w
   await page.locator(".many-seeds").getByText(/theory does not apply to these runs/i).waitFor();
   assert.equal((await page.locator(".many-seeds tbody td:last-child").allInnerTexts()).join(""), "");
 });
+
+visit("an eclipse does not hide its victim, or give shares as bare numbers", async (visitor) => {
+  const { page } = visitor;
+  await visitor.open("#scenario=eclipse&at=0");
+  await page.locator(".participants").getByRole("button", { name: "Frank victim" }).waitFor();
+  await visitor.press("Compare");
+  const row = page.getByRole("row", { name: /outbound connections, before/ });
+  await eventually(async () => assert.match(await row.innerText(), /before\s+[\d.]+ %\s+[\d.]+ to [\d.]+ %\s*$/));
+});

@@ -15,7 +15,7 @@ double EclipseResult::odds() const {
 std::vector<AttackOutcome::Figure> EclipseResult::figures() const {
     const auto number = [](std::size_t count) { return static_cast<double>(count); };
     return {
-        {"new_buckets", "buckets of new addresses with the attacker's", number(book.new_buckets),
+        {"new_buckets", "address buckets that the attacker got into", number(book.new_buckets),
          buckets_in_reach(limits, groups) + number(book.relayed_buckets)},
         {"relayed_buckets",
          "those reached only through honest participants",
@@ -26,7 +26,7 @@ std::vector<AttackOutcome::Figure> EclipseResult::figures() const {
          "addresses of others that have answered",
          number(book.tried_of_others),
          {}},
-        {"share", "share of draws that are the attacker's", book.draws, {}},
+        {"share", "chance that the victim dials the attacker", book.draws, {}},
         {"anchors_of_others", "anchors that are honest peers", number(anchors), {}},
         {"outbound_before", "its share of outbound connections, before", before.outbound, {}},
         {"outbound_after", "the same, after the restart", after.outbound, {}},
