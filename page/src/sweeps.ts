@@ -4,10 +4,15 @@ import { ask, askRun, cancelRun, failureOf, pause } from "./program";
 import type { Choice, Failure, Sweep } from "./protocol";
 
 interface Sweeps {
-  /** Of the choices that have begun, in their order. */
-  sweeps: Sweep[];
+  /** For each choice; undefined until it has begun. */
+  sweeps: (Sweep | undefined)[];
   failure: Failure | null;
 }
+
+/** The finished sweeps of the choices that were asked for last. They outlast their view, which begins anew with each run. */
+const finished = new Map<string, Sweep>();
+
+const keyOf = ({ scenario, settings, actions, seeds, files }: Choice): string => JSON.stringify([scenario, settings, actions, seeds, files]);
 
 async function follow(choice: Choice, signal: AbortSignal, show: (sweep: Sweep) => void): Promise<void> {
   const { run } = await askRun(choice);
@@ -29,21 +34,25 @@ async function follow(choice: Choice, signal: AbortSignal, show: (sweep: Sweep) 
 
 /** Runs each choice with many seeds, one choice after the other. The list must stay the same object. */
 export function useSweeps(choices: Choice[]): Sweeps {
-  const [state, setState] = useState<Sweeps>({ sweeps: [], failure: null });
+  const [state, setState] = useState<Sweeps>(() => ({ sweeps: choices.map((choice) => finished.get(keyOf(choice))), failure: null }));
   useEffect(() => {
     const fetching = new AbortController();
     const { signal } = fetching;
-    const sweeps: Sweep[] = [];
+    const keys = choices.map(keyOf);
+    for (const key of finished.keys()) if (!keys.includes(key)) finished.delete(key);
+    const sweeps = keys.map((key) => finished.get(key));
     const all = async (): Promise<void> => {
       for (const [index, choice] of choices.entries()) {
         if (signal.aborted) return;
+        if (sweeps[index]) continue;
         await follow(choice, signal, (sweep) => {
+          if (sweep.isOver) finished.set(keys[index], sweep);
           sweeps[index] = sweep;
           setState({ sweeps: [...sweeps], failure: null });
         });
       }
     };
-    setState({ sweeps: [], failure: null });
+    setState({ sweeps: [...sweeps], failure: null });
     all().catch((error: unknown) => signal.aborted || setState({ sweeps, failure: failureOf(error) }));
     return () => fetching.abort();
   }, [choices]);

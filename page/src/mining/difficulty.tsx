@@ -12,9 +12,12 @@ import "./mining.css";
 export function Difficulty({ run, choice, restart }: ViewProps): ReactNode {
   const { all, own } = useMemo(() => difficultiesOf(run.world), [run.world]);
   const { sweeps, failure } = useSweeps(useMemo(() => all.map((hashes) => experimentOf(choice, hashes)), [all, choice]));
+  const done = all.map((_, index) => (sweeps.at(index)?.isOver ? sweeps[index] : undefined));
+  // A large network gets fewer seeds, and a run may break off.
+  const fewest = Math.min(seeds, ...done.flatMap((sweep) => (sweep?.seeds ? [sweep.seeds] : [])));
   return (
     <section className="card difficulty">
-      <table className="estimates" aria-busy={!failure && !sweeps.at(all.length - 1)?.isOver}>
+      <table className="estimates" aria-busy={!failure && done.includes(undefined)}>
         <thead>
           <tr>
             <th scope="col">attempts for a block</th>
@@ -36,9 +39,9 @@ export function Difficulty({ run, choice, restart }: ViewProps): ReactNode {
                 </button>
               </td>
               {["block_seconds", "stale_share"].map((name) => {
-                const sweep = sweeps.at(index);
+                const sweep = done[index];
                 const measure = sweep?.measures.find((one) => one.name === name);
-                return measure ? <EstimateCell key={name} estimate={measure.shown} unit={measure.unit} /> : <td key={name}>{sweep?.isOver ? "no result" : "…"}</td>;
+                return measure ? <EstimateCell key={name} estimate={measure.shown} unit={measure.unit} /> : <td key={name}>{sweep ? "no result" : "…"}</td>;
               })}
             </tr>
           ))}
@@ -46,8 +49,9 @@ export function Difficulty({ run, choice, restart }: ViewProps): ReactNode {
       </table>
       {failure && <p role="alert">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
       <p className="soft small">
-        Press a number to run with that difficulty. Each line is the mean of {seeds} runs of {blocks} blocks in this network, in
-        which all mine without a pause, with an interval of 95 % confidence. The time counts lost blocks too.
+        Press a number to run with that difficulty. Each line is the mean of {fewest < seeds && `${fewest} to `}
+        {seeds} runs of {blocks} blocks in this network, in which all mine without a pause, with an interval of 95 % confidence.
+        The time counts lost blocks too.
       </p>
     </section>
   );

@@ -42,6 +42,21 @@ visit("another difficulty gives a run with that target", async (visitor) => {
   await visitor.page.getByRole("button", { name: "1,000", pressed: true }).waitFor();
 });
 
+visit("the table of difficulties shows no unfinished mean, and is not calculated again after a press", async (visitor) => {
+  const { page } = visitor;
+  await visitor.open("#scenario=classroom&view=difficulty&at=0");
+  const cells = (): Promise<string[]> => page.locator(".difficulty .estimate").allInnerTexts();
+  const seen = new Set<string>();
+  await eventually(async () => {
+    for (const cell of await cells()) seen.add(cell);
+    assert.equal(await page.locator(".difficulty table").getAttribute("aria-busy"), "false");
+  });
+  const means = await cells();
+  assert.deepEqual(Array.from(seen).filter((cell) => !means.includes(cell)), []);
+  await visitor.begin(() => visitor.press("1,000"));
+  assert.deepEqual(await cells(), means);
+});
+
 visit("the hash of what is typed is its SHA-256", async (visitor) => {
   await visitor.open("#view=hash&at=0");
   for (const text of ["", "Zoë pays 李 \"1\" BZT\n", "x".repeat(100_000)]) {
