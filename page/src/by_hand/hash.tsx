@@ -12,6 +12,7 @@ export function HashView({ run }: ViewProps): ReactNode {
   const [[before, hash], setHashes] = useState(["", ""]);
   if (answer && answer.hash !== hash) setHashes([hash, answer.hash]);
   const isChanged = (digit: string, index: number): boolean => before !== "" && digit !== before[index];
+  const digits = Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : digit));
   return (
     <section className="card by-hand">
       <label>
@@ -24,7 +25,8 @@ export function HashView({ run }: ViewProps): ReactNode {
         <>
           <h3>Its hash (SHA-256)</h3>
           <output className="whole-hash" translate="no">
-            {Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : digit))}
+            <span>{digits.slice(0, 32)}</span>
+            <span>{digits.slice(32)}</span>
           </output>
           <p>{before === "" ? "Change one letter." : `Your last change altered ${Array.from(hash).filter(isChanged).length} of the 64 digits.`}</p>
         </>

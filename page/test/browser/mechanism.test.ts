@@ -5,6 +5,7 @@ import { createHash, createPublicKey, verify } from "node:crypto";
 import { searchesIn } from "../../src/mining/searches";
 import { blockNumber } from "../../src/numbers";
 import { alice } from "../world";
+import { rooms } from "./rooms";
 import { eventually, visits } from "./visit";
 
 const visit = visits();
@@ -67,6 +68,23 @@ visit("the hash of what is typed is its SHA-256", async (visitor) => {
   await visitor.page.getByText("Give at most 100,000 bytes").waitFor();
   visitor.forget("status of 400");
 });
+
+visit(
+  "no line within a hash looks like the start of one",
+  async (visitor) => {
+    const { page } = visitor;
+    await visitor.open("#scenario=classroom&set=seed=5&view=mining&at=4.2");
+    await page.locator(".header-values .digits").first().waitFor();
+    const lines = await page.locator(".digits").evaluateAll((all) => all.map((one) => one.clientHeight / parseFloat(getComputedStyle(one).fontSize)));
+    assert.ok(Math.max(...lines) < 2);
+    await visitor.press("By hand");
+    await page.getByText("Change one letter.").waitFor();
+    const halves = (): Promise<unknown> =>
+      page.locator("output span").evaluateAll((all) => all.map((half) => [getComputedStyle(half, "::before").content, half.textContent.length, half.getBoundingClientRect().right < innerWidth]));
+    await eventually(async () => assert.deepEqual(await halves(), [["none", 32, true], ['"…"', 32, true]]));
+  },
+  rooms.phone,
+);
 
 visit("a signature is one of Ed25519, and fails after any change", async (visitor) => {
   const { page } = visitor;
