@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useMemo, type ReactNode } from "react";
 import { shortAmount } from "../amounts";
-import { balancesAt } from "../moment";
+import { balancesAt, isAncestor } from "../moment";
 import { looksAt } from "../network/looks";
 import { blockNumber } from "../numbers";
 import type { ViewProps } from "../view";
@@ -23,10 +23,12 @@ function Table({ run, moment, names, select }: ViewProps): ReactNode {
     const different = new Set(tips.split(",").map(Number).map(blockNumber));
     return new Map(Array.from(different, (tip) => [tip, balancesAt(run, tip)]));
   }, [run, tips]);
+  const highest = Array.from(ledgers.keys()).reduce((one, other) => (run.blocks[other].height > run.blocks[one].height ? other : one));
+  const isFork = Array.from(ledgers.keys()).some((tip) => !isAncestor(run.blocks, tip, highest));
   return (
     <section className="card participants">
       <table>
-        <caption className="unseen">Participants</caption>
+        {isFork ? <caption>Each balance is of its own branch, so they need not add up.</caption> : <caption className="unseen">Participants</caption>}
         <thead>
           <tr>
             <th scope="col">participant</th>

@@ -103,3 +103,14 @@ visit("an eclipse does not hide its victim, or give shares as bare numbers", asy
   const row = page.getByRole("row", { name: /outbound connections, before/ });
   await eventually(async () => assert.match(await row.innerText(), /before\s+[\d.]+ %\s+[\d.]+ to [\d.]+ %\s*$/));
 });
+
+visit("balances of different branches do not stand in one table unexplained", async (visitor) => {
+  const { page } = visitor;
+  const { blocks } = await visitor.program.simulate({ scenario: "classroom", settings: ["attack.kind=partition"], actions: [] });
+  const rival = blocks.find((block, number) => blocks.findIndex(({ height }) => height === block.height) < number);
+  await visitor.open(`#scenario=classroom&set=attack.kind=partition&at=${(rival?.found ?? 0) + 0.01}`);
+  const note = page.getByText("Each balance is of its own branch");
+  await note.waitFor();
+  await visitor.goToEnd();
+  await note.waitFor({ state: "detached" });
+});
