@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// Names and colours of blocks. Both follow from the order in which blocks were found, and not from which branch wins.
+// Names and colours of blocks. Both follow from the order in which blocks were found and from who found them, and not from
+// which branch wins.
 import { cached } from "./cached";
 import { isAncestor, type Run } from "./moment";
 import type { BlockNumber, ByBlock, ParticipantNumber } from "./protocol";
@@ -26,9 +27,18 @@ function letteredHeights({ blocks, events }: Run): boolean[] {
   return lettered;
 }
 
+/** All blocks in the order in which they were found, except that the first honest block on a parent precedes an attacker's. */
+export function honestFirst({ blocks, world }: Run): BlockNumber[] {
+  const firstHonest = new Map<BlockNumber | null, BlockNumber>();
+  blocks.forEach(({ previous, miner }, number) => {
+    if (miner !== null && !world.participants[miner].isAttacker && !firstHonest.has(previous)) firstHonest.set(previous, number);
+  });
+  return Array.from(new Set(Array.from(blocks.keys()).flatMap((number) => [firstHonest.get(blocks[number].previous) ?? number, number])));
+}
+
 /**
- * Short names of blocks: "3", or "3a" and "3b" in a fork. The first block on a parent keeps the parent's letter, until no
- * participant follows another branch.
+ * Short names of blocks: "3", or "3a" and "3b" in a fork. The first block on a parent, by `honestFirst`, keeps the parent's
+ * letter, until no participant follows another branch.
  */
 export const blockNames = cached((run: Run): ByBlock<string> => {
   const { blocks } = run;
@@ -47,15 +57,18 @@ export const blockNames = cached((run: Run): ByBlock<string> => {
       if (!taken.has(`${height}${letter}`)) return letter;
     }
   };
-  return blocks.map(({ height, previous }, number) => {
-    if (previous === null || !lettered[height]) return `${height}`;
+  const names = blocks.map(({ height }) => `${height}`);
+  for (const number of honestFirst(run)) {
+    const { height, previous } = blocks[number];
+    if (previous === null || !lettered[height]) continue;
     const inherited = heirs.get(previous);
     heirs.delete(previous);
     const letter = inherited !== undefined && !taken.has(`${height}${inherited}`) ? inherited : newLetter(height);
     heirs.set(number, letter);
     taken.add(`${height}${letter}`);
-    return `${height}${letter}`;
-  });
+    names[number] += letter;
+  }
+  return names;
 });
 
 /** The names of the colours in the style sheet, and of the classes that use them. */

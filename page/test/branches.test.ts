@@ -10,14 +10,14 @@ import { standingsAt } from "../src/standings";
 import { alice, block, bob, carol, sceneOf, tip } from "./world";
 
 /** Each step is a miner and the block that it builds on; or a participant and the block that it changes to. */
-function sceneAfter(steps: ["mines" | "takes", ParticipantNumber, number][]): ReturnType<typeof sceneOf> {
+function sceneAfter(steps: ["mines" | "takes", ParticipantNumber, number][], attacker?: ParticipantNumber): ReturnType<typeof sceneOf> {
   const blocks = [block(null, 0, null)];
   const events = steps.flatMap(([what, who, number], index): Event[] => {
     if (what === "takes") return [tip(index + 1, who, blockNumber(number))];
     const found = blockNumber(blocks.push(block(blockNumber(number), blocks[number].height + 1, who)) - 1);
     return [{ at: index + 1, kind: "mined", who, block: found }, tip(index + 1, who, found)];
   });
-  return sceneOf({ events, blocks: blocks.slice(1) });
+  return sceneOf({ events, blocks: blocks.slice(1), attacker });
 }
 
 const fork: Parameters<typeof sceneAfter>[0] = [["mines", alice, 0], ["mines", carol, 0], ["takes", bob, 1]];
@@ -40,10 +40,16 @@ void test("the blocks of a fork look the same whichever of them wins", () => {
   const looks = [1, 2].map((winner) => {
     const { run, names } = sceneAfter([...fork, ["mines", bob, winner], ["takes", alice, 3], ["takes", carol, 3]]);
     const { standings } = standingsAt(run, sceneAfter(fork).moment);
-    return [1, 2].map(blockNumber).map((one) => [names[one], colourOf(names[one]), rowsOf(run.blocks)[one], standings.get(one)]);
+    return [1, 2].map(blockNumber).map((one) => [names[one], colourOf(names[one]), rowsOf(run)[one], standings.get(one)]);
   });
   assert.deepEqual(looks[0], looks[1]);
   assert.notEqual(looks[0][0][1], looks[0][1][1]);
+});
+
+void test("the honest branch does not look like the deviation when an attacker was first", () => {
+  const { run, names } = sceneAfter([["mines", carol, 0], ["mines", carol, 1], ["mines", alice, 0], ["takes", bob, 3], ["mines", bob, 3]], carol);
+  assert.deepEqual(names, ["0", "1b", "2b", "1a", "2a"]);
+  assert.deepEqual(rowsOf(run), [0, 1, 1, 0, 0]);
 });
 
 void test("no two blocks of any tree have the same name or the same place", () => {
@@ -51,7 +57,7 @@ void test("no two blocks of any tree have the same name or the same place", () =
   const random = (below: number): number => (state = (state * 48_271) % 2_147_483_647) % below;
   for (const reach of [2, 5, 40, 300]) {
     const { run, names } = sceneAfter(Array.from({ length: 300 }, (_, count) => ["mines", alice, Math.max(0, count - random(reach))]));
-    const rows = rowsOf(run.blocks);
+    const rows = rowsOf(run);
     assert.equal(new Set(names).size, 301);
     assert.equal(new Set(run.blocks.map(({ height }, number) => `${height} ${rows[number]}`)).size, 301);
   }

@@ -1,23 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where each block stands in the picture of the chain.
+import { honestFirst } from "../branches";
+import type { Run } from "../moment";
 import type { Standings } from "../standings";
-import type { Block, BlockNumber, ByBlock } from "../protocol";
+import type { BlockNumber, ByBlock } from "../protocol";
 import type { ViewProps } from "../view";
 
 /** What the tree and the details beside it are given. */
 export type DetailsProps = ViewProps & Standings;
 
 /**
- * The row of each block. The first block that was found on a parent stays in the parent's row, whether it wins or not. Each
+ * The row of each block. The first block on a parent, by `honestFirst`, stays in the parent's row, whether it wins or not. Each
  * other one begins a branch in the highest row that is free.
  */
-export function rowsOf(blocks: ByBlock<Block>): ByBlock<number> {
+export function rowsOf(run: Run): ByBlock<number> {
+  const { blocks } = run;
   const next = new Map<BlockNumber, BlockNumber>();
   const branches: BlockNumber[] = [];
-  blocks.forEach(({ previous }, number) => {
+  for (const number of honestFirst(run)) {
+    const { previous } = blocks[number];
     if (previous === null || next.has(previous)) branches.push(number);
     else next.set(previous, number);
-  });
+  }
   branches.sort((one, other) => blocks[one].height - blocks[other].height || one - other);
   const rows = blocks.map(() => 0);
   /** The last height that each row has. A free column after it keeps branches apart. */

@@ -14,7 +14,7 @@ const hashDigits = 8;
 
 export function TreePicture(props: DetailsProps): ReactNode {
   const { run, names, selection, followed, select, standings } = props;
-  const rows = useMemo(() => rowsOf(run.blocks), [run.blocks]);
+  const rows = useMemo(() => rowsOf(run), [run]);
   const known = useMemo(() => Array.from(standings.keys()).sort((one, other) => one - other), [standings]);
   const newest = known.reduce((highest, block) => Math.max(highest, run.blocks[block].height), 0);
   const chosen = selection?.kind === "block" ? selection.number : null;
