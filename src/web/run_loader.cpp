@@ -29,6 +29,28 @@ constexpr std::array special_flags{
     SpecialFlag{"topology=", &sim::ScenarioChoice::topology},
 };
 
+/// Whether the settings name a file of names, such as a class list. The author of a scenario, in
+/// contrast, chooses names and attackers together.
+bool has_list_of_people(const Choice& choice, const sim::Scenario& scenario) {
+    return !scenario.names.file.empty() &&
+           std::ranges::any_of(choice.settings,
+                               [](const std::string& one) { return one.starts_with("names="); });
+}
+
+/// Gives each attacker a name that is not among the labels, and adds a warning that says so.
+void replace_attackers(RunSetup& setup) {
+    if (setup.labels.empty()) return;
+    for (const std::uint32_t who : sim::attackers_of(setup.scenario.attack)) {
+        std::string name = "Robot";
+        for (int number = 2; std::ranges::count(setup.labels, name) > 0; ++number)
+            name = fmt::format("Robot {}", number);
+        setup.warnings.push_back(
+            fmt::format("Nobody on your list attacks: {} takes the place of {} in this run", name,
+                        setup.labels[who]));
+        setup.labels[who] = std::move(name);
+    }
+}
+
 }  // namespace
 
 FileReader reader_with(const VisitorFiles& files, FileReader others) {
@@ -91,12 +113,14 @@ Result<RunSetup> load_run(const Choice& choice, const sim::LoaderAccess& access)
     if (source.needs_scenario_file) source.command = "bezant simulate scenario.toml";
     loaded->idle.clear();  // the page itself sets keys that change nothing, as in a comparison
     auto warnings = sim::warnings_of(*loaded);
-    return RunSetup{.scenario = std::move(scenario),
-                    .graph = std::move(loaded->topology.graph),
-                    .labels = std::move(loaded->topology.labels),
-                    .source = std::move(source),
-                    .warnings = std::move(warnings),
-                    .control = choice.control};
+    RunSetup setup{.scenario = std::move(scenario),
+                   .graph = std::move(loaded->topology.graph),
+                   .labels = std::move(loaded->topology.labels),
+                   .source = std::move(source),
+                   .warnings = std::move(warnings),
+                   .control = choice.control};
+    if (has_list_of_people(choice, setup.scenario)) replace_attackers(setup);
+    return setup;
 }
 
 Loader loader_of_requests(KeptFiles files, const RunLimits& limits) {

@@ -76,6 +76,16 @@ visit("a network and names in UTF-16 are chosen by keys, and stay for an attack"
   await page.locator(".participants").getByRole("button", { name: names[2] }).waitFor();
 });
 
+visit("no student of a class list becomes the attacker", async (visitor) => {
+  const students = Array.from({ length: 12 }, (_, index) => (index === 0 ? "Robot" : `Student ${index + 1}`));
+  await visitor.open("#scenario=classroom&set=attack.kind=double-spend&at=0");
+  await visitor.drop({ "class.txt": students.join("\n") });
+  await visitor.begin(() => visitor.press("Run it"));
+  await expectNames(visitor, students.map((name, who) => (who === 9 ? "Robot 2 attacker" : name)));
+  await visitor.page.getByText("Robot 2 takes the place of Student 10").waitFor();
+  assert.doesNotMatch(JSON.stringify((await visitor.run()).result?.attack), /Student 10/);
+});
+
 visit("a link waits for the files that it names, and too many are refused", async (visitor) => {
   const { page } = visitor;
   await page.goto(`${visitor.address}#scenario=mine.toml`);
