@@ -76,6 +76,7 @@ export class Navigation {
     this.requests += 1;
     this.isDetached = false;
     this.session.state().shown?.player.pause();
+    this.session.forgetFailure();
     this.change({ step, isLoading: false });
   }
 

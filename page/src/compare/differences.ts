@@ -40,7 +40,7 @@ export function movedText({ world, result }: Run): string {
 /** Those whom the visitor has let do something. */
 function subjectsOf(actions: Action[]): ParticipantNumber[] {
   const named = actions.flatMap((action) => {
-    if (action.kind === "pay") return [action.participant, action.payee];
+    if ("payee" in action) return [action.participant, action.payee];
     return "participant" in action ? [action.participant] : "participants" in action ? action.participants : [];
   });
   return Array.from(new Set(named)).slice(0, mostSubjects);

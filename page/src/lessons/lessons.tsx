@@ -12,7 +12,7 @@ import { End, Opening } from "./covers";
 import "./lessons.css";
 import "./pictures/pictures.css";
 import { partOf, parts, placeAfter, stepNamed, steps, withAnswer } from "./path";
-import { noProgress, recallProgress, rememberProgress } from "./progress";
+import { noProgress, useProgress } from "./progress";
 import type { Answers, Step } from "./step";
 import { MovesContext } from "./task";
 
@@ -22,13 +22,13 @@ interface Scene {
   run: Run;
 }
 
-const linkTo = (choice: Choice | null): string => writeAddress({ ...readAddress(""), choice });
+const linkTo = (choice: Choice): string => writeAddress({ ...readAddress(""), choice });
 
 /** The step with the run of these answers. While that is simulated, the scene before it stays. */
 function useScene(session: Session, step: Step | undefined, answers: Answers): { scene: Scene | null; isLoading: boolean } {
   const { start, shown, failure } = useSyncExternalStore(session.subscribe, session.state);
   const link = step ? linkTo(step.choice(answers)) : "";
-  const mayBegin = start !== null && failure === null;
+  const mayBegin = start?.kind === "simulation" && failure === null;
   useEffect(() => {
     const [{ choice }, now] = [readAddress(link), session.state().shown];
     if (!choice || !mayBegin) return;
@@ -56,10 +56,9 @@ function PartMenu({ name, go }: { name: string; go: (name: string) => void }): R
 
 /** `name` is that of a step, "end", or anything else for the opening. */
 export function Lessons({ session, name, go }: { session: Session; name: string; go: (name: string) => void }): ReactNode {
-  const [progress, setProgress] = useState(recallProgress);
   const step = stepNamed(name);
-  if (step && progress.step !== name) setProgress({ ...progress, step: name });
-  useEffect(() => rememberProgress(progress), [progress]);
+  const [progress, setProgress] = useProgress(step?.name);
+  const [attempt, setAttempt] = useState(0);
   const { answers } = progress;
   const { scene, isLoading } = useScene(session, step, answers);
   const give = (answer: string | undefined): void => {
@@ -71,12 +70,10 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
     setProgress(noProgress);
     go(steps[0].name);
   };
-  useKeys({
-    PageDown: () => (step && answers[name] === undefined ? give(step.example ?? "") : turn(1)),
-    PageUp: () => turn(-1),
-  });
-  const start = session.state().start;
-  const laboratory = linkTo(step?.choice(answers) ?? (start?.kind === "simulation" ? start.choice : null));
+  // A task handles Page Down itself.
+  useKeys({ PageUp: () => turn(-1), ...(!scene && { PageDown: () => turn(1) }) });
+  const moves = { turn, again: () => give(undefined), showExample: () => give(step?.example ?? ""), retry: () => setAttempt(attempt + 1) };
+  const laboratory = linkTo(step?.choice(answers) ?? { scenario: "classroom", settings: [], actions: [] });
   return (
     <div className="lessons">
       <header>
@@ -85,7 +82,7 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
         </p>
         {(step ?? name === "end") && <PartMenu name={name} go={go} />}
         {step && <progress aria-label="Steps done" max={steps.length} value={steps.indexOf(step)} />}
-        <a href={laboratory === "#" ? "#view=network" : laboratory}>Laboratory</a>
+        <a href={step ?? name === "end" ? laboratory : "#view=network"}>Laboratory</a>
       </header>
       <main aria-busy={isLoading} data-step={scene?.step.name}>
         <Boundary name="This step" shows={name}>
@@ -93,8 +90,8 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
           {name !== "end" && !step && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
           {step && !scene && <p className="waiting soft">The simulation starts …</p>}
           {scene && (
-            <MovesContext.Provider value={{ turn, again: () => give(undefined) }}>
-              <scene.step.View key={scene.step.name} run={scene.run} answers={scene.answers} answer={scene.answers[scene.step.name]} give={give} />
+            <MovesContext.Provider value={moves}>
+              <scene.step.View key={`${scene.step.name} ${attempt}`} run={scene.run} answers={scene.answers} answer={scene.answers[scene.step.name]} give={give} />
             </MovesContext.Provider>
           )}
         </Boundary>

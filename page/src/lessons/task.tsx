@@ -1,17 +1,23 @@
 // SPDX-License-Identifier: Apache-2.0
 // What every step looks like: what it asks or replies, its controls, its picture, and the way on.
 import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
-import { sentence } from "../texts";
+import { useKeys } from "../keys";
 import type { Failure } from "../protocol";
+import { sentence } from "../texts";
 import type { StepProps } from "./step";
+import { present } from "./world";
 
 interface Moves {
   turn: (direction: 1 | -1) => void;
   /** Withdraws the answer to the step. */
   again: () => void;
+  /** Does the step for the student. */
+  showExample: () => void;
+  /** Repeats the step's requests. */
+  retry: () => void;
 }
 
-export const MovesContext = createContext<Moves>({ turn: () => undefined, again: () => undefined });
+export const MovesContext = createContext<Moves | null>(null);
 
 export interface Reply {
   title: string;
@@ -35,15 +41,14 @@ interface TaskProps {
 }
 
 export function Task({ title, text, hint, reply, isBusy = false, failure, picture, children }: TaskProps): ReactNode {
-  const { turn, again } = useContext(MovesContext);
+  const { turn, again, showExample, retry } = present(useContext(MovesContext), "moves");
   const [wantsHint, setWantsHint] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
-  const next = useRef<HTMLButtonElement>(null);
-  // A control that has done its work disappears. The keyboard goes on from the heading, or from "Next".
+  // A control that has done its work disappears. The keyboard goes on from the heading, where one press too many does no harm.
   useEffect(() => {
-    const isLost = document.activeElement === document.body || document.activeElement === heading.current;
-    if (isLost) (reply ? next : heading).current?.focus({ preventScroll: true });
+    if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   });
+  useKeys({ PageDown: () => (reply || isBusy ? turn(1) : showExample()) });
   return (
     <div className="task" aria-busy={isBusy && !failure}>
       <div className="task-text">
@@ -55,7 +60,15 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, pictur
           {reply && reply.bitcoin && <p className="bitcoin">{`In Bitcoin, ${reply.bitcoin}`}</p>}
         </div>
         {failure && <p role="alert" className="impossible">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
-        <div className="task-controls">{children}</div>
+        <div className="task-controls">
+          {failure ? (
+            <button type="button" onClick={retry}>
+              Try again
+            </button>
+          ) : (
+            children
+          )}
+        </div>
       </div>
       <div className="task-picture">{picture}</div>
       <footer>
@@ -65,7 +78,8 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, pictur
         <button type="button" aria-pressed={reply ? undefined : wantsHint} onClick={reply ? again : () => setWantsHint(!wantsHint)}>
           {reply ? "Again" : "Hint"}
         </button>
-        <button type="button" ref={next} className={reply ? "primary" : undefined} onClick={() => turn(1)}>
+        {/* The second click of a double click would skip the next step. */}
+        <button type="button" className={reply ? "primary" : undefined} onClick={({ detail }) => detail !== 2 && turn(1)}>
           {reply ? "Next" : "Skip"}
         </button>
       </footer>

@@ -52,8 +52,8 @@ export function lineOf(run: Run, payment: PaymentNumber): Line {
   return { payer, payee: paid[0].owner, amount: amountText(paid[0].amount) };
 }
 
-/** Returns a value that every run of the lessons has. Its absence is a bug, which a boundary shows. */
+/** Returns a value that is there whatever the student chooses. Its absence is a bug, which a boundary shows. */
 export function present<Value>(value: Value | undefined | null, what: string): Value {
-  if (value === undefined || value === null) throw new Error(`the lesson's run has no ${what}`);
+  if (value === undefined || value === null) throw new Error(`the step has no ${what}`);
   return value;
 }

@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { stepOfOldLesson } from "../../src/lessons/old_links";
 import { violationsIn } from "../axe";
-import { look } from "../lessons/screen";
+import { fixChance, look } from "../lessons/screen";
 import { stepNames, takePath } from "../lessons/script";
 import { type Hands, Student } from "../lessons/student";
 import { rooms } from "./rooms";
@@ -61,6 +61,7 @@ function inspected(page: Page, hands: Hands, room: string): Hands {
 
 async function studentAt({ page, address, program }: Visitor, fragment: string, hands = mouse(page), seed = 1, knows = true): Promise<Student> {
   await page.goto(address + fragment);
+  await page.evaluate(fixChance);
   return new Student(hands, program, seed, knows);
 }
 
@@ -129,7 +130,6 @@ visit("the opening is still, and a payment spreads before the reply comes", asyn
   });
   await student.press("Grace");
   assert.match((await page.locator("body").getAttribute("data-counts")) ?? "", /^(\d+,)+10 reply$/);
-  assert.equal(await page.locator(":focus").innerText(), "Next");
 });
 
 visit(
@@ -190,3 +190,62 @@ visit(
   },
   still,
 );
+
+visit(
+  "one press too many skips no reply and no step, and a clicker finishes a step that is half done",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#step=nonce", keyboard(page));
+    let seen = await student.see();
+    while (!seen.isDone) seen = await student.press("Try a nonce");
+    await page.keyboard.press("Enter");
+    assert.equal((await student.see()).title, "You found a block!");
+    await button(page, "Next").click();
+    await student.see(({ step }) => step === "settle");
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    assert.ok(page.url().endsWith("#step=settle"));
+
+    await studentAt(visitor, "#step=sides");
+    await student.see(({ step }) => step === "sides");
+    await student.press("Frank");
+    await page.keyboard.press("PageDown");
+    await student.see(({ title }) => title === "Two histories");
+  },
+  still,
+);
+
+visit(
+  "two tabs keep each other's answers, each attack has new luck, and a failure of the laboratory holds up no step",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#scenario=nowhere");
+    await page.getByRole("alert").waitFor();
+    visitor.forget("status of 4");
+    await studentAt(visitor, "#step=attack");
+    await student.see();
+    const other = await page.context().newPage();
+    await other.goto(`${visitor.address}#step=pay`);
+    await button(other, "Bob").click();
+    await eventually(async () => assert.match(await page.evaluate(() => localStorage.getItem("bezant-lessons") ?? ""), /pay=1/));
+    await other.close();
+    const first = (await student.press("Attack")).laboratory;
+    for (const name of ["Again", "Back", "Skip"]) await student.press(name);
+    assert.notEqual((await student.press("Attack")).laboratory, first);
+    await page.getByLabel("Part of the lessons").selectOption("pay");
+    await student.see(({ title }) => title === "Sent to Bob");
+  },
+  still,
+);
+
+if (!isSite) {
+  visit("a step whose request has failed can be tried again", async (visitor) => {
+    const { page } = visitor;
+    await page.route("**/api/hash", (route) => route.abort());
+    const student = await studentAt(visitor, "#step=hash");
+    await student.see(({ options }) => options.includes("Try again"));
+    await page.unrouteAll();
+    assert.match((await student.press("Try again")).picture, /^↓ hash( ?[0-9a-f]){64}$/);
+    visitor.forget("ERR_FAILED");
+  });
+}

@@ -25,3 +25,10 @@ visit("a payment between real nodes is made and confirmed", async (visitor) => {
     assert.ok(await page.getByRole("heading", { name }).isVisible(), name.source);
   });
 });
+
+visit("a link to a lesson orders nothing from real nodes", async (visitor) => {
+  const orders: string[] = [];
+  visitor.page.on("request", (request) => orders.push(request.postData() ?? ""));
+  await visitor.open("#lesson=1.1");
+  assert.doesNotMatch(orders.join(), /"kind"/);
+});

@@ -69,3 +69,9 @@ export function operate({ name, value }: { name: string; value?: string }): void
   Reflect.set(Object.getPrototypeOf(element) as object, "value", value, element);
   element.dispatchEvent(new Event(element instanceof HTMLSelectElement ? "change" : "input", { bubbles: true }));
 }
+
+/** Lets the page draw the same seeds for its attacks in each test. */
+export function fixChance(): void {
+  let state = 1;
+  Math.random = () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
+}

@@ -57,16 +57,13 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
   const plan = planOf(answer);
   const [percent, setPercent] = useState(plan[0]);
   const [confirmations, setConfirmations] = useState(plan[1]);
-  const [seed, setSeed] = useState(answer === undefined ? 0 : plan[2]);
   const { secret, honest, span, delivered } = raceOf(run);
   const { moment, isOver } = usePlayback(run, answer === undefined ? [0, 0] : span, 8);
   const { succeeded, odds } = present(run.result?.attack, "attack");
   const isDone = answer !== undefined && isOver;
   const sofar = (blocks: BlockNumber[]): BlockNumber[] => blocks.filter((block) => moment.known.has(block));
-  const attack = (): void => {
-    setSeed(seed + 1);
-    give(`${percent} ${confirmations} ${seed + 1}`);
-  };
+  // Each attack of each student has its own luck.
+  const attack = (): void => give(`${percent} ${confirmations} ${1 + Math.floor(Math.random() * 999_999)}`);
   const chance = odds === undefined ? "" : ` Your odds were ${shareText(odds)}.`;
   const outcome = succeeded
     ? { title: "You took it back", text: `You published your longer chain, and everybody switched. You keep goods and coin.${chance}` }
@@ -74,7 +71,7 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="Take a payment back"
-      text="Pay a shop, and secretly mine a chain without that payment. Get the goods, then overtake everybody."
+      text="Mine one block in secret, then pay a shop. Get the goods, then overtake everybody without that payment."
       hint="Your hash rate is your share of all mining. The shop waits for that many blocks."
       isBusy={!isOver}
       reply={isDone && outcome}
@@ -149,7 +146,7 @@ function Wait(props: StepProps): ReactNode {
       {...props}
       {...comparison}
       title="Now you are the shop"
-      text="A cheat has 20 % of the hash rate. Red attacks succeed. What if you wait for six confirmations?"
+      text="Each dot is that attack with 20 % hash rate. Red ones succeed. What if you wait for six confirmations?"
       hint="Luck can win one block. Can it win six?"
       options={["No safer", "Much safer", "Completely safe"]}
       right={1}

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import { Program } from "../browser/program";
 import { writeSite } from "../browser/site";
 import { visits } from "../browser/visit";
-import { look, operate } from "../lessons/screen";
+import { fixChance, look, operate } from "../lessons/screen";
 import { takePath } from "../lessons/script";
 import { type Hands, Student } from "../lessons/student";
 import { type Browser, browsers } from "./browsers";
@@ -24,6 +24,7 @@ visits()(
   async (visitor) => {
     const { page, program } = visitor;
     await page.goto((visitor.address = file));
+    await page.evaluate(fixChance);
     const hands: Hands = { look: () => page.evaluate(look), press: (name) => page.evaluate(operate, { name }), set: (name, value) => page.evaluate(operate, { name, value }) };
     await takePath(new Student(hands, program, 5, true));
   },
@@ -36,6 +37,7 @@ for (const { name, start } of browsers) {
     context.after(() => Promise.all([browser.end(), program.end()]));
     await browser.resize(1280, 720);
     await browser.open(file);
+    await browser.evaluate(fixChance);
     // Playing every scene would take a minute.
     await browser.evaluate(() => {
       const real = matchMedia.bind(window);
