@@ -172,6 +172,7 @@ visit(
     await student.see(({ step }) => step === "buy");
     await student.press("Heidi");
     await page.getByRole("link", { name: "Laboratory" }).click();
+    await page.getByRole("slider").waitFor();
     const run = await visitor.goToEnd();
     assert.ok(run.payments.find(({ outputs }) => outputs[0].owner === 7));
     await page.goBack();

@@ -45,7 +45,7 @@ export function People({ shown, markOf, handed = [], choosable = [], choose }: P
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {links.map((link) => !isCut(link) && <path key={link.join()} d={`M${link.map((who) => `${xs[who]} ${ys[who]}`).join("L")}`} />)}
         {handed.map(({ to, look }) => (
-          <path key={to} className={`handed ${look}`} d={`M${xs[you]} ${ys[you]}Q${xs[to] + (xs[to] < 79 ? 8 : 10)} ${xs[to] < 79 ? 95 : 75} ${xs[to]} ${ys[to]}`} />
+          <path key={to} className={`handed ${look}`} d={`M${xs[you]} ${ys[you]}${xs[to] < xs[you] ? `Q${xs[to] + 8} 95` : "L"} ${xs[to]} ${ys[to]}`} />
         ))}
       </svg>
       {links.filter(isCut).map(([one, other]) => (
