@@ -27,6 +27,7 @@ export class Navigation {
   private requests = 0;
   /** Whether the present entry names a run that could not be shown. It stays as it is, so that a reload can try again. */
   private isDetached = false;
+  private lastStep = "start";
 
   constructor(session: Session) {
     this.session = session;
@@ -66,13 +67,14 @@ export class Navigation {
     this.change({ selection: selection?.kind === "participant" ? selection : null, followed: null, step: null });
   }
 
-  /** Shows a step of the lessons, which begin their own runs. */
-  readonly teach = (step: string): void => {
+  /** Shows a step of the lessons, which begin their own runs. Without a name, it is the one that was shown last. */
+  readonly teach = (step = this.lastStep): void => {
     if (step !== this.current.step) this.leave(true);
     this.showStep(step);
   };
 
   private showStep(step: string): void {
+    this.lastStep = step;
     this.requests += 1;
     this.isDetached = false;
     this.session.state().shown?.player.pause();

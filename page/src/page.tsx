@@ -106,7 +106,7 @@ export function Page({ session, navigation, shown }: { session: Session; navigat
     <ClockContext.Provider value={player}>
       <div className="frame">
         <Boundary name="The menu" shows={run.number}>
-          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} learn={() => navigation.teach("start")} />
+          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} learn={() => navigation.teach()} />
         </Boundary>
         <main className="stage" data-run={run.number} aria-busy={isLoading}>
           <div className={`view ${view}`} ref={box}>

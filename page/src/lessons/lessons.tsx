@@ -12,6 +12,7 @@ import { End, Opening } from "./covers";
 import "./lessons.css";
 import "./pictures/pictures.css";
 import { partOf, parts, placeAfter, stepNamed, steps, withAnswer } from "./path";
+import { HurryContext } from "./playback";
 import { noProgress, useProgress } from "./progress";
 import type { Answers, Step } from "./step";
 import { MovesContext } from "./task";
@@ -22,7 +23,7 @@ interface Scene {
   run: Run;
 }
 
-const linkTo = (choice: Choice): string => writeAddress({ ...readAddress(""), choice });
+const linkTo = (choice: Choice, at: number | null = null): string => writeAddress({ ...readAddress(""), choice, at });
 
 /** The step with the run of these answers. While that is simulated, the scene before it stays. */
 function useScene(session: Session, step: Step | undefined, answers: Answers): { scene: Scene | null; isLoading: boolean } {
@@ -50,6 +51,7 @@ function PartMenu({ name, go }: { name: string; go: (name: string) => void }): R
         <option key={title} value={first.name}>{`${index + 1}. ${title}`}</option>
       ))}
       <option value="end">The end</option>
+      <option value="again">Start again</option>
     </select>
   );
 }
@@ -60,6 +62,10 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
   const [progress, setProgress] = useProgress(step?.name);
   const [attempt, setAttempt] = useState(0);
   const { answers } = progress;
+  /** The step and the answer whose scene the student has asked to end. */
+  const [hurried, setHurried] = useState("");
+  const playing = `${name} ${answers[name]}`;
+  if (hurried !== "" && hurried !== playing) setHurried("");
   const { scene, isLoading } = useScene(session, step, answers);
   const give = (answer: string | undefined): void => {
     // A control of the step before may still be shown.
@@ -72,17 +78,30 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
   };
   // A task handles Page Down itself.
   useKeys({ PageUp: () => turn(-1), ...(!scene && { PageDown: () => turn(1) }) });
-  const moves = { turn, again: () => give(undefined), showExample: () => give(step?.example ?? ""), retry: () => setAttempt(attempt + 1) };
-  const laboratory = linkTo(step?.choice(answers) ?? { scenario: "classroom", settings: [], actions: [] });
+  const moves = {
+    turn,
+    again: () => give(undefined),
+    showExample: () => give(step?.example ?? ""),
+    hurry: () => (hurried === playing ? turn(1) : setHurried(playing)),
+    retry: () => setAttempt(attempt + 1),
+  };
+  const beginPart = (first: string): void => {
+    if (first === "again") return startAgain();
+    setProgress({ ...progress, answers: withAnswer(answers, first, undefined) });
+    go(first);
+  };
+  const laboratory = linkTo(step?.choice(answers) ?? { scenario: "classroom", settings: [], actions: [] }, step?.at);
   return (
     <div className="lessons">
       <header>
         <p className="brand">
           <Logo /> <span translate="no">Bezant</span>
         </p>
-        {(step ?? name === "end") && <PartMenu name={name} go={go} />}
+        {(step ?? name === "end") && <PartMenu name={name} go={beginPart} />}
         {step && <progress aria-label="Steps done" max={steps.length} value={steps.indexOf(step)} />}
-        <a href={step ?? name === "end" ? laboratory : "#view=network"}>Laboratory</a>
+        <a href={step ?? name === "end" ? laboratory : "#view=network"} title="There you are Judy">
+          Laboratory
+        </a>
       </header>
       <main aria-busy={isLoading} data-step={scene?.step.name}>
         <Boundary name="This step" shows={name}>
@@ -91,7 +110,9 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
           {step && !scene && <p className="waiting soft">The simulation starts …</p>}
           {scene && (
             <MovesContext.Provider value={moves}>
-              <scene.step.View key={`${scene.step.name} ${attempt}`} run={scene.run} answers={scene.answers} answer={scene.answers[scene.step.name]} give={give} />
+              <HurryContext.Provider value={hurried === playing}>
+                <scene.step.View key={`${scene.step.name} ${attempt}`} run={scene.run} answers={scene.answers} answer={scene.answers[scene.step.name]} give={give} />
+              </HurryContext.Provider>
             </MovesContext.Provider>
           )}
         </Boundary>

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-import { useEffect, useMemo, useState } from "react";
+import { createContext, useContext, useEffect, useMemo, useState } from "react";
 import { type Moment, Replay, type Run } from "../moment";
 import { TimeLaw } from "../timeline/law";
 
@@ -8,6 +8,9 @@ export interface Playback {
   isOver: boolean;
 }
 
+/** Whether the student has asked for the end of what plays. */
+export const HurryContext = createContext(false);
+
 /** Plays a span of a run once, in at most so many seconds, and stays at its end. For a visitor who wants no motion it goes there at once. */
 export function usePlayback(run: Run, [from, until]: [number, number], mostSeconds = 6): Playback {
   const film = useMemo(() => {
@@ -15,7 +18,7 @@ export function usePlayback(run: Run, [from, until]: [number, number], mostSecon
     law.extend(run.transfers, run.now);
     const [first, last] = [law.shownAt(from), law.shownAt(until)];
     const isStill = from >= until || matchMedia("(prefers-reduced-motion: reduce)").matches;
-    const timeAt = (part: number): number => (isStill || part >= 1 ? until : law.timeAt(first + part * (last - first)));
+    const timeAt = (part: number): number => (part >= 1 ? until : law.timeAt(first + part * (last - first)));
     return { timeAt, milliseconds: isStill ? 0 : 1000 * Math.min(last - first, mostSeconds) };
   }, [run.transfers, run.now, from, until, mostSeconds]);
   const replay = useMemo(() => new Replay(run), [run]);
@@ -30,6 +33,6 @@ export function usePlayback(run: Run, [from, until]: [number, number], mostSecon
     });
     return () => cancelAnimationFrame(frame);
   }, [film]);
-  const at = film.timeAt(played.film === film ? played.part : 0);
+  const at = film.timeAt(useContext(HurryContext) || film.milliseconds === 0 ? 1 : played.film === film ? played.part : 0);
   return { moment: replay.at(at), isOver: at >= until };
 }

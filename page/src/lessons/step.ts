@@ -21,6 +21,8 @@ export interface Step {
   name: string;
   /** The run that the step shows. Where the student has skipped a step, it has an example. */
   choice: (answers: Answers) => Choice;
+  /** The moment at which the laboratory opens that run. Without it, the run plays from its start. */
+  at?: number;
   /** The answer that a clicker gives. A prediction has none, and is only revealed. */
   example?: string;
   View: (props: StepProps) => ReactNode;

@@ -13,6 +13,8 @@ interface Moves {
   again: () => void;
   /** Does the step for the student. */
   showExample: () => void;
+  /** Goes to the end of what plays; the second time, to the next step. */
+  hurry: () => void;
   /** Repeats the step's requests. */
   retry: () => void;
 }
@@ -41,14 +43,14 @@ interface TaskProps {
 }
 
 export function Task({ title, text, hint, reply, isBusy = false, failure, picture, children }: TaskProps): ReactNode {
-  const { turn, again, showExample, retry } = present(useContext(MovesContext), "moves");
+  const { turn, again, showExample, hurry, retry } = present(useContext(MovesContext), "moves");
   const [wantsHint, setWantsHint] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
   // A control that has done its work disappears. The keyboard goes on from the heading, where one press too many does no harm.
   useEffect(() => {
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   });
-  useKeys({ PageDown: () => (reply || isBusy ? turn(1) : showExample()) });
+  useKeys({ PageDown: () => (reply ? turn(1) : isBusy ? hurry() : showExample()) });
   return (
     <div className="task" aria-busy={isBusy && !failure}>
       <div className="task-text">
@@ -99,10 +101,10 @@ interface PredictionProps extends Omit<TaskProps, "reply" | "children">, Pick<St
 export function Prediction({ options, right, truth, answer, give, ...task }: PredictionProps): ReactNode {
   const guess = options.findIndex((_, index) => `${index}` === answer);
   const isWrong = guess !== -1 && guess !== right;
-  const title = isWrong ? "Not quite" : guess === right ? "Right" : options[right];
+  const title = isWrong ? `Actually: ${options[right]}` : guess === right ? "Right" : options[right];
   const isBusy = answer !== undefined && task.isBusy;
   return (
-    <Task {...task} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
+    <Task {...task} text={isBusy && guess !== -1 ? `Your guess: ${options[guess]}. Now watch …` : task.text} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
       {answer === undefined &&
         options.map((option, index) => (
           <button key={option} type="button" onClick={() => give(`${index}`)}>

@@ -79,7 +79,7 @@ visit(
   { ...rooms.phone, ...still, colorScheme: "dark" },
 );
 
-for (const [room, options] of Object.entries(rooms)) {
+for (const [room, options] of Object.entries({ ...rooms, "phone on its side": { viewport: { width: 664, height: 340 } } })) {
   visit(
     `on a ${room}, an idle student reads the hints and skips everything`,
     async (visitor) => takePath(await studentAt(visitor, opening), () => true),
@@ -99,19 +99,21 @@ for (let seed = 3; seed < 3 + Number(process.env.BEZANT_SEEDS ?? 100) / 50; seed
 }
 
 visit(
-  "a clicker shows each step done, and then the next",
+  "a clicker shows each step done, and then the next, also while scenes play",
   async (visitor) => {
     const student = await studentAt(visitor, opening);
     await student.see();
     for (const name of stepNames) {
       for (const isDone of [false, true]) {
         await visitor.page.keyboard.press("PageDown");
-        assert.doesNotMatch((await student.see((seen) => seen.step === name && seen.isDone === isDone)).title, /^(Right|Not quite)$/);
+        // This scene is the longest.
+        if (isDone && name === "attack") await visitor.page.getByText("You do 30 %").waitFor().then(() => visitor.page.keyboard.press("PageDown"));
+        assert.doesNotMatch((await student.see((seen) => seen.step === name && seen.isDone === isDone)).title, /^(Right|Actually)/);
       }
     }
     assert.deepEqual(student.faults, []);
   },
-  { ...rooms.projector, ...still },
+  rooms.projector,
 );
 
 visit("the opening is still, and a payment spreads before the reply comes", async (visitor) => {
@@ -179,7 +181,7 @@ visit(
     assert.match((await student.see(({ step }) => step === "buy")).text, /Heidi/);
     await page.goForward();
     await visitor.press("Lessons");
-    await student.see(({ options }) => options.includes("Go on"));
+    await student.see(({ step }) => step === "buy");
     for (const link of ["#view=lessons", "#lesson=7.1", "#step=nowhere"]) {
       await page.goto("about:blank");
       await studentAt(visitor, link);
@@ -233,8 +235,13 @@ visit(
     const first = (await student.press("Attack")).laboratory;
     for (const name of ["Again", "Back", "Skip"]) await student.press(name);
     assert.notEqual((await student.press("Attack")).laboratory, first);
-    await page.getByLabel("Part of the lessons").selectOption("pay");
+    await studentAt(visitor, "#step=pay");
     await student.see(({ title }) => title === "Sent to Bob");
+    await page.getByLabel("Part of the lessons").selectOption("attack");
+    await student.see(({ step, isDone }) => step === "attack" && !isDone);
+    await page.getByLabel("Part of the lessons").selectOption("Start again");
+    await student.see(({ step }) => step === "bank");
+    assert.equal(await page.evaluate(() => localStorage.getItem("bezant-lessons")), "step=bank");
   },
   still,
 );

@@ -187,7 +187,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     for (const percent of [10, s.pick([20, 30, 40]), 60]) {
       const confirmations = s.pick([1, 2, 3, 6]);
       if (percent > 10) await s.press("Again");
-      await s.set("Your hash rate", `${percent}`);
+      await s.set("Your share of mining", `${percent}`);
       await s.set("Shop's confirmations", `${confirmations}`);
       const seen = await s.press("Attack");
       const { run } = await s.witness();

@@ -79,7 +79,7 @@ export class Student {
     const { options } = await this.hands.look();
     assert.ok(options.includes(right), `“${right}” is among ${options.join()}`);
     const seen = await this.press(this.knows ? right : this.pick(options.filter((option) => option !== right)));
-    assert.equal(seen.title, this.knows ? "Right" : "Not quite");
+    assert.equal(seen.title, this.knows ? "Right" : `Actually: ${right}`);
     return seen;
   }
 

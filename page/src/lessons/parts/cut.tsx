@@ -108,7 +108,7 @@ function MineApart({ run, answers, give }: StepProps): ReactNode {
   return (
     <Task
       title="Both sides go on mining"
-      text={miners.length === 0 ? "Choose who finds the next block." : isDecided(answers, miners) ? "Mining …" : wanted}
+      text={miners.length === 0 ? "Choose who finds the next block. Each circle will show the length of its chain." : isDecided(answers, miners) ? "Mining …" : wanted}
       hint="Click people in the picture until both sides have blocks, and one side has more."
       isBusy={!isOver}
       reply={isDecided(answers, miners) && isOver && { title: "Two histories", text: `Your side's chain has length ${here}, and the other has length ${there}. Both obey every rule. That is a fork.` }}
@@ -139,8 +139,8 @@ function Heal(props: StepProps): ReactNode {
       right={won}
       isBusy={!isOver}
       truth={{
-        text: `All ${healed.tips.filter((one) => one === tip).length} follow ${won === 0 ? "your" : "the other"} side's chain. The longest chain wins, because it holds the most work.`,
-        bitcoin: "the difficulty varies, so work is counted, not blocks.",
+        text: `All ${healed.tips.filter((one) => one === tip).length} follow ${won === 0 ? "your" : "the other"} side's chain. The longest chain wins: it holds the most work.`,
+        bitcoin: "blocks differ in work, so the work is counted.",
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}
     />
@@ -172,8 +172,8 @@ export const cut: Part = {
   title: "Cut",
   steps: [
     { name: "cut", choice: whole, example: "1", View: Cut },
-    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), example: exampleMiners.join(""), View: MineApart },
-    { name: "heal", choice: whole, View: Heal },
-    { name: "lost", choice: whole, View: Lost },
+    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart },
+    { name: "heal", choice: whole, at: slot(1), View: Heal },
+    { name: "lost", choice: whole, at: slot(1), View: Lost },
   ],
 };

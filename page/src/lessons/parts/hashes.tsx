@@ -25,7 +25,7 @@ function ChangeAText({ run, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="A fingerprint for any text"
-      text="A hash is a long number that is calculated from a text. Change one letter of the text, and watch its hash."
+      text="A hash is a long number, calculated from a text. Its digits are 0 to 9 and a to f. Change one letter of the text."
       hint="Click the text in the box, and type anything."
       isBusy={!first.isCurrent || !now.isCurrent}
       failure={first.failure ?? now.failure}
@@ -78,7 +78,7 @@ function AlterABlock({ run, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="A chain of blocks"
-      text={readAmount(answer ?? original) === null ? "Type an amount such as 9.50." : "Put the payments into blocks. Each block names the hash of the previous one: a blockchain. Now change an amount."}
+      text={readAmount(answer ?? original) === null ? "Type an amount such as 9.50." : "The payments are now in blocks. Each names the hash of the previous one: a blockchain. Change an amount."}
       hint="Click the amount in the box, and type another one."
       isBusy={amount !== null && !isCurrent}
       failure={failure}
@@ -117,13 +117,13 @@ function CoverItUp(props: StepProps): ReactNode {
       right={0}
       isBusy={third.hash === undefined}
       failure={first.failure ?? second.failure ?? third.failure}
-      truth={{ text: "Each repair changes the next hash, down to the last. Comparing that one hash exposes any change in the whole history." }}
+      truth={{ text: "Each repair changes the next hash, down to the last. That one hash exposes any change in the history." }}
       picture={
         <>
           <Blocks blocks={blocks} honest={honestHashes(run)} />
           {third.hash !== undefined && (
             <p className="others-hash">
-              the others have <Hash hash={run.blocks[chain[2]].hash} />
+              <b className="impossible">≠</b> the others have <Hash hash={run.blocks[chain[2]].hash} />
             </p>
           )}
         </>

@@ -11,7 +11,7 @@ import { Hash, LedgerLine } from "../pictures/ledger";
 import { usePlayback } from "../playback";
 import type { Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
-import { before, everybody, lineOf, nameOf, present, spanOf, you } from "../world";
+import { before, everybody, lineOf, nameOf, present, slot, spanOf, you } from "../world";
 import { Camps, doubleSpend, sellersOf, sideOf, sides } from "./double_spend";
 
 const shownTries = 4;
@@ -87,12 +87,12 @@ function Settle(props: StepProps): ReactNode {
     <Prediction
       {...props}
       title="Send your block"
-      text={`It holds payment ${winner}, which reached you first. What happens to payment ${loser}?`}
+      text={`It holds payment ${winner}, which your computer heard first. What happens to payment ${loser}?`}
       hint="Can a ledger hold two payments of one coin?"
       options={["It goes into the next block", "Everybody drops it", "Its holders refuse my block"]}
       right={1}
       isBusy={!isOver}
-      truth={{ text: `All ${agreeing} took your block, and dropped payment ${loser}. ${nameOf(sellers[won])} is paid, and ${nameOf(sellers[1 - won])} is not. So a seller waits for a block: a confirmation.` }}
+      truth={{ text: `A block beats a waiting payment. All ${agreeing} agree: ${nameOf(sellers[won])} is paid, and ${nameOf(sellers[1 - won])} is not. So sellers wait for a block: a confirmation.` }}
       picture={<Camps run={run} moment={moment} sellers={sellers} />}
     />
   );
@@ -109,13 +109,13 @@ function Reward(props: StepProps): ReactNode {
       hint="Where could new money come from, without a bank?"
       options={["Nothing", "Only the fee", "New coins and the fee"]}
       right={2}
-      truth={{ text: `Your block creates ${fresh} new BZT for you, and you get the fee. So everybody races to mine.`, bitcoin: "this reward halves every four years." }}
+      truth={{ text: `Your block creates ${fresh} new BZT for you. So everybody races to mine.`, bitcoin: "this reward halves every four years." }}
       picture={
         <div className="sheet">
           <LedgerLine line={lineOf(props.run, block.payments[0])} />
-          {[["new", fresh], ["fee", amountText(block.fees)]].map(([what, amount]) => props.answer !== undefined && (
+          {[["new", fresh], ["fee", amountText(block.fees)]].map(([what, amount]) => (
             <p key={what} className="ledger-line">
-              <span>{what} → You</span> <mark>{amount}</mark>
+              <span>{props.answer === undefined ? "…" : `${what} → You`}</span> <mark>{props.answer === undefined ? "?" : amount}</mark>
             </p>
           ))}
           <p className="ledger-line soft">
@@ -130,8 +130,8 @@ function Reward(props: StepProps): ReactNode {
 export const mining: Part = {
   title: "Mine",
   steps: [
-    { name: "nonce", choice: doubleSpend, example: "1000", View: TryNonces },
-    { name: "settle", choice: doubleSpend, View: Settle },
-    { name: "reward", choice: doubleSpend, View: Reward },
+    { name: "nonce", choice: doubleSpend, at: slot(1), example: "1000", View: TryNonces },
+    { name: "settle", choice: doubleSpend, at: slot(1), View: Settle },
+    { name: "reward", choice: doubleSpend, at: slot(1), View: Reward },
   ],
 };

@@ -30,7 +30,7 @@ function Pay({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="Pay without a bank"
-      text="All ten keep a copy of the ledger. You own a coin of 10 BZT. Choose somebody: your secret key signs a payment of 3 BZT."
+      text="All ten keep the ledger. You own a coin of 10 bezants (BZT). It moves only with a signature, which only your secret key can make. Choose whom to pay 3 BZT."
       hint="Click anybody in the picture."
       isBusy={!isOver}
       reply={
@@ -82,14 +82,15 @@ function Change(props: StepProps): ReactNode {
 }
 
 function Steal({ run, answers, answer, give }: StepProps): ReactNode {
-  const { moment } = usePlayback(run, answer === undefined ? before(1) : spanOf(run, 1), 0);
+  const { moment } = usePlayback(run, answer === undefined ? before(1) : spanOf(run, 1));
   const refusers = Array.from(moment.refusedPayments.values()).flatMap(({ by }) => Array.from(by));
   const markOf = (who: ParticipantNumber): Mark | null => (refusers.includes(who) ? { sign: "✕", look: "refused", meaning: "has refused it" } : null);
   return (
     <Task
       title="Spend Alice's coin"
-      text="Your copy of the ledger shows Alice's coin too. Sign a payment of it with your key. Choose who gets it."
+      text="The ledger shows Alice's coin too. Go shopping with it, and sign with your own key. Choose a seller."
       hint="Click anybody in the picture."
+      isBusy={answer !== undefined && refusers.length === 0}
       reply={
         refusers.length > 0 && {
           title: `${nameOf(refusers[0])} refuses it`,
@@ -114,6 +115,6 @@ export const paying: Part = {
   steps: [
     { name: "pay", choice, example: `${grace}`, View: Pay },
     { name: "change", choice, View: Change },
-    { name: "steal", choice, example: `${dave}`, View: Steal },
+    { name: "steal", choice, at: slot(1), example: `${dave}`, View: Steal },
   ],
 };

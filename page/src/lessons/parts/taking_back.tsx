@@ -64,15 +64,17 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
   const sofar = (blocks: BlockNumber[]): BlockNumber[] => blocks.filter((block) => moment.known.has(block));
   // Each attack of each student has its own luck.
   const attack = (): void => give(`${percent} ${confirmations} ${1 + Math.floor(Math.random() * 999_999)}`);
-  const chance = odds === undefined ? "" : ` Your odds were ${shareText(odds)}.`;
+  const shop = moment.at >= delivered ? "The shop has delivered. Now your chain must be the longer one." : `The shop waits for ${counted(plan[1], "confirmation")}.`;
+  const racing = `You do ${plan[0]} % of all mining. ${shop}`;
+  const chance = odds === undefined ? "" : ` With your head start, the odds were ${shareText(odds)}.`;
   const outcome = succeeded
     ? { title: "You took it back", text: `You published your longer chain, and everybody switched. You keep goods and coin.${chance}` }
-    : { title: "You lost the race", text: `The honest chain ran away. The shop stays paid, and your secret blocks are worthless.${chance}`, isWrong: true };
+    : { title: "You lost the race", text: `The shop stays paid, and your secret blocks are worthless.${chance}`, isWrong: true };
   return (
     <Task
       title="Take a payment back"
-      text="Mine one block in secret, then pay a shop. Get the goods, then overtake everybody without that payment."
-      hint="Your hash rate is your share of all mining. The shop waits for that many blocks."
+      text={answer === undefined ? "Pay a shop, get the goods, then replace that history with your secret chain. You start one block ahead." : racing}
+      hint="Your share is your hash rate: how fast you try nonces. Each confirmation is one block."
       isBusy={!isOver}
       reply={isDone && outcome}
       picture={
@@ -80,7 +82,7 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
           <Branches
             branches={[
               { name: "Honest chain", look: "first", blocks: sofar(honest).map((block) => (run.blocks[block].payments.length > 0 ? "✓" : "")), isDashed: isDone && succeeded },
-              { name: "Your chain", look: "second", blocks: sofar(secret).map(() => ""), isDashed: !isDone || !succeeded },
+              { name: isDone && succeeded ? "Your chain" : "Secret chain", look: "second", blocks: sofar(secret).map(() => ""), isDashed: isDone && !succeeded },
             ]}
           />
           <p className="race-note soft">
@@ -92,7 +94,7 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
     >
       {answer === undefined && (
         <>
-          <NumberMenu label="Your hash rate" value={percent} values={percents} unit=" %" set={setPercent} />
+          <NumberMenu label="Your share of mining" value={percent} values={percents} unit=" %" set={setPercent} />
           <NumberMenu label="Shop's confirmations" value={confirmations} values={waits} set={setConfirmations} />
           <button type="button" className="primary" onClick={attack}>
             Attack
@@ -146,7 +148,7 @@ function Wait(props: StepProps): ReactNode {
       {...props}
       {...comparison}
       title="Now you are the shop"
-      text="Each dot is that attack with 20 % hash rate. Red ones succeed. What if you wait for six confirmations?"
+      text="Each dot is that attack with 20 % of the mining. Red ones succeed. What if you wait for six confirmations?"
       hint="Luck can win one block. Can it win six?"
       options={["No safer", "Much safer", "Completely safe"]}
       right={1}
@@ -156,7 +158,7 @@ function Wait(props: StepProps): ReactNode {
 }
 
 function Majority(props: StepProps): ReactNode {
-  const { counts, ...comparison } = useComparison(outnumbered, ["20 % hash rate", "60 % hash rate"], props.answer);
+  const { counts, ...comparison } = useComparison(outnumbered, ["20 % share", "60 % share"], props.answer);
   return (
     <Prediction
       {...props}
@@ -164,7 +166,7 @@ function Majority(props: StepProps): ReactNode {
       title="A cheat with 60 %"
       text="You still wait for six confirmations. How often does the attack succeed now?"
       hint="Who mines faster: the cheat, or all others together?"
-      options={["Rarely", "About 60 times", "Always"]}
+      options={["Rarely", "60 times in 100", "Always"]}
       right={2}
       truth={{ text: `${counts[1]} of ${seeds} attacks succeeded: a majority always catches up. It can take back its own payments, but it still cannot forge a signature.` }}
     />
@@ -174,7 +176,7 @@ function Majority(props: StepProps): ReactNode {
 export const takingBack: Part = {
   title: "Take it back",
   steps: [
-    { name: "attack", choice: (answers) => attackOf(...planOf(answers.attack)), example: "60 2 1", View: Attack },
+    { name: "attack", choice: (answers) => attackOf(...planOf(answers.attack)), example: "30 1 1", View: Attack },
     { name: "wait", choice: () => attackOf(20, 6), View: Wait },
     { name: "majority", choice: () => attackOf(60, 6), View: Majority },
   ],

@@ -28,7 +28,7 @@ function SpendTwice({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="Spend the same coin again"
-      text="Choose a second seller. You hand both payments over at the same moment."
+      text="That is double spending. Choose a second seller. You hand both payments over at the same moment."
       hint={`Click somebody far from ${nameOf(sellers[0])}.`}
       isBusy={!isOver}
       reply={answer !== undefined && isOver && { title: "The network disagrees", text: `${a} heard payment A first, and ${b} heard B first. Whoever hears both keeps the first, and refuses the second.` }}
@@ -57,7 +57,7 @@ function WhoIsRight(props: StepProps): ReactNode {
       hint="Is anything wrong with either payment, taken alone?"
       options={[...sellers.map((seller) => `${nameOf(seller)}'s`), "Nobody can tell"]}
       right={2}
-      truth={{ text: "Nobody can tell: both signatures are valid. A vote would not help, since you could invent a thousand voters. The network needs something that cannot be faked." }}
+      truth={{ text: "Both signatures are valid. A vote would not help, since you could invent a thousand voters. The network needs something that cannot be faked." }}
       picture={<Camps run={run} moment={moment} sellers={sellers} />}
     />
   );

@@ -6,7 +6,7 @@ export interface Branch {
   look: "first" | "second";
   /** What is written on each block, the oldest first. */
   blocks: string[];
-  /** Secret or stale blocks are dashed. */
+  /** Blocks that no longer count are dashed. */
   isDashed?: boolean;
 }
 
