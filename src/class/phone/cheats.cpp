@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "class/phone/judge.hpp"
 #include "core/chain/local_chain.hpp"
+#include "core/ledger/codec.hpp"
 #include "core/ledger/target.hpp"
 #include "core/mempool/mempool.hpp"
 #include "core/participant/limits.hpp"
@@ -17,6 +19,16 @@ namespace {
 
 constexpr Amount greedy_reward = bezants(1'000);
 constexpr Amount tampered_by = bezants(100);
+/// A cheat without an answer is sent again after this time, which takes half of a seat's budget.
+constexpr Duration verdict_wait = seconds(2);
+constexpr std::size_t cheats_kept = 16;
+
+json::array payments_in_hex(const Archive& archive, std::span<const TransactionIndex> payments) {
+    json::array list;
+    for (const TransactionIndex payment : payments)
+        list.emplace_back(to_hex(encoded(archive.transactions()[payment].transaction)));
+    return list;
+}
 
 /// Makes a payment of the whole coin, which names `owner` and is signed by the phone.
 TransactionIndex crafted(OwnLedger& ledger, const sim::NamedCoin& coin, const PublicKey& owner,
@@ -36,6 +48,20 @@ std::vector<TransactionIndex> payments_after(BlockIndex base, const OwnLedger& l
     std::ranges::copy(ledger.face().participant().mempool().payments(),
                       std::back_inserter(payments));
     return payments;
+}
+
+/// The payments after a block that are needed to make a coin, parents first.
+std::vector<TransactionIndex> makers_of(CoinIndex coin, BlockIndex base, const OwnLedger& ledger) {
+    std::vector<TransactionIndex> makers;
+    std::vector<CoinIndex> needed{coin};
+    std::vector<TransactionIndex> later = payments_after(base, ledger);
+    for (; !later.empty(); later.pop_back()) {
+        const TransactionFact& fact = ledger.archive().transactions()[later.back()];
+        if (std::ranges::find_first_of(fact.creates, needed) == fact.creates.end()) continue;
+        makers.insert(makers.begin(), later.back());
+        needed.insert(needed.end(), fact.spends.begin(), fact.spends.end());
+    }
+    return makers;
 }
 
 /// The newest payment of this phone to somebody else that waits or is confirmed.
@@ -61,11 +87,40 @@ Result<void> Cheats::check_neighbours() const {
     return unexpected(input_error("You have no neighbour just now", "Try again in a moment"));
 }
 
-void Cheats::note(std::string_view name, std::vector<TransactionIndex> payments, Height height) {
-    last_ = Tried{.name = name,
-                  .neighbours = ledger_.face().neighbours().size(),
-                  .payments = std::move(payments),
-                  .height = height.value};
+void Cheats::note(Tried tried) {
+    tried.neighbours = ledger_.face().neighbours().size();
+    tried.number = next_number_++;
+    if (tried_.size() == cheats_kept) tried_.pop_front();
+    tried_.push_back(std::move(tried));
+    if (!tried_.back().item.empty()) send(tried_.back());
+}
+
+void Cheats::send(Tried& tried) {
+    tried.item["kind"] = "cheat";
+    tried.item["cheat"] = tried.name;
+    tried.item["number"] = tried.number;
+    tried.item["tries"] = tried.tries++;
+    tried.sent_at = sent_at_ = ledger_.now();
+    outbox_.add(tried.item);
+}
+
+void Cheats::send_block(std::string_view name, const Block& block, Height height) {
+    note({.name = name, .height = height.value, .item = {{"block", to_hex(encoded(block))}}});
+}
+
+void Cheats::repeat() {
+    if (tried_.empty() || ledger_.now() < sent_at_ + verdict_wait) return;
+    Tried& longest = *std::ranges::min_element(tried_, {}, [](const Tried& tried) {
+        return std::pair{tried.item.empty(), tried.sent_at};
+    });
+    if (!longest.item.empty()) send(longest);
+}
+
+void Cheats::note_verdict(const json::value& item) {
+    const auto tried = std::ranges::find(tried_, index_in(item, "number"), &Tried::number);
+    if (tried == tried_.end()) return;
+    tried->verdicts.try_emplace(index_in(item, "seat"), text_in(item, "rule"));
+    tried->item.clear();
 }
 
 Result<void> Cheats::spend_twice(const PublicKey& one, const PublicKey& other) {
@@ -81,8 +136,9 @@ Result<void> Cheats::spend_twice(const PublicKey& one, const PublicKey& other) {
                                       "Wait for the next block, or ask somebody to pay you"));
     const TransactionIndex first = crafted(ledger_, *coin, self, one);
     const TransactionIndex second = crafted(ledger_, *coin, self, other);
-    note("twice", {first, second});
-    ledger_.face().offer(second, 2);
+    note({.name = "twice",
+          .payments = {first, second},
+          .item = {{"payments", payments_in_hex(archive, std::array{first, second})}}});
     ledger_.submit(first);
     return {};
 }
@@ -92,8 +148,9 @@ Result<void> Cheats::forge(const PublicKey& victim) {
     const auto coin =
         sim::largest_coin(ledger_.archive(), ledger_.face().tip(), public_key_hash(victim));
     if (!coin) return unexpected(input_error("This student has no coin", "Choose another one"));
-    note("forge");
-    ledger_.face().offer(crafted(ledger_, *coin, victim, ledger_.key().public_key()));
+    const TransactionIndex forged = crafted(ledger_, *coin, victim, ledger_.key().public_key());
+    note({.name = "forge",
+          .item = {{"payments", payments_in_hex(ledger_.archive(), {&forged, 1})}}});
     return {};
 }
 
@@ -104,8 +161,7 @@ Result<void> Cheats::inflate() {
     sim::sign_as_miner(block, greedy_reward, ledger_.key(), parameters);
     block.header.merkle_root = merkle_root(block);
     sim::redo_work(block.header, parameters);
-    note("inflate", {}, block.transactions.front().lock_height);
-    ledger_.face().push(block);
+    send_block("inflate", block, block.transactions.front().lock_height);
     return {};
 }
 
@@ -123,12 +179,11 @@ Result<void> Cheats::tamper() {
     Block block = archive.assemble(old);
     block.transactions.back().outputs.front().amount.value += tampered_by.value;
     block.header.merkle_root = merkle_root(block);
-    note("tamper", {}, archive.blocks().height_of(old));
-    ledger_.face().push(block);
+    send_block("tamper", block, archive.blocks().height_of(old));
     return {};
 }
 
-Result<void> Cheats::take_back() {
+Result<void> Cheats::lead() {
     const auto paid = newest_paid(ledger_);
     if (!paid) return unexpected(input_error("You have no payment to take back", "Pay somebody"));
     const Archive& archive = ledger_.archive();
@@ -139,16 +194,61 @@ Result<void> Cheats::take_back() {
     const sim::NamedCoin coin{.name = archive.coins().outpoint(spent),
                               .output = *archive.coins().output(spent)};
     const PublicKey self = ledger_.key().public_key();
-    const TransactionIndex rival = crafted(ledger_, coin, self, self);
-    Face& secret = ledger_.begin_secret(base);
-    // One of the earlier payments may create the coin.
-    for (const TransactionIndex earlier : payments_after(base, ledger_)) {
-        if (earlier == *paid) break;
-        secret.handle(PaymentSubmitted{.payment = earlier});
+    std::vector<TransactionIndex> payments = makers_of(spent, base, ledger_);
+    payments.push_back(crafted(ledger_, coin, self, self));
+    plan_ = payments;
+    ledger_.begin_secret(base);
+    submit_plan();
+    if (!may_mine()) {
+        ledger_.end_secret();
+        return unexpected(input_error("Your last payment builds on too many others",
+                                      "Wait for a block, and pay again"));
     }
-    secret.handle(PaymentSubmitted{.payment = rival});
-    note("team", {*paid, rival});
+    note({.name = "team", .payments = {*paid, payments.back()}});
+    payments.insert(payments.begin(), *paid);
+    outbox_.add({{"kind", "team"},
+                 {"step", "lead"},
+                 {"base", to_hex(archive.blocks()[base].hash.view())},
+                 {"payments", payments_in_hex(archive, payments)}});
     return {};
+}
+
+void Cheats::follow() {
+    plan_.clear();
+    ledger_.begin_secret(genesis_index);
+    outbox_.add({{"kind", "team"}, {"step", "follow"}});
+}
+
+void Cheats::take_plan(const json::value& item, bool is_leader) {
+    const auto from = ledger_.archive().blocks().find(fixed_in<BlockHash>(member_of(item, "from")));
+    const auto payments = payments_in(ledger_, member_of(item, "payments"));
+    if (!from || !ledger_.face().participant().chain().is_connected(*from) || payments.size() < 2)
+        return;
+    plan_.assign(payments.begin() + 1, payments.end());
+    ledger_.begin_secret(*from);
+    submit_plan();
+    // The page was loaded again.
+    if (is_leader && tried_.empty())
+        note({.name = "team", .payments = {payments.front(), payments.back()}});
+}
+
+/// The payments are valid only once the secret chain has their coins, and a reward is ripe.
+void Cheats::submit_plan() {
+    if (may_mine()) return;
+    for (const TransactionIndex payment : plan_)
+        ledger_.secret_face()->handle(PaymentSubmitted{.payment = payment});
+}
+
+void Cheats::take_secret_block(const Block& block) {
+    if (Face* secret = ledger_.secret_face()) secret->handle(BlockSubmitted{.block = Boxed{block}});
+    submit_plan();
+}
+
+bool Cheats::may_mine() const {
+    const Face* secret = ledger_.secret_face();
+    if (secret == nullptr) return true;
+    return !plan_.empty() && (secret->participant().mempool().contains(plan_.back()) ||
+                              sim::is_confirmed(ledger_.archive(), plan_.back(), secret->tip()));
 }
 
 Result<void> Cheats::publish() {
@@ -158,27 +258,27 @@ Result<void> Cheats::publish() {
     if (secret == nullptr || blocks[secret->tip()].work <= blocks[theirs].work)
         return unexpected(input_error("Your team's chain is not longer than that of the class",
                                       "Go on mining, or give up"));
-    const BlockIndex ours = secret->tip();
-    for (const BlockIndex block : sim::branch_to(ours, theirs, blocks))
-        ledger_.submit(ledger_.archive().assemble(block));
+    outbox_.add({{"kind", "team"}, {"step", "publish"}});
     return {};
 }
 
-void Cheats::note_verdict(Seat neighbour, const std::string& rule) {
-    if (last_) last_->verdicts.try_emplace(neighbour, rule);
-}
-
 json::value Cheats::in_json() const {
-    if (!last_) return nullptr;
+    if (tried_.empty()) return nullptr;
+    const Tried& last = tried_.back();
     json::array rules;
-    for (const auto& [neighbour, rule] : last_->verdicts) rules.emplace_back(rule);
+    json::array refusers;
+    for (const auto& [seat, rule] : last.verdicts) {
+        rules.emplace_back(rule);
+        refusers.emplace_back(seat);
+    }
     json::array confirmations;
-    for (const TransactionIndex payment : last_->payments)
+    for (const TransactionIndex payment : last.payments)
         confirmations.emplace_back(ledger_.confirmations(payment));
-    return {{"name", last_->name},
-            {"neighbours", last_->neighbours},
-            {"height", last_->height},
+    return {{"name", last.name},
+            {"neighbours", last.neighbours},
+            {"height", last.height},
             {"verdicts", std::move(rules)},
+            {"refusers", std::move(refusers)},
             {"confirmations", std::move(confirmations)}};
 }
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <string>
@@ -9,15 +10,14 @@
 
 namespace bezant::web {
 
-/// The ways in which a student can cheat, and what came of the last one. Each is sent to the
-/// neighbours, which decide.
+/// The ways in which a student can cheat, and what came of the last one. The room hands each to
+/// other phones, which decide.
 class Cheats {
 public:
-    /// The ledger must outlive this object.
-    explicit Cheats(OwnLedger& ledger) : ledger_(ledger) {}
+    /// The ledger and the outbox must outlive this object.
+    Cheats(OwnLedger& ledger, Outbox& outbox) : ledger_(ledger), outbox_(outbox) {}
 
-    /// Pays the largest coin to one student, and to another one as well. Every other neighbour
-    /// hears first of the second payment.
+    /// Pays from the largest coin to one student, and from the same coin to another one.
     [[nodiscard]] Result<void> spend_twice(const PublicKey& one, const PublicKey& other);
     /// Pays the victim's largest coin to oneself, under the victim's public key.
     [[nodiscard]] Result<void> forge(const PublicKey& victim);
@@ -25,13 +25,22 @@ public:
     [[nodiscard]] Result<void> inflate();
     /// Raises an amount in the newest block that has a payment, without redoing the work.
     [[nodiscard]] Result<void> tamper();
-    /// Begins a secret chain in which the coin of the newest own payment goes to oneself.
-    [[nodiscard]] Result<void> take_back();
-    /// Hands the secret chain to the public face, which announces it.
-    [[nodiscard]] Result<void> publish();
+    /// Sends a cheat again that nobody has answered, if it is time.
+    void repeat();
+    /// Takes an item `verdict`: another phone has refused a cheat.
+    void note_verdict(const json::value& item);
 
-    /// A neighbour has refused something from this phone.
-    void note_verdict(Seat neighbour, const std::string& rule);
+    /// Founds a team, in whose chain the coin of the newest own payment goes to oneself.
+    [[nodiscard]] Result<void> lead();
+    /// Joins the team. The phone does not mine until it has the team's plan.
+    void follow();
+    /// Takes an item `plan`, and begins the secret chain anew.
+    void take_plan(const json::value& item, bool is_leader);
+    void take_secret_block(const Block& block);
+    /// False while a block of this member would not take the payment back.
+    [[nodiscard]] bool may_mine() const;
+    /// Asks the room to give the secret chain to the public faces of all members.
+    [[nodiscard]] Result<void> publish();
 
     /// A `Cheat` of page/src/class/protocol.ts; null before the first one.
     [[nodiscard]] json::value in_json() const;
@@ -43,14 +52,25 @@ private:
         std::vector<TransactionIndex> payments{};  ///< two of the same coin
         std::uint32_t height = 0;                  ///< of the block that was sent
         std::map<Seat, std::string> verdicts{};
+        json::object item{};  ///< to send again; empty once it is answered
+        std::uint32_t number = 0;
+        std::uint32_t tries = 0;
+        Time sent_at{};
     };
 
     [[nodiscard]] Result<void> check_neighbours() const;
-    void note(std::string_view name, std::vector<TransactionIndex> payments = {},
-              Height height = {});
+    void note(Tried tried);
+    void send(Tried& tried);
+    void send_block(std::string_view name, const Block& block, Height height);
+    void submit_plan();
 
     OwnLedger& ledger_;
-    std::optional<Tried> last_;
+    Outbox& outbox_;
+    std::deque<Tried> tried_;  ///< the newest last
+    std::uint32_t next_number_ = 0;
+    Time sent_at_;
+    /// The payments that the team's chain must have, parents first. The last one is the rival.
+    std::vector<TransactionIndex> plan_;
 };
 
 }  // namespace bezant::web

@@ -59,18 +59,20 @@ public:
     /// A `Ledger` of page/src/class/protocol.ts. `seats` are by the owners of coins.
     [[nodiscard]] json::object in_json(const std::map<PublicKeyHash, Seat>& seats) const;
 
-private:
     struct Refused {
         std::optional<Seat> from;
         bool is_block = false;
         std::string rule;
         std::string detail{};
     };
+    /// Lists a refusal, and sends the report to the wall.
+    void refuse(Refused refused, json::object report);
+
+private:
     struct Listen;
 
     void load(std::span<const Bytes> kept);
     void remember(TransactionIndex payment);
-    void refuse(Refused refused, json::object report);
     [[nodiscard]] const Participant& miner() const;
 
     DirectVerifier signatures_;

@@ -3,6 +3,9 @@
 
 #include <algorithm>
 
+#include "class/phone/judge.hpp"
+#include "core/ledger/codec.hpp"
+
 namespace bezant::web {
 
 namespace {
@@ -53,30 +56,32 @@ void Phone::take(const json::value& item) {
         students_.clear();
         seats_.clear();
     }
-    if (ledger_) take_of_cable(kind, item);
+    if (!ledger_) return;
+    take_of_cable(kind, item);
+    take_of_ledger(kind, item);
 }
 
 void Phone::take_of_cable(std::string_view kind, const json::value& item) {
+    CHECK(ledger_, "the class has started");
     const CableId cable = index_in(item, "cable");
     const Seat other = index_in(item, "seat");
-    Face* secret = ledger_->secret_face();
-    if (kind == "bytes") {
-        const Bytes bytes = bytes_in(member_of(item, "hex"));
-        ledger_->face().receive(cable, bytes);
-        if (secret != nullptr) secret->receive(cable, bytes);
-    } else if (kind == "plugged") {
-        Face* face = is_true_in(item, "isSecret") ? secret : &ledger_->face();
-        if (face != nullptr) face->plug(cable, other, other < seat_);
-    } else if (kind == "unplugged") {
-        ledger_->face().unplug(cable);
-        if (secret != nullptr) secret->unplug(cable);
-    } else if (kind == "verdict" && cheats_) {
-        cheats_->note_verdict(other, text_in(item, "rule"));
-    } else if (kind == "want") {
-        ledger_->report_block_after(items_of(member_of(item, "locator")));
-    } else if (kind == "dismissed") {
-        ledger_->end_secret();
-    }
+    if (kind == "bytes") ledger_->face().receive(cable, bytes_in(member_of(item, "hex")));
+    if (kind == "plugged") ledger_->face().plug(cable, other, other < seat_);
+    if (kind == "unplugged") ledger_->face().unplug(cable);
+}
+
+void Phone::take_of_ledger(std::string_view kind, const json::value& item) {
+    CHECK(ledger_ && cheats_, "the class has started");
+    if (kind == "handed") judge_handed(*ledger_, item);
+    if (kind == "verdict") cheats_->note_verdict(item);
+    if (kind == "want") ledger_->report_block_after(items_of(member_of(item, "locator")));
+    if (kind == "plan") cheats_->take_plan(item, index_in(item, "seat") == seat_);
+    if (kind == "dismissed") ledger_->end_secret();
+    if (kind != "block") return;
+    const auto block = block_from_bytes(bytes_in(member_of(item, "hex")));
+    if (!block) return;
+    if (is_true_in(item, "isSecret")) return cheats_->take_secret_block(*block);
+    ledger_->face().handle(BlockSubmitted{.block = Boxed{*block}});
 }
 
 void Phone::answer_challenge(const json::value& item) {
@@ -121,17 +126,22 @@ void Phone::open_ledger(const json::value& item) {
     if (!ledger_) {
         ledger_.emplace(std::move(parameters), key_, Random{random_.next()},
                         std::exchange(kept_.blocks, {}), outbox_);
-        cheats_.emplace(*ledger_);
+        cheats_.emplace(*ledger_, outbox_);
     }
+    set_clock(item);
     ledger_->report_tip();
     if (kept_.is_mining) set_mining(true);
 }
 
 void Phone::take_status(const json::value& item) {
     status_ = item;
+    outbox_.add({{"kind", "alive"}});
+    set_clock(item);
+}
+
+void Phone::set_clock(const json::value& item) {
     const auto now = number_in(item, "now", UINT32_MAX).value_or(0);
     class_clock_ = milliseconds(static_cast<std::int64_t>(now));
-    outbox_.add({{"kind", "alive"}});
     advance({});
 }
 
@@ -142,10 +152,7 @@ void Phone::deny(Error why) {
 
 void Phone::lose_connection() {
     seat_.reset();
-    if (ledger_) {
-        ledger_->end_secret();
-        ledger_->face().unplug_all();
-    }
+    if (ledger_) ledger_->face().unplug_all();
     outbox_ = {};
 }
 
@@ -154,11 +161,12 @@ bool Phone::is_running() const { return seat_ && ledger_ && !is_true_in(status_,
 void Phone::advance(Duration passed) {
     passed = std::clamp(passed, Duration{}, step_max);
     own_clock_ = own_clock_ + passed;
-    if (!ledger_) return;
+    if (!ledger_ || !cheats_) return;
     if (is_running()) class_clock_ = class_clock_ + passed;
     const Time start = from_unix_seconds(ledger_->archive().parameters().genesis.header.time);
     ledger_->advance(start + class_clock_);
-    if (!is_running() || !kept_.is_mining) return;
+    if (is_running()) cheats_->repeat();
+    if (!is_running() || !kept_.is_mining || !cheats_->may_mine()) return;
     constexpr std::int64_t each = seconds(rate_seconds).microseconds;
     const auto rate = static_cast<std::int64_t>(number_in(status_, "rate", rate_max).value_or(0));
     earned_ += rate * passed.microseconds;

@@ -62,6 +62,8 @@ private:
 
     void take(const json::value& item);
     void take_of_cable(std::string_view kind, const json::value& item);
+    void take_of_ledger(std::string_view kind, const json::value& item);
+    void set_clock(const json::value& item);
     void answer_challenge(const json::value& item);
     void take_student(const json::value& item);
     void open_ledger(const json::value& item);

@@ -38,7 +38,7 @@ Result<void> Phone::act(const json::value& action) {
     if (kind == "attempt") {
         if (number_in(status_, "rate").value_or(0) == 0 || kept_.is_mining)
             return unexpected(input_error("You cannot try a nonce by hand just now"));
-        if (ledger_) ledger_->search(1);
+        if (ledger_ && cheats_ && cheats_->may_mine()) ledger_->search(1);
         return {};
     }
     if (kind == "publish" || kind == "leave") return act_in_team(kind);
@@ -93,12 +93,14 @@ Result<void> Phone::act_in_team(std::string_view kind) {
     const bool joins = kind == "lead" || kind == "follow";
     if (joins == (ledger_->secret_face() != nullptr))
         return unexpected(input_error(joins ? "You are in a team already" : "You are in no team"));
-    if (kind == "lead" || kind == "publish")
-        if (auto done = joins ? cheats_->take_back() : cheats_->publish(); !done) return done;
-    // A follower gets the team's chain from the others, as far as it goes.
-    if (kind == "follow") ledger_->begin_secret(genesis_index);
-    if (!joins) ledger_->end_secret();
-    outbox_.add({{"kind", "team"}, {"step", kind}});
+    if (kind == "publish") return cheats_->publish();
+    if (kind == "lead")
+        if (auto founded = cheats_->lead(); !founded) return founded;
+    if (kind == "follow") cheats_->follow();
+    if (kind == "leave") {
+        ledger_->end_secret();
+        outbox_.add({{"kind", "team"}, {"step", kind}});
+    }
     if (joins) set_mining(true);
     return {};
 }

@@ -31,7 +31,7 @@ std::int64_t count_in_list(ByteView list, std::size_t item_bytes,
 
 }  // namespace
 
-void Cables::want(std::set<Ends> wanted, Duration hop) {
+void Cables::want(std::set<sim::Edge> wanted, Duration hop) {
     wanted_ = std::move(wanted);
     hop_ = hop;
     for (const auto& [ends, id] : std::map{plugged_})
@@ -44,36 +44,38 @@ void Cables::advance() {
         const Parcel parcel = std::move(parcels_.extract(parcels_.begin()).mapped());
         Cable& cable = cables_.at(parcel.cable);
         cable.bytes.at(parcel.to_high ? 1 : 0) -= parcel.hex.size() + parcel_bytes;
-        tell_(parcel.to_high ? cable.ends.first.high : cable.ends.first.low,
+        tell_(parcel.to_high ? cable.ends.high : cable.ends.low,
               {{"kind", "bytes"}, {"cable", parcel.cable}, {"hex", parcel.hex}});
+    }
+    while (!handed_.empty() && handed_.begin()->first <= now) {
+        const auto [to, item] = std::move(handed_.extract(handed_.begin()).mapped());
+        tell_(to, item);
     }
     std::erase_if(resting_until_, [&](const auto& each) { return each.second <= now; });
     if (plugged_.size() == wanted_.size()) return;
-    for (const Ends& ends : wanted_) {
+    for (const sim::Edge& ends : wanted_) {
         if (plugged_.contains(ends) || resting_until_.contains(ends)) continue;
         const CableId id = next_id_++;
-        const auto [link, is_secret] = ends;
         plugged_[ends] = id;
         cables_[id] = {.ends = ends};
-        if (!is_secret) chronicle_.note_link(link, true);
-        for (const auto& [to, other] : {std::pair{link.low, link.high}, {link.high, link.low}})
-            tell_(to,
-                  {{"kind", "plugged"}, {"cable", id}, {"seat", other}, {"isSecret", is_secret}});
+        chronicle_.note_link(ends, true);
+        for (const auto& [to, other] : {std::pair{ends.low, ends.high}, {ends.high, ends.low}})
+            tell_(to, {{"kind", "plugged"}, {"cable", id}, {"seat", other}});
     }
 }
 
 void Cables::remove(CableId id) {
-    const Ends ends = cables_.extract(id).mapped().ends;
+    const sim::Edge ends = cables_.extract(id).mapped().ends;
     plugged_.erase(ends);
     std::erase_if(parcels_, [id](const auto& each) { return each.second.cable == id; });
-    if (!ends.second) chronicle_.note_link(ends.first, false);
-    for (const Seat seat : {ends.first.low, ends.first.high})
+    chronicle_.note_link(ends, false);
+    for (const Seat seat : {ends.low, ends.high})
         tell_(seat, {{"kind", "unplugged"}, {"cable", id}});
 }
 
 void Cables::unplug(Seat seat) {
     for (const auto& [ends, id] : std::map{plugged_})
-        if (ends.first.low == seat || ends.first.high == seat) remove(id);
+        if (ends.low == seat || ends.high == seat) remove(id);
 }
 
 void Cables::drop(Seat by, CableId id) {
@@ -85,22 +87,22 @@ void Cables::drop(Seat by, CableId id) {
 std::optional<Seat> Cables::other_end(Seat seat, CableId id) const {
     const auto found = cables_.find(id);
     if (found == cables_.end()) return std::nullopt;
-    const sim::Edge link = found->second.ends.first;
+    const sim::Edge link = found->second.ends;
     if (seat != link.low && seat != link.high) return std::nullopt;
     return seat == link.low ? link.high : link.low;
 }
 
-Cables::Load Cables::inspect_payment(ByteView bytes, bool is_secret, const Spend& spend) {
+Cables::Load Cables::inspect_payment(ByteView bytes, const Spend& spend) {
     auto index = chronicle_.known(full_transaction_id(bytes));
     if (!index) {
         auto payment = transaction_from_bytes(bytes);
         if (payment && spend(1)) index = chronicle_.learn(*std::move(payment));
     }
     if (!index) return {.fate = Fate::discarded};
-    return is_secret ? Load{} : Load{.number = chronicle_.show(*index)};
+    return {.number = chronicle_.show(*index)};
 }
 
-Cables::Load Cables::inspect_block(ByteView bytes, bool is_secret, const Spend& spend) {
+Cables::Load Cables::inspect_block(ByteView bytes, const Spend& spend) {
     const auto header = header_from_bytes(bytes.first(std::min(bytes.size(), header_bytes)));
     auto index = header ? chronicle_.known(block_hash(*header)) : std::nullopt;
     if (!index) {
@@ -108,16 +110,16 @@ Cables::Load Cables::inspect_block(ByteView bytes, bool is_secret, const Spend& 
         if (block && spend(chronicle_.cost_of(*block))) index = chronicle_.learn(*block);
     }
     if (!index) return {.fate = Fate::unplugs};
-    return is_secret ? Load{} : Load{.is_block = true, .number = chronicle_.show(*index)};
+    return {.is_block = true, .number = chronicle_.show(*index)};
 }
 
 /// Only what the chronicle knows reaches a phone. So no phone pays for what it passes on.
-Cables::Load Cables::inspect(ByteView message, bool is_secret, const Spend& spend) {
+Cables::Load Cables::inspect(ByteView message, const Spend& spend) {
     if (message.empty()) return {.fate = Fate::unplugs};
     const auto kind = static_cast<MessageKind>(message.front());
     const ByteView body = message.subspan(1);
-    if (kind == MessageKind::payment) return inspect_payment(body, is_secret, spend);
-    if (kind == MessageKind::block) return inspect_block(body, is_secret, spend);
+    if (kind == MessageKind::payment) return inspect_payment(body, spend);
+    if (kind == MessageKind::block) return inspect_block(body, spend);
     if (kind == MessageKind::inventory) {
         const auto is_new = [&](ByteView id) {
             return !chronicle_.known(
@@ -143,7 +145,7 @@ void Cables::carry(Seat from, CableId id, std::string_view hex, const Spend& spe
     Cable& cable = cables_.at(id);
     const std::size_t end = *to > from ? 1 : 0;
     if (cable.bytes.at(end) + hex.size() > in_flight_max) return drop(from, id);
-    const Load load = inspect(from_hex(hex).value_or(Bytes{}), cable.ends.second, spend);
+    const Load load = inspect(from_hex(hex).value_or(Bytes{}), spend);
     if (load.fate == Fate::unplugs) drop(from, id);
     if (load.fate != Fate::carried) return;
     Duration& arrives = cable.last_arrival.at(end);
@@ -151,6 +153,14 @@ void Cables::carry(Seat from, CableId id, std::string_view hex, const Spend& spe
     if (load.number) chronicle_.note_transfer(from, *to, load.is_block, *load.number, arrives);
     cable.bytes.at(end) += hex.size() + parcel_bytes;
     parcels_.emplace(arrives, Parcel{.cable = id, .to_high = end == 1, .hex = std::string{hex}});
+}
+
+void Cables::hand(Seat from, Seat to, json::value item, bool is_block,
+                  std::span<const std::uint32_t> numbers) {
+    const Duration arrives = chronicle_.now() + hop_;
+    for (const std::uint32_t number : numbers)
+        chronicle_.note_transfer(from, to, is_block, number, arrives);
+    handed_.emplace(arrives, std::pair{to, std::move(item)});
 }
 
 }  // namespace bezant::web

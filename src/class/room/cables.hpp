@@ -16,8 +16,6 @@ namespace bezant::web {
 /// chronicle which blocks and payments pass.
 class Cables {
 public:
-    /// Two students, and whether the cable joins their secret faces.
-    using Ends = std::pair<sim::Edge, bool>;
     /// Hands an item to the phone of a seat, if it is there.
     using Tell = std::function<void(Seat, const json::value&)>;
 
@@ -28,7 +26,7 @@ public:
     Cables(Chronicle& chronicle, Tell tell) : chronicle_(chronicle), tell_(std::move(tell)) {}
 
     /// Plugs and unplugs cables until these are there.
-    void want(std::set<Ends> wanted, Duration hop);
+    void want(std::set<sim::Edge> wanted, Duration hop);
     /// Delivers what has arrived, and plugs in again what a phone has dropped a while ago.
     void advance();
     /// Unplugs all cables of a seat whose phone has gone.
@@ -39,12 +37,14 @@ public:
     /// Sends a message in hexadecimal. Each block or payment in it that is new, or announced and
     /// new, is charged to the sender. What it cannot pay for is not carried.
     void carry(Seat from, CableId id, std::string_view hex, const Spend& spend);
-    /// The other end of a cable of this seat.
-    [[nodiscard]] std::optional<Seat> other_end(Seat seat, CableId id) const;
+    /// Hands an item to a student without a cable, in the time of one hop. It contains these blocks
+    /// or payments, as the recording numbers them.
+    void hand(Seat from, Seat to, json::value item, bool is_block,
+              std::span<const std::uint32_t> numbers);
 
 private:
     struct Cable {
-        Ends ends;
+        sim::Edge ends;
         std::array<Duration, 2> last_arrival{};  ///< at the low and at the high end
         std::array<std::size_t, 2> bytes{};      ///< on their way there
     };
@@ -62,19 +62,22 @@ private:
         std::optional<std::uint32_t> number{};
     };
 
+    /// The other end of a cable of this seat.
+    [[nodiscard]] std::optional<Seat> other_end(Seat seat, CableId id) const;
     void remove(CableId id);
-    [[nodiscard]] Load inspect(ByteView message, bool is_secret, const Spend& spend);
-    [[nodiscard]] Load inspect_payment(ByteView bytes, bool is_secret, const Spend& spend);
-    [[nodiscard]] Load inspect_block(ByteView bytes, bool is_secret, const Spend& spend);
+    [[nodiscard]] Load inspect(ByteView message, const Spend& spend);
+    [[nodiscard]] Load inspect_payment(ByteView bytes, const Spend& spend);
+    [[nodiscard]] Load inspect_block(ByteView bytes, const Spend& spend);
 
     Chronicle& chronicle_;
     Tell tell_;
     Duration hop_;
-    std::set<Ends> wanted_;
+    std::set<sim::Edge> wanted_;
     std::map<CableId, Cable> cables_;
-    std::map<Ends, CableId> plugged_;
-    std::map<Ends, Duration> resting_until_;
-    std::multimap<Duration, Parcel> parcels_;  ///< by arrival
+    std::map<sim::Edge, CableId> plugged_;
+    std::map<sim::Edge, Duration> resting_until_;
+    std::multimap<Duration, Parcel> parcels_;                       ///< by arrival
+    std::multimap<Duration, std::pair<Seat, json::value>> handed_;  ///< by arrival
     CableId next_id_ = 0;
 };
 

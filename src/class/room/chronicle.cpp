@@ -96,6 +96,21 @@ bool Chronicle::was_mined(BlockIndex block) {
                   coinbase.inputs.front().signature);
 }
 
+bool Chronicle::are_rivals(TransactionIndex one, TransactionIndex other) {
+    const TransactionFact& first = archive_.transactions()[one];
+    const TransactionFact& second = archive_.transactions()[other];
+    return first.id != second.id && is_sound(one) && is_sound(other) &&
+           std::ranges::find_first_of(first.spends, second.spends) != first.spends.end();
+}
+
+bool Chronicle::is_double_spend(Seat who, TransactionIndex one, TransactionIndex other) {
+    const auto is_own = [&](TransactionIndex payment) {
+        return archive_.transactions()[payment].transaction.inputs.front().public_key ==
+               state_.students[who].key;
+    };
+    return is_own(one) && is_own(other) && are_rivals(one, other);
+}
+
 /// A known payment takes no more memory, but still some room in the journal.
 std::int64_t Chronicle::cost_of(const Block& block) const {
     if (known(block_hash(block.header))) return 0;
@@ -184,7 +199,8 @@ void Chronicle::note_mining(Seat who, bool is_on) {
 }
 
 void Chronicle::note_tip(Seat who, BlockIndex block, const std::set<TransactionIndex>& pool) {
-    if (archive_.validate_block(block) != nullptr) return;
+    const BlockTree& blocks = archive_.blocks();
+    if (!is_valid(block) || blocks[block].work < blocks[tip_of(who)].work) return;
     const std::uint32_t tip = show(block);
     std::set<std::uint32_t> held;
     for (const TransactionIndex payment : pool)
@@ -226,12 +242,7 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
     if (!facts_.has(payment) || !records_pools()) return;
     const std::uint32_t number = facts_.number_of(payment);
     if (!standings_[who].refused.emplace(false, number).second) return;
-    if (held && archive_.transactions()[*held].id != archive_.transactions()[payment].id &&
-        facts_.has(*held) && is_sound(*held) && is_sound(payment)) {
-        const auto& theirs = archive_.transactions()[*held].spends;
-        if (std::ranges::find_first_of(theirs, archive_.transactions()[payment].spends) ==
-            theirs.end())
-            return;
+    if (held && facts_.has(*held) && are_rivals(*held, payment)) {
         add({{"kind", "paymentRefused"},
              {"who", who},
              {"payment", number},
@@ -242,7 +253,7 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
                     {"payment", facts_.number_of(*held)},
                     {"refused", number}});
     }
-    const BlockIndex tip = facts_.blocks()[standings_[who].tip];
+    const BlockIndex tip = tip_of(who);
     const auto verdict = archive_.check_payment_on(payment, next(archive_.blocks().height_of(tip)),
                                                    archive_.coins_at(tip));
     if (verdict) return;
@@ -251,6 +262,31 @@ void Chronicle::note_refusal(Seat who, TransactionIndex payment,
          {"payment", number},
          {"rule", to_text(verdict.error().reason)},
          {"detail", finding_of(verdict.error())}});
+}
+
+bool Chronicle::note_cheat(Seat who, std::string_view name, BlockIndex block, bool is_again) {
+    if (is_valid(block)) return false;
+    add_cheat(who, name, {true, show(block)}, is_again);
+    return true;
+}
+
+bool Chronicle::note_cheat(Seat who, std::span<const TransactionIndex> payments, bool is_again) {
+    const bool is_twice = payments.size() == 2 && is_double_spend(who, payments[0], payments[1]);
+    if (!is_twice && (payments.size() != 1 || is_sound(payments[0]))) return false;
+    show(payments.front());
+    add_cheat(who, is_twice ? "twice" : "forge", {false, show(payments.back())}, is_again);
+    return true;
+}
+
+/// Two cheats can be the same block or payment. Each is followed by refusals of its own.
+void Chronicle::add_cheat(Seat who, std::string_view name, std::pair<bool, std::uint32_t> subject,
+                          bool is_again) {
+    if (is_again && standings_[who].cheats.contains(subject)) return;
+    for (Standing& standing : standings_) standing.refused.erase(subject);
+    add({{"kind", "cheat"},
+         {"who", who},
+         {"cheat", name},
+         {subject.first ? "block" : "payment", subject.second}});
 }
 
 void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number,
@@ -284,14 +320,22 @@ void Chronicle::record(Action action, const std::vector<Seat>& students) {
 
 BlockIndex Chronicle::common_tip() const {
     const BlockTree& blocks = archive_.blocks();
-    const bool is_over = std::ranges::count(standings_, true, &Standing::is_there) < 2;
     std::map<BlockIndex, std::size_t> followers;
-    for (Seat seat = 0; seat < state_.students.size(); ++seat)
-        if (is_over || standings_[seat].is_there)
-            ++followers[facts_.blocks()[standings_[seat].tip]];
+    std::map<BlockIndex, std::size_t> present;
+    for (Seat seat = 0; seat < state_.students.size(); ++seat) {
+        ++followers[tip_of(seat)];
+        if (standings_[seat].is_there) ++present[tip_of(seat)];
+    }
+    const auto by_count = [&](const auto& each) {
+        return std::pair{each.second, blocks.height_of(each.first)};
+    };
+    const bool is_over = std::ranges::count(standings_, true, &Standing::is_there) < 2;
+    const BlockIndex branch =
+        is_over ? genesis_index : std::ranges::max_element(present, {}, by_count)->first;
+    std::erase_if(followers,
+                  [&](const auto& each) { return !blocks.is_ancestor(branch, each.first); });
+    // Those who have left may know more than those who have come. But no single one is believed.
     const auto rank = [&](const auto& each) {
-        if (!is_over) return std::pair{each.second, blocks.height_of(each.first)};
-        // Students leave one by one, so the last ones know best. But no single one is believed.
         std::size_t holders = 0;
         for (const auto& [tip, count] : followers)
             holders += blocks.is_ancestor(each.first, tip) ? count : 0;

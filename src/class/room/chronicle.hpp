@@ -49,12 +49,19 @@ public:
     void note_presence(Seat who, bool is_there);
     void note_link(sim::Edge link, bool is_open);
     void note_mining(Seat who, bool is_on);
-    /// Ignores a block that is invalid, and payments that are not public.
+    /// Ignores a block that is invalid, and payments that are not public. It also ignores a tip
+    /// with less work than the student had: that phone has lost its blocks, and gets them back.
     void note_tip(Seat who, BlockIndex block, const std::set<TransactionIndex>& pool);
     void note_payment(Seat who, TransactionIndex payment, bool is_own);
     void note_refusal(Seat who, BlockIndex block);
     /// `held` is the payment of the same coin that the phone has, if that is its reason.
     void note_refusal(Seat who, TransactionIndex payment, std::optional<TransactionIndex> held);
+    /// Records that a student sends an invalid block. Returns false if it is valid. A cheat that is
+    /// sent again is recorded only if it is unknown.
+    [[nodiscard]] bool note_cheat(Seat who, std::string_view name, BlockIndex block, bool is_again);
+    /// The same for one forged payment, or for two own payments of one coin.
+    [[nodiscard]] bool note_cheat(Seat who, std::span<const TransactionIndex> payments,
+                                  bool is_again);
     void note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number, Duration arrives);
     /// What the teacher or a team has done.
     enum class Action : std::uint8_t { split, heal, cut_link, heal_link, publish };
@@ -62,7 +69,15 @@ public:
 
     [[nodiscard]] const Archive& archive() const { return archive_; }
     [[nodiscard]] const Recording& recording() const { return recording_; }
-    /// The tip that most students have. If they have gone, the highest one that two of them had.
+    [[nodiscard]] bool is_valid(BlockIndex block) {
+        return archive_.header_violation(block) == nullptr &&
+               archive_.validate_block(block) == nullptr;
+    }
+    /// Whether this student has signed both, and no chain can have both.
+    [[nodiscard]] bool is_double_spend(Seat who, TransactionIndex one, TransactionIndex other);
+    /// The last tip of a student, who may have gone.
+    [[nodiscard]] BlockIndex tip_of(Seat who) const { return facts_.blocks()[standings_[who].tip]; }
+    /// The highest tip that two students have had, on the branch that most of those present follow.
     [[nodiscard]] BlockIndex common_tip() const;
     [[nodiscard]] std::optional<Seat> owner_of(const PublicKeyHash& owner) const;
     /// In how many pools the payment is.
@@ -81,6 +96,7 @@ private:
         std::uint32_t tip = 0;
         std::set<std::uint32_t> pool;
         std::set<std::pair<bool, std::uint32_t>> refused;  ///< whether it is a block, and which
+        std::set<std::pair<bool, std::uint32_t>> cheats;   ///< the same
     };
 
     /// As `learn`, but coins may be unknown: the journal lacks those that stayed secret.
@@ -92,6 +108,10 @@ private:
     /// of format, owners, signatures and sums.
     [[nodiscard]] bool is_sound(TransactionIndex payment);
     [[nodiscard]] bool was_mined(BlockIndex block);
+    /// Whether both are sound, and spend the same coin in different ways.
+    [[nodiscard]] bool are_rivals(TransactionIndex one, TransactionIndex other);
+    void add_cheat(Seat who, std::string_view name, std::pair<bool, std::uint32_t> subject,
+                   bool is_again);
 
     void write(std::string_view what, json::value value);
     void add(json::object event);

@@ -19,12 +19,20 @@ void Chronicle::add(json::object event) {
 bool Chronicle::apply_to(Standing& standing, const json::value& event) const {
     const std::string kind = text_in(event, "kind");
     if (kind == "started") standing.is_there = true;
-    if (kind == "stopped")
-        standing = {.tip = standing.tip, .pool = {}, .refused = standing.refused};
+    if (kind == "stopped") {
+        standing.is_there = standing.mines = false;
+        standing.pool.clear();
+    }
     if (kind == "mines" || kind == "rests") standing.mines = kind == "mines";
     const std::size_t payments = facts_.payments().size();
     if (kind == "paid" || kind == "held")
         return *standing.pool.insert(index_in(event, "payment")).first < payments;
+    if (kind == "cheat") {
+        const bool is_block = !member_of(event, "block").is_null();
+        const std::uint32_t number = index_in(event, is_block ? "block" : "payment");
+        standing.cheats.emplace(is_block, number);
+        return number < (is_block ? facts_.blocks().size() : payments);
+    }
     if (kind != "tip") return true;
     standing.tip = index_in(event, "block");
     for (const bool is_added : {false, true}) {

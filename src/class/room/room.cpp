@@ -140,11 +140,16 @@ void Room::greet(Seat seat) {
     for (Seat each = 0; each < state_.students.size(); ++each)
         tell(seat, student_item(state_, each));
     if (state_.has_started()) tell_of_start(seat);
+    if (!is_member(seat)) tell(seat, {{"kind", "dismissed"}});
     is_status_due_ = true;
 }
 
 void Room::tell_of_start(Seat seat) {
-    tell(seat, {{"kind", "ledger"}, {"time", state_.start_time}, {"owners", state_.owners}});
+    CHECK(chronicle_, "the class has started");
+    tell(seat, {{"kind", "ledger"},
+                {"time", state_.start_time},
+                {"owners", state_.owners},
+                {"now", chronicle_->now().microseconds / 1'000}});
 }
 
 void Room::announce(Seat seat) {
@@ -172,32 +177,39 @@ void Room::close(ConnectionId connection) {
     const auto seat = closed.mapped().seat;
     if (!seat) return;
     Presence& presence = presences_[*seat];
+    presence.connection.reset();
+    if (chronicle_) show_changes(*seat, false);
     presence = {.connection = {},
                 .joins = presence.joins,
                 .budget = presence.budget,
                 .changes = presence.changes,
-                .tip = {},
-                .last_paid = {}};
-    leave_team(*seat);
+                .supplies = presence.supplies};
     if (cables_) cables_->unplug(*seat);
     is_wiring_due_ = true;
 }
 
+std::set<sim::Edge> Room::links(bool with_absent) const {
+    std::vector<std::optional<bool>> sides(presences_.size());
+    for (Seat seat = 0; seat < presences_.size(); ++seat)
+        if (with_absent || presences_[seat].connection)
+            sides[seat] = state_.students[seat].is_beyond_split;
+    std::set<sim::Edge> live = live_links(graph_, sides);
+    for (const sim::Edge cut : state_.cuts) live.erase(cut);
+    return live;
+}
+
+sim::Graph Room::network(bool with_absent) const {
+    const std::set<sim::Edge> live = links(with_absent);
+    return {graph_.node_count(), std::vector(live.begin(), live.end())};
+}
+
 void Room::rewire() {
     if (!chronicle_ || !cables_) return;
-    std::vector<std::optional<bool>> sides(presences_.size());
-    for (Seat seat = 0; seat < presences_.size(); ++seat) {
+    for (Seat seat = 0; seat < presences_.size(); ++seat)
         chronicle_->note_presence(seat, presences_[seat].connection.has_value());
-        if (presences_[seat].connection) sides[seat] = state_.students[seat].is_beyond_split;
-    }
-    std::set<Cables::Ends> wanted;
-    for (const sim::Edge link : live_links(graph_, sides))
-        if (!state_.cuts.contains(link)) wanted.emplace(link, false);
-    const sim::Graph secret = class_graph(1, static_cast<Seat>(team_.size()));
-    for (const sim::Edge link : secret.edges())
-        wanted.emplace(sim::edge_of(team_[link.low], team_[link.high]), true);
-    cables_->want(std::move(wanted),
+    cables_->want(links(false),
                   presences_.size() > watchable_students_max ? quick_hop : watchable_hop);
+    find_inherited_tips();
 }
 
 void Room::advance(Duration passed) {
@@ -215,7 +227,10 @@ void Room::advance(Duration passed) {
     if (chronicle_ && cables_) {
         if (std::exchange(is_wiring_due_, false)) rewire();
         cables_->advance();
-        for (Seat seat = 0; seat < presences_.size(); ++seat) show_changes(seat, is_second_over);
+        for (Seat seat = 0; seat < presences_.size(); ++seat) {
+            show_changes(seat, is_second_over);
+            supply(seat);
+        }
         if (!state_.is_paused) chronicle_->advance(passed);
     }
     if (!is_second_over && (!is_status_due_ || !early_statuses_.spend(clock_))) return;

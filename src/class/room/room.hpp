@@ -77,11 +77,28 @@ private:
         Budget budget{40, seconds(1)};
         /// For changes of its tip and its mining that the wall shows. Others wait.
         Budget changes{100, milliseconds(500)};
+        /// For the bytes of blocks that the room gives it.
+        Budget supplies{500'000, microseconds(20)};
         bool mines = false;
         bool is_changed = false;
-        std::optional<ClaimedTip> tip;
-        std::optional<TransactionIndex> last_paid;
+        std::optional<ClaimedTip> tip{};
+        std::optional<TransactionIndex> last_paid{};
         BlockIndex last_block = genesis_index;  ///< that it has reported
+        std::optional<BlockIndex> own_tip{};    ///< the last one that it has reported
+        BlockIndex inherited = genesis_index;   ///< the best tip of those who are away
+        BlockIndex given = genesis_index;       ///< the last public block that the room has sent
+        /// The same of the team's chain. Nothing until the phone has the team's plan.
+        std::optional<BlockIndex> given_secret{};
+        /// The cheats that it may still answer: the cheater, and its number for the cheat.
+        std::set<std::pair<Seat, std::uint32_t>> handed{};
+    };
+    /// Students who mine a secret chain. The room keeps it, so it outlasts each of their phones.
+    struct Team {
+        std::vector<Seat> members;  ///< its leader first
+        BlockIndex tip = genesis_index;
+        TransactionIndex rival = no_transaction;  ///< takes the payment back
+        json::object plan;                        ///< the item that tells a member what to mine
+        std::int64_t plan_bytes = 0;
     };
     /// The weights of those who mine.
     struct Weights {
@@ -99,18 +116,40 @@ private:
     void tell_of_start(Seat seat);
     void announce(Seat seat);
     void begin_chronicle();
+    /// The links among the students who are there, or among all as if they were.
+    [[nodiscard]] std::set<sim::Edge> links(bool with_absent) const;
+    [[nodiscard]] sim::Graph network(bool with_absent) const;
     void rewire();
     void note_change() { is_changed_ = is_status_due_ = true; }
     // room_reports.cpp
     void take(Seat seat, const json::value& item);
     void take_block(Seat seat, const json::value& item);
-    void take_payment(Seat seat, const json::value& item, bool is_own);
+    void take_payment(Seat seat, const json::value& item);
+    /// Reads payments in hexadecimal, and charges the new ones. None unless all can be shown.
+    [[nodiscard]] std::vector<TransactionIndex> learn_payments(Seat seat,
+                                                               std::span<const json::value> list);
+    [[nodiscard]] std::optional<BlockIndex> learn_block(Seat seat, const json::value& hex);
     void take_tip(Seat seat, const json::value& item);
     void take_refusal(Seat seat, const json::value& item);
     void take_bank_payment(Seat seat, const json::value& item);
-    void take_team_step(Seat seat, std::string_view step);
-    void leave_team(Seat seat);
     void show_changes(Seat seat, bool may_ask);
+    // room_cheats.cpp
+    void take_cheat(Seat seat, const json::value& item);
+    void hand_payments(Seat seat, const json::value& item, const json::object& envelope);
+    [[nodiscard]] std::vector<Seat> judges_of(Seat seat, std::uint32_t tries) const;
+    void pass_verdict(Seat judge, const json::value& item);
+    // room_team.cpp
+    [[nodiscard]] bool is_member(Seat seat) const;
+    void take_team_step(Seat seat, const json::value& item);
+    void found_team(Seat leader, const json::value& item);
+    void take_secret_block(Seat seat, std::optional<BlockIndex> block);
+    void publish();
+    void leave_team(Seat seat);
+    // room_supply.cpp
+    void find_inherited_tips();
+    void supply(Seat seat);
+    void supply_member(Seat seat);
+    [[nodiscard]] BlockIndex give(Seat seat, BlockIndex from, BlockIndex to, bool is_secret);
     // room_commands.cpp
     [[nodiscard]] Result<void> carry_out(std::string_view kind, const json::value& command,
                                          Time time_of_day);
@@ -140,7 +179,7 @@ private:
     /// New students after the start: each one makes the wall draw the network again.
     Budget latecomers_{20, seconds(3)};
     std::vector<Presence> presences_;  ///< by seat
-    std::vector<Seat> team_;           ///< its leader first
+    std::optional<Team> team_;
     sim::Graph graph_;
     std::optional<Chronicle> chronicle_;
     std::optional<Cables> cables_;

@@ -38,7 +38,7 @@ void reach(const sim::Graph& tree, Seat seat, Seat avoided, std::vector<Seat>& r
 Result<void> Room::command(const json::value& command, Time time_of_day) {
     const auto done = carry_out(text_in(command, "kind"), command, time_of_day);
     if (!done) return done;
-    if (state_.task != team_task && !team_.empty()) leave_team(team_.front());
+    if (state_.task != team_task && team_) leave_team(team_->members.front());
     note_change();
     is_wiring_due_ = true;
     for (Presence& presence : presences_) presence.is_changed = presence.connection.has_value();
@@ -173,6 +173,7 @@ void Room::remove(Seat seat) {
         deny(*id, input_error("The teacher has removed you from the class"));
     Student& student = state_.students[seat];
     if (state_.has_started()) {
+        leave_team(seat);
         student.is_removed = true;
         student.name = fmt::format("removed {}", seat + 1);
         return announce(seat);

@@ -25,16 +25,20 @@ Room::Weights Room::weights() const {
     for (Seat seat = 0; seat < presences_.size(); ++seat) {
         if (presences_[seat].connection) ++sums.present;
         if (presences_[seat].mines) sums.all += state_.students[seat].weight;
+        if (presences_[seat].mines && is_member(seat)) sums.team += state_.students[seat].weight;
     }
-    for (const Seat seat : team_)
-        if (presences_[seat].mines) sums.team += state_.students[seat].weight;
     return sums;
 }
 
 json::value Room::team_in_json(const Weights& weights) const {
-    if (team_.empty()) return nullptr;
-    return {{"leader", team_.front()},
-            {"size", team_.size()},
+    if (!team_ || !chronicle_) return nullptr;
+    const BlockTree& blocks = chronicle_->archive().blocks();
+    const BlockIndex fork = blocks.fork_point(team_->tip, chronicle_->common_tip());
+    return {{"leader", team_->members.front()},
+            {"size", team_->members.size()},
+            {"members", json::array(team_->members.begin(), team_->members.end())},
+            {"height", blocks.height_of(team_->tip).value},
+            {"forkHeight", blocks.height_of(fork).value},
             {"share", part_of(whole_share, weights.team, weights.all)}};
 }
 

@@ -10,17 +10,6 @@
 
 namespace bezant::web {
 
-namespace {
-
-/// The rules that a phone may name to its neighbour.
-bool is_rule(std::string_view name) {
-    for (std::size_t rule = 0; rule < reason_count; ++rule)
-        if (to_text(static_cast<Reason>(rule)) == name) return true;
-    return name == "conflict";
-}
-
-}  // namespace
-
 void Room::take(Seat seat, const json::value& item) {
     if (!chronicle_ || !cables_) return;
     Presence& presence = presences_[seat];
@@ -28,9 +17,10 @@ void Room::take(Seat seat, const json::value& item) {
     const std::string kind = text_in(item, "kind");
     if (kind == "bytes") cables_->carry(seat, index_in(item, "cable"), text_in(item, "hex"), spend);
     if (kind == "block") take_block(seat, item);
-    if (kind == "paid" || kind == "held") take_payment(seat, item, kind == "paid");
+    if (kind == "paid" || kind == "held") take_payment(seat, item);
+    if (kind == "cheat") take_cheat(seat, item);
     if (kind == "bank" && spend(1)) take_bank_payment(seat, item);
-    if (kind == "team") take_team_step(seat, text_in(item, "step"));
+    if (kind == "team") take_team_step(seat, item);
     if (kind == "drop") cables_->drop(seat, index_in(item, "cable"));
     if (kind == "tip") take_tip(seat, item);
     if (kind == "refused") take_refusal(seat, item);
@@ -40,26 +30,52 @@ void Room::take(Seat seat, const json::value& item) {
     }
 }
 
+std::optional<BlockIndex> Room::learn_block(Seat seat, const json::value& hex) {
+    CHECK(chronicle_, "the class has started");
+    const auto block = block_from_bytes(bytes_in(hex));
+    if (!block || !presences_[seat].budget.spend(clock_, chronicle_->cost_of(*block)))
+        return std::nullopt;
+    return chronicle_->learn(*block);
+}
+
+std::vector<TransactionIndex> Room::learn_payments(Seat seat, std::span<const json::value> list) {
+    CHECK(chronicle_, "the class has started");
+    std::vector<TransactionIndex> payments;
+    for (const json::value& hex : list) {
+        auto whole = transaction_from_bytes(bytes_in(hex));
+        if (!whole) return {};
+        auto payment = chronicle_->known(full_transaction_id(*whole));
+        if (!payment && presences_[seat].budget.spend(clock_))
+            payment = chronicle_->learn(*std::move(whole));
+        if (!payment) return {};
+        payments.push_back(*payment);
+    }
+    return payments;
+}
+
 /// A block beyond the budget is asked for later, if the phone's tip needs it.
 void Room::take_block(Seat seat, const json::value& item) {
     CHECK(chronicle_, "the class has started");
-    const auto block = block_from_bytes(bytes_in(member_of(item, "hex")));
-    if (!block || !presences_[seat].budget.spend(clock_, chronicle_->cost_of(*block))) return;
-    const auto index = chronicle_->learn(*block);
-    presences_[seat].last_block = index.value_or(genesis_index);
-    if (index && !is_true_in(item, "isSecret")) chronicle_->show(*index);
+    const auto block = learn_block(seat, member_of(item, "hex"));
+    if (is_true_in(item, "isSecret")) return take_secret_block(seat, block);
+    if (!block) return;
+    presences_[seat].last_block = *block;
+    chronicle_->show(*block);
 }
 
-void Room::take_payment(Seat seat, const json::value& item, bool is_own) {
+/// A payment that came by no cable is sent whole. It is the phone's own, or was handed to it.
+void Room::take_payment(Seat seat, const json::value& item) {
     CHECK(chronicle_, "the class has started");
     Presence& presence = presences_[seat];
-    auto payment = chronicle_->known(fixed_in<FullTransactionId>(member_of(item, "payment")));
-    if (is_own) {
-        auto whole = transaction_from_bytes(bytes_in(member_of(item, "hex")));
-        if (!whole || !presence.budget.spend(clock_)) return;
-        payment = presence.last_paid = chronicle_->learn(*std::move(whole));
-    }
+    const auto sent = learn_payments(seat, {&member_of(item, "hex"), 1});
+    const auto payment =
+        sent.empty() ? chronicle_->known(fixed_in<FullTransactionId>(member_of(item, "payment")))
+                     : sent.front();
     if (!payment) return;
+    const Transaction& whole = chronicle_->archive().transactions()[*payment].transaction;
+    const bool is_own =
+        !sent.empty() && whole.inputs.front().public_key == state_.students[seat].key;
+    if (is_own) presence.last_paid = payment;
     if (presence.tip) presence.tip->pool.insert(*payment);
     if (is_own || !presence.tip) chronicle_->note_payment(seat, *payment, is_own);
 }
@@ -79,6 +95,7 @@ void Room::show_changes(Seat seat, bool may_ask) {
     CHECK(chronicle_, "the class has started");
     Presence& presence = presences_[seat];
     const auto tip = presence.tip ? chronicle_->known(presence.tip->block) : std::nullopt;
+    if (tip) presence.own_tip = tip;
     if (presence.tip && !tip && may_ask) {
         const BlockTree& blocks = chronicle_->archive().blocks();
         json::array locator;
@@ -96,7 +113,7 @@ void Room::show_changes(Seat seat, bool may_ask) {
 }
 
 void Room::take_refusal(Seat seat, const json::value& item) {
-    CHECK(chronicle_ && cables_, "the class has started");
+    CHECK(chronicle_, "the class has started");
     const auto payment_in = [&](std::string_view name) {
         return chronicle_->known(fixed_in<FullTransactionId>(member_of(item, name)));
     };
@@ -104,10 +121,7 @@ void Room::take_refusal(Seat seat, const json::value& item) {
         chronicle_->note_refusal(seat, *block);
     if (const auto payment = payment_in("payment"))
         chronicle_->note_refusal(seat, *payment, payment_in("held"));
-    const auto sender = cables_->other_end(seat, index_in(item, "cable"));
-    const std::string rule = text_in(item, "rule");
-    if (sender && is_rule(rule))
-        tell(*sender, {{"kind", "verdict"}, {"seat", seat}, {"rule", rule}});
+    pass_verdict(seat, item);
 }
 
 void Room::take_bank_payment(Seat seat, const json::value& item) {
@@ -117,31 +131,6 @@ void Room::take_bank_payment(Seat seat, const json::value& item) {
                              .amount = Amount{number_in(item, "amount").value_or(0)}});
     tell(seat, {{"kind", "banked"}, {"what", paid ? "" : paid.error().what}});
     if (paid) note_change();
-}
-
-void Room::take_team_step(Seat seat, std::string_view step) {
-    CHECK(chronicle_, "the class has started");
-    const bool is_in = std::ranges::find(team_, seat) != team_.end();
-    if (step == "publish" && is_in && team_.front() == seat) {
-        chronicle_->record(Chronicle::Action::publish, {seat});
-    }
-    if (step == "leave" || is_in) return leave_team(seat);
-    if (step != (team_.empty() ? "lead" : "follow") || state_.task != team_task ||
-        !presences_[seat].budget.spend(clock_))
-        return tell(seat, {{"kind", "dismissed"}});
-    team_.push_back(seat);
-    is_wiring_due_ = is_status_due_ = true;
-}
-
-/// A team ends when its leader leaves.
-void Room::leave_team(Seat seat) {
-    if (std::ranges::find(team_, seat) == team_.end()) return;
-    const std::vector<Seat> leaving = team_.front() == seat ? team_ : std::vector{seat};
-    for (const Seat member : leaving) {
-        tell(member, {{"kind", "dismissed"}});
-        std::erase(team_, member);
-    }
-    is_wiring_due_ = is_status_due_ = true;
 }
 
 }  // namespace bezant::web

@@ -117,4 +117,18 @@ std::set<sim::Edge> live_links(const sim::Graph& graph,
     return links;
 }
 
+std::vector<Seat> nearest_to(Seat start, const sim::Graph& links) {
+    std::vector<Seat> reached{start};
+    std::vector<bool> is_reached(links.node_count());
+    is_reached[start] = true;
+    for (std::size_t next = 0; next < reached.size(); ++next) {
+        for (const Seat neighbour : links.neighbours(reached[next])) {
+            if (!is_reached[neighbour]) reached.push_back(neighbour);
+            is_reached[neighbour] = true;
+        }
+    }
+    reached.erase(reached.begin());
+    return reached;
+}
+
 }  // namespace bezant::web

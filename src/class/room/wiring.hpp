@@ -27,4 +27,7 @@ namespace bezant::web {
 [[nodiscard]] std::set<sim::Edge> live_links(const sim::Graph& graph,
                                              std::span<const std::optional<bool>> sides);
 
+/// Returns the students that these links connect with `start`, the nearest first, without it.
+[[nodiscard]] std::vector<Seat> nearest_to(Seat start, const sim::Graph& links);
+
 }  // namespace bezant::web

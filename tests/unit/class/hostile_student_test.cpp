@@ -163,7 +163,7 @@ TEST_F(ClassHostile, FollowerCannotEndTheTeam) {
     room.run(seconds(1));
     for (const char* step : {"follow", "publish"}) send({{"kind", "team"}, {"step", step}});
     room.run(seconds(1));
-    EXPECT_EQ(room.shown(2, "/status/team/size"), 1);
+    EXPECT_EQ(room.shown(2, "/status/team/size"), 2);
     room.command({{"kind", "task"}, {"task", 5}});
     room.run(seconds(1));
     EXPECT_EQ(room.shown(1, "/secretHeight"), nullptr);
