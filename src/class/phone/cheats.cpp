@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "class/phone/funds.hpp"
 #include "class/phone/judge.hpp"
 #include "core/chain/local_chain.hpp"
 #include "core/ledger/codec.hpp"
@@ -18,6 +19,7 @@ namespace bezant::web {
 namespace {
 
 constexpr Amount greedy_reward = bezants(1'000);
+constexpr Amount paid_twice = bezants(1);
 constexpr Amount tampered_by = bezants(100);
 /// A cheat without an answer is sent again after this time, which takes half of a seat's budget.
 constexpr Duration verdict_wait = seconds(2);
@@ -30,12 +32,17 @@ json::array payments_in_hex(const Archive& archive, std::span<const TransactionI
     return list;
 }
 
-/// Makes a payment of the whole coin, which names `owner` and is signed by the phone.
+/// Makes a payment of the coin, which names `owner` and is signed by the phone. It pays `part` and
+/// returns the rest, or else pays all.
 TransactionIndex crafted(OwnLedger& ledger, const sim::NamedCoin& coin, const PublicKey& owner,
-                         const PublicKey& to) {
-    const Output output{.amount = coin.output.amount, .owner = public_key_hash(to)};
+                         const PublicKey& to, std::optional<Amount> part = std::nullopt) {
+    std::vector<Output> outputs{
+        {.amount = part.value_or(coin.output.amount), .owner = public_key_hash(to)}};
+    if (const Amount rest{coin.output.amount.value - outputs.front().amount.value};
+        rest != Amount{})
+        outputs.push_back({.amount = rest, .owner = coin.output.owner});
     return ledger.archive().add_transaction(
-        sim::craft_payment(coin, {output}, {.public_key = owner, .key = ledger.key()},
+        sim::craft_payment(coin, std::move(outputs), {.public_key = owner, .key = ledger.key()},
                            ledger.archive().parameters().genesis_hash));
 }
 
@@ -129,13 +136,13 @@ Result<void> Cheats::spend_twice(const PublicKey& one, const PublicKey& other) {
         return unexpected(input_error("Both payments go to the same student", "Choose two"));
     const PublicKey self = ledger_.key().public_key();
     const Archive& archive = ledger_.archive();
-    const auto coin = sim::largest_coin(archive, ledger_.face().tip(), public_key_hash(self));
-    const auto index = coin ? archive.coins().find(coin->name) : std::nullopt;
-    if (!coin || !index || ledger_.face().participant().mempool().spender(*index))
+    const auto coin = funds_of(ledger_).largest;
+    if (!coin)
         return unexpected(input_error("You have no coin to spend just now",
                                       "Wait for the next block, or ask somebody to pay you"));
-    const TransactionIndex first = crafted(ledger_, *coin, self, one);
-    const TransactionIndex second = crafted(ledger_, *coin, self, other);
+    const Amount part = std::min(paid_twice, Amount{(coin->output.amount.value + 1) / 2});
+    const TransactionIndex first = crafted(ledger_, *coin, self, one, part);
+    const TransactionIndex second = crafted(ledger_, *coin, self, other, part);
     note({.name = "twice",
           .payments = {first, second},
           .item = {{"payments", payments_in_hex(archive, std::array{first, second})}}});

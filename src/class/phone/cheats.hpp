@@ -17,7 +17,8 @@ public:
     /// The ledger and the outbox must outlive this object.
     Cheats(OwnLedger& ledger, Outbox& outbox) : ledger_(ledger), outbox_(outbox) {}
 
-    /// Pays from the largest coin to one student, and from the same coin to another one.
+    /// Pays 1 BZT of a coin to one student, and of the same coin to another one. The rest is
+    /// change. Of a coin below 2 BZT it pays half.
     [[nodiscard]] Result<void> spend_twice(const PublicKey& one, const PublicKey& other);
     /// Pays the victim's largest coin to oneself, under the victim's public key.
     [[nodiscard]] Result<void> forge(const PublicKey& victim);

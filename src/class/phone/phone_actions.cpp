@@ -2,6 +2,7 @@
 // What a student can do with a phone.
 #include <algorithm>
 
+#include "class/phone/funds.hpp"
 #include "class/phone/phone.hpp"
 
 namespace bezant::web {
@@ -71,6 +72,8 @@ Result<void> Phone::pay(const json::value& action, bool is_at_bank) {
     }
     const auto fee = typed_amount(action, "fee");
     if (!fee) return unexpected(fee.error());
+    if (const Funds funds = funds_of(*ledger_); amount->value + fee->value > funds.free.value)
+        return unexpected(shortage_of(funds, *amount));
     return ledger_->pay(*to, *amount, *fee);
 }
 

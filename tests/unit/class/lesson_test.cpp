@@ -70,7 +70,7 @@ TEST(ClassLesson, EachCheatMeetsItsRuleAndTheCheaterStays) {
     }
     room.act(3, {{"kind", "twice"}, {"to", 6}, {"also", 7}});
     ASSERT_TRUE(room.settle());
-    EXPECT_EQ(room.balance(6).value + room.balance(7).value, bezants(30).value);
+    EXPECT_EQ(room.balance(6).value + room.balance(7).value, bezants(21).value);
     EXPECT_EQ(room.balance(8), bezants(10));
     EXPECT_TRUE(room.has_recorded("doubleSpend"));
 }
@@ -172,6 +172,44 @@ TEST(ClassRooms, AmountThatMayMeanAThousandIsRefused) {
     EXPECT_FALSE(
         room.phone(0).act({{"kind", "pay"}, {"to", 1}, {"amount", "1,000"}, {"fee", "0"}}));
     room.pay(0, 1, "0,125");
+}
+
+TEST(ClassWallet, DoubleSpendLeavesMoneyToPayWith) {
+    TestClass room;
+    room.begin(4, 4);
+    room.pay(1, 0);
+    room.act(1, {{"kind", "twice"}, {"to", 2}, {"also", 3}});
+    room.pay(1, 0, "5");
+    ASSERT_TRUE(room.settle());
+    EXPECT_GE(room.balance(1), bezants(3));
+}
+
+TEST(ClassWallet, RefusalSaysWhyTheBalanceCannotBeSpentAndWhen) {
+    TestClass room;
+    room.begin(3, 3);
+    const auto refusal = [&](std::size_t who, const char* amount) {
+        const auto paid =
+            room.phone(who).act({{"kind", "pay"}, {"to", 2}, {"amount", amount}, {"fee", "0.01"}});
+        return paid ? "paid" : paid.error().what + ". " + paid.error().advice;
+    };
+    EXPECT_THAT(refusal(0, "10"), HasSubstr("The fee comes on top"));
+    room.pay(0, 1, "8");
+    room.run(seconds(2));
+    EXPECT_THAT(refusal(0, "5"), HasSubstr("2.00 BZT just now. What you have paid is gone"));
+    EXPECT_THAT(refusal(1, "15"), HasSubstr("8.00 BZT that others have sent you count once"));
+    const auto mine_one = [&](std::size_t who) {
+        for (const std::uint32_t before = room.height(who); room.height(who) == before;)
+            for (int count = 0; count < 20; ++count) room.act(who, {{"kind", "attempt"}});
+        room.run(seconds(2));
+    };
+    mine_one(0);
+    const std::uint32_t wait = room.chronicle().archive().parameters().coinbase_maturity - 1;
+    for (std::uint32_t left = wait; left > 0; --left) {
+        EXPECT_THAT(refusal(0, "5"),
+                    HasSubstr("10.00 BZT after " + std::to_string(left) + " more"));
+        mine_one(1);
+    }
+    EXPECT_EQ(refusal(0, "5"), "paid");
 }
 
 TEST(ClassRooms, AnyClassIsCutIntoHalvesThatOneLinkHeals) {
