@@ -158,6 +158,9 @@ private:
     [[nodiscard]] Result<void> change_links(std::string_view kind, const json::value& command);
     [[nodiscard]] Result<void> start(Time time_of_day);
     void remove(Seat seat);
+    /// Tells each phone its seat, after seats have moved before the start.
+    void reseat();
+    void seat_people_first();
     void split();
     // room_json.cpp
     [[nodiscard]] Weights weights() const;

@@ -74,11 +74,29 @@ Result<void> Room::carry_out(std::string_view kind, const json::value& command, 
     return {};
 }
 
+/// The low seats are the inner ones of the network, which have several neighbours.
+void Room::seat_people_first() {
+    std::vector<Student> students;
+    std::vector<Presence> presences;
+    for (const bool is_simulated : {false, true}) {
+        for (Seat seat = 0; seat < presences_.size(); ++seat) {
+            if (state_.students[seat].is_simulated != is_simulated) continue;
+            students.push_back(state_.students[seat]);
+            presences.push_back(presences_[seat]);
+        }
+    }
+    const bool is_same = std::ranges::is_sorted(state_.students, {}, &Student::is_simulated);
+    state_.students = std::move(students);
+    presences_ = std::move(presences);
+    if (!is_same) reseat();
+}
+
 Result<void> Room::start(Time time_of_day) {
     if (state_.has_started()) return {};
     if (state_.students.size() < 2)
         return unexpected(
             input_error("A class needs two students", "Wait for them, or add simulated ones"));
+    seat_people_first();
     state_.owners = static_cast<Seat>(state_.students.size());
     state_.start_time = static_cast<std::uint32_t>(unix_seconds(time_of_day));
     begin_chronicle();
@@ -181,6 +199,10 @@ void Room::remove(Seat seat) {
     state_.banned.insert(student.key);
     state_.students.erase(state_.students.begin() + static_cast<std::ptrdiff_t>(seat));
     presences_.erase(presences_.begin() + static_cast<std::ptrdiff_t>(seat));
+    reseat();
+}
+
+void Room::reseat() {
     for (Seat each = 0; each < presences_.size(); ++each) {
         if (const auto id = presences_[each].connection) connections_.at(*id).seat = each;
         greet(each);

@@ -305,6 +305,21 @@ TEST(ClassRooms, SimulatedStudentsPayAndMineAndComeBack) {
     EXPECT_EQ(room.state().students.size(), 4U);
 }
 
+TEST(ClassRooms, SimulatedStudentsDoNotTakeTheInnerSeats) {
+    TestClass room;
+    for (int count = 0; count < 8; ++count) room.command({{"kind", "simulate"}});
+    room.run(seconds(1));
+    room.begin(2, 2);
+    room.join("Late");
+    for (int start = 0; start < 2; ++start) {
+        room.run(seconds(1));
+        EXPECT_EQ(room.shown(0, "/ledger/neighbours"), (json::array{1, 6, 7}));
+        EXPECT_EQ(room.shown(1, "/ledger/neighbours"), (json::array{0, 2}));
+        EXPECT_EQ(room.state().seat_of(room.phone(2).public_key()), 10U);
+        room.restart();
+    }
+}
+
 TEST(ClassRooms, HashRatesFollowTheWeightsAndThePace) {
     TestClass room;
     room.begin(3, 3);
