@@ -97,6 +97,7 @@ void Phone::answer_challenge(const json::value& item) {
     outbox_.add({{"kind", "join"},
                  {"code", code_},
                  {"name", name_},
+                 {"isTyped", is_typed_},
                  {"key", to_hex(public_key_.view())},
                  {"signature", to_hex(signature.view())}});
 }

@@ -96,22 +96,35 @@ Result<Seat> Room::admit(const Connection& connection, const json::value& item) 
     if (!verify(key, joining_message(connection.challenge).view(),
                 fixed_in<Signature>(member_of(item, "signature"))))
         return unexpected(input_error("Your device has not shown its key", "Reload the page"));
-    if (known ? state_.students[*known].is_removed : state_.banned.contains(key))
+    const bool is_removed =
+        known ? state_.students[*known].is_removed : state_.banned.contains(key);
+    // A phone that comes back by itself has not told its student yet.
+    if (is_removed && (connection.is_simulated || !is_true_in(item, "isTyped")))
         return unexpected(input_error("The teacher has removed you from the class"));
-    if (known) return *known;
+    if (known && !is_removed) return *known;
     if (!state_.is_door_open && !connection.is_simulated)
         return unexpected(
             input_error("The class takes nobody new", "Ask the teacher to let you in"));
-    if (state_.students.size() >= seats_max)
+    if (!known && state_.students.size() >= seats_max)
         return unexpected(
             input_error(fmt::format("The class is full: it has {} seats", seats_max)));
-    auto name = checked_name(text_in(item, "name"), state_);
+    auto name = checked_name(text_in(item, "name"), state_, known);
     if (!name) return unexpected(name.error());
     if (state_.has_started() && !connection.is_simulated && !latecomers_.spend(clock_))
         return unexpected(input_error("Many are joining just now", "Try again in a few seconds"));
+    state_.banned.erase(key);
+    if (!known)
+        return add_student(
+            {.name = *std::move(name), .key = key, .is_simulated = connection.is_simulated});
+    state_.students[*known].name = *std::move(name);
+    state_.students[*known].is_removed = false;
+    announce(*known);
+    return *known;
+}
+
+Seat Room::add_student(Student student) {
     const auto seat = static_cast<Seat>(state_.students.size());
-    state_.students.push_back(
-        {.name = *std::move(name), .key = key, .is_simulated = connection.is_simulated});
+    state_.students.push_back(std::move(student));
     presences_.emplace_back();
     if (state_.has_started()) {
         graph_ = class_graph(state_.owners, seat + 1);

@@ -109,6 +109,7 @@ private:
 
     // room.cpp
     [[nodiscard]] Result<Seat> admit(const Connection& connection, const json::value& item);
+    [[nodiscard]] Seat add_student(Student student);
     void join(ConnectionId id, const json::value& item);
     void greet(Seat seat);
     void deny(ConnectionId id, const Error& why);

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::size_t name_columns_max = 20;
 constexpr std::size_t name_bytes_max = 80;
+constexpr std::size_t tags_of_flag = 6;
 
 bool is_space(char32_t point) {
     return point == ' ' || point == '\t' || point == 0xa0 || point == 0x1680 ||
@@ -26,6 +27,18 @@ bool is_forbidden(char32_t point) {
            point == 0x200b || (point >= 0x2028 && point <= 0x202e) ||
            (point >= 0x2060 && point <= 0x206f) || point == 0x2800 || point == 0x3164 ||
            point == 0xfeff || point == 0xffa0 || (point >= 0xe0000 && point <= 0xe0fff);
+}
+
+/// Returns the bytes of the flag of England, Scotland or Wales with which the text begins, or 0.
+/// Each is a black flag and six tags, which are invisible anywhere else (Unicode TS 51, annex C).
+std::size_t flag_size_at(std::string_view text) {
+    for (const std::string_view region : {"gbeng", "gbsct", "gbwls"}) {
+        std::string flag = "\U0001F3F4";
+        for (const char letter : std::string{region} + '\x7f')
+            flag.append("\xf3\xa0\x81").push_back(static_cast<char>(letter + 0x40));
+        if (text.starts_with(flag)) return flag.size();
+    }
+    return 0;
 }
 
 /// Some scripts and emoji need these, but they tell no two names apart.
@@ -51,10 +64,15 @@ std::u32string outline_of(std::string_view name) {
 Result<std::string> checked_name(std::string_view typed, const ClassState& state,
                                  std::optional<Seat> self) {
     std::string name;
+    std::size_t tags = 0;
     for (std::size_t at = 0, size = 0; at < typed.size(); at += size) {
         size = utf8_character_size(typed, at);
         const char32_t point = size == 0 ? 0 : utf8_code_point(typed.substr(at, size));
-        if (is_space(point)) {
+        if (const std::size_t flag = flag_size_at(typed.substr(at)); flag > 0) {
+            size = flag;
+            tags += tags_of_flag;
+            name += typed.substr(at, size);
+        } else if (is_space(point)) {
             if (!name.empty() && !name.ends_with(' ')) name += ' ';
         } else if (is_forbidden(point)) {
             return unexpected(input_error("This name has a character that cannot be seen",
@@ -67,7 +85,7 @@ Result<std::string> checked_name(std::string_view typed, const ClassState& state
     const std::u32string outline = outline_of(name);
     if (outline.empty() || report::display_width(name) == 0)
         return unexpected(input_error("The name is missing", "Type one"));
-    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max)
+    if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max + tags)
         return unexpected(input_error("This name is too long",
                                       fmt::format("Use at most {} letters", name_columns_max)));
     if (outline == U"you")

@@ -124,6 +124,46 @@ TEST(ClassDoor, WrongCodeClosedDoorAndRemovalAreExplained) {
     EXPECT_EQ(room.shown(2, "/ledger/supply"), bezants(20).value);
 }
 
+TEST(ClassDoor, RemovedStudentComesBackUnderAnotherNameWhileTheDoorIsOpen) {
+    for (const bool has_started : {false, true}) {
+        TestClass room;
+        for (const char* name : {"Rude", "Ben", "Cy"}) room.join(name);
+        if (has_started) room.begin(3, 2);
+        room.command({{"kind", "remove"}, {"student", room.key(0)}});
+        for (const bool is_open : {false, true}) {
+            room.command({{"kind", "door"}, {"isOpen", is_open}});
+            room.run(seconds(1));
+            room.phone(0).introduce(room.state().code, "Ann", true);
+            room.run(seconds(1));
+            EXPECT_EQ(room.shown(0, "/isConnected"), is_open);
+        }
+        room.begin(3, 2);
+        room.restart();
+        room.run(seconds(1));
+        const Seat seat = room.state().seat_of(room.phone(0).public_key()).value();
+        EXPECT_EQ(room.shown(1, "/students/" + std::to_string(seat) + "/name"), "Ann");
+        EXPECT_EQ(room.shown(0, "/isConnected"), true);
+        EXPECT_EQ(room.balance(0), bezants(10));
+    }
+}
+
+TEST(ClassDoor, StudentWhoHasLostTheKeyGetsTheNameBack) {
+    TestClass room;
+    room.begin(2, 2);
+    room.command({{"kind", "remove"}, {"student", room.key(0)}});
+    room.join("Student 0");
+    EXPECT_EQ(room.shown(2, "/isConnected"), true);
+}
+
+TEST(ClassDoor, WelshFlagIsNotInvisible) {
+    const std::string tags = "\U000E0067\U000E0062\U000E0077\U000E006C\U000E0073\U000E007F";
+    const std::string black = "\U0001F3F4";
+    const std::string name = "Gwenllian Morgans " + black + tags;
+    EXPECT_EQ(checked_name(name, new_class({})).value_or(""), name);
+    for (const std::string& hidden : {"Gwen" + tags, black + tags + tags, black + tags.substr(4)})
+        EXPECT_FALSE(checked_name(hidden, new_class({})));
+}
+
 TEST(ClassDoor, FullClassRefusesClearly) {
     ClassState state = new_class({});
     for (Seat seat = 0; seat < seats_max; ++seat)
