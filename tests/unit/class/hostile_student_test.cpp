@@ -169,6 +169,42 @@ TEST_F(ClassHostile, FollowerCannotEndTheTeam) {
     EXPECT_EQ(room.shown(1, "/secretHeight"), nullptr);
 }
 
+TEST_F(ClassHostile, HonestDeedsCannotBePassedOffAsCheats) {
+    room.pay(1, 2);
+    const OwnLedger& payer = *room.phone(1).ledger();
+    const std::string honest =
+        to_hex(encoded(payer.archive().transactions()[payer.payments().front()].transaction));
+    const std::string forged =
+        to_hex(encoded(payment_of(first_coin(1), room.phone(1).public_key(), bezants(1))));
+    for (const json::array& payments : {json::array{honest}, json::array{forged, honest}, {}})
+        send({{"kind", "cheat"}, {"cheat", "twice"}, {"payments", payments}});
+    send({{"kind", "cheat"}, {"cheat", "inflate"}, {"block", to_hex(encoded(chain_of(1)[0]))}});
+    send({{"kind", "cheat"}, {"cheat", "forge"}, {"who", 1}, {"payments", json::array{forged}}});
+    room.run(seconds(1));
+    ASSERT_EQ(room.events("cheat").size(), 1U);
+    EXPECT_EQ(room.events("cheat")[0].at("who"), 3);
+}
+
+TEST_F(ClassHostile, OnlyWhoWasHandedACheatCanAnswerIt) {
+    room.act(2, {{"kind", "inflate"}});
+    room.run(milliseconds(100));
+    send({{"kind", "refused"}, {"cheater", 2}, {"number", 0}, {"rule", "conflict"}});
+    room.run(seconds(1));
+    EXPECT_EQ(room.shown(2, "/cheat/refusers"), json::array{0});
+}
+
+TEST_F(ClassHostile, MemberCannotGiveTheTeamAChainThatLeavesThePayment) {
+    const auto chain = chain_of(3);
+    room.command({{"kind", "weight"}, {"student", room.key(1)}, {"weight", 0}});
+    room.pay(1, 2);
+    room.act(1, {{"kind", "lead"}});
+    room.run(seconds(1));
+    send({{"kind", "team"}, {"step", "follow"}});
+    for (const Block& block : chain)
+        send({{"kind", "block"}, {"hex", to_hex(encoded(block))}, {"isSecret", true}});
+    EXPECT_EQ(room.team().at("height"), 0);
+}
+
 /// Returns an honest item with one member or one byte changed.
 json::value mutated(json::value item, Random& random) {
     const json::array others{nullptr, -1, 0,    1,    249,  4'294'967'295U,

@@ -24,6 +24,7 @@ public:
         Phone phone;
         std::optional<ConnectionId> connection;
         bool is_frozen = false;
+        bool has_missed = false;
     };
 
     explicit TestClass(std::uint64_t seed = 1) : entropy_(sha256(as_bytes(std::to_string(seed)))) {
@@ -50,6 +51,12 @@ public:
         if (const auto id = devices_[who]->connection) room().close(*id);
         devices_[who] = std::make_unique<Device>(who, devices_[who]->kept);
         devices_[who]->phone.introduce(state().code, "", false);
+    }
+
+    /// Loads the page again with the key, and without the blocks.
+    void forget_blocks(std::size_t who) {
+        devices_[who]->kept.blocks.clear();
+        reload(who);
     }
 
     /// Ends the teacher's program, and starts another one with its files.
@@ -117,6 +124,18 @@ public:
     [[nodiscard]] Amount balance(std::size_t who) {
         return Amount{shown(who, "/ledger/balance").to_number<std::uint64_t>()};
     }
+    /// The events of this kind that the wall gets.
+    [[nodiscard]] std::vector<json::value> events(std::string_view kind) const {
+        std::vector<json::value> found;
+        std::istringstream lines{journal};
+        for (std::string line; std::getline(lines, line);)
+            if (line.contains(R"("event":{"kind":")" + std::string{kind} + '"'))
+                found.push_back(json_or_null(line).at("event"));
+        return found;
+    }
+    [[nodiscard]] json::value team() { return room().wall_in_json().at("team"); }
+    [[nodiscard]] std::string saved_ledger() { return host().answer("/api/ledger").body; }
+    [[nodiscard]] std::size_t size() const { return devices_.size(); }
     [[nodiscard]] bool has_recorded(std::string_view text) const {
         return journal.find(text) != std::string::npos;
     }
@@ -133,12 +152,11 @@ public:
 
     std::string state_file;
     std::string journal;
+    Duration step_time = milliseconds(50);
     /// May change each item on its way to a phone.
     std::function<void(std::size_t to, json::object& item)> alter;
 
 private:
-    static constexpr Duration step_time = milliseconds(50);
-
     static void hang_up(Device& device) {
         device.connection.reset();
         device.phone.lose_connection();
@@ -154,22 +172,30 @@ private:
     void step() {
         for (const auto& device : devices_) {
             if (device->is_frozen) continue;
+            // It has missed frames, which a socket does not allow.
+            if (std::exchange(device->has_missed, false) && device->connection) {
+                room().close(*device->connection);
+                hang_up(*device);
+            }
             if (!device->connection && !device->phone.is_denied())
                 device->connection = room().open();
             device->phone.advance(step_time);
             for (const std::string& frame : device->phone.take_frames())
                 if (device->connection) room().receive(*device->connection, frame);
             KeptClass kept = device->phone.take_kept();
-            kept.blocks.insert(kept.blocks.begin(), device->kept.blocks.begin(),
-                               device->kept.blocks.end());
+            std::ranges::move(kept.blocks, std::back_inserter(device->kept.blocks));
+            kept.blocks = std::move(device->kept.blocks);
             device->kept = std::move(kept);
         }
         const RoomOutput output = host_->advance(step_time);
         state_file = output.state_file.value_or(state_file);
         journal += output.journal;
         for (std::size_t who = 0; who < devices_.size(); ++who) {
-            for (const auto& [id, frame] : output.frames)
-                if (id == device(who).connection && !device(who).is_frozen) deliver(who, frame);
+            for (const auto& [id, frame] : output.frames) {
+                if (id != device(who).connection) continue;
+                device(who).has_missed = device(who).is_frozen;
+                if (!device(who).is_frozen) deliver(who, frame);
+            }
             for (const ConnectionId id : output.closed)
                 if (id == device(who).connection) hang_up(device(who));
         }
