@@ -69,7 +69,7 @@ RoomOutput ClassHost::advance(Duration passed) {
             if (frame.first == student.connection) student.phone.receive(frame.second);
             return frame.first == student.connection;
         });
-        // The journal has the blocks, and its neighbours give them back.
+        // The journal has the blocks, and the room gives them back.
         student.phone.take_kept();
         if (std::erase(output.closed, *student.connection) == 0) continue;
         student.phone.lose_connection();

@@ -12,7 +12,7 @@ namespace {
 
 /// Of messages that only announce or request something.
 constexpr Duration short_delay = milliseconds(40);
-/// A cheater is dropped by its neighbours. After this time it has them back.
+/// A phone drops a neighbour that sends invalid data. After this time it has it back.
 constexpr Duration cable_rest = seconds(3);
 /// More in one direction of one cable unplugs it.
 constexpr std::size_t in_flight_max = 4'000'000;
