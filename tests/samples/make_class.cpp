@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-// Writes the sample of a class into the folder BEZANT_SAMPLE. README.md says how to run it.
+// Writes the sample of a class into the folder BEZANT_SAMPLE. It is run as one of the unit tests.
 #include <fstream>
 
-#include "test_class.hpp"
+#include "tests/unit/class/test_class.hpp"
 
 namespace bezant::web {
 namespace {
