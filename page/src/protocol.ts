@@ -221,6 +221,8 @@ export type Event = { at: number } & (
   | { kind: "notPaid"; who: ParticipantNumber; detail: string }
   /** The participant disconnected a peer; `detail` names the misconduct. */
   | { kind: "peerDropped"; who: ParticipantNumber; detail: string }
+  /** Only in a class: a student tries to cheat, with this block or payment. */
+  | { kind: "cheat"; who: ParticipantNumber; cheat: "twice" | "forge" | "inflate" | "tamper"; block?: BlockNumber; payment?: PaymentNumber }
   /** A fault or a repair. A class that commit becb13a saved has only the sentence. */
   | { kind: "fault"; fault?: FaultKind; participants?: ParticipantNumber[]; detail: string }
 );

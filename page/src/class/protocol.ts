@@ -16,6 +16,10 @@ export interface Team {
   leader: Seat;
   size: number;
   share: number;
+  /** Of the tip of the secret chain, and of the last block that it shares with the class. */
+  height: number;
+  forkHeight: number;
+  members: Seat[];
 }
 
 // The phone and its module.
@@ -132,6 +136,8 @@ export interface Cheat {
   height: number;
   /** The rule that each neighbour has named. */
   verdicts: string[];
+  /** Who has named each entry of `verdicts`. */
+  refusers: Seat[];
   /** Of two payments of one coin. For a team, the first is the one to take back. */
   confirmations: number[];
 }

@@ -18,3 +18,6 @@ export const tasks: Task[] = [
 
 /** From which task on something is there. Tasks count from 1. */
 export const firstTaskOf = { wallet: 2, mining: 3, cheats: 4, cut: 5, team: 6 };
+
+/** The lesson is over: nobody mines, and phones and wall show what has happened. It has no entry in `tasks`. */
+export const endTask = 7;
