@@ -109,6 +109,14 @@ export interface Refused {
   detail: string;
 }
 
+/** What a student has done, by the phone's best chain: blocks and payments in it, and own blocks that it lacks. */
+export interface Deeds {
+  mined: number;
+  stale: { hash: string; height: number }[];
+  paid: number;
+  received: number;
+}
+
 /** What the phone's own participant says. Lists have the newest first. */
 export interface Ledger {
   height: number;
@@ -118,6 +126,13 @@ export interface Ledger {
   /** All coins on the chain, and the rewards among them that cannot be spent yet. */
   balance: number;
   immature: number;
+  /** What amount and fee of the next payment may be together: ripe coins that no payment in the pool spends, and own change. */
+  payable: number;
+  /** What others pay to this phone in the pool. */
+  coming: number;
+  /** The last block that the phone has found since the page was loaded. */
+  found: { hash: string; height: number; isSecret: boolean } | null;
+  deeds: Deeds;
   /** Payments in the pool. */
   waiting: number;
   payments: OwnPayment[];

@@ -121,6 +121,9 @@ void OwnLedger::search(std::int64_t attempts) {
     for (; attempts > 0; --attempts) {
         const auto block = search_.attempt();
         if (!block) continue;
+        found_ = {{"hash", to_hex_reversed(block_hash(block->header).view())},
+                  {"height", block->transactions.front().lock_height.value},
+                  {"isSecret", secret_.has_value()}};
         if (secret_) {
             outbox_.add({{"kind", "block"}, {"hex", to_hex(encoded(*block))}, {"isSecret", true}});
             secret_->handle(BlockSubmitted{.block = Boxed{*block}});

@@ -87,6 +87,7 @@ private:
     std::vector<TransactionIndex> payments_;
     std::deque<Refused> refused_;  ///< the newest first
     std::uint64_t refusals_ = 0;
+    json::value found_;  ///< the last block that the search has found, as the page gets it
     std::optional<PayError> pay_error_;
     Search search_;
     Face public_;

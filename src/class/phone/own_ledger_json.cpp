@@ -10,7 +10,8 @@ namespace bezant::web {
 
 namespace {
 
-constexpr std::size_t payments_shown = 12;
+/// The page lists fewer, but tells when one of these is confirmed or undone.
+constexpr std::size_t payments_shown = 100;
 constexpr std::uint32_t heights_shown = 12;
 
 using SeatsByOwner = std::map<PublicKeyHash, Seat>;
@@ -65,6 +66,55 @@ json::array chain_in_json(const Archive& archive, const LocalChain& chain,
     return blocks;
 }
 
+/// The outputs of payments in the pool that this phone has made to itself, and has not spent again.
+/// The wallet pays with them, and not with what others have sent.
+std::uint64_t waiting_change(const OwnLedger& ledger) {
+    const Mempool& pool = ledger.face().participant().mempool();
+    const PublicKey self = ledger.key().public_key();
+    const PublicKeyHash owner = public_key_hash(self);
+    std::uint64_t sum = 0;
+    for (const TransactionIndex payment : ledger.payments()) {
+        const TransactionFact& fact = ledger.archive().transactions()[payment];
+        if (!pool.contains(payment) || fact.transaction.inputs.front().public_key != self) continue;
+        const auto& outputs = fact.transaction.outputs;
+        for (std::size_t at = 0; at < outputs.size(); ++at)
+            if (outputs[at].owner == owner && !pool.spender(fact.creates[at]))
+                sum += outputs[at].amount.value;
+    }
+    return sum;
+}
+
+/// The `Deeds` of page/src/class/protocol.ts.
+json::object deeds_in_json(const OwnLedger& ledger) {
+    const Archive& archive = ledger.archive();
+    const LocalChain& chain = ledger.face().participant().chain();
+    const PublicKey self = ledger.key().public_key();
+    std::uint32_t mined = 0;
+    json::array stale;
+    for (BlockIndex block{1}; block.value < archive.blocks().size(); ++block.value) {
+        if (!chain.is_connected(block) || archive.outline(block).miner != self) continue;
+        if (chain.is_on_best_chain(block)) {
+            ++mined;
+        } else {
+            stale.push_back({{"hash", to_hex_reversed(archive.blocks()[block].hash.view())},
+                             {"height", archive.blocks().height_of(block).value}});
+        }
+    }
+    const PublicKeyHash owner = public_key_hash(self);
+    std::uint32_t paid = 0;
+    std::uint32_t received = 0;
+    for (const TransactionIndex payment : ledger.payments()) {
+        if (ledger.confirmations(payment) == 0) continue;
+        const Transaction& whole = archive.transactions()[payment].transaction;
+        if (whole.inputs.front().public_key != self) {
+            ++received;
+        } else if (whole.outputs.front().owner != owner) {
+            ++paid;
+        }
+    }
+    return {{"mined", mined}, {"stale", std::move(stale)}, {"paid", paid}, {"received", received}};
+}
+
 }  // namespace
 
 json::object OwnLedger::in_json(const SeatsByOwner& seats) const {
@@ -80,6 +130,7 @@ json::object OwnLedger::in_json(const SeatsByOwner& seats) const {
                            {"detail", each.detail}});
     }
     const Balance balance = participant.balance();
+    const std::uint64_t change = waiting_change(*this);
     const std::vector<Seat> neighbours = public_.neighbours();
     return {{"height", participant.chain().height().value},
             {"tip", to_hex_reversed(archive_.blocks()[public_.tip()].hash.view())},
@@ -87,6 +138,10 @@ json::object OwnLedger::in_json(const SeatsByOwner& seats) const {
             {"neighbours", json::array(neighbours.begin(), neighbours.end())},
             {"balance", balance.confirmed.value},
             {"immature", balance.immature.value},
+            {"payable", balance.spendable.value + change},
+            {"coming", balance.incoming.value - change},
+            {"found", found_},
+            {"deeds", deeds_in_json(*this)},
             {"waiting", participant.mempool().size()},
             {"payments", std::move(payments)},
             {"search", search_.in_json(archive_.parameters())},
