@@ -32,6 +32,7 @@ export function switchTheme(): void {
 }
 
 export function followTheme(): void {
-  system.addEventListener("change", show);
+  // Before iOS 14 it has no addEventListener.
+  system.onchange = show;
   show();
 }
