@@ -2,65 +2,49 @@
 // Joins a phone's module to a WebSocket, a clock and a storage. It needs no page, so it runs in Node too.
 import type { Failure } from "../protocol";
 import type { Simulator } from "../worker/simulator";
+import { randomHex, Visits, type Storage, type Visit } from "./phone/visits";
 import type { Action, KeptClass, Output, PhoneView } from "./protocol";
-
-/** Texts by name that outlive the page. */
-export interface Storage {
-  get(name: string): string | null;
-  set(name: string, text: string): void;
-}
-
-/** What the student has joined with. */
-interface Visit {
-  code: string;
-  name: string;
-}
 
 const stepMilliseconds = 100;
 const retryMilliseconds = 1000;
 /** The teacher's program speaks each second. A socket that is silent for this long is dead, whatever the browser thinks. */
 const silenceMilliseconds = 6000;
 
-const randomHex = (bytes: number): string =>
-  Array.from(crypto.getRandomValues(new Uint8Array(bytes)), (byte) => byte.toString(16).padStart(2, "0")).join("");
-
 export class Device {
-  private readonly module: Simulator;
-  private readonly address: string;
-  private readonly storage: Storage;
-  private readonly timer: ReturnType<typeof setInterval>;
-  private kept: KeptClass;
-  private socket: WebSocket | null = null;
-  private isWanted = false;
-  private steppedAt = performance.now();
-  private heardAt = -Infinity;
+  readonly visits: Visits;
+  /** The class that the phone is in, or would join. */
+  visit: Visit;
   /** Why the module has ended, if it has. */
   failure: Error | null = null;
+  private readonly module: Simulator;
+  private readonly address: string;
+  private readonly timer: ReturnType<typeof setInterval>;
+  private blocks: string[] = [];
+  private socket: WebSocket | null = null;
+  private isWanted = false;
+  /** Nothing is kept of a class before it has given a seat, so a wrong code changes nothing. */
+  private isAdmitted = false;
+  private steppedAt = performance.now();
+  private heardAt = -Infinity;
 
-  /** `address` is that of the WebSocket. The secret key is made here, and goes only into the storage and the module. */
-  constructor(module: Simulator, address: string, storage: Storage) {
+  /** `address` is that of the WebSocket, without a query. `code` is that of a class, or empty for the last one. */
+  constructor(module: Simulator, address: string, storage: Storage, code = "") {
     this.module = module;
     this.address = address;
-    this.storage = storage;
-    const seed = storage.get("seed") ?? randomHex(32);
-    storage.set("seed", seed);
-    const [id, genesis, blocks, isMining] = ["id", "genesis", "blocks", "isMining"].map((name) => storage.get(name) ?? "");
-    this.kept = { id, genesis, blocks: blocks.split(" "), isMining: isMining === "true" };
-    this.call("/open", { seed, random: parseInt(randomHex(6), 16), kept: this.kept });
+    this.visits = new Visits(storage);
+    this.visit = this.visits.find(code);
+    this.open();
     this.timer = setInterval(() => this.step(), stepMilliseconds);
   }
 
-  /** The last one that the student has typed. */
-  visit(): Visit {
-    return { code: this.storage.get("code") ?? "", name: this.storage.get("name") ?? "" };
-  }
-
-  /** Joins with what the student has typed, or else goes back to the class of the last visit. */
-  join(typed?: Visit): void {
-    if (typed) this.storage.set("code", typed.code);
-    if (typed) this.storage.set("name", typed.name);
+  /** Joins with what the student has typed, or else goes back to the class of `visit`. */
+  join(typed?: { code: string; name: string; seed?: string }): void {
     this.hangUp();
-    this.call("/introduce", { ...(typed ?? this.visit()), isTyped: typed !== undefined });
+    if (typed) {
+      this.visit = { ...this.visits.find(typed.code), ...typed };
+      this.open();
+    }
+    this.call("/introduce", { code: this.visit.code, name: this.visit.name, isTyped: typed !== undefined });
     this.isWanted = true;
     this.dial();
   }
@@ -80,8 +64,16 @@ export class Device {
     this.hangUp();
   }
 
+  /** Makes a new phone in the module, with the key and the blocks of `visit`. */
+  private open(): void {
+    const { code, seed, id, genesis, isMining } = this.visit;
+    this.isAdmitted = false;
+    this.blocks = this.visits.blocksOf(code);
+    this.call("/open", { seed, random: parseInt(randomHex(6), 16), kept: { id, genesis, isMining, blocks: this.blocks } });
+  }
+
   private dial(): void {
-    const socket = new WebSocket(this.address);
+    const socket = new WebSocket(`${this.address}?code=${encodeURIComponent(this.visit.code)}`);
     this.socket = socket;
     this.heardAt = performance.now();
     socket.onmessage = ({ data }: MessageEvent<string>) => {
@@ -124,15 +116,18 @@ export class Device {
     return null;
   }
 
+  private keep({ blocks, ...kept }: KeptClass): void {
+    const isOther = kept.id !== this.visit.id || kept.genesis !== this.visit.genesis;
+    const isSame = this.isAdmitted && !isOther && blocks.length === 0 && kept.isMining === this.visit.isMining;
+    this.isAdmitted ||= this.view().isConnected;
+    if (isSame || !this.isAdmitted) return;
+    this.visit = { ...this.visit, ...kept };
+    this.blocks = isOther ? blocks : this.blocks.concat(blocks);
+    this.visits.keep(this.visit, this.blocks);
+  }
+
   private carryOut({ frames, isDenied, kept }: Output): void {
-    const isOther = kept.id !== this.kept.id || kept.genesis !== this.kept.genesis;
-    if (isOther || kept.blocks.length > 0 || kept.isMining !== this.kept.isMining) {
-      this.kept = { ...kept, blocks: isOther ? kept.blocks : this.kept.blocks.concat(kept.blocks) };
-      this.storage.set("id", kept.id);
-      this.storage.set("isMining", `${kept.isMining}`);
-      this.storage.set("genesis", kept.genesis);
-      this.storage.set("blocks", this.kept.blocks.join(" "));
-    }
+    if (this.socket || this.isAdmitted) this.keep(kept);
     if (this.socket?.readyState === WebSocket.OPEN) for (const frame of frames) this.socket.send(frame);
     if (!isDenied) return;
     this.isWanted = false;

@@ -44,7 +44,7 @@ void test("a phone with Firefox joins, and follows the chain", async (context) =
     }),
   );
   await beginMining(teacher, 3);
-  await eventually(async () => assert.match(await firefox.evaluate(() => Promise.resolve(document.body.innerText)), /Fox\s+block [1-9]/));
+  await eventually(async () => assert.match(await firefox.evaluate(() => Promise.resolve(document.body.innerText)), /Fox\s.*\s+block [1-9]/));
   assert.deepEqual(firefox.errors, []);
 });
 
@@ -78,7 +78,8 @@ void test("a student behind a proxy with TLS joins, pays, mines and cheats with 
   await reach("code");
   await keyboard.type(`${teacher.code.toLowerCase()}\n`);
   await beginMining(teacher, 3);
-  await page.getByText("Your own ledger says").waitFor();
+  await page.getByText("Task 4 of 6").waitFor();
+  await use("Wallet");
   await reach("to");
   await keyboard.press("ArrowDown");
   await use("Sign with my key");

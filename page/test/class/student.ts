@@ -21,11 +21,12 @@ export class Student {
     this.name = name;
   }
 
-  /** Errors of its page are added to `problems`. */
-  static async open(browser: Browser, address: string, name: string, problems: string[]): Promise<Student> {
+  /** Errors of its page are added to `problems`. `prepare` runs before the page is loaded. */
+  static async open(browser: Browser, address: string, name: string, problems: string[], prepare?: (page: Page) => Promise<unknown>): Promise<Student> {
     const page = await (await browser.newContext({ viewport: { width: 375, height: 667 } })).newPage();
     page.setDefaultTimeout(60_000);
     page.on("pageerror", (error) => problems.push(`${name}: ${error.message}`));
+    await prepare?.(page);
     await page.goto(address);
     await page.getByLabel("your name").fill(name);
     return new Student(page, name);
@@ -43,13 +44,18 @@ export class Student {
     await this.page.getByText(text).first().waitFor();
   }
 
-  async choose(label: string, other: Student): Promise<void> {
+  /** Waits for a piece of news. */
+  async hears(text: string | RegExp): Promise<void> {
+    await this.page.getByRole("log").getByText(text).waitFor();
+  }
+
+  async choose(label: string, other: { name: string }): Promise<void> {
     const list = this.page.getByRole("combobox", { name: label });
     const value = await list.locator("option", { hasText: `${other.name} ·` }).getAttribute("value");
     await list.selectOption(value);
   }
 
-  async pay(other: Student, amount: string): Promise<void> {
+  async pay(other: { name: string }, amount: string): Promise<void> {
     await this.choose("to", other);
     await this.page.getByLabel("amount in BZT").fill(amount);
     await this.page.keyboard.press("Enter");
@@ -62,10 +68,10 @@ export class Student {
     await this.press(`Try it: ${title}`);
   }
 
-  /** In hundredths of a BZT. */
+  /** All coins on the chain, ripe or not, in hundredths of a BZT. Opens the wallet. */
   async balance(): Promise<number> {
     await this.show("Wallet");
-    return Math.round(parseFloat((await this.page.locator(".figure").innerText()).replaceAll(",", "")) * 100);
+    return Number(await this.page.locator("[data-balance]").getAttribute("data-balance")) / 1_000_000;
   }
 
   async tip(): Promise<{ hash: string | null; height: number }> {

@@ -6,7 +6,7 @@ import { checksUntil, ruleOf } from "../../chain/rules";
 import { amountText } from "../../moment";
 import { counted } from "../../texts";
 import type { Refused } from "../protocol";
-import { Hash, Line, nameOf, type ScreenProps } from "./parts";
+import { Hash, Line, Name, Names, type ScreenProps } from "./parts";
 
 function LastRefusal(props: ScreenProps & { refused: Refused }): ReactNode {
   const { from, isBlock, rule, detail } = props.refused;
@@ -14,7 +14,7 @@ function LastRefusal(props: ScreenProps & { refused: Refused }): ReactNode {
     <section className="card task refused">
       <h2>Your phone refused a {isBlock ? "block" : "payment"}</h2>
       <p>
-        It came from <bdi>{nameOf(props, from)}</bdi>. {ruleOf(rule).title}. {withShortHashes(detail)} You did not pass it on.
+        It came from <Name {...props} seat={from} />. {ruleOf(rule).title}. {withShortHashes(detail)} You did not pass it on.
       </p>
       {isBlock && (
         <ul className="checked small" aria-label="What your phone checked">
@@ -47,7 +47,7 @@ export function ChainScreen(props: ScreenProps): ReactNode {
               className={isStale ? "lost" : undefined}
               left={
                 <>
-                  <b>{height}</b> <bdi>{nameOf(props, miner)}</bdi> · {isStale ? "lost the race" : counted(payments, "payment")}
+                  <b>{height}</b> <Name {...props} seat={miner} /> · {isStale ? "lost the race" : counted(payments, "payment")}
                 </>
               }
             >
@@ -58,7 +58,7 @@ export function ChainScreen(props: ScreenProps): ReactNode {
       </section>
       <section className="card">
         <h2>Your neighbours</h2>
-        <p>{ledger.neighbours.map((seat) => nameOf(props, seat)).join(", ") || "Nobody just now."}</p>
+        <p>{ledger.neighbours.length > 0 ? <Names {...props} seats={ledger.neighbours} /> : "Nobody just now."}</p>
       </section>
       {ledger.refused.length > 1 && (
         <section className="card">
@@ -66,7 +66,7 @@ export function ChainScreen(props: ScreenProps): ReactNode {
           <ul>
             {ledger.refused.slice(1).map(({ from, isBlock, rule }, index) => (
               <li key={ledger.refusals - index}>
-                A {isBlock ? "block" : "payment"} from <bdi>{nameOf(props, from)}</bdi>. {ruleOf(rule).title}.
+                A {isBlock ? "block" : "payment"} from <Name {...props} seat={from} />. {ruleOf(rule).title}.
               </li>
             ))}
           </ul>

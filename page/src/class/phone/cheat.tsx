@@ -5,25 +5,29 @@ import { ruleOf } from "../../chain/rules";
 import { counted, shareText } from "../../texts";
 import type { Action, Cheat } from "../protocol";
 import { firstTaskOf } from "../tasks";
-import { Classmate, nameOf, nobody, useActing, type ScreenProps } from "./parts";
+import { Classmate, Name, Names, nobody, useActing, type ScreenProps } from "./parts";
 
-function outcomeOf({ name, neighbours, verdicts, confirmations, height }: Cheat): string {
+function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations, height }: Cheat): ReactNode {
   const [first, second] = confirmations;
-  if (name === "team") return second > 0 ? "The class follows your chain. Your payment is gone, and you have the coin again." : "";
+  if (name === "team") return second > 0 ? "The team's chain has won. Your payment is gone, and you have the coin again." : "";
   if (name === "twice") {
     if (first + second === 0) return "Both are sent. Each phone keeps the one that it hears of first. Wait for a block.";
     return `The ${first > 0 ? "first" : "second"} payment is in a block. The other can never be in this chain: the coin is spent.`;
   }
   const sent = name === "forge" ? "" : `Your block ${height} is sent. `;
-  if (verdicts.length === 0) return `${sent}None of your neighbours has answered yet.`;
-  const who = verdicts.length < neighbours ? `${verdicts.length} of your ${neighbours} neighbours` : neighbours === 1 ? "your neighbour" : `all ${verdicts.length} neighbours`;
-  return `${sent}Refused by ${who}. ${ruleOf(verdicts[0]).title}.`;
+  if (verdicts.length === 0) return `${sent}Nobody has answered yet.`;
+  return (
+    <>
+      {sent}Refused by <Names {...props} seats={refusers} />. {ruleOf(verdicts[0]).title}.
+    </>
+  );
 }
 
-function Outcome({ view, name }: ScreenProps & { name: Cheat["name"] }): ReactNode {
+function Outcome(props: ScreenProps & { name: Cheat["name"] }): ReactNode {
+  const { cheat } = props.view;
   return (
     <p role="status" className="impossible">
-      {view.cheat?.name === name && outcomeOf(view.cheat)}
+      {cheat?.name === props.name && outcomeOf(props, cheat)}
     </p>
   );
 }
@@ -60,9 +64,14 @@ function TeamCard(props: ScreenProps): ReactNode {
     <section className="card">
       <h2>Mine in secret with a team</h2>
       <p className="soft small">
-        {team
-          ? `The team has ${counted(team.size, "member")} and ${shareText(team.share / 1000)} of the hash rate. Its chain lacks a payment that ${nameOf(props, team.leader)} made.`
-          : "Pay somebody, and wait for a block. Then lead a team: it mines a chain in which you keep that coin."}
+        {team ? (
+          <>
+            The team has {counted(team.size, "member")} and {shareText(team.share / 1000)} of the hash rate. It mines a chain without a
+            payment that <Name {...props} seat={team.leader} /> made.
+          </>
+        ) : (
+          "Pay somebody, and wait for a block. Then lead a team: it mines a chain in which you keep that coin."
+        )}
       </p>
       {isIn && (
         <p>

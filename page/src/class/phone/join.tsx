@@ -1,26 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, type ReactNode } from "react";
 import type { Failure } from "../../protocol";
-import { recall } from "../../storage";
 import { failureText } from "./parts";
+import { codeOf, type Visit } from "./visits";
 
 interface Props {
-  code: string;
-  name: string;
+  visit: Visit;
+  /** Whether the browser keeps the key. */
+  isKept: boolean;
   denial?: Failure;
   isWaiting: boolean;
-  join: (visit: { code: string; name: string }) => void;
+  join: (typed: { code: string; name: string }) => void;
 }
 
 export function Join(props: Props): ReactNode {
-  const [code, setCode] = useState(props.code);
-  const [name, setName] = useState(props.name);
+  const [code, setCode] = useState(props.visit.code);
+  const [name, setName] = useState(props.visit.name);
   return (
     <form
       className="card"
       onSubmit={(event) => {
         event.preventDefault();
-        props.join({ code: code.replace(/[\s-]/g, "").toUpperCase(), name });
+        props.join({ code: codeOf(code), name });
       }}
     >
       <h2>Join the class</h2>
@@ -40,14 +41,18 @@ export function Join(props: Props): ReactNode {
           {failureText(props.denial)}
         </p>
       )}
+      {props.denial && props.visit.id === "" && (
+        <p className="small">
+          Were you in this class at another address? Go to your old tab: it asks for the new address, and brings your key and name. If
+          that tab is gone, so is your key: ask the teacher to rename your old seat, or take another name.
+        </p>
+      )}
       <p role="status" className="soft small">
         {props.isWaiting
-          ? "Your device calls the teacher's laptop. If this stays, check that you are on the room's network."
-          : "Everybody sees your name. A nickname will do. Your device has made a secret key, which never leaves it."}
+          ? "Your device calls the class. If this stays, check your network, and compare the address with the wall."
+          : "Everybody sees your name. A nickname will do. Your browser has made a secret key, and sends it to nobody."}
       </p>
-      {recall("localStorage", "bezant-class-seed") === null && (
-        <p className="impossible small">This browser keeps nothing. If you reload the page, you lose your key and your money.</p>
-      )}
+      {!props.isKept && <p className="impossible small">This browser keeps nothing. If you reload the page, you lose your key and your money.</p>}
     </form>
   );
 }

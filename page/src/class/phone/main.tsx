@@ -3,37 +3,73 @@
 import "../../style.css";
 import "./phone.css";
 import { Problem } from "../../problem";
+import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
 import { recall, remember } from "../../storage";
 import { Simulator } from "../../worker/simulator";
 import { Device } from "../device";
+import { MoveIn } from "./move";
+import { cableAt, readFragment } from "./moving";
 import { Phone } from "./phone";
+import { firstVisit, type Storage, type Ticket } from "./visits";
 
-async function openDevice(): Promise<Device> {
-  const response = await fetch("phone.wasm");
-  const module = await Simulator.start(await WebAssembly.compile(await response.arrayBuffer()));
-  return new Device(module, new URL("cable", location.href).href.replace(/^http/, "ws"), {
-    get: (name) => recall("localStorage", `bezant-class-${name}`),
-    set: (name, text) => remember("localStorage", `bezant-class-${name}`, text),
-  });
+const storage: Storage = {
+  get: (name) => recall("localStorage", `bezant-class-${name}`),
+  set: (name, text) => remember("localStorage", `bezant-class-${name}`, text),
+};
+/** Has the fragment that brought a key until the student has answered, so that a reload does not lose it. */
+const offerKey = "bezant-class-offer";
+
+/** A key leaves the address at once. */
+function takeFragment(): { code: string; ticket: Ticket | null } {
+  const { code, ticket } = readFragment(location.hash);
+  if (ticket) remember("sessionStorage", offerKey, location.hash);
+  history.replaceState(history.state, "", `#${code}`);
+  const offered = ticket ?? readFragment(recall("sessionStorage", offerKey) ?? "").ticket;
+  return { code, ticket: offered?.code === code ? offered : null };
 }
 
+const { code, ticket } = takeFragment();
+// A browser does not load a page again for an address that differs only after the #, as that of the next class does.
+addEventListener("hashchange", () => {
+  takeFragment();
+  location.reload();
+});
 const show = openRoot();
-show(<p className="soft phone">Bezant loads …</p>);
-openDevice().then(
-  (device) => {
-    // The QR code has the code of the class after the #.
-    const code = location.hash.slice(1);
-    const isBack = recall("localStorage", "bezant-class-joined") === device.visit().code && (code === "" || code === device.visit().code);
-    if (isBack) device.join();
-    show(<Phone device={device} code={code} isBack={isBack} />);
-  },
-  (error: unknown) => {
-    const advice = `Reload the page. If that does not help, use a newer browser, or leave its lockdown mode. (${String(error)})`;
-    show(
-      <main className="phone">
-        <Problem failure={{ what: "Bezant does not start on this device", advice }}>{null}</Problem>
-      </main>,
-    );
-  },
-);
+
+function fail(failure: Failure): void {
+  show(
+    <main className="phone">
+      <Problem failure={failure}>{null}</Problem>
+    </main>,
+  );
+}
+
+function enter(device: Device, brought: Ticket | null): void {
+  remember("sessionStorage", offerKey, null);
+  if (brought && brought.seed !== device.visit.seed) device.visits.keep(firstVisit(brought), []);
+  const hasAsked = brought !== null || device.visit.id !== "";
+  if (hasAsked) device.join(brought ?? undefined);
+  show(<Phone device={device} hasAsked={hasAsked} />);
+}
+
+async function start(): Promise<void> {
+  const bytes = await fetch("phone.wasm")
+    .then((response) => (response.ok ? response.arrayBuffer() : null))
+    .catch(() => null);
+  if (!bytes) return fail({ what: "Bezant has not loaded", advice: "Check your network, and reload the page." });
+  const device = new Device(await Simulator.start(await WebAssembly.compile(bytes)), cableAt(location.href), storage, code);
+  if (!ticket) return enter(device, null);
+  show(
+    <main className="phone">
+      <h1>Bezant</h1>
+      <MoveIn ticket={ticket} here={device.visit} answer={(isTaken) => enter(device, isTaken ? ticket : null)} />
+    </main>,
+  );
+}
+
+start().catch((error: unknown) => {
+  console.warn(error);
+  const advice = "It needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode. You can share a classmate's phone.";
+  fail({ what: "Bezant does not start in this browser", advice });
+});

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the screens of a phone share.
-import { useEffect, useState, type ReactNode } from "react";
+import { Fragment, useEffect, useState, type ReactNode } from "react";
 import type { Failure } from "../../protocol";
 import { sentence } from "../../texts";
 import type { Action, Ledger, PhoneView, Seat, Status } from "../protocol";
@@ -14,8 +14,21 @@ export interface ScreenProps {
   act: (action: Action) => Failure | null;
 }
 
-export function nameOf({ view, self }: ScreenProps, seat: Seat | null): string {
-  return seat === self ? "you" : ((seat === null ? undefined : view.students.at(seat)?.name) ?? "a stranger");
+/** A name is isolated, so one that is written from right to left does not move the amounts beside it. */
+export function Name({ view, self, seat }: ScreenProps & { seat: Seat | null }): ReactNode {
+  const student = seat === null ? undefined : view.students.at(seat);
+  if (seat === self) return "you";
+  return student ? <bdi>{student.name}</bdi> : "a stranger";
+}
+
+/** "Ann, Ben and Cleo". */
+export function Names(props: ScreenProps & { seats: Seat[] }): ReactNode {
+  return props.seats.map((seat, index) => (
+    <Fragment key={seat}>
+      {index > 0 && (index === props.seats.length - 1 ? " and " : ", ")}
+      <Name {...props} seat={seat} />
+    </Fragment>
+  ));
 }
 
 export const failureText = ({ what, advice }: Failure): string => `${sentence(what)} ${sentence(advice)}`.trim();
@@ -45,6 +58,9 @@ export function useActing({ act }: ScreenProps): [(action: Action) => boolean, R
 
 export const nobody = -1;
 
+/** An option can have no <bdi>. This mark keeps the digits after a name in their place. */
+const leftToRight = "\u200e";
+
 /** Names can look alike. Keys cannot, so each name has the beginning of its key. */
 export function Classmate(props: ScreenProps & { label: string; seat: Seat; choose: (seat: Seat) => void }): ReactNode {
   const others = props.view.students.flatMap((student, seat) => (seat === props.self || student.isRemoved ? [] : [{ ...student, seat }]));
@@ -57,7 +73,7 @@ export function Classmate(props: ScreenProps & { label: string; seat: Seat; choo
           .sort((one, other) => one.name.localeCompare(other.name))
           .map(({ seat, name, key }) => (
             <option key={seat} value={seat} translate="no">
-              {name} · {key.slice(0, 4)}
+              {`${name} · ${leftToRight}${key.slice(0, 4)}`}
             </option>
           ))}
       </select>

@@ -3,8 +3,10 @@
 import { useState, type ReactNode } from "react";
 import { amountText } from "../../moment";
 import { counted, sentence } from "../../texts";
-import type { OwnPayment } from "../protocol";
-import { AmountField, Classmate, Line, nameOf, nobody, useActing, type ScreenProps } from "./parts";
+import type { Ledger, OwnPayment } from "../protocol";
+import { AmountField, Classmate, Line, Name, nobody, useActing, type ScreenProps } from "./parts";
+
+const paymentsListed = 12;
 
 function PayForm(props: ScreenProps & { isAtBank: boolean }): ReactNode {
   const [to, setTo] = useState(nobody);
@@ -42,8 +44,17 @@ function Balance({ source, amount, children }: { source: string; amount: number;
     <section className="card">
       <h2 className="soft small">{source}</h2>
       <p className="figure">{amountText(amount)} BZT</p>
-      <p className="soft small">{children}</p>
+      <p className="soft small notes">{children}</p>
     </section>
+  );
+}
+
+function titleOf(props: ScreenProps, { amount, isOut, other }: Pick<OwnPayment, "amount" | "isOut" | "other">): ReactNode {
+  if (other === props.self) return `your coin of ${amountText(amount)}, back to you`;
+  return (
+    <>
+      {amountText(amount)} {isOut ? "to" : "from"} <Name {...props} seat={other} />
+    </>
   );
 }
 
@@ -59,7 +70,7 @@ export function BankScreen(props: ScreenProps): ReactNode {
       {bank.payments.length > 0 && (
         <ul className="card lines" aria-label="Your payments">
           {[...bank.payments].reverse().map(({ from, to, amount }, index) => (
-            <Line key={index} left={`${amountText(amount)} ${from === props.self ? `to ${nameOf(props, to)}` : `from ${nameOf(props, from)}`}`}>
+            <Line key={index} left={titleOf(props, { amount, isOut: from === props.self, other: from === props.self ? to : from })}>
               <span className="soft">says the bank</span>
             </Line>
           ))}
@@ -75,29 +86,38 @@ function Standing({ confirmations, waits, heard }: OwnPayment & { heard: string 
   return <span className="soft">in no block yet{heard}</span>;
 }
 
+/** The money that is not in the figure. */
+function notesOf({ balance, payable, immature, coming }: Ledger): string {
+  const leaving = balance - immature - payable;
+  const notes = [
+    coming > 0 && `${amountText(coming)} more wait for a block.`,
+    immature > 0 && `${amountText(immature)} in rewards ripen within two blocks.`,
+    leaving > 0 && `${amountText(leaving)} are sent, but in no block yet.`,
+  ];
+  return notes.filter(Boolean).join(" ") || "A payment costs its amount and its fee.";
+}
+
 export function WalletScreen(props: ScreenProps): ReactNode {
   const { ledger, status, view } = props;
-  const coming = ledger.payments.reduce((sum, { waits, isOut, amount }) => sum + (waits && !isOut ? amount : 0), 0);
-  const titleOf = ({ amount, isOut, other }: OwnPayment): string =>
-    other === props.self ? `your coin of ${amountText(amount)}, back to you` : `${amountText(amount)} ${isOut ? "to" : "from"} ${nameOf(props, other)}`;
   const lastPaid = ledger.payments.find(({ isOut }) => isOut);
   return (
     <>
-      <Balance source="Your own ledger says" amount={ledger.balance}>
-        {ledger.immature > 0 && `${amountText(ledger.immature)} of it are new rewards, which you can spend after more blocks. `}
-        {coming > 0 && `${amountText(coming)} more wait for a block. `}
-        Your key begins with <code>{view.key.slice(0, 4)}</code>.
+      <Balance source="Your own ledger says that you can pay" amount={ledger.payable}>
+        {notesOf(ledger)}
       </Balance>
       <PayForm {...props} isAtBank={false} />
       {ledger.payments.length > 0 && (
         <ul className="card lines" aria-label="Your payments">
-          {ledger.payments.map((payment) => (
-            <Line key={payment.id} left={titleOf(payment)}>
+          {ledger.payments.slice(0, paymentsListed).map((payment) => (
+            <Line key={payment.id} left={titleOf(props, payment)}>
               <Standing {...payment} heard={payment === lastPaid && status.heard > 0 ? `; ${status.heard} of ${status.present} have it` : ""} />
             </Line>
           ))}
         </ul>
       )}
+      <p className="soft small key">
+        Your public key begins with <code>{view.key.slice(0, 4)}</code>.
+      </p>
     </>
   );
 }
