@@ -9,6 +9,7 @@ import { createInterface, type Interface } from "node:readline";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scratchFolder } from "../browser/program";
+import { forwardUpgrade } from "../upgrade";
 
 /** The browser uses no service of the user's desktop, and starts none that would outlive it. */
 const noDesktop = {
@@ -34,7 +35,7 @@ async function freePort(): Promise<number> {
 
 /**
  * No other machine can be reached: the browser sends every request to this proxy, which notes its address and forwards only
- * plain HTTP for 127.0.0.1.
+ * plain HTTP and WebSockets for 127.0.0.1.
  */
 function loopbackProxy(requests: string[]): Server {
   const proxy = createServer((asked, response) => {
@@ -45,6 +46,13 @@ function loopbackProxy(requests: string[]): Server {
       answer.on("error", () => response.destroy()).pipe(response.writeHead(answer.statusCode ?? 502, answer.headers));
     });
     asked.pipe(forwarded).on("error", () => response.destroy());
+  });
+  proxy.on("upgrade", (asked, socket: Duplex) => {
+    const { url = "" } = asked;
+    requests.push(url);
+    const [, port, path] = /^(?:http|ws):\/\/127\.0\.0\.1:(\d+)(\/.*)/.exec(url) ?? [];
+    if (port) return forwardUpgrade(asked, socket, Number(port), path);
+    socket.destroy();
   });
   return proxy.on("connect", ({ url = "" }, socket: Duplex) => {
     requests.push(url);
@@ -76,7 +84,7 @@ function launch(program: string, flags: string[], env: NodeJS.ProcessEnv): Child
 }
 
 export class WebKit {
-  /** The addresses that the page has asked the network for; of TLS and WebSockets only host and port. */
+  /** The addresses that the page has asked the network for; of TLS only host and port. */
   readonly requests: string[] = [];
   /** The errors that `noteErrors` has seen until the last `evaluate`. */
   readonly errors: string[] = [];
