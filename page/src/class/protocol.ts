@@ -149,7 +149,7 @@ export interface Cheat {
   neighbours: number;
   /** Of the block that was sent. */
   height: number;
-  /** The rule that each neighbour has named. */
+  /** The rule that each refuser has named. If no neighbour answers, students further away are asked. */
   verdicts: string[];
   /** Who has named each entry of `verdicts`. */
   refusers: Seat[];

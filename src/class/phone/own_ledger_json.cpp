@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <ranges>
 
+#include "class/phone/funds.hpp"
 #include "class/phone/own_ledger.hpp"
 #include "core/chain/local_chain.hpp"
 #include "core/mempool/mempool.hpp"
@@ -66,24 +67,6 @@ json::array chain_in_json(const Archive& archive, const LocalChain& chain,
     return blocks;
 }
 
-/// The outputs of payments in the pool that this phone has made to itself, and has not spent again.
-/// The wallet pays with them, and not with what others have sent.
-std::uint64_t waiting_change(const OwnLedger& ledger) {
-    const Mempool& pool = ledger.face().participant().mempool();
-    const PublicKey self = ledger.key().public_key();
-    const PublicKeyHash owner = public_key_hash(self);
-    std::uint64_t sum = 0;
-    for (const TransactionIndex payment : ledger.payments()) {
-        const TransactionFact& fact = ledger.archive().transactions()[payment];
-        if (!pool.contains(payment) || fact.transaction.inputs.front().public_key != self) continue;
-        const auto& outputs = fact.transaction.outputs;
-        for (std::size_t at = 0; at < outputs.size(); ++at)
-            if (outputs[at].owner == owner && !pool.spender(fact.creates[at]))
-                sum += outputs[at].amount.value;
-    }
-    return sum;
-}
-
 /// The `Deeds` of page/src/class/protocol.ts.
 json::object deeds_in_json(const OwnLedger& ledger) {
     const Archive& archive = ledger.archive();
@@ -130,7 +113,7 @@ json::object OwnLedger::in_json(const SeatsByOwner& seats) const {
                            {"detail", each.detail}});
     }
     const Balance balance = participant.balance();
-    const std::uint64_t change = waiting_change(*this);
+    const Funds funds = funds_of(*this);
     const std::vector<Seat> neighbours = public_.neighbours();
     return {{"height", participant.chain().height().value},
             {"tip", to_hex_reversed(archive_.blocks()[public_.tip()].hash.view())},
@@ -138,8 +121,8 @@ json::object OwnLedger::in_json(const SeatsByOwner& seats) const {
             {"neighbours", json::array(neighbours.begin(), neighbours.end())},
             {"balance", balance.confirmed.value},
             {"immature", balance.immature.value},
-            {"payable", balance.spendable.value + change},
-            {"coming", balance.incoming.value - change},
+            {"payable", funds.free.value},
+            {"coming", funds.incoming.value},
             {"found", found_},
             {"deeds", deeds_in_json(*this)},
             {"waiting", participant.mempool().size()},

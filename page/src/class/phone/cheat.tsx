@@ -67,7 +67,7 @@ function TeamCard(props: ScreenProps): ReactNode {
         {team ? (
           <>
             The team has {counted(team.size, "member")} and {shareText(team.share / 1000)} of the hash rate. It mines a chain without a
-            payment that <Name {...props} seat={team.leader} /> made.
+            payment that <Name {...props} seat={team.leader} /> made. A locked phone stays in the team, but does not mine.
           </>
         ) : (
           "Pay somebody, and wait for a block. Then lead a team: it mines a chain in which you keep that coin."
@@ -95,7 +95,12 @@ export function CheatScreen(props: ScreenProps): ReactNode {
   return (
     <>
       {props.status.task >= firstTaskOf.team && <TeamCard {...props} />}
-      <CheatCard {...props} title="Spend a coin twice" text="Pay your largest coin to two classmates. You really lose it to one." action={{ kind: "twice", to, also }}>
+      <CheatCard
+        {...props}
+        title="Spend a coin twice"
+        text="Pay the same 1 BZT to two classmates, or less if your coins are small. You really lose it to one."
+        action={{ kind: "twice", to, also }}
+      >
         <Classmate {...props} label="first to" seat={to} choose={setTo} />
         <Classmate {...props} label="second to" seat={also} choose={setAlso} />
       </CheatCard>
