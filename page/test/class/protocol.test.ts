@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Device } from "../../src/class/device";
 import type { Action, Command, Ledger, PhoneView, Wall } from "../../src/class/protocol";
-import { firstTaskOf } from "../../src/class/tasks";
+import { endTask, firstTaskOf } from "../../src/class/tasks";
 import { Simulator } from "../../src/worker/simulator";
 import { eventually } from "../browser/visit";
 import { assertTypes } from "../truth/shapes";
@@ -86,6 +86,7 @@ void test("a class answers with the members and kinds of class/protocol.ts, and 
 
   await order({ kind: "cut", one: 0, other: 1, isOn: true }, { kind: "split" }, { kind: "heal" }, { kind: "remove", student });
   await until(() => cleo.view().denial);
+  await order({ kind: "task", task: endTask });
   assert.deepEqual(Array.from(unused), []);
 
   const replies = (areViews: boolean): unknown[] =>

@@ -61,10 +61,14 @@ async function start(): Promise<void> {
   const device = new Device(await Simulator.start(await WebAssembly.compile(bytes)), cableAt(location.href), storage, code);
   if (!ticket) return enter(device, null);
   show(
-    <main className="phone">
-      <h1>Bezant</h1>
-      <MoveIn ticket={ticket} here={device.visit} answer={(isTaken) => enter(device, isTaken ? ticket : null)} />
-    </main>,
+    <div className="phone">
+      <header>
+        <h1>Bezant</h1>
+      </header>
+      <main>
+        <MoveIn ticket={ticket} here={device.visit} answer={(isTaken) => enter(device, isTaken ? ticket : null)} />
+      </main>
+    </div>,
   );
 }
 

@@ -38,7 +38,7 @@ function ledgerNews(before: Ledger, now: Ledger, self: Seat): News[] {
     }),
   );
   const heights = now.deeds.stale.filter(({ hash }) => !before.deeds.stale.some((old) => old.hash === hash)).map(({ height }) => height);
-  return heights.length > 0 ? [...news, { topic: "block", kind: "stale", heights }] : news;
+  return heights.length > 0 ? [...news, { topic: "stale", kind: "stale", heights }] : news;
 }
 
 /** What never comes from catching up. */
@@ -46,7 +46,7 @@ function ownNews(before: Facts, { ledger: { found }, cheat, status: { bank } }: 
   const news: News[] = [];
   const gain = bank && before.status.bank ? bank.balance - before.status.bank.balance : 0;
   if (gain > 0) news.push({ topic: "bank", kind: "bank", gain });
-  if (found && found.hash !== before.ledger.found?.hash) news.push({ topic: "block", kind: "found", height: found.height, isSecret: found.isSecret });
+  if (found && found.hash !== before.ledger.found?.hash) news.push({ topic: "found", kind: "found", height: found.height, isSecret: found.isSecret });
   const answersOf = (tried: Facts["cheat"]): string => JSON.stringify([tried?.name, tried?.verdicts]);
   if (cheat && cheat.verdicts.length > 0 && answersOf(cheat) !== answersOf(before.cheat))
     news.push({ topic: "cheat", kind: "stopped", refusers: cheat.refusers, rule: cheat.verdicts[0] });

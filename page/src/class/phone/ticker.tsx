@@ -58,6 +58,8 @@ export function Ticker({ screen, isReloaded }: { screen?: ScreenProps; isReloade
     setShown((before) => [...before.filter((each) => each.news.topic !== news.topic), { key, news }].slice(-shownMax));
     setTimeout(() => setShown((before) => before.filter((each) => each.key !== key)), shownMilliseconds);
   }, []);
+  // News would hide the new task.
+  useEffect(() => setShown([]), [screen?.status.task]);
   useEffect(() => {
     if (!screen) return;
     const facts = { ...screen.view, ledger: screen.ledger, status: screen.status };

@@ -91,8 +91,8 @@ function notesOf({ balance, payable, immature, coming }: Ledger): string {
   const leaving = balance - immature - payable;
   const notes = [
     coming > 0 && `${amountText(coming)} more wait for a block.`,
-    immature > 0 && `${amountText(immature)} in rewards ripen within two blocks.`,
-    leaving > 0 && `${amountText(leaving)} are sent, but in no block yet.`,
+    immature > 0 && `${amountText(immature)} are rewards, too new to spend.`,
+    leaving > 0 && `${amountText(leaving)} are leaving.`,
   ];
   return notes.filter(Boolean).join(" ") || "A payment costs its amount and its fee.";
 }
