@@ -57,17 +57,18 @@ void test("a phone is not silent about money, blocks, cheats and the end, and ca
   const place = await button.boundingBox();
   await eventually(() => Promise.resolve(assert.equal(other.act({ kind: "pay", to: 0, amount: "2", fee: "0" }), null)));
   await ann.hears("שרה pays you 2.00 BZT");
-  await ann.sees("2.00 more wait for a block");
   const [amountAt, nameAt] = await ann.page.locator(".lines li > :first-child").evaluate((title) => {
     const amount = document.createRange();
     amount.selectNode(title.childNodes[0]);
     return [amount.getBoundingClientRect().x, title.children[0].getBoundingClientRect().x];
   });
   assert.ok(amountAt < nameAt, "a name from right to left stays behind its amount");
+  for (let count = 0; count < 11; count += 1) assert.equal(other.act({ kind: "pay", to: 0, amount: "0.1", fee: "0" }), null);
   for (const [amount, rest] of [["6", "3.99"], ["3.98", "0.00"]]) {
     await ann.pay({ name: "שרה" }, amount);
     await ann.page.locator(".figure", { hasText: `${rest} BZT` }).waitFor();
   }
+  await ann.sees("3.10 more wait for a block");
   assert.deepEqual(await button.boundingBox(), place);
   await look(ann.page, "news-paid");
 
@@ -89,7 +90,7 @@ void test("a phone is not silent about money, blocks, cheats and the end, and ca
   await teacher.end();
   await eventually(() => Promise.resolve(assert.ok(!other.view().isConnected)));
   await look(ann.page, "ending");
-  assert.match(await ann.page.innerText("main"), /^The lesson is over.*You mined\s+(\d+) of \1 block.*You made\s+2 payments\s+You got\s+1 payment/s);
+  assert.match(await ann.page.innerText("main"), /^The lesson is over.*You mined\s+(\d+) of \1 block.*You made\s+2 payments\s+You got\s+12 payments/s);
 });
 
 void test("a new address of the laptop does not cost key and name, and a link plants no key unasked", async (context) => {
