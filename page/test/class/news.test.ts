@@ -38,6 +38,11 @@ void test("a cheat that is stopped for the second time is not silent", () => {
   assert.deepEqual(told(new Reporter(factsAt(0), false), ...views), ["stopped", "stopped"]);
 });
 
+void test("the bank's word of a gain does not outlast the money", () => {
+  const [first, ...views] = [10, 14, 14, 0].map((balance) => factsAt(0, {}, { status: { now: 0, bank: { balance } } as Facts["status"] }));
+  assert.deepEqual(told(new Reporter(first, false), ...views), ["bank", "bank"]);
+});
+
 void test("catching up brings no flood, and a reload no old news", () => {
   const payments = Array.from({ length: 20 }, (_, index) => confirmed(`${index}`));
   const views = Array.from({ length: 40 }, (_, step) => factsAt(60 + step / 5, { payments: payments.slice(0, step) }));

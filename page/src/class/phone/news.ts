@@ -45,7 +45,7 @@ function ledgerNews(before: Ledger, now: Ledger, self: Seat): News[] {
 function ownNews(before: Facts, { ledger: { found }, cheat, status: { bank } }: Facts): News[] {
   const news: News[] = [];
   const gain = bank && before.status.bank ? bank.balance - before.status.bank.balance : 0;
-  if (gain > 0) news.push({ topic: "bank", kind: "bank", gain });
+  if (gain !== 0) news.push({ topic: "bank", kind: "bank", gain });
   if (found && found.hash !== before.ledger.found?.hash) news.push({ topic: "found", kind: "found", height: found.height, isSecret: found.isSecret });
   const answersOf = (tried: Facts["cheat"]): string => JSON.stringify([tried?.name, tried?.verdicts]);
   if (cheat && cheat.verdicts.length > 0 && answersOf(cheat) !== answersOf(before.cheat))

@@ -39,13 +39,13 @@ function wordsOf(props: ScreenProps, news: Exclude<News, { kind: "back" }>): Rea
     case "stopped":
       return <><Names {...props} seats={news.refusers} /> stopped your cheat. {ruleOf(news.rule).title}.</>;
     case "bank":
-      return `The bank says that you have ${amountText(news.gain)} BZT more.`;
+      return `The bank says that you have ${amountText(Math.abs(news.gain))} BZT ${news.gain > 0 ? "more" : "less"}.`;
   }
 }
 
 function lookOf(news: News): string {
   if (news.kind === "payments") return { sent: "first", confirmed: "payment", waitsAgain: "second", undone: "refused" }[news.turn];
-  return { found: "payment", bank: "payment", stale: "second", stopped: "refused", back: "first" }[news.kind];
+  return { found: "payment", bank: "first", stale: "second", stopped: "refused", back: "first" }[news.kind];
 }
 
 /** `screen` is missing until the class has started. */
