@@ -57,7 +57,7 @@ void test("a phone in WebKitGTK joins, pays and mines", async (context) => {
   await use("Chain");
   await sees(/you · \d+ payment/, "chain");
   await teacher.ask({ kind: "task", task: firstTaskOf.team });
-  await sees(/Mine in secret/, "cheat");
+  await sees(/Mine in secret.*1\.00 to .*confirmation/s, "cheat");
   await teacher.ask({ kind: "task", task: endTask });
   await sees(/You made\s+1 payment/, "ending");
   assert.deepEqual(phone.errors, []);

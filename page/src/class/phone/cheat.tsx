@@ -6,6 +6,7 @@ import { counted, shareText } from "../../texts";
 import type { Action, Cheat } from "../protocol";
 import { firstTaskOf } from "../tasks";
 import { Classmate, Name, Names, nobody, useActing, type ScreenProps } from "./parts";
+import { NewestPayment } from "./wallet";
 
 function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations, height }: Cheat): ReactNode {
   const [first, second] = confirmations;
@@ -83,6 +84,7 @@ function TeamCard(props: ScreenProps): ReactNode {
         {leads && button("publish", "Publish our chain")}
         {!isIn && (team ? button("follow", "Join the team") : button("lead", "Take my last payment back"))}
       </div>
+      <NewestPayment {...props} />
       {alert ?? <Outcome {...props} name="team" />}
     </section>
   );

@@ -86,6 +86,16 @@ function Standing({ confirmations, waits, heard }: OwnPayment & { heard: string 
   return <span className="soft">in no block yet{heard}</span>;
 }
 
+/** The newest payment to or from a classmate. It has a line also while there is none, so nothing below it moves. */
+export function NewestPayment(props: ScreenProps): ReactNode {
+  const payment = props.ledger.payments.find(({ other }) => other !== props.self);
+  return (
+    <ul className="lines" aria-label="Your newest payment">
+      <Line left={payment ? titleOf(props, payment) : "You have no payment yet."}>{payment && <Standing {...payment} heard="" />}</Line>
+    </ul>
+  );
+}
+
 /** The money that is not in the figure. */
 function notesOf({ balance, payable, immature, coming }: Ledger): string {
   const leaving = balance - immature - payable;
