@@ -22,5 +22,5 @@ install(DIRECTORY docs deploy DESTINATION ${CMAKE_INSTALL_DOCDIR} PATTERN debian
 install(DIRECTORY scenarios data DESTINATION ${CMAKE_INSTALL_DATADIR}/bezant)
 if(BEZANT_NODES)
   install(FILES ${BEZANT_TEXTS}/bezant.toml DESTINATION ${CMAKE_INSTALL_DOCDIR})
-  install(FILES deploy/systemd/bezant.service DESTINATION lib/systemd/system)
+  install(FILES deploy/systemd/bezant.service deploy/systemd/bezant-class.service DESTINATION lib/systemd/system)
 endif()

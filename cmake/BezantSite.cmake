@@ -35,11 +35,12 @@ add_custom_target(
   COMMAND ${CMAKE_COMMAND} -E copy ${page_folder}/main.js ${page_folder}/main.css ${module_folder}/licences.txt
           ${module_folder}/bezant.wasm.gz ${site_folder}
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}/class
-  COMMAND ${page_bundler} phone=${class_sources}/phone/main.tsx wall=${class_sources}/wall/main.tsx --outdir=${site_folder}/class
+  COMMAND ${page_bundler} phone=${class_sources}/phone/main.tsx wall=${class_sources}/wall/main.tsx
+          rooms=${class_sources}/rooms/main.tsx --outdir=${site_folder}/class
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/phone.html ${PROJECT_SOURCE_DIR}/page/wall.html
-          ${module_folder}/phone.wasm.gz ${site_folder}/class
+          ${PROJECT_SOURCE_DIR}/page/rooms.html ${module_folder}/phone.wasm.gz ${site_folder}/class
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class ${GZIP} --best --no-name --force phone.html phone.js phone.css
-          wall.html wall.js wall.css
+          wall.html wall.js wall.css rooms.html rooms.js rooms.css
   COMMAND bezant_simulate --version > ${site_folder}/version.txt
   COMMENT "Building the simulator for browsers"
   USES_TERMINAL VERBATIM)

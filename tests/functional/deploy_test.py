@@ -174,9 +174,9 @@ class KubernetesTest(ProgramTest):
 class ServiceTest(ProgramTest):
     def setUp(self):
         super().setUp()
-        text = (DEPLOY / "systemd/bezant.service").read_text()
+        for unit in (DEPLOY / "systemd").iterdir():
+            (self.folder / unit.name).write_text(unit.read_text().replace("ExecStart=bezant ", f"ExecStart={os.environ['BEZANT']} "))
         self.unit = self.folder / "bezant.service"
-        self.unit.write_text(text.replace("ExecStart=bezant ", f"ExecStart={os.environ['BEZANT']} "))
 
     def analyze(self, *words):
         if not shutil.which("systemd-analyze"):
@@ -191,6 +191,11 @@ class ServiceTest(ProgramTest):
 
     def test_it_is_sandboxed(self):
         self.analyze("security", "--offline=true", f"--threshold={EXPOSURE_MAX}")
+
+    def test_the_server_of_classes_is_accepted_and_sandboxed(self):
+        self.unit = self.folder / "bezant-class.service"
+        self.test_systemd_accepts_it()
+        self.test_it_is_sandboxed()
 
     def test_it_is_not_restarted_after_permanent_failures(self):
         text = self.unit.read_text()

@@ -15,7 +15,8 @@ TEXTS = ("share/man/man1/bezant.1.gz", "share/bash-completion/completions/bezant
          "share/fish/vendor_completions.d/bezant.fish", "share/doc/bezant/bezant.toml")
 OTHERS = ("bin/bezant", "lib/systemd/system/bezant.service", "share/bezant/scenarios/classroom.toml",
           "share/bezant/data/ten_participants.edges", "share/doc/bezant/README.md", "share/doc/bezant/SECURITY.md",
-          "share/doc/bezant/docs/operations.md", "share/doc/bezant/deploy/container/compose.yaml", "share/doc/bezant/copyright")
+          "share/doc/bezant/docs/operations.md", "share/doc/bezant/deploy/container/compose.yaml", "share/doc/bezant/copyright",
+          "lib/systemd/system/bezant-class.service", "share/doc/bezant/deploy/caddy/Caddyfile")
 
 
 def run(*words, **options):

@@ -17,6 +17,13 @@ function cancel(which: string): void {
   fetch(`api/cancel?${which}`, { method: "POST", keepalive: true }).catch(() => undefined);
 }
 
+let authorization: { Authorization: string } | null = null;
+
+/** Sends this header with each request from now on. */
+export function authorize(value: string): void {
+  authorization = { Authorization: value };
+}
+
 export class Server implements Channel {
   /** Tells this page's runs from those of other pages. */
   private readonly page = 1 + Math.floor(Math.random() * 2 ** 48);
@@ -26,10 +33,11 @@ export class Server implements Channel {
   private isReplaced = false;
 
   async ask(target: string, body?: string, signal?: AbortSignal): Promise<Reply> {
-    const post = body === undefined ? {} : { method: "POST", headers: { "Content-Type": "application/json" }, body };
+    const post = body === undefined ? {} : { method: "POST", body };
+    const headers = { ...(body !== undefined && { "Content-Type": "application/json" }), ...authorization };
     if (this.isReplaced) throw new ProgramError(newProgram);
     try {
-      const response = await fetch(target, { ...post, signal });
+      const response = await fetch(target, { ...post, headers, signal });
       const instance = response.headers.get("Bezant-Instance") ?? this.instance;
       this.isReplaced ||= instance !== (this.instance ??= instance);
       if (this.isReplaced) throw new ProgramError(newProgram);

@@ -7,7 +7,7 @@ import type { Teacher } from "./teacher";
 
 export const cableOf = (address: string): string => `${address.replace(/^http/, "ws")}cable`;
 
-export async function nodePhones(teacher: Teacher, count: number): Promise<Device[]> {
+export async function nodePhones(teacher: Pick<Teacher, "address" | "code">, count: number): Promise<Device[]> {
   const { address } = teacher;
   const module = await WebAssembly.compile(await (await fetch(`${address}phone.wasm`)).arrayBuffer());
   const devices: Device[] = [];

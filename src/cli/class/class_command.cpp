@@ -5,19 +5,23 @@
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/co_spawn.hpp>
+#include <boost/asio/detached.hpp>
 #include <boost/asio/signal_set.hpp>
 #include <csignal>
 
-#include "cli/class/class_server.hpp"
+#include "cli/class/class_services.hpp"
 #include "cli/class/own_addresses.hpp"
+#include "cli/class/rooms/rooms_service.hpp"
 #include "cli/common/command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/failure.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/view/flag_address.hpp"
 #include "cli/view/view_server.hpp"
+#include "system/http/as_result.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/http_server.hpp"
+#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -25,14 +29,18 @@ namespace {
 
 /// Each phone has a WebSocket, and up to three connections while it loads.
 constexpr std::size_t phone_connections_max = 900;
+/// No other port is tried: at another address a browser has another key.
+constexpr std::string_view class_port = "7391";
+constexpr std::size_t room_request_bytes_max = 4'096;
 
 struct ClassOptions {
     std::string folder = "bezant-class";
-    /// No other port is tried: at another address a browser has another key.
-    std::string listen = "0.0.0.0:7391";
+    std::string listen;
     std::string address;
     std::uint32_t simulated = 0;
     ViewOptions wall;
+    std::string rooms;
+    RoomLimits limits;
 };
 
 /// Some systems allow only 256 open files unless a program asks for more.
@@ -63,30 +71,37 @@ void print_invitation(const ClassOptions& options, ClassServer& server,
                    listening.port);
 }
 
-Result<void> hold_class(const ClassOptions& options) {
-    const auto listen = flag_address("--listen", options.listen);
-    if (!listen) return unexpected(listen.error());
+Result<std::unique_ptr<system::HttpServer>> listen_for_class(
+    boost::asio::io_context& loop, std::unique_ptr<system::HttpService> service,
+    const NetworkAddress& address) {
+    allow_many_connections();
+    auto server = system::HttpServer::start(loop, std::move(service),
+                                            {.addresses = {address},
+                                             .allow_remote = true,
+                                             .connections_max = phone_connections_max,
+                                             .body_bytes_max = room_request_bytes_max});
+    if (server) return server;
+    return unexpected(environment_error(server.error().what, "choose another port with --listen"));
+}
+
+Result<void> hold_class(const ClassOptions& options, const NetworkAddress& listen,
+                        const ClassPages& pages) {
     auto opened = ClassServer::open(options.folder);
     if (!opened) return unexpected(opened.error());
     ClassServer& server = **opened;
     while (server.room().state().simulated < options.simulated)
         if (auto added = server.room().command({{"kind", "simulate"}}, {}); !added) return added;
-    allow_many_connections();
     boost::asio::io_context loop{1};
     boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
-    const auto phones = system::HttpServer::start(
-        loop, server.phone_service(),
-        {.addresses = {*listen}, .allow_remote = true, .connections_max = phone_connections_max});
-    if (!phones)
-        return unexpected(
-            environment_error(phones.error().what, "choose another port with --listen"));
+    const auto phones = listen_for_class(loop, phone_service(server, pages), listen);
+    if (!phones) return unexpected(phones.error());
     const NetworkAddress listening = (*phones)->addresses().front();
     const auto addresses = [&] {
         return options.address.empty() ? web_addresses(listening) : std::vector{options.address};
     };
     server.set_addresses(addresses);
     print_invitation(options, server, listening, addresses());
-    const auto wall = start_page_server(loop, server.wall_service(), options.wall);
+    const auto wall = start_page_server(loop, wall_service(server, pages), options.wall);
     if (!wall) return unexpected(wall.error());
     Result<void> outcome;
     boost::asio::co_spawn(loop, server.run(), [&](const std::exception_ptr& thrown, Error error) {
@@ -97,6 +112,62 @@ Result<void> hold_class(const ClassOptions& options) {
     signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });
     loop.run();
     return outcome;
+}
+
+boost::asio::awaitable<void> tend_rooms(Rooms& rooms) {
+    boost::asio::steady_timer timer{co_await boost::asio::this_coro::executor};
+    while (true) {
+        timer.expires_after(std::chrono::minutes{1});
+        co_await timer.async_wait(system::as_result);
+        rooms.tend(system::time_of_day());
+    }
+}
+
+Result<void> serve_rooms(const ClassOptions& options, const NetworkAddress& listen,
+                         const ClassPages& pages) {
+    auto rooms = Rooms::open(options.rooms, options.limits);
+    if (!rooms) return unexpected(rooms.error());
+    rooms->tend(system::time_of_day());
+    boost::asio::io_context loop{1};
+    boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
+    const auto server = listen_for_class(loop, rooms_service(*rooms, pages), listen);
+    if (!server) return unexpected(server.error());
+    fmt::print("Classes in {}: {}. Each is deleted when its wall has not been open for {} days.\n",
+               options.rooms, rooms->size(), options.limits.kept_days);
+    fmt::print("The teachers' password is in {}.\n", rooms->password_path().string());
+    fmt::print(
+        "The server listens at http://{}/, without encryption. Put a TLS proxy in front of it.\n",
+        to_text((*server)->addresses().front()));
+    std::fflush(stdout);
+    boost::asio::co_spawn(loop, tend_rooms(*rooms), boost::asio::detached);
+    signals.async_wait([&](const boost::system::error_code&, int) { loop.stop(); });
+    loop.run();
+    return {};
+}
+
+Result<void> run_class_command(const ClassOptions& options) {
+    const bool has_rooms = !options.rooms.empty();
+    const std::string usual = fmt::format("{}:{}", has_rooms ? "127.0.0.1" : "0.0.0.0", class_port);
+    const auto listen = flag_address("--listen", options.listen.empty() ? usual : options.listen);
+    if (!listen) return unexpected(listen.error());
+    const auto pages = ClassPages::read();
+    if (!pages) return unexpected(pages.error());
+    return has_rooms ? serve_rooms(options, *listen, *pages) : hold_class(options, *listen, *pages);
+}
+
+void add_rooms_flags(CLI::App& app, ClassOptions& options) {
+    CLI::Option* rooms = app.add_option("--rooms", options.rooms,
+                                        "Be a server on which teachers hold classes from their "
+                                        "browsers; they are kept in FOLDER")
+                             ->option_text("FOLDER")
+                             ->check(allow_name_of("folder"))
+                             ->excludes("folder", "--simulated", "--address", "--view-port");
+    app.add_option(
+           "--keep-days", options.limits.kept_days,
+           "With --rooms: delete a class whose wall has not been open for N days (default: 30)")
+        ->option_text("N")
+        ->check(allow_whole_number(1, 3'650))
+        ->needs(rooms);
 }
 
 }  // namespace
@@ -115,7 +186,8 @@ Command add_class(CLI::App& program) {
         ->option_text("N")
         ->check(allow_whole_number(0, web::simulated_max));
     app->add_option("--listen", options->listen,
-                    "Where phones connect (default: 0.0.0.0:7391, all networks of this machine)")
+                    "Where phones connect (default: 0.0.0.0:7391, all networks of this machine; "
+                    "with --rooms 127.0.0.1:7391)")
         ->option_text("ADDRESS");
     app->add_option("--address", options->address,
                     "What students open, if a proxy stands in front of this program")
@@ -126,8 +198,9 @@ Command add_class(CLI::App& program) {
                                  (text.starts_with("https://") || text.starts_with("http://"));
                       }));
     add_view_port_flag(*app, options->wall);
+    add_rooms_flags(*app, *options);
     app->footer("Example: bezant class --simulated 9");
-    return {app, [options] { return exit_code_of(hold_class(*options)); }};
+    return {app, [options] { return exit_code_of(run_class_command(*options)); }};
 }
 
 }  // namespace bezant::cli

@@ -25,6 +25,12 @@ Result<ClassFolder> ClassFolder::open(const std::filesystem::path& folder) {
     return ClassFolder{folder, *std::move(lock)};
 }
 
+Result<void> ClassFolder::make(const std::filesystem::path& folder, const web::ClassState& state) {
+    if (auto made = system::make_private_folder(folder); !made) return made;
+    return system::write_private_file(folder / class_file_name,
+                                      as_bytes(web::state_file_of(state)));
+}
+
 std::filesystem::path ClassFolder::journal_path() const {
     return folder_ / fmt::format("journal-{}.jsonl", journal_number_);
 }

@@ -16,6 +16,9 @@ class ClassFolder {
 public:
     /// Makes the folder if it does not exist.
     [[nodiscard]] static Result<ClassFolder> open(const std::filesystem::path& folder);
+    /// Makes a folder with this class, which has not started.
+    [[nodiscard]] static Result<void> make(const std::filesystem::path& folder,
+                                           const web::ClassState& state);
 
     /// Nothing if the folder has no class yet.
     [[nodiscard]] Result<std::optional<web::ClassState>> state() const;

@@ -14,11 +14,10 @@ namespace bezant::cli {
 
 class PhoneSocket;
 
-/// Runs a class on one event loop. It has two services, for two ports: students reach only the
-/// phone's files and a WebSocket, and nothing that the wall can ask.
+/// Runs a class on one event loop, which must not run after this object's end.
 class ClassServer {
 public:
-    /// Reads the pages, and the class in this folder. Begins a new class if it has none.
+    /// Reads the class in this folder. Begins a new class if it has none.
     [[nodiscard]] static Result<std::unique_ptr<ClassServer>> open(
         const std::filesystem::path& folder);
 
@@ -29,31 +28,27 @@ public:
         addresses_ = std::move(addresses);
     }
 
-    /// This object must outlive the services, and the event loop must not run after it.
-    [[nodiscard]] std::unique_ptr<system::HttpService> phone_service();
-    [[nodiscard]] std::unique_ptr<system::HttpService> wall_service();
+    /// Continues a connection as the WebSocket of a phone, until it ends.
+    [[nodiscard]] boost::asio::awaitable<void> serve_phone(
+        boost::beast::tcp_stream stream, system::UpgradeRequest request,
+        std::shared_ptr<system::Connections> connections);
+    /// Answers a request of page/src/class/protocol.ts. The caller has checked who sends it.
+    [[nodiscard]] web::Reply answer_wall(std::string_view method, std::string_view target,
+                                         std::string_view body);
     /// Lets time pass until a file cannot be written, and returns that error.
     [[nodiscard]] boost::asio::awaitable<Error> run();
 
 private:
-    class PhoneService;
-    class WallService;
-    using Files = std::map<std::string, std::string, std::less<>>;
+    ClassServer(ClassFolder folder, std::optional<web::ClassState> kept);
 
-    ClassServer(ClassFolder folder, Files files, std::optional<web::ClassState> kept);
-
-    /// `side` is "phone" or "wall".
-    [[nodiscard]] std::optional<system::HttpResponse> file(std::string_view side,
-                                                           std::string_view path) const;
-    [[nodiscard]] system::HttpResponse answer_wall(const system::RequestHead& head,
-                                                   std::string_view body);
     [[nodiscard]] Result<void> step(Duration passed);
 
     ClassFolder folder_;
-    Files files_;  ///< compressed, by name
     bool is_continued_;
     web::ClassHost host_;
-    std::function<std::vector<std::string>()> addresses_;
+    std::function<std::vector<std::string>()> addresses_ = [] {
+        return std::vector<std::string>{};
+    };
     std::map<web::ConnectionId, std::weak_ptr<PhoneSocket>> sockets_;
     std::optional<Error> failure_;
 };

@@ -9,7 +9,6 @@
 
 #include <array>
 #include <boost/asio/local/stream_protocol.hpp>
-#include <boost/asio/read.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
 #include <boost/asio/write.hpp>
@@ -32,18 +31,6 @@ namespace asio = boost::asio;
 constexpr std::size_t waiting_requests_max = 16;
 constexpr std::chrono::milliseconds turn_interval{5};
 
-/// Drops what the child has inherited from the server: its sockets and its signal handlers.
-[[noreturn]] void become_worker(int socket, const RunOrder& order) {
-    constexpr int only_socket = STDERR_FILENO + 1;
-    std::signal(SIGINT, SIG_DFL);
-    std::signal(SIGTERM, SIG_DFL);
-    dup2(socket, only_socket);
-    // POSIX has no call that closes them all. The server's descriptors are the lowest ones.
-    constexpr int descriptors_max = 1'024;
-    for (int other = only_socket + 1; other < descriptors_max; ++other) close(other);
-    work_on_run(only_socket, order);
-}
-
 web::Reply reply_without_process() {
     return web::failure_reply(
         503, environment_error(fmt::format("the run cannot start: {}", std::strerror(errno)),
@@ -51,6 +38,17 @@ web::Reply reply_without_process() {
 }
 
 }  // namespace
+
+int leave_server(int socket) {
+    constexpr int only_socket = STDERR_FILENO + 1;
+    std::signal(SIGINT, SIG_DFL);
+    std::signal(SIGTERM, SIG_DFL);
+    dup2(socket, only_socket);
+    // POSIX has no call that closes them all. The server's descriptors are the lowest ones.
+    constexpr int descriptors_max = 4'096;
+    for (int other = only_socket + 1; other < descriptors_max; ++other) close(other);
+    return only_socket;
+}
 
 RunProcess::RunProcess(const RunOrder& order) : memory_bytes_max_(order.memory_bytes_max) {
     std::array<int, 2> ends{};
@@ -60,7 +58,7 @@ RunProcess::RunProcess(const RunOrder& order) : memory_bytes_max_(order.memory_b
     }
     socket_ = ends[0];
     process_ = fork();
-    if (process_ == 0) become_worker(ends[1], order);
+    if (process_ == 0) work_on_run(leave_server(ends[1]), order);
     if (process_ < 0) {
         last_word_ = reply_without_process();
         close(socket_);
@@ -101,17 +99,7 @@ asio::awaitable<std::optional<web::Reply>> RunProcess::exchange(std::string_view
                                                     asio::buffer(target), asio::buffer(body)};
     const auto sent = co_await asio::async_write(stream, request, system::as_result);
     if (std::get<0>(sent)) co_return std::nullopt;
-    ReplyHead head;
-    const auto begun =
-        co_await asio::async_read(stream, asio::buffer(&head, sizeof head), system::as_result);
-    if (std::get<0>(begun)) co_return std::nullopt;
-    web::Reply reply{.status = static_cast<unsigned>(head.status),
-                     .form = static_cast<web::Reply::Form>(head.form)};
-    reply.body.resize(head.body_bytes);
-    const auto ended =
-        co_await asio::async_read(stream, asio::buffer(reply.body), system::as_result);
-    if (std::get<0>(ended)) co_return std::nullopt;
-    co_return reply;
+    co_return co_await read_reply(stream);
 }
 
 void RunProcess::cancel() {

@@ -4,13 +4,35 @@
 #include <sys/types.h>
 
 #include <boost/asio/awaitable.hpp>
+#include <boost/asio/read.hpp>
 #include <cstddef>
 #include <optional>
 #include <string_view>
 
 #include "cli/view/run_worker.hpp"
+#include "system/http/as_result.hpp"
 
 namespace bezant::cli {
+
+/// Drops what a child has inherited from the server: its signal handlers, and its sockets but this
+/// one. Returns the socket's new number.
+[[nodiscard]] int leave_server(int socket);
+
+/// Reads a ReplyHead and its body. Returns nothing if the stream ends before.
+template <class Stream>
+boost::asio::awaitable<std::optional<web::Reply>> read_reply(Stream& stream) {
+    ReplyHead head;
+    const auto begun = co_await boost::asio::async_read(
+        stream, boost::asio::buffer(&head, sizeof head), system::as_result);
+    if (std::get<0>(begun)) co_return std::nullopt;
+    web::Reply reply{.status = static_cast<unsigned>(head.status),
+                     .form = static_cast<web::Reply::Form>(head.form)};
+    reply.body.resize(head.body_bytes);
+    const auto ended = co_await boost::asio::async_read(stream, boost::asio::buffer(reply.body),
+                                                        system::as_result);
+    if (std::get<0>(ended)) co_return std::nullopt;
+    co_return reply;
+}
 
 /// A run in a child process. So it can be cancelled at any point of its work, and neither its time,
 /// its memory nor its failure harms the server.

@@ -2,6 +2,7 @@
 // How students get in, and what to try if they cannot.
 import qrcode from "qrcode-generator";
 import { useEffect, useMemo, useState, type ReactNode } from "react";
+import { ClassOnServer, firstPage, isOnServer } from "../rooms/wall";
 import type { WallProps } from "./fields";
 
 /** ISO/IEC 18004 asks for this many white modules around a code. */
@@ -27,7 +28,8 @@ function QrCode({ text }: { text: string }): ReactNode {
 }
 
 export function Invitation({ wall }: WallProps): ReactNode {
-  const { addresses, visits, state } = wall;
+  const { visits, state } = wall;
+  const addresses = isOnServer ? [firstPage] : wall.addresses;
   const [chosen, choose] = useState("");
   const [hasWaited, setWaited] = useState(false);
   useEffect(() => {
@@ -43,7 +45,7 @@ export function Invitation({ wall }: WallProps): ReactNode {
           <QrCode text={`${address}#${state.code}`} />
           <p>
             <span className="soft">Scan it, or open</span>
-            <strong>{address.replace(/^http:\/\/|\/$/g, "")}</strong>
+            <strong>{address.replace(/^https?:\/\/|\/$/g, "")}</strong>
             <span className="soft">and type the code</span>
             <strong className="code">{state.code}</strong>
           </p>
@@ -51,7 +53,8 @@ export function Invitation({ wall }: WallProps): ReactNode {
       ) : (
         <h2>This laptop is on no network. Connect it to the one that the phones are on.</h2>
       )}
-      <details open={visits === 0 && hasWaited}>
+      {isOnServer && <ClassOnServer />}
+      <details open={visits === 0 && hasWaited} hidden={isOnServer}>
         <summary>If phones cannot reach this laptop</summary>
         <ul className="small">
           <li>Phones and laptop must be on the same network. Switch off mobile data and any VPN.</li>
@@ -65,6 +68,7 @@ export function Invitation({ wall }: WallProps): ReactNode {
               ))}
             </li>
           )}
+          <li>A phone keeps its key only for one address. If this one has changed, its old tab can carry the key over.</li>
           <li>The laptop's firewall must let in the port at the end of the address.</li>
           <li>Many school networks keep devices apart. Then open a hotspot on a phone or on this laptop, and let all join that.</li>
         </ul>

@@ -5,6 +5,7 @@ import "../../page.css";
 import { useSyncExternalStore, type ReactNode } from "react";
 import { Problem } from "../../problem";
 import { openRoot } from "../../root";
+import { isOnServer, ServerSilence, takeSecret } from "../rooms/wall";
 import { Lesson } from "./lesson";
 import { Lobby } from "./lobby";
 import { Watch } from "./watch";
@@ -21,7 +22,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
     <>
       {wall?.state.owners === 0 && <Lobby wall={wall} command={watch.command} />}
       {wall && shown && <Lesson wall={wall} command={watch.command} {...shown} />}
-      {isSilent && <Problem failure={silence}>{null}</Problem>}
+      {isSilent && (isOnServer ? <ServerSilence /> : <Problem failure={silence}>{null}</Problem>)}
       {failure && !isSilent && (
         <Problem failure={failure}>
           <button type="button" onClick={watch.forgetFailure}>
@@ -34,6 +35,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
 }
 
 const show = openRoot();
+takeSecret();
 const watch = new Watch();
 void watch.follow();
 show(<WallPage watch={watch} />);

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// The classes that a teacher has made in this browser, so that a closed tab loses none.
+import { recall, remember } from "../../storage";
+
+/** The answer to POST api/rooms. */
+export interface OwnClass {
+  code: string;
+  secret: string;
+}
+
+const key = "bezant-own-classes";
+
+export function ownClasses(): OwnClass[] {
+  return Array.from(new URLSearchParams(recall("localStorage", key) ?? ""), ([code, secret]) => ({ code, secret }));
+}
+
+function keep(classes: OwnClass[]): void {
+  remember("localStorage", key, new URLSearchParams(classes.map(({ code, secret }) => [code, secret])).toString());
+}
+
+export const addOwnClass = (added: OwnClass): void => keep([added, ...ownClasses()]);
+export const forgetOwnClass = (code: string): void => keep(ownClasses().filter((one) => one.code !== code));

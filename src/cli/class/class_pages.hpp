@@ -1,0 +1,32 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/base/result.hpp"
+#include "system/http/http_service.hpp"
+#include "web/run_reply.hpp"
+
+namespace bezant::cli {
+
+/// The files of the pages of a class: "phone", "wall", and "rooms", which is the first page of a
+/// server of many classes.
+class ClassPages {
+public:
+    /// Reads them from the site's folder.
+    [[nodiscard]] static Result<ClassPages> read();
+
+    /// Returns the file of this page that has this path, such as "/" or "/wall.js".
+    [[nodiscard]] std::optional<system::HttpResponse> file(std::string_view page,
+                                                           std::string_view path) const;
+
+private:
+    std::map<std::string, std::string, std::less<>> files_;  ///< compressed, by name
+};
+
+[[nodiscard]] system::HttpResponse class_response(web::Reply reply);
+
+}  // namespace bezant::cli

@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/class/rooms/room_process.hpp"
+
+#include <sys/socket.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <array>
+#include <boost/asio/local/stream_protocol.hpp>
+#include <boost/asio/read.hpp>
+#include <boost/asio/this_coro.hpp>
+#include <boost/beast/core/basic_stream.hpp>
+#include <cerrno>
+#include <csignal>
+
+#include "cli/class/rooms/parcel.hpp"
+#include "cli/class/rooms/room_worker.hpp"
+#include "cli/view/run_process.hpp"
+#include "system/http/as_result.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr unsigned wall_requests_max = 8;
+/// A long class needs some seconds to read its journals.
+constexpr std::chrono::seconds wall_reply_wait_max{30};
+/// So that a class that fails at once is not started by each try of each phone.
+constexpr std::chrono::seconds room_restart_pause{3};
+
+}  // namespace
+
+RoomProcess::RoomProcess(const std::filesystem::path& folder) {
+    std::array<int, 2> ends{};
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) != 0) return;
+    channel_ = ends[0];
+    process_ = fork();
+    if (process_ == 0) work_on_room(leave_server(ends[1]), folder);
+    close(ends[1]);
+}
+
+bool RoomProcess::is_running() {
+    if (process_ > 0 && waitpid(process_, nullptr, WNOHANG) == process_) process_ = -1;
+    return process_ > 0;
+}
+
+bool RoomProcess::may_be_replaced() {
+    return !is_running() && std::chrono::steady_clock::now() > started_at_ + room_restart_pause;
+}
+
+void RoomProcess::kill_process() {
+    if (channel_ >= 0) close(std::exchange(channel_, -1));
+    if (process_ <= 0) return;
+    kill(process_, SIGKILL);
+    while (waitpid(process_, nullptr, 0) < 0 && errno == EINTR) {
+    }
+    process_ = -1;
+}
+
+void RoomProcess::hand_over(boost::beast::tcp_stream stream,
+                            const system::UpgradeRequest& request) const {
+    // Only releasing takes the socket out of this process's event loop, since it stays open.
+    boost::system::error_code error;
+    const int socket = stream.socket().release(error);
+    if (error) return;
+    const std::string_view key = request[boost::beast::http::field::sec_websocket_key];
+    (void)send_parcel(channel_, json_text(json::object{{"key", key}}), socket);
+    close(socket);
+}
+
+boost::asio::awaitable<web::Reply> RoomProcess::ask(std::string_view method,
+                                                    std::string_view target,
+                                                    std::string_view body) {
+    std::string request =
+        json_text(json::object{{"method", method}, {"target", target}, {"body", body}});
+    if (request.size() > parcel_bytes_max)
+        co_return web::failure_reply(413, input_error("This request is too long", "Shorten it"));
+    if (waiting_ >= wall_requests_max)
+        co_return web::failure_reply(
+            503,
+            environment_error("This class is busy with other requests", "Close its other walls"));
+    ++waiting_;
+    std::optional<web::Reply> reply = co_await exchange(std::move(request));
+    --waiting_;
+    if (reply) co_return *std::move(reply);
+    co_return web::failure_reply(
+        503, environment_error("This class does not answer",
+                               "The wall tries again. If this stays, the server's log says why"));
+}
+
+boost::asio::awaitable<std::optional<web::Reply>> RoomProcess::exchange(std::string request) const {
+    using Local = boost::asio::local::stream_protocol;
+    const auto executor = co_await boost::asio::this_coro::executor;
+    std::array<int, 2> ends{};
+    if (socketpair(AF_UNIX, SOCK_STREAM, 0, ends.data()) != 0) co_return std::nullopt;
+    boost::beast::basic_stream<Local> stream{executor, Local{}, ends[0]};
+    const bool is_sent = send_parcel(channel_, request, ends[1]);
+    close(ends[1]);
+    if (!is_sent) co_return std::nullopt;
+    stream.expires_after(wall_reply_wait_max);
+    co_return co_await read_reply(stream);
+}
+
+}  // namespace bezant::cli
