@@ -1,8 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The WebAssembly modules: the simulator, bezant.wasm.gz, and the phone of a student, phone.wasm.gz.
 set(folder ${PROJECT_SOURCE_DIR}/src/web/module)
-# Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB, and
-# costs about a tenth of the speed.
+# Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB.
 foreach(layer base crypto chain participant)
   target_compile_options(bezant_${layer} PRIVATE -O2)
 endforeach()

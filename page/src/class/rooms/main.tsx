@@ -11,7 +11,8 @@ import { openRoot } from "../../root";
 import { sentence } from "../../texts";
 import { addOwnClass, forgetOwnClass, type OwnClass, ownClasses } from "./own_classes";
 
-const wallOf = ({ secret }: OwnClass): string => `wall/#${secret}`;
+/** The wall finds the secret of a class that this browser keeps. So the browser's history and its suggestions do not show it. */
+const wallOf = ({ code, secret }: OwnClass): string => `wall/#${ownClasses().some((one) => one.code === code) ? code : secret}`;
 
 async function makeClass(password: string): Promise<void> {
   authorize(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`teacher:${password.trim()}`)))}`);

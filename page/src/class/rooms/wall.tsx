@@ -8,7 +8,7 @@ import { ask, failureOf } from "../../program";
 import type { Failure } from "../../protocol";
 import { recall, remember } from "../../storage";
 import { sentence } from "../../texts";
-import { forgetOwnClass } from "./own_classes";
+import { forgetOwnClass, ownClasses } from "./own_classes";
 
 /** The answer to GET api/room, and to POST api/room with the kind "delete". `expires` is a Unix time. */
 interface Room {
@@ -26,7 +26,8 @@ let secret = "";
 /** Takes the secret out of the address, which the whole class sees on the projector. This tab keeps it. */
 export function takeSecret(): void {
   if (!isOnServer) return;
-  secret = /^#([0-9a-f]+)/.exec(location.hash)?.[1] ?? recall("sessionStorage", key) ?? "";
+  const given = /^#(\w+)/.exec(location.hash)?.[1];
+  secret = ownClasses().find(({ code }) => code === given)?.secret ?? given ?? recall("sessionStorage", key) ?? "";
   remember("sessionStorage", key, secret);
   history.replaceState(null, "", location.pathname);
   authorize(`Bearer ${secret}`);

@@ -45,7 +45,7 @@ export function Invitation({ wall }: WallProps): ReactNode {
           <QrCode text={`${address}#${state.code}`} />
           <p>
             <span className="soft">Scan it, or open</span>
-            <strong>{address.replace(/^https?:\/\/|\/$/g, "")}</strong>
+            <strong>{address.replace(/^http:\/\/|^https:\/\/(?=[^:]*$)|\/$/g, "")}</strong>
             <span className="soft">and type the code</span>
             <strong className="code">{state.code}</strong>
           </p>
