@@ -143,6 +143,11 @@ Result<void> make_private_folder(const std::filesystem::path& folder) {
     }
 }
 
+Result<void> rename_folder(const std::filesystem::path& from, const std::filesystem::path& to) {
+    if (std::rename(from.c_str(), to.c_str()) == 0 && sync_folder(folder_of(to))) return {};
+    return unexpected{system_error(from, "rename the folder")};
+}
+
 Result<std::optional<SecretBuffer>> read_private_file(const std::filesystem::path& path,
                                                       std::size_t bytes_max) {
     const File file{open_to_read(path)};

@@ -16,6 +16,10 @@ namespace bezant::system {
 /// succeeds, the folder is on the disk.
 [[nodiscard]] Result<void> make_private_folder(const std::filesystem::path& folder);
 
+/// Renames a folder within its parent. When this succeeds, the new name is on the disk.
+[[nodiscard]] Result<void> rename_folder(const std::filesystem::path& from,
+                                         const std::filesystem::path& to);
+
 /// Reads a file of at most `bytes_max` bytes. Returns nothing if it does not exist. A file that
 /// other users can read is refused, because its secret may have leaked.
 [[nodiscard]] Result<std::optional<SecretBuffer>> read_private_file(

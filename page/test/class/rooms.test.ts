@@ -2,7 +2,8 @@
 // A server of many classes.
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import type { Browser, Page } from "playwright-core";
@@ -84,6 +85,10 @@ void test("two teachers hold classes through Caddy from browsers alone, and the 
   }
 
   const [ann, ben] = classes;
+  await ben.wall.goto(address);
+  await press(ben.wall, `Forget ${ben.code}`);
+  await ben.wall.goBack();
+  await ben.wall.getByText("This link opens no class").waitFor();
   await ann.wall.goto(address);
   await ann.wall.getByRole("link", { name: `Wall of ${ann.code}` }).click();
   await press(ann.wall, "Students");
@@ -108,12 +113,17 @@ void test("only the password makes a class and only its own secret opens a wall,
   }
   for (const path of ["api/class", "join/api/class", "join/wall.js", `${other.code}/class.json`, "password"]) assert.equal((await school.request(path, `Bearer ${other.secret}`)).status, 404, path);
   assert.equal((await school.request("api/rooms", `Bearer ${own.secret}`, {})).status, 403);
+  const student = connect(Number(new URL(school.address).port), "127.0.0.1");
+  const upgrade = `GET /join/cable?code=${own.code} HTTP/1.1\r\nHost: x\r\nConnection: upgrade\r\nUpgrade: websocket\r\nSec-WebSocket-Key: \xff\r\n\r\n`;
+  student.write(upgrade, "latin1");
+  assert.match(String((await once(student, "data"))[0]), /^HTTP\/1\.1 /, "a key that is no UTF-8 does not make a request of the wall");
+  student.destroy();
   await school.ask(own, { kind: "pace", seconds: 77 });
   assert.deepEqual([(await school.ask(own)).state.paceSeconds, (await school.ask(other)).state.paceSeconds], [77, 20]);
 
   const old = school.password();
-  writeFileSync(join(school.folder, "password"), "\ufeffGrüße an alle Lehrer\r\n");
-  assert.deepEqual([(await school.tryToMake(old)).status, (await school.tryToMake("Grüße an alle Lehrer")).status], [403, 200]);
+  writeFileSync(join(school.folder, "password"), "\ufeffGrüße an alle Lehrerinnen\r\n");
+  assert.deepEqual([(await school.tryToMake(old)).status, (await school.tryToMake("Grüße an alle Lehrerinnen")).status], [403, 200]);
   writeFileSync(join(school.folder, "password"), "\n");
   assert.equal((await school.tryToMake("")).status, 500);
 });
@@ -143,6 +153,7 @@ void test("a class that hangs, is flooded, dies or is damaged does not disturb a
   process.kill(worker, "SIGKILL");
   for (const response of await Promise.all(waiting)) assert.equal(response.status, 503);
   assert.equal((await eventually(() => school.ask(sick))).state.paceSeconds, 77);
+  assert.match(school.log, /was ended by signal 9/);
 
   await school.end();
   writeFileSync(join(school.folder, sick.code, "class.json"), "{");
@@ -153,20 +164,20 @@ void test("a class that hangs, is flooded, dies or is damaged does not disturb a
   assert.equal((await school.request("wall/api/room", `Bearer ${sick.secret}`, { kind: "delete" })).status, 200);
 });
 
-void test("a class expires thirty days after its wall was last open, and the limits are refused clearly", async (context) => {
+void test("a start deletes only unfinished folders, a visit renews a class, and the limits are refused clearly", async (context) => {
   const school = await schoolOf(context);
-  const [expired, old, damaged] = [await school.make(), await school.make(), await school.make()];
+  const [old, damaged] = [await school.make(), await school.make()];
   await school.end();
   const fileOf = ({ code }: OwnClass): string => join(school.folder, code, "room.json");
   const age = (own: OwnClass, days: number): void =>
     writeFileSync(fileOf(own), readFileSync(fileOf(own), "utf8").replace(/("usedAt": ?)(\d+)/, (_, key: string, time: string) => key + `${Number(time) - days * 86_400}`));
-  age(expired, 31);
-  age(old, 29);
+  age(old, 31);
+  cpSync(join(school.folder, old.code), join(school.folder, `${old.code}.bak`), { recursive: true });
   writeFileSync(fileOf(damaged), "{");
   mkdirSync(join(school.folder, "BCDFGHJK.unfinished"));
   await school.start();
-  assert.deepEqual(readdirSync(school.folder).filter((name) => !name.startsWith("password")).sort(), [old.code, damaged.code].sort());
-  assert.equal((await firstItem(cable(school, expired.code))).what, "No class has this code");
+  assert.deepEqual(readdirSync(school.folder).filter((name) => !name.startsWith("password")).sort(), [old.code, `${old.code}.bak`, damaged.code].sort());
+  assert.equal((await firstItem(cable(school, `${old.code}.bak`))).what, "No class has this code");
   const { expires } = (await (await school.request("wall/api/room", `Bearer ${old.secret}`)).json()) as { expires: number };
   assert.ok(expires > Date.now() / 1000 + 29 * 86_400);
   assert.match(school.log, /room\.json: it is damaged/);

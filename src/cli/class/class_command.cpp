@@ -117,7 +117,7 @@ Result<void> hold_class(const ClassOptions& options, const NetworkAddress& liste
 boost::asio::awaitable<void> tend_rooms(Rooms& rooms) {
     boost::asio::steady_timer timer{co_await boost::asio::this_coro::executor};
     while (true) {
-        timer.expires_after(std::chrono::minutes{1});
+        timer.expires_after(std::chrono::microseconds{web::Lease::check_interval.microseconds});
         co_await timer.async_wait(system::as_result);
         rooms.tend(system::time_of_day());
     }
@@ -127,7 +127,6 @@ Result<void> serve_rooms(const ClassOptions& options, const NetworkAddress& list
                          const ClassPages& pages) {
     auto rooms = Rooms::open(options.rooms, options.limits);
     if (!rooms) return unexpected(rooms.error());
-    rooms->tend(system::time_of_day());
     boost::asio::io_context loop{1};
     boost::asio::signal_set signals{loop, SIGINT, SIGTERM};
     const auto server = listen_for_class(loop, rooms_service(*rooms, pages), listen);

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The classes that a teacher has made in this browser, so that a closed tab loses none.
-import { recall, remember } from "../../storage";
+import { recall } from "../../storage";
 
 /** The answer to POST api/rooms. */
 export interface OwnClass {
@@ -15,7 +15,11 @@ export function ownClasses(): OwnClass[] {
 }
 
 function keep(classes: OwnClass[]): void {
-  remember("localStorage", key, new URLSearchParams(classes.map(({ code, secret }) => [code, secret])).toString());
+  try {
+    localStorage.setItem(key, new URLSearchParams(classes.map(({ code, secret }) => [code, secret])).toString());
+  } catch {
+    // The list stays as it was, and the secret link still opens the new class.
+  }
 }
 
 export const addOwnClass = (added: OwnClass): void => keep([added, ...ownClasses()]);

@@ -26,12 +26,14 @@ let secret = "";
 /** Takes the secret out of the address, which the whole class sees on the projector. This tab keeps it. */
 export function takeSecret(): void {
   if (!isOnServer) return;
-  const given = /^#(\w+)/.exec(location.hash)?.[1];
-  secret = ownClasses().find(({ code }) => code === given)?.secret ?? given ?? recall("sessionStorage", key) ?? "";
-  remember("sessionStorage", key, secret);
+  // The secret itself, or the code of a class that this browser keeps, and may have forgotten since.
+  const given = /^#(\w+)/.exec(location.hash)?.[1] ?? recall("sessionStorage", key) ?? "";
+  secret = ownClasses().find(({ code }) => code === given)?.secret ?? given;
+  remember("sessionStorage", key, given);
   history.replaceState(null, "", location.pathname);
   authorize(`Bearer ${secret}`);
   window.addEventListener("hashchange", () => location.reload());
+  window.addEventListener("pageshow", ({ persisted }) => persisted && location.reload());
 }
 
 export function ClassOnServer(): ReactNode {

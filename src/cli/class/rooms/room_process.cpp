@@ -5,6 +5,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <fmt/format.h>
 #include <array>
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/read.hpp>
@@ -12,6 +13,7 @@
 #include <boost/beast/core/basic_stream.hpp>
 #include <cerrno>
 #include <csignal>
+#include <cstring>
 
 #include "cli/class/rooms/parcel.hpp"
 #include "cli/class/rooms/room_worker.hpp"
@@ -23,25 +25,33 @@ namespace bezant::cli {
 namespace {
 
 constexpr unsigned wall_requests_max = 8;
-/// A long class needs some seconds to read its journals.
-constexpr std::chrono::seconds wall_reply_wait_max{30};
+/// A process that is silent for this long hangs. A long class needs some seconds to read its
+/// journals.
+constexpr std::chrono::seconds wall_reply_wait_max{90};
 /// So that a class that fails at once is not started by each try of each phone.
 constexpr std::chrono::seconds room_restart_pause{3};
 
 }  // namespace
 
-RoomProcess::RoomProcess(const std::filesystem::path& folder) {
-    std::array<int, 2> ends{};
-    if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) != 0) return;
-    channel_ = ends[0];
-    process_ = fork();
+RoomProcess::RoomProcess(const std::filesystem::path& folder) : folder_(folder) {
+    std::array<int, 2> ends{-1, -1};
+    if (socketpair(AF_UNIX, SOCK_SEQPACKET, 0, ends.data()) == 0) process_ = fork();
     if (process_ == 0) work_on_room(leave_server(ends[1]), folder);
-    close(ends[1]);
+    if (process_ < 0) report(fmt::format("cannot start: {}", std::strerror(errno)));
+    channel_ = ends[0];
+    if (ends[1] >= 0) close(ends[1]);
+}
+
+void RoomProcess::report(std::string_view what) const {
+    log_of_rooms(fmt::format("The class in {} {}", folder_.string(), what));
 }
 
 bool RoomProcess::is_running() {
-    if (process_ > 0 && waitpid(process_, nullptr, WNOHANG) == process_) process_ = -1;
-    return process_ > 0;
+    int status = 0;
+    if (process_ <= 0 || waitpid(process_, &status, WNOHANG) != process_) return process_ > 0;
+    if (WIFSIGNALED(status)) report(fmt::format("was ended by signal {}", WTERMSIG(status)));
+    process_ = -1;
+    return false;
 }
 
 bool RoomProcess::may_be_replaced() {
@@ -73,8 +83,9 @@ boost::asio::awaitable<web::Reply> RoomProcess::ask(std::string_view method,
                                                     std::string_view body) {
     std::string request =
         json_text(json::object{{"method", method}, {"target", target}, {"body", body}});
-    if (request.size() > parcel_bytes_max)
-        co_return web::failure_reply(413, input_error("This request is too long", "Shorten it"));
+    if (request.size() > parcel_bytes_max || json_or_null(request).is_null())
+        co_return web::failure_reply(
+            400, input_error("This request is too long, or is not UTF-8", "Reload the page"));
     if (waiting_ >= wall_requests_max)
         co_return web::failure_reply(
             503,
@@ -88,7 +99,7 @@ boost::asio::awaitable<web::Reply> RoomProcess::ask(std::string_view method,
                                "The wall tries again. If this stays, the server's log says why"));
 }
 
-boost::asio::awaitable<std::optional<web::Reply>> RoomProcess::exchange(std::string request) const {
+boost::asio::awaitable<std::optional<web::Reply>> RoomProcess::exchange(std::string request) {
     using Local = boost::asio::local::stream_protocol;
     const auto executor = co_await boost::asio::this_coro::executor;
     std::array<int, 2> ends{};
@@ -97,8 +108,14 @@ boost::asio::awaitable<std::optional<web::Reply>> RoomProcess::exchange(std::str
     const bool is_sent = send_parcel(channel_, request, ends[1]);
     close(ends[1]);
     if (!is_sent) co_return std::nullopt;
-    stream.expires_after(wall_reply_wait_max);
-    co_return co_await read_reply(stream);
+    const auto deadline = std::chrono::steady_clock::now() + wall_reply_wait_max;
+    stream.expires_at(deadline);
+    std::optional<web::Reply> reply = co_await read_reply(stream);
+    if (!reply && std::chrono::steady_clock::now() >= deadline && is_running()) {
+        report("hangs, and is ended");
+        kill_process();
+    }
+    co_return reply;
 }
 
 }  // namespace bezant::cli

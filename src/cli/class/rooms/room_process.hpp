@@ -16,7 +16,7 @@
 namespace bezant::cli {
 
 /// A class in a child process, so that neither its time, its memory nor its failure harms the
-/// other classes. The process ends with this one, however that happens.
+/// other classes. The process ends when it notices that this one has gone.
 class RoomProcess {
 public:
     /// Forks the process. The calling process must have no other thread.
@@ -41,9 +41,11 @@ public:
                                                          std::string_view body);
 
 private:
-    [[nodiscard]] boost::asio::awaitable<std::optional<web::Reply>> exchange(
-        std::string request) const;
+    [[nodiscard]] boost::asio::awaitable<std::optional<web::Reply>> exchange(std::string request);
 
+    void report(std::string_view what) const;
+
+    std::filesystem::path folder_;
     pid_t process_ = -1;
     int channel_ = -1;
     std::chrono::steady_clock::time_point started_at_ = std::chrono::steady_clock::now();

@@ -11,6 +11,7 @@
 #include <boost/asio/local/stream_protocol.hpp>
 #include <boost/asio/posix/stream_descriptor.hpp>
 #include <boost/asio/write.hpp>
+#include <cstdio>
 #include <cstdlib>
 
 #include "cli/class/class_server.hpp"
@@ -31,7 +32,7 @@ constexpr std::size_t room_memory_bytes_max = 1'000'000'000;
 constexpr std::chrono::seconds room_idle_max{60};
 
 [[noreturn]] void fail_room(const std::filesystem::path& folder, const Error& error) {
-    fmt::print(stderr, "The class in {} has failed: {}\n", folder.string(), to_text(error));
+    log_of_rooms(fmt::format("The class in {} has failed: {}", folder.string(), to_text(error)));
     std::_Exit(1);
 }
 
@@ -92,7 +93,7 @@ public:
 private:
     void take(const json::value& request, int socket) {
         used_at_ = std::chrono::steady_clock::now();
-        if (member_of(request, "key").is_null()) {
+        if (member_of(request, "method").is_string()) {
             web::Reply reply = server_.answer_wall(
                 text_in(request, "method"), text_in(request, "target"), text_in(request, "body"));
             asio::co_spawn(
@@ -117,7 +118,9 @@ private:
 
 }  // namespace
 
-// All that the class has said is on the disk already, so the process may end at any moment.
+void log_of_rooms(const std::string& line) { std::fputs((line + "\n").c_str(), stderr); }
+
+// All that the class has said is written already, so the process may end at any moment.
 void work_on_room(int channel, const std::filesystem::path& folder) noexcept {
     const auto server = ClassServer::open(folder);
     if (!server) fail_room(folder, server.error());

@@ -2,8 +2,12 @@
 #pragma once
 
 #include <filesystem>
+#include <string>
 
 namespace bezant::cli {
+
+/// Writes a line to standard error, if that can be written.
+void log_of_rooms(const std::string& line);
 
 /// Holds the class in this folder, and takes parcels from the channel. The text of each is a JSON
 /// object:

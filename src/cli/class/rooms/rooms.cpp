@@ -8,6 +8,7 @@
 
 #include "class/room/class_state.hpp"
 #include "cli/class/class_folder.hpp"
+#include "cli/class/rooms/room_worker.hpp"
 #include "core/base/hex.hpp"
 #include "core/crypto/hash.hpp"
 #include "system/entropy.hpp"
@@ -26,11 +27,9 @@ constexpr std::uint64_t room_file_version = 1;
 constexpr std::string_view unfinished_ending = ".unfinished";
 /// Anybody on the Internet may guess a code, so it is longer than on a laptop.
 constexpr std::size_t room_code_letters = 8;
-constexpr std::size_t password_bytes_min = 12;
+/// Guesses are not slowed down: behind a proxy, that would let a guesser hold up all teachers.
+constexpr std::size_t password_bytes_min = 20;
 constexpr std::size_t small_file_bytes_max = 1'000;
-/// The use of a wall is written down no more often.
-constexpr Duration use_note_interval = seconds(3'600);
-constexpr std::int64_t seconds_of_a_day = 86'400;
 
 std::string hash_of_secret(std::string_view secret) {
     return to_hex(sha256(as_bytes(secret)).view());
@@ -47,8 +46,6 @@ Error folder_error(const fs::path& folder, const std::error_code& error) {
     problem.where = folder.string();
     return problem;
 }
-
-void report_room(const Error& error) { fmt::print(stderr, "warning: {}\n", to_text(error)); }
 
 }  // namespace
 
@@ -80,31 +77,33 @@ Result<std::string> Rooms::password() const {
     if (text.size() >= password_bytes_min &&
         text.find_first_of(std::string_view{"\n\0", 2}) == std::string::npos)
         return text;
-    Error error = input_error("this is not one line of at least 12 characters in UTF-8",
+    Error error = input_error("this is not one line of at least 20 characters in UTF-8",
                               "write such a password there, or delete the file and start again");
     error.where = password_path().string();
     return unexpected(std::move(error));
 }
 
-Result<Rooms::Entry> Rooms::read_entry(const fs::path& folder) {
+Result<Rooms::Entry> Rooms::read_entry(const fs::path& folder) const {
     const auto bytes = system::read_file(folder / room_file_name, small_file_bytes_max);
     if (!bytes) return unexpected(bytes.error());
     const json::value file = json_or_null(std::string{bytes->begin(), bytes->end()});
     const auto used_at = web::number_in(file, "usedAt", UINT32_MAX);
     std::string hash = text_in(file, "secretHash");
     if (web::number_in(file, "version") == room_file_version && used_at && !hash.empty())
-        return Entry{.secret_hash = std::move(hash),
-                     .used_at = Time{} + seconds(static_cast<std::int64_t>(*used_at))};
+        return Entry{
+            .secret_hash = std::move(hash),
+            .lease = {Time{} + seconds(static_cast<std::int64_t>(*used_at)), limits_.kept_days}};
     return unexpected(
         Error{.where = (folder / room_file_name).string(),
               .what = "it is damaged, or of a later version, so this class is left out",
-              .advice = "`bezant class FOLDER` still opens the class"});
+              .advice = "`bezant class` still opens a copy of its folder"});
 }
 
 Result<void> Rooms::write_entry(const fs::path& folder, const Entry& entry) {
-    const json::object file{{"version", room_file_version},
-                            {"secretHash", entry.secret_hash},
-                            {"usedAt", entry.used_at.microseconds / seconds(1).microseconds}};
+    const json::object file{
+        {"version", room_file_version},
+        {"secretHash", entry.secret_hash},
+        {"usedAt", entry.lease.used_at().microseconds / seconds(1).microseconds}};
     return system::write_private_file(folder / room_file_name, as_bytes(json_text(file) + "\n"));
 }
 
@@ -118,10 +117,12 @@ Result<void> Rooms::read_all() {
             continue;
         if (path.extension() == unfinished_ending) {
             fs::remove_all(path, ignored);
+        } else if (path.has_extension()) {
+            continue;  // somebody's copy
         } else if (auto entry = read_entry(path)) {
             rooms_.emplace(path.filename().string(), *std::move(entry));
         } else {
-            report_room(entry.error());
+            log_of_rooms(to_text(entry.error()));
         }
     }
     if (error) return unexpected(folder_error(folder_, error));
@@ -137,13 +138,16 @@ Result<Rooms::Made> Rooms::make(Time now) {
     state.code = fresh_letters(room_code_letters);
     Made made{.code = state.code,
               .secret = to_hex(system::random_bytes<Hash256>().view().first(16))};
-    const Entry entry{.secret_hash = hash_of_secret(made.secret), .used_at = now};
+    const Entry entry{.secret_hash = hash_of_secret(made.secret),
+                      .lease = {now, limits_.kept_days}};
     const fs::path unfinished = folder_ / (made.code + std::string{unfinished_ending});
-    if (auto done = ClassFolder::make(unfinished, state); !done) return unexpected(done.error());
-    if (auto done = write_entry(unfinished, entry); !done) return unexpected(done.error());
-    std::error_code error;
-    fs::rename(unfinished, folder_ / made.code, error);
-    if (error) return unexpected(folder_error(unfinished, error));
+    auto done = ClassFolder::make(unfinished, state);
+    if (done) done = write_entry(unfinished, entry);
+    if (done) done = system::rename_folder(unfinished, folder_ / made.code);
+    if (std::error_code ignored; !done) {
+        fs::remove_all(unfinished, ignored);
+        return unexpected(done.error());
+    }
     rooms_.emplace(made.code, entry);
     return made;
 }
@@ -151,10 +155,10 @@ Result<Rooms::Made> Rooms::make(Time now) {
 Result<void> Rooms::remove(const std::string& code) {
     if (const auto& process = rooms_.at(code).process) process->kill_process();
     const fs::path unfinished = folder_ / (code + std::string{unfinished_ending});
-    std::error_code error;
-    if (system::is_taken(folder_ / code)) fs::rename(folder_ / code, unfinished, error);
-    if (error) return unexpected(folder_error(folder_ / code, error));
+    if (system::is_taken(folder_ / code))
+        if (auto done = system::rename_folder(folder_ / code, unfinished); !done) return done;
     rooms_.erase(code);
+    std::error_code error;
     fs::remove_all(unfinished, error);
     if (error) return unexpected(folder_error(unfinished, error));
     return {};
@@ -164,10 +168,13 @@ void Rooms::tend(Time now) {
     std::vector<std::string> expired;
     for (auto& [code, entry] : rooms_) {
         if (entry.process && entry.process->may_be_replaced()) entry.process.reset();
-        if (now >= expiry_of(code)) expired.push_back(code);
+        if (entry.lease.is_over(now)) expired.push_back(code);
     }
-    for (const std::string& code : expired)
-        if (const auto removed = remove(code); !removed) report_room(removed.error());
+    for (const std::string& code : expired) {
+        const auto removed = remove(code);
+        log_of_rooms(removed ? fmt::format("The class {} has expired, and is deleted", code)
+                             : to_text(removed.error()));
+    }
 }
 
 std::optional<std::string> Rooms::unlock(std::string_view secret, Time now) {
@@ -176,17 +183,13 @@ std::optional<std::string> Rooms::unlock(std::string_view secret, Time now) {
         rooms_, [&](const auto& room) { return room.second.secret_hash == hash; });
     if (found == rooms_.end()) return std::nullopt;
     auto& [code, entry] = *found;
-    if (now > entry.used_at + use_note_interval) {
-        entry.used_at = now;
+    if (entry.lease.renew(now))
         if (const auto written = write_entry(folder_ / code, entry); !written)
-            report_room(written.error());
-    }
+            log_of_rooms(to_text(written.error()));
     return code;
 }
 
-Time Rooms::expiry_of(const std::string& code) const {
-    return rooms_.at(code).used_at + seconds(seconds_of_a_day * limits_.kept_days);
-}
+Time Rooms::expiry_of(const std::string& code) const { return rooms_.at(code).lease.expiry(); }
 
 Result<std::shared_ptr<RoomProcess>> Rooms::process_of(const std::string& code) {
     std::shared_ptr<RoomProcess>& process = rooms_.at(code).process;
@@ -197,7 +200,7 @@ Result<std::shared_ptr<RoomProcess>> Rooms::process_of(const std::string& code) 
     if (std::cmp_greater_equal(running, limits_.running_max))
         return unexpected(environment_error(
             fmt::format("This server is busy: {} classes run already", limits_.running_max),
-            "A class rests a minute after its last wall and phone have gone"));
+            "Try again when another lesson is over"));
     process = std::make_shared<RoomProcess>(folder_ / code);
     return process;
 }

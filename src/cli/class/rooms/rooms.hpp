@@ -8,8 +8,8 @@
 #include <string>
 #include <string_view>
 
+#include "class/lease.hpp"
 #include "cli/class/rooms/room_process.hpp"
-#include "core/base/time.hpp"
 #include "system/file_lock.hpp"
 
 namespace bezant::cli {
@@ -39,7 +39,8 @@ public:
     };
     [[nodiscard]] Result<Made> make(Time now);
     [[nodiscard]] Result<void> remove(const std::string& code);
-    /// Removes the classes that have expired, and forgets processes that have ended.
+    /// Removes the classes that have expired, and forgets processes that have ended. To be called
+    /// at each Lease::check_interval.
     void tend(Time now);
 
     /// Returns the code of the class whose wall has this secret, and keeps that class longer.
@@ -53,14 +54,14 @@ public:
 private:
     struct Entry {
         std::string secret_hash;
-        Time used_at;
+        web::Lease lease;
         std::shared_ptr<RoomProcess> process{};
     };
 
     Rooms(std::filesystem::path folder, system::FileLock lock, RoomLimits limits)
         : folder_(std::move(folder)), lock_(std::move(lock)), limits_(limits) {}
 
-    [[nodiscard]] static Result<Entry> read_entry(const std::filesystem::path& folder);
+    [[nodiscard]] Result<Entry> read_entry(const std::filesystem::path& folder) const;
     [[nodiscard]] static Result<void> write_entry(const std::filesystem::path& folder,
                                                   const Entry& entry);
     [[nodiscard]] Result<void> read_all();

@@ -6,6 +6,7 @@
 #include <boost/beast/websocket/rfc6455.hpp>
 
 #include "cli/class/phone_socket.hpp"
+#include "cli/class/rooms/room_worker.hpp"
 #include "system/http/access.hpp"
 #include "system/wall_clock.hpp"
 #include "web/target.hpp"
@@ -21,7 +22,7 @@ constexpr std::string_view wall_prefix = "/wall";
 /// Errors of the server's disk name its paths, so only its log gets them.
 web::Reply room_failure(const Error& error) {
     if (error.where.empty()) return web::failure_reply(503, error);
-    fmt::print(stderr, "warning: {}\n", to_text(error));
+    log_of_rooms(to_text(error));
     return web::failure_reply(
         500, environment_error("The server cannot use its folder", "Tell the person who runs it"));
 }
@@ -41,15 +42,6 @@ class RoomsService final : public system::HttpService {
 public:
     RoomsService(Rooms& rooms, const ClassPages& pages) : rooms_(rooms), pages_(pages) {}
 
-    [[nodiscard]] bool may_be_guess(const system::RequestHead& head) const override {
-        return web::path_of(head.target) == making_path;
-    }
-    [[nodiscard]] bool is_authorized(const system::RequestHead& head) const override {
-        if (!may_be_guess(head)) return false;
-        const auto password = rooms_.password();
-        const auto given = system::user_and_password_in(head.authorization.value_or(""));
-        return password && given && system::equal_in_constant_time(*given, "teacher:" + *password);
-    }
     [[nodiscard]] std::optional<system::HttpResponse> refuse(
         const system::RequestHead& head) const override {
         if (head.method == "GET" || head.method == "POST") return std::nullopt;
@@ -101,9 +93,10 @@ private:
     }
 
     [[nodiscard]] web::Reply make(const system::RequestHead& head) {
-        if (const auto password = rooms_.password(); !password)
-            return room_failure(password.error());
-        if (!is_authorized(head))
+        const auto password = rooms_.password();
+        if (!password) return room_failure(password.error());
+        const auto given = system::user_and_password_in(head.authorization.value_or(""));
+        if (!given || !system::equal_in_constant_time(*given, "teacher:" + *password))
             return web::failure_reply(403, input_error("This is not the password",
                                                        "Ask the person who runs this server"));
         const auto made = rooms_.make(system::time_of_day());
