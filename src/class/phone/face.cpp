@@ -77,28 +77,9 @@ void Face::receive(CableId cable, ByteView bytes) {
     const PeerId peer = found->first;
     const Arrival arrival{.cable = cable, .from = found->second.other, .bytes = bytes};
     Message message = decode_message(bytes, archive_);
-    if (auto* request = std::get_if<GetData>(&message)) {
-        const auto served = std::erase_if(request->payments, [&](TransactionIndex payment) {
-            if (offered_.contains(payment)) send(peer, PaymentMessage{.payment = payment});
-            return offered_.contains(payment);
-        });
-        if (served > 0 && request->payments.empty() && request->blocks.empty()) return;
-    }
     arrival_ = &arrival;
     handle(MessageArrived{.peer = peer, .message = std::move(message)});
     arrival_ = nullptr;
-}
-
-void Face::push(const Block& block) {
-    const Bytes message = encode_block_message(encoded(block));
-    for (const auto& [peer, cable] : cables_) send_bytes(cable.id, message);
-}
-
-void Face::offer(TransactionIndex payment, std::size_t step) {
-    offered_.insert(payment);
-    std::size_t position = 0;
-    for (const auto& [peer, cable] : cables_)
-        if (position++ % step == 0) send(peer, Inventory{.payments = {payment}});
 }
 
 void Face::send_bytes(CableId cable, ByteView bytes) {

@@ -48,12 +48,6 @@ public:
     void unplug_all();
     void receive(CableId cable, ByteView bytes);
 
-    /// Sends a block that the participant would refuse to all neighbours.
-    void push(const Block& block);
-    /// Announces a payment that the participant does not hold to each `step`th neighbour. Those
-    /// that ask for it get it.
-    void offer(TransactionIndex payment, std::size_t step = 1);
-
 private:
     struct Cable {
         CableId id = 0;
@@ -82,7 +76,6 @@ private:
     std::multimap<Time, Timer> timers_;
     std::map<PeerId, Cable> cables_;
     PeerId next_peer_;
-    std::set<TransactionIndex> offered_;
     /// Bytes that each neighbour may be sent. They outlast its cable, which it can have renewed.
     std::map<Seat, Budget> served_;
     std::set<CableId> overrun_;  ///< to be dropped when the participant's turn is over
