@@ -34,7 +34,7 @@ ClassHost::Simulated::Simulated(const ClassState& state, std::uint32_t number)
 void ClassHost::let_act(Simulated& student, Duration passed) {
     const ClassState& state = room_.state();
     student.phone.advance(passed);
-    if (!state.has_started() || state.is_paused) return;
+    if (!state.has_started() || state.is_paused || state.task == end_task) return;
     if (!student.is_mining)
         student.is_mining = student.phone.act({{"kind", "mine"}, {"isOn", true}}).has_value();
     student.until_payment = student.until_payment - passed;

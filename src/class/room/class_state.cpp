@@ -127,7 +127,7 @@ Result<ClassState> state_from_file(std::string_view text) {
     state.is_door_open = is_true_in(file, "isDoorOpen");
     state.start_time = read.number(file, "startTime", 0, UINT32_MAX);
     state.owners = read.number(file, "owners", 0, seats);
-    state.task = read.number(file, "task", 1, tasks);
+    state.task = read.number(file, "task", 1, end_task);
     state.pace_seconds = read.number(file, "paceSeconds", pace_seconds_min, pace_seconds_max);
     state.is_paused = is_true_in(file, "isPaused");
     if (!read.is_good || seats > seats_max || state.id.empty() || state.code.empty())

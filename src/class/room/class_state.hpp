@@ -14,11 +14,11 @@
 
 namespace bezant::web {
 
-inline constexpr std::uint32_t tasks = 6;
-/// The task with the bank, the first one with mining, and the one with a team.
+/// The task with the bank, the first one with mining, the one with a team, and the lesson's end.
 inline constexpr std::uint32_t bank_task = 1;
 inline constexpr std::uint32_t mining_task = 3;
 inline constexpr std::uint32_t team_task = 6;
+inline constexpr std::uint32_t end_task = 7;
 inline constexpr std::uint32_t pace_seconds_min = 2;
 inline constexpr std::uint32_t pace_seconds_max = 600;
 inline constexpr std::uint32_t weight_max = 100;
@@ -60,6 +60,7 @@ struct ClassState {
     std::vector<BankPayment> bank_payments{};  ///< the newest ones, oldest first
 
     [[nodiscard]] bool has_started() const { return owners > 0; }
+    [[nodiscard]] bool has_mining() const { return task >= mining_task && task < end_task; }
     [[nodiscard]] std::optional<Seat> seat_of(const PublicKey& key) const;
 };
 

@@ -105,7 +105,7 @@ Result<void> Room::start(Time time_of_day) {
 }
 
 Result<void> Room::change_class(std::string_view kind, const json::value& command) {
-    if (kind == "task") return set_number(state_.task, command, "task", 1, tasks);
+    if (kind == "task") return set_number(state_.task, command, "task", 1, end_task);
     if (kind == "undo") return undo_at_bank(state_);
     if (kind != "pause") return change_links(kind, command);
     state_.is_paused = is_true_in(command, "isOn");

@@ -45,7 +45,7 @@ json::value Room::team_in_json(const Weights& weights) const {
 /// Those who mine share the hash rate that gives the pace, as if the difficulty had followed them.
 void Room::send_status() {
     const Weights sums = weights();
-    const bool is_mined = chronicle_ && state_.task >= mining_task;
+    const bool is_mined = chronicle_ && state_.has_mining();
     const std::uint64_t whole_rate =
         is_mined ? static_cast<std::uint64_t>(
                        hashes_per_block(chronicle_->archive().parameters().target_limit)) *

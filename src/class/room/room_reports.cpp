@@ -106,7 +106,7 @@ void Room::show_changes(Seat seat, bool may_ask) {
     }
     if ((!presence.is_changed && !tip) || !presence.changes.spend(clock_)) return;
     presence.is_changed = false;
-    chronicle_->note_mining(seat, presence.mines && state_.task >= mining_task);
+    chronicle_->note_mining(seat, presence.mines && state_.has_mining());
     if (!presence.tip || !tip) return;
     chronicle_->note_tip(seat, *tip, presence.tip->pool);
     presence.tip.reset();

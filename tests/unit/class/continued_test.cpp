@@ -69,6 +69,25 @@ TEST(ClassContinued, FolderOfBecb13aOpensWholeAndGoesOn) {
     EXPECT_EQ(room.state().students.size(), 5U);
 }
 
+TEST(ClassContinued, NobodyMinesOrPaysAfterTheEndOfTheLesson) {
+    TestClass room;
+    for (int count = 0; count < 3; ++count) room.command({{"kind", "simulate"}});
+    room.run(seconds(1));
+    room.begin(0, 3);
+    room.run(seconds(20));
+    room.command({{"kind", "task"}, {"task", end_task}});
+    room.run(seconds(5));
+    const auto counts = [&] {
+        return std::pair{room.events("mined").size(), room.events("paid").size()};
+    };
+    const auto before = counts();
+    EXPECT_GT(before.first, 0U);
+    room.restart();
+    room.run(seconds(200));
+    EXPECT_EQ(room.state().task, end_task);
+    EXPECT_EQ(counts(), before);
+}
+
 TEST(ClassContinued, ChainOutlastsAllWhoMinedIt) {
     TestClass room;
     room.begin(3, 3);
