@@ -142,6 +142,10 @@ std::optional<TransactionIndex> Chronicle::keep(Transaction payment) {
 
 std::optional<BlockIndex> Chronicle::learn(const Block& block) {
     if (const auto index = known(block_hash(block.header))) return index;
+    // No phone takes such a block yet, so the room must not count it as the best.
+    const Time time = Time{} + seconds(state_.start_time) + now();
+    if (block.header.time > unix_seconds(time) + archive_.parameters().future_seconds_max)
+        return std::nullopt;
     const auto kept = keep(block);
     if (!kept) return std::nullopt;
     for (const TransactionIndex payment : archive_.body(*kept))

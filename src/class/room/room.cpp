@@ -206,9 +206,7 @@ std::set<sim::Edge> Room::links(bool with_absent) const {
     for (Seat seat = 0; seat < presences_.size(); ++seat)
         if (with_absent || presences_[seat].connection)
             sides[seat] = state_.students[seat].is_beyond_split;
-    std::set<sim::Edge> live = live_links(graph_, sides);
-    for (const sim::Edge cut : state_.cuts) live.erase(cut);
-    return live;
+    return live_links(without_cuts(graph_, state_.cuts), sides);
 }
 
 sim::Graph Room::network(bool with_absent) const {

@@ -36,8 +36,14 @@ void reach(const sim::Graph& tree, Seat seat, Seat avoided, std::vector<Seat>& r
 }  // namespace
 
 Result<void> Room::command(const json::value& command, Time time_of_day) {
+    const std::uint32_t task_before = state_.task;
     const auto done = carry_out(text_in(command, "kind"), command, time_of_day);
     if (!done) return done;
+    // The team races one class, so a cut that was left from the task before is healed.
+    const bool is_cut =
+        !state_.cuts.empty() || std::ranges::any_of(state_.students, &Student::is_beyond_split);
+    if (is_cut && state_.task == team_task && task_before != team_task)
+        (void)change_links("heal", {});
     if (state_.task != team_task && team_) leave_team(team_->members.front());
     note_change();
     is_wiring_due_ = true;

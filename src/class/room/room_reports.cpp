@@ -77,7 +77,8 @@ void Room::take_payment(Seat seat, const json::value& item) {
         !sent.empty() && whole.inputs.front().public_key == state_.students[seat].key;
     if (is_own) presence.last_paid = payment;
     if (presence.tip) presence.tip->pool.insert(*payment);
-    if (is_own || !presence.tip) chronicle_->note_payment(seat, *payment, is_own);
+    if (is_own ? presence.budget.spend(clock_) : !presence.tip)
+        chronicle_->note_payment(seat, *payment, is_own);
 }
 
 void Room::take_tip(Seat seat, const json::value& item) {
@@ -99,7 +100,8 @@ void Room::show_changes(Seat seat, bool may_ask) {
     if (presence.tip && !tip && may_ask) {
         const BlockTree& blocks = chronicle_->archive().blocks();
         json::array locator;
-        for (const BlockIndex from : {presence.last_block, chronicle_->common_tip()})
+        for (const BlockIndex from :
+             {presence.last_block, chronicle_->tip_of(seat), presence.inherited})
             for (const BlockIndex block : blocks.locator(from))
                 locator.emplace_back(to_hex(blocks[block].hash.view()));
         tell(seat, {{"kind", "want"}, {"locator", std::move(locator)}});

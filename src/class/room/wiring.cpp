@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "class/room/wiring.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cmath>
 #include <numeric>
@@ -115,6 +116,17 @@ std::set<sim::Edge> live_links(const sim::Graph& graph,
         link_side(graph, is_in, links);
     }
     return links;
+}
+
+sim::Graph without_cuts(const sim::Graph& tree, const std::set<sim::Edge>& cuts) {
+    std::vector<sim::Edge> edges(tree.edges().begin(), tree.edges().end());
+    for (const sim::Edge cut : cuts) {
+        std::vector<Seat> order = nearest_to(cut.low, tree);
+        order.insert(order.begin(), cut.low);
+        const auto last = std::ranges::find_first_of(order, tree.neighbours(cut.high));
+        if (last != order.end()) std::erase(edges, sim::edge_of(*last, cut.high));
+    }
+    return {tree.node_count(), std::move(edges)};
 }
 
 std::vector<Seat> nearest_to(Seat start, const sim::Graph& links) {

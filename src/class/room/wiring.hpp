@@ -30,4 +30,8 @@ namespace bezant::web {
 /// Returns the students that these links connect with `start`, the nearest first, without it.
 [[nodiscard]] std::vector<Seat> nearest_to(Seat start, const sim::Graph& links);
 
+/// Returns the tree without these links. A link that has bypassed absent students is no link of the
+/// tree: the last one on its way is removed instead.
+[[nodiscard]] sim::Graph without_cuts(const sim::Graph& tree, const std::set<sim::Edge>& cuts);
+
 }  // namespace bezant::web

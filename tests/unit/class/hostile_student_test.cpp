@@ -70,6 +70,27 @@ TEST_F(ClassHostile, MinerAtFullSpeedGetsOneBlockASecondThrough) {
     EXPECT_EQ(room.shown(2, "/ledger/payments/0/waits"), true);
 }
 
+TEST_F(ClassHostile, BlockFromTheFutureIsNotKept) {
+    Block block = chain_of(1).front();
+    block.header.time += 86'400;
+    sim::redo_work(block.header, rules());
+    report(block);
+    EXPECT_EQ(room.chronicle().blocks().size(), 1U);
+}
+
+TEST_F(ClassHostile, RepeatedReportsOfAPaymentDoNotFillTheJournal) {
+    const Transaction payment = payment_of(first_coin(3), ledger().key().public_key(), bezants(1));
+    for (int count = 0; count < 90; ++count) {
+        send({{"kind", "tip"},
+              {"block", to_hex(rules().genesis_hash.view())},
+              {"pool", json::array{}}});
+        room.run(milliseconds(50));
+        send({{"kind", "paid"}, {"hex", to_hex(encoded(payment))}});
+    }
+    EXPECT_GT(room.events("paid").size(), 1U);
+    EXPECT_LT(room.events("paid").size(), 50U);
+}
+
 TEST_F(ClassHostile, BlocksInReverseOrderAreNotChargedToTheNeighbour) {
     const auto chain = chain_of(3);
     send_message(NewHeaders{.headers = {chain[0].header, chain[1].header, chain[2].header}});

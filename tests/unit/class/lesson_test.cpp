@@ -227,6 +227,31 @@ TEST(ClassRooms, AnyClassIsCutIntoHalvesThatOneLinkHeals) {
     }
 }
 
+// Seat 1 is between seats 0 and 3, so the second cut is of the link that bypasses it.
+TEST(ClassRooms, LockedPhoneDoesNotBridgeACut) {
+    for (const Seat other : {1U, 3U}) {
+        TestClass room;
+        room.begin(4, 5);
+        room.device(1).is_frozen = true;
+        room.run(seconds(12));
+        room.command({{"kind", "cut"}, {"one", 0}, {"other", other}, {"isOn", true}});
+        room.act(0, {{"kind", "mine"}, {"isOn", true}});
+        ASSERT_TRUE(room.run_until([&] { return room.height(2) > 1; }));
+        EXPECT_EQ(room.height(3), 0U) << other;
+        room.device(0).is_frozen = true;
+        room.run(seconds(20));
+        EXPECT_EQ(room.height(3), 0U) << other;
+    }
+}
+
+TEST(ClassRooms, TaskOfTheTeamBeginsWithAWholeNetwork) {
+    TestClass room;
+    room.begin(4, 5);
+    room.command({{"kind", "split"}});
+    room.command({{"kind", "task"}, {"task", team_task}});
+    EXPECT_TRUE(room.settle());
+}
+
 TEST(ClassRooms, LateStudentIsPaidAndMines) {
     TestClass room;
     room.begin(3, 3);

@@ -12,6 +12,7 @@ function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations
   const [first, second] = confirmations;
   if (name === "team") return second > 0 ? "The team's chain has won. Your payment is gone, and you have the coin again." : "";
   if (name === "twice") {
+    if (first + second === 0 && !props.ledger.payments.some(({ isOut, waits }) => isOut && waits)) return "Neither counts: another payment has taken their coin.";
     if (first + second === 0) return "Both are sent. Each phone keeps the one that it hears of first. Wait for a block.";
     return `The ${first > 0 ? "first" : "second"} payment is in a block. The other can never be in this chain: the coin is spent.`;
   }

@@ -25,8 +25,6 @@ export function Ending({ ledger }: ScreenProps): ReactNode {
           {stale.length > 0 && <Line left="You lost the race with">{counted(stale.length, "block")}</Line>}
           <Line left="You made">{counted(paid, "payment")}</Line>
           <Line left="You got">{counted(received, "payment")}</Line>
-          <Line left="Your phone checked">{counted(ledger.signatures, "signature")}</Line>
-          {ledger.refusals > 0 && <Line left="Your phone said no">{counted(ledger.refusals, "time")}</Line>}
         </ul>
       </section>
       <section className="card">
