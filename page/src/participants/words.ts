@@ -54,6 +54,8 @@ function wordsFor(run: Run, names: ByBlock<string>, event: Event, who: Participa
       return `saw a second payment of one coin: ${payment(run, event.refused)}`;
     case "notPaid":
       return `could not pay: ${event.detail}`;
+    case "cheat":
+      return "tried to cheat";
     case "peerDropped":
       return `disconnected a peer: ${event.detail}`;
   }

@@ -81,7 +81,7 @@ function checkCards(run: Run, what: string): void {
     const block = known[Math.max(0, known.length - 1 - random(4))];
     check({ block }, blockTitle(scene, block), blockText(scene, block));
     if (run.payments.length === 0 || random(3) > 0) continue;
-    const payment = "payment" in event ? event.payment : paymentNumber(random(run.payments.length));
+    const payment = ("payment" in event ? event.payment : undefined) ?? paymentNumber(random(run.payments.length));
     check({ payments: [payment] }, paymentTitle(run, payment), paymentState(scene, payment));
     const followed: Traveller = random(2) === 0 && block !== genesis ? { kind: "block", number: block } : { kind: "payment", number: payment };
     const story = tell({ ...scene, followed });
