@@ -7,18 +7,26 @@ import type { BlockNumber, ByBlock, ParticipantNumber } from "./protocol";
 
 const letters = "abcdefghijklmnopqrstuvwxyz";
 
+/** The invalid blocks of a class; none of any other run. Students send dozens, so they get no letter and no place beside the chain. */
+export const cheatBlocksOf = cached((run: Run): Set<BlockNumber> => {
+  if (run.world.edition === undefined) return new Set();
+  return new Set(run.events.flatMap((event) => (event.kind === "cheat" || event.kind === "blockRefused" ? (event.block ?? []) : [])));
+});
+
 /**
  * For each height, whether its blocks have letters. They do if they have rivals, if they were found while a participant followed
  * another branch, or if they go on with a lettered branch that nobody else follows yet.
  */
-function letteredHeights({ blocks, events }: Run): boolean[] {
+function letteredHeights(run: Run): boolean[] {
+  const { blocks, events } = run;
+  const cheats = cheatBlocksOf(run);
   const lettered: boolean[] = [];
-  for (const { height } of blocks) lettered[height] = height in lettered;
+  for (const { height } of blocks.filter((_, number) => !cheats.has(number))) lettered[height] = height in lettered;
   const tips = new Map<ParticipantNumber, BlockNumber>();
   for (const event of events) {
     if (event.kind === "tip" || event.kind === "started") tips.set(event.who, event.block);
     if (event.kind === "stopped") tips.delete(event.who);
-    if (event.kind !== "mined") continue;
+    if (event.kind !== "mined" || cheats.has(event.block)) continue;
     const { height } = blocks[event.block];
     const others = Array.from(new Set(Array.from(tips).flatMap(([who, tip]) => (who === event.who ? [] : [tip]))));
     const isAlone = others.every((tip) => blocks[tip].height < height - 1);
@@ -27,13 +35,19 @@ function letteredHeights({ blocks, events }: Run): boolean[] {
   return lettered;
 }
 
-/** All blocks in the order in which they were found, except that the first honest block on a parent precedes an attacker's. */
-export function honestFirst({ blocks, world }: Run): BlockNumber[] {
+/**
+ * All blocks but those of `cheatBlocksOf`, in the order in which they were found, except that the first honest block on a parent
+ * precedes an attacker's.
+ */
+export function honestFirst(run: Run): BlockNumber[] {
+  const { blocks, world } = run;
+  const all = Array.from(blocks.keys()).filter((number) => !cheatBlocksOf(run).has(number));
   const firstHonest = new Map<BlockNumber | null, BlockNumber>();
-  blocks.forEach(({ previous, miner }, number) => {
+  for (const number of all) {
+    const { previous, miner } = blocks[number];
     if (miner !== null && !world.participants[miner].isAttacker && !firstHonest.has(previous)) firstHonest.set(previous, number);
-  });
-  return Array.from(new Set(Array.from(blocks.keys()).flatMap((number) => [firstHonest.get(blocks[number].previous) ?? number, number])));
+  }
+  return Array.from(new Set(all.flatMap((number) => [firstHonest.get(blocks[number].previous) ?? number, number])));
 }
 
 /**
@@ -57,7 +71,7 @@ export const blockNames = cached((run: Run): ByBlock<string> => {
       if (!taken.has(`${height}${letter}`)) return letter;
     }
   };
-  const names = blocks.map(({ height }) => `${height}`);
+  const names = blocks.map(({ height }, number) => (cheatBlocksOf(run).has(number) ? `${height}✕` : `${height}`));
   for (const number of honestFirst(run)) {
     const { height, previous } = blocks[number];
     if (previous === null || !lettered[height]) continue;

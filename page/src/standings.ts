@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// What each block is at a moment. Nothing here looks at later events.
+// What each block is at a moment. Only the cheats of a class are known from later events.
+import { cheatBlocksOf } from "./branches";
 import { cached } from "./cached";
 import { isAncestor, type Moment, type Run } from "./moment";
 import { genesis } from "./numbers";
@@ -76,7 +77,7 @@ function workOut(run: Run, moment: Moment): Standings {
   const standingOf = (block: BlockNumber): Standing => {
     const { miner, height, previous } = run.blocks[block];
     const isFollowed = followers.has(block) || block === genesis;
-    if (!isFollowed && moment.refusedBlocks.has(block)) return "refused";
+    if (!isFollowed && (moment.refusedBlocks.has(block) || cheatBlocksOf(run).has(block))) return "refused";
     // Its finder may hide it, may have it on a disk, or may be about to follow it.
     const mayBeKept = miner !== null && (run.world.participants[miner].isAttacker || !moment.running[miner] || moment.tips[miner] === previous);
     if (isSecret(run, moment, block) && (isFollowed || mayBeKept)) return "secret";

@@ -3,13 +3,14 @@
 import type { ReactNode } from "react";
 import { Boundary } from "../boundary";
 import { headsAt, type Standing, standingsAt } from "../standings";
+import { counted } from "../texts";
 import type { ViewProps } from "../view";
 import { BlockDetails } from "./block_details";
 import "./chain.css";
 import { OwnerDetails } from "./owner_details";
 import { PaymentDetails } from "./payment_details";
 import { SearchField } from "./search_field";
-import type { DetailsProps } from "./tree";
+import { drawnBlocks, type DetailsProps } from "./tree";
 import { TreePicture } from "./tree_picture";
 
 const legend: { standing: Standing; look: string; text: string }[] = [
@@ -22,7 +23,8 @@ export function Chain(props: ViewProps): ReactNode {
   const { run, moment, selection, followed } = props;
   const state = standingsAt(run, moment);
   const { standings } = state;
-  const present = new Set(standings.values());
+  const drawn = drawnBlocks({ run, standings, selection });
+  const present = new Set(drawn.map((block) => standings.get(block)));
   return (
     <div className="explorer">
       <section className="card chain-picture" aria-label="The tree of blocks">
@@ -39,6 +41,7 @@ export function Chain(props: ViewProps): ReactNode {
                 {text}
               </li>
             ))}
+          {drawn.length < standings.size && <li>not drawn: {counted(standings.size - drawn.length, "invalid block")}</li>}
           {(selection?.kind === "payment" || followed?.kind === "payment") && (
             <li>
               <i className="mark payment" aria-hidden="true" />

@@ -52,6 +52,7 @@ export function blockText({ run, standings, moment, followers, tip }: Scene, num
       return `${found} No participant has it in its chain now, so it counts for nothing.`;
     case "refused": {
       const by = Array.from(moment.refusedBlocks.get(number)?.by ?? [], (who) => run.world.participants[who].name);
+      if (by.length === 0) return `${found} It breaks a rule, so nobody will take it.`;
       const who = by.length > 4 ? `${by.length} participants` : listed(by);
       return `${found} It breaks a rule, so ${who} refused it and did not pass it on.`;
     }

@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where each block stands in the picture of the chain.
-import { honestFirst } from "../branches";
+import { cheatBlocksOf, honestFirst } from "../branches";
 import type { Run } from "../moment";
 import type { Standings } from "../standings";
 import type { BlockNumber, ByBlock } from "../protocol";
@@ -11,7 +11,7 @@ export type DetailsProps = ViewProps & Standings;
 
 /**
  * The row of each block. The first block on a parent, by `honestFirst`, stays in the parent's row, whether it wins or not. Each
- * other one begins a branch in the highest row that is free.
+ * other one begins a branch in the highest row that is free. The cheats of a class share a row, since at most one is drawn.
  */
 export function rowsOf(run: Run): ByBlock<number> {
   const { blocks } = run;
@@ -34,7 +34,14 @@ export function rowsOf(run: Run): ByBlock<number> {
       usedUntil[row] = blocks[block].height;
     }
   }
+  for (const block of cheatBlocksOf(run)) rows[block] = usedUntil.length;
   return rows;
+}
+
+/** The known blocks, without the cheats of a class that are not selected. */
+export function drawnBlocks({ run, standings, selection }: Pick<DetailsProps, "run" | "standings" | "selection">): BlockNumber[] {
+  const cheats = cheatBlocksOf(run);
+  return Array.from(standings.keys()).filter((block) => !cheats.has(block) || (selection?.kind === "block" && selection.number === block));
 }
 
 /** Forks further back than so many blocks do not decide what the picture shows. */

@@ -3,7 +3,7 @@
 import { type KeyboardEvent, type ReactNode, useMemo, useRef } from "react";
 import type { BlockNumber, ByBlock } from "../protocol";
 import { finderOf, lookOf, remarkOn } from "./block_looks";
-import { type DetailsProps, forkBase, rowsOf } from "./tree";
+import { type DetailsProps, drawnBlocks, forkBase, rowsOf } from "./tree";
 import { useChosenInSight, useNewestInSight, useWindow } from "./tree_scrolling";
 
 /** Blocks with hashes, and small ones for a fork that would not fit the picture otherwise. */
@@ -15,7 +15,7 @@ const hashDigits = 8;
 export function TreePicture(props: DetailsProps): ReactNode {
   const { run, names, selection, followed, select, standings } = props;
   const rows = useMemo(() => rowsOf(run), [run]);
-  const known = useMemo(() => Array.from(standings.keys()).sort((one, other) => one - other), [standings]);
+  const known = useMemo(() => drawnBlocks({ run, standings, selection }).sort((one, other) => one - other), [run, standings, selection]);
   const newest = known.reduce((highest, block) => Math.max(highest, run.blocks[block].height), 0);
   const chosen = selection?.kind === "block" ? selection.number : null;
   const marked = selection?.kind === "payment" ? selection.number : followed?.kind === "payment" ? followed.number : null;
@@ -103,10 +103,11 @@ export function TreePicture(props: DetailsProps): ReactNode {
 }
 
 /** The block to which an arrow key leads from this one. */
-function neighbourOf(key: string, block: BlockNumber, { run, standings }: DetailsProps, rows: ByBlock<number>): BlockNumber | null {
+function neighbourOf(key: string, block: BlockNumber, props: DetailsProps, rows: ByBlock<number>): BlockNumber | null {
+  const { run } = props;
   const { previous, height } = run.blocks[block];
   if (key === "ArrowLeft") return previous;
-  const known = Array.from(standings.keys());
+  const known = drawnBlocks(props);
   const distance = (other: BlockNumber): number => Math.abs(rows[other] - rows[block]);
   const nearest = (blocks: BlockNumber[]): BlockNumber | null =>
     blocks.length === 0 ? null : blocks.reduce((best, other) => (distance(other) < distance(best) ? other : best));

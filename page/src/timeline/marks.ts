@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Where the time line has marks, in pixels from its beginning.
+import { cheatBlocksOf } from "../branches";
 import { ownerName } from "../chain/owners";
 import type { Run } from "../moment";
 import type { BlockNumber, ByBlock } from "../protocol";
@@ -36,7 +37,7 @@ function apart<Mark>(marks: Mark[], least: number, placeOf: (mark: Mark) => numb
 }
 
 function blocksOf(run: Run, names: ByBlock<string>, placeOf: (at: number) => number): BlockMark[] {
-  const all = run.blocks.flatMap(({ found }, block) => (found === null ? [] : [{ x: placeOf(found), block }]));
+  const all = run.blocks.flatMap(({ found }, block) => (found === null || cheatBlocksOf(run).has(block) ? [] : [{ x: placeOf(found), block }]));
   const isDense = all.length * leastBetweenBlocks > placeOf(run.now);
   const usedUntil = { above: -Infinity, below: -Infinity };
   const rows = isDense ? (["above"] as const) : (["above", "below"] as const);
