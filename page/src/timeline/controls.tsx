@@ -40,8 +40,9 @@ const speedText = (speed: number): string => (speed === 0.25 ? "¼×" : speed ==
 /** A click on the present speed gives the next one: narrow windows show no other. */
 const nextSpeed = (speed: number): number => speeds[(speeds.indexOf(speed) + 1) % speeds.length];
 
-export function Controls(props: { player: Player; playing: Playing; isLive: boolean }): ReactNode {
-  const { player, playing, isLive } = props;
+/** `skipsTo` names where a skip leads. A class has no rounds. */
+export function Controls(props: { player: Player; playing: Playing; isLive: boolean; skipsTo?: "round" | "block" }): ReactNode {
+  const { player, playing, isLive, skipsTo = "round" } = props;
   return (
     <div className="controls">
       <Button icon="start" label="To the start" press={() => player.go(0)} />
@@ -53,7 +54,7 @@ export function Controls(props: { player: Player; playing: Playing; isLive: bool
         isMain
       />
       <Button icon="forward" label="One event forward" press={() => player.step(1)} />
-      <Button icon="round" label="Next round" press={() => player.skip(1)} />
+      <Button icon="round" label={`Next ${skipsTo}`} press={() => player.skip(1)} />
       <div className="speeds" role="group" aria-label="Speed">
         {speeds.map((speed) => (
           <button
@@ -81,7 +82,7 @@ export function Controls(props: { player: Player; playing: Playing; isLive: bool
           <kbd>space</kbd> play
         </span>
         <span>
-          <kbd>R</kbd> next round
+          <kbd>R</kbd> next {skipsTo}
         </span>
       </p>
     </div>

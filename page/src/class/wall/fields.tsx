@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the teacher's views share.
 import type { ReactNode } from "react";
+import { SaveButton } from "../../saving/save_button";
 import type { Command, Wall } from "../protocol";
 
 export interface WallProps {
@@ -26,6 +27,19 @@ export function Field({ label, value, size, commit }: { label: string; value: st
       onBlur={(event) => finish(event.currentTarget)}
       onKeyDown={(event) => event.key === "Enter" && finish(event.currentTarget)}
     />
+  );
+}
+
+export function SaveButtons(): ReactNode {
+  return (
+    <>
+      <SaveButton path="api/report" file="class.html">
+        Save report
+      </SaveButton>
+      <SaveButton path="api/ledger" file="class.bzt">
+        Save ledger
+      </SaveButton>
+    </>
   );
 }
 

@@ -1,54 +1,49 @@
 // SPDX-License-Identifier: Apache-2.0
-// The wall after the start: the task, and the views of the page that shows any network.
-import { useState, useSyncExternalStore, type ReactNode } from "react";
+// The wall after the start: the task with its picture, and the other views.
+import { useEffect, useState, type ReactNode } from "react";
 import { Boundary } from "../../boundary";
-import { blockNames } from "../../branches";
-import { Chain } from "../../chain/chain";
-import { ClockContext } from "../../clock";
 import { Logo, ThemeSwitch } from "../../header";
 import { useKeys } from "../../keys";
-import type { Run } from "../../moment";
-import { NetworkView } from "../../network/view";
-import type { Player } from "../../player";
-import { SaveButton } from "../../saving/save_button";
-import { counted, shareText } from "../../texts";
-import { Controls } from "../../timeline/controls";
-import { Timeline } from "../../timeline/timeline";
-import type { Place, ViewProps } from "../../view";
-import { firstTaskOf, tasks } from "../tasks";
-import { BankView } from "./bank";
-import { Field, typedNumber, type WallProps } from "./fields";
+import { endTask, firstTaskOf, tasks } from "../tasks";
+import { isCut } from "./facts/hints";
+import { Field, SaveButtons, typedNumber, type WallProps } from "./fields";
 import { Invitation } from "./invitation";
-import { Links, SplitButton } from "./links";
-import { lossText } from "./losses";
+import { SplitButton } from "./links";
+import { TaskPicture } from "./pictures/picture";
 import { Students } from "./students";
+import { Views } from "./views";
+import type { Shown } from "./watch";
 
-const choice = { scenario: "class", settings: [], actions: [] };
-const start: ViewProps["start"] = { kind: "nodes", version: "", choice, scenarios: [], attacks: [], keys: [] };
-/** The views offer these only for a simulation, or in the laboratory, which a class does not have. */
-const nothing = (): void => undefined;
+const tabs = [
+  { tab: "task", title: "Task" },
+  { tab: "network", title: "Network" },
+  { tab: "chain", title: "Chain" },
+  { tab: "people", title: "Students" },
+] as const;
+type Tab = (typeof tabs)[number]["tab"];
 
-function TaskBar({ wall: { state, team }, command, loss }: WallProps & { loss: string }): ReactNode {
-  const { task, isPaused, students } = state;
+function TaskBar(props: WallProps & { tab: Tab }): ReactNode {
+  const { wall, command, tab } = props;
+  const { task, isPaused } = wall.state;
+  const isOver = task === endTask;
   return (
     <section className="card task-bar" aria-label="Task">
       <div aria-live="polite">
         <h2>
-          Task {task} of {tasks.length}: {tasks[task - 1].title}
+          {isOver ? "The lesson is over" : `Task ${task} of ${tasks.length}: ${tasks[task - 1].title}`}
           {isPaused && <span className="impossible"> (paused)</span>}
         </h2>
-        <p>
-          {team
-            ? `${students[team.leader].name} leads a team of ${counted(team.size, "student")} with ${shareText(team.share / 1000)} of the hash rate. Its blocks are secret, so the wall does not show them.`
-            : tasks[task - 1].text}
-        </p>
-        {loss !== "" && <p className="impossible">{loss}</p>}
+        <p>{isOver ? "Nobody mines any more. “Back” goes on with the last task." : tasks[task - 1].text}</p>
       </div>
+      {(task === firstTaskOf.cut || tab === "network" || isCut(wall.state)) && <SplitButton {...props} />}
+      <button type="button" onClick={() => command({ kind: "pause", isOn: !isPaused })}>
+        {isPaused ? "Let the class go on" : "Pause the class"}
+      </button>
       <button type="button" disabled={task === 1} onClick={() => command({ kind: "task", task: task - 1 })}>
         Back
       </button>
-      <button type="button" className="primary" disabled={task === tasks.length} onClick={() => command({ kind: "task", task: task + 1 })}>
-        Next task
+      <button type="button" className="primary" disabled={isOver} onClick={() => command({ kind: "task", task: task + 1 })}>
+        {task < tasks.length ? "Next task" : "End the lesson"}
       </button>
     </section>
   );
@@ -60,99 +55,82 @@ function People(props: WallProps): ReactNode {
     <>
       <Invitation {...props} />
       <Students {...props}>
+        <SaveButtons />
         <span>
           A block each{" "}
           <Field label="Seconds between blocks" value={`${wall.state.paceSeconds}`} size={2} commit={(text) => command({ kind: "pace", seconds: typedNumber(text) })} /> s
+          on average
         </span>
       </Students>
     </>
   );
 }
 
-export function Lesson(props: WallProps & { run: Run; player: Player }): ReactNode {
-  const { wall, command, run, player } = props;
-  const { task, isPaused } = wall.state;
-  const playing = useSyncExternalStore(player.subscribe, player.state);
-  const [place, setPlace] = useState<Place>({ view: "network", selection: null, followed: null, effort: "payment", step: null });
-  const [showsPeople, showPeople] = useState(false);
-  const move = (other: Partial<Place>): void => setPlace((before) => ({ ...before, ...other }));
-  const turn = (to: number): void => command({ kind: "task", task: Math.max(1, Math.min(to, tasks.length)) });
-  useKeys({
-    " ": () => player.toggle(),
-    ArrowLeft: () => player.step(-1),
-    ArrowRight: () => player.step(1),
-    r: () => player.skip(1),
-    PageDown: () => turn(task + 1),
-    PageUp: () => turn(task - 1),
-    Home: () => player.go(0),
-    End: () => player.toEnd(),
-  });
-  const { moment } = playing;
-  const names = blockNames(run);
-  const view: ViewProps = {
-    ...{ ...place, start, run, choice, moment, names, move, isLoading: false, now: player.time, act: nothing, restart: nothing },
-    select: (selection) => move({ selection }),
-    seek: (at) => player.seek(at),
-  };
-  const isBank = task < firstTaskOf.wallet;
-  const shown = showsPeople ? "people" : isBank ? "bank" : place.view;
-  const tabs = isBank ? { Bank: "bank", Students: "people" } : { Network: "network", Chain: "chain", Students: "people" };
-  const open = (tab: string): void => {
-    showPeople(tab === "people");
-    if (tab === "network" || tab === "chain") move({ view: tab });
-  };
-  const who = place.selection?.kind === "participant" ? place.selection.number : 0;
+/** Address and code for latecomers. A click leads to the QR code. */
+function Entrance({ wall: { addresses, state }, open }: WallProps & { open: () => void }): ReactNode {
   return (
-    <ClockContext.Provider value={player}>
-      <div className="frame wall">
-        <header className="header">
-          <h1>
-            <Logo /> Bezant
-          </h1>
-          <p className="chip">code {wall.state.code}</p>
-          <nav aria-label="Views">
-            {Object.entries(tabs).map(([title, tab]: [string, string]) => (
-              <button type="button" key={tab} data-title={title} aria-current={tab === shown ? "page" : undefined} onClick={() => open(tab)}>
-                {title}
-              </button>
-            ))}
-          </nav>
-          <div className="tools">
-            {!isBank && <SplitButton {...props} />}
-            <button type="button" onClick={() => command({ kind: "pause", isOn: !isPaused })}>
-              {isPaused ? "Let the class go on" : "Pause the class"}
+    <button type="button" className="plain entrance" title="Show the QR code" onClick={open}>
+      {state.isDoorOpen ? (
+        <>
+          <bdi>{addresses.at(0)?.replace(/^http:\/\/|\/$/g, "")}</bdi> <span className="soft">code</span> <code>{state.code}</code>
+        </>
+      ) : (
+        <span className="soft">No new students may join</span>
+      )}
+    </button>
+  );
+}
+
+/** The value that `now` had when `subject` last changed. */
+function useSince(subject: string, now: number): number {
+  const [change, note] = useState({ subject, now });
+  if (change.subject !== subject) note({ subject, now });
+  return change.now;
+}
+
+export function Lesson(props: WallProps & Shown): ReactNode {
+  const { wall, command, run, player } = props;
+  const { task } = wall.state;
+  const [tab, open] = useState<Tab>("task");
+  const since = useSince(`${task} ${wall.team?.leader}`, run.now);
+  useEffect(() => open("task"), [task]);
+  const hasTimeLine = tab === "network" || tab === "chain";
+  // A view with the time line opens at the newest moment.
+  useEffect(() => (hasTimeLine ? undefined : player.follow()), [hasTimeLine, player]);
+  const turn = (to: number): void => command({ kind: "task", task: Math.max(1, Math.min(to, endTask)) });
+  useKeys({ PageDown: () => turn(task + 1), PageUp: () => turn(task - 1) });
+  return (
+    <div className="frame wall">
+      <header className="header">
+        <h1>
+          <Logo /> Bezant
+        </h1>
+        <nav aria-label="Views">
+          {tabs.map(({ tab: other, title }) => (
+            <button type="button" key={other} data-title={title} aria-current={other === tab ? "page" : undefined} onClick={() => open(other)}>
+              {title}
             </button>
-            <SaveButton path="api/report" file="class.html">
-              Save report
-            </SaveButton>
-            <SaveButton path="api/ledger" file="class.bzt">
-              Save ledger
-            </SaveButton>
-            <ThemeSwitch />
-          </div>
-        </header>
-        <main className="stage">
-          <Boundary name="The task" shows={task}>
-            <TaskBar {...props} loss={task >= firstTaskOf.cut ? lossText(run, moment) : ""} />
-          </Boundary>
-          <div className={`view ${shown}`}>
-            <Boundary name="This view" shows={shown}>
-              {shown === "people" && <People {...props} />}
-              {shown === "bank" && <BankView {...props} />}
-              {shown === "network" && <NetworkView key={run.number} {...view} actions={<Links {...props} moment={moment} links={run.world.links} who={who} />} />}
-              {shown === "chain" && <Chain key={run.number} {...view} />}
+          ))}
+        </nav>
+        <div className="tools">
+          <Entrance {...props} open={() => open("people")} />
+          <ThemeSwitch />
+        </div>
+      </header>
+      <main className="stage">
+        <Boundary name="The task" shows={task}>
+          <TaskBar {...props} tab={tab} />
+        </Boundary>
+        {hasTimeLine ? (
+          <Views {...props} shown={tab} show={open} />
+        ) : (
+          <div className={`view ${tab}`}>
+            <Boundary name="This view" shows={`${tab} ${task}`}>
+              {tab === "people" ? <People {...props} /> : <TaskPicture {...props} since={since} />}
             </Boundary>
           </div>
-        </main>
-        <footer className="player">
-          {(shown === "network" || shown === "chain") && (
-            <Boundary name="The time line">
-              <Controls player={player} playing={playing} isLive />
-              <Timeline run={run} moment={moment} names={names} player={player} />
-            </Boundary>
-          )}
-        </footer>
-      </div>
-    </ClockContext.Provider>
+        )}
+      </main>
+    </div>
   );
 }

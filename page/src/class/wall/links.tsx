@@ -3,13 +3,13 @@
 import type { ReactNode } from "react";
 import { linkNamed, type Moment } from "../../moment";
 import type { Seat } from "../protocol";
+import { isCut } from "./facts/hints";
 import type { WallProps } from "./fields";
 
 export function SplitButton({ wall: { state }, command }: WallProps): ReactNode {
-  const isCut = state.cuts.length > 0 || state.students.some(({ isBeyondSplit }) => isBeyondSplit);
   return (
-    <button type="button" onClick={() => command({ kind: isCut ? "heal" : "split" })}>
-      {isCut ? "Heal all links" : "Cut in two"}
+    <button type="button" onClick={() => command({ kind: isCut(state) ? "heal" : "split" })}>
+      {isCut(state) ? "Heal all links" : "Cut in two"}
     </button>
   );
 }

@@ -27,7 +27,7 @@ export function Lobby(props: WallProps): ReactNode {
               Start the class
             </button>
             {wall.state.students.length > 0 && (
-              <button type="button" onClick={() => confirm("Empty the list? All must join again.") && command({ kind: "empty" })}>
+              <button type="button" onClick={() => confirm("Empty the list? All must join again, and simulated students are removed.") && command({ kind: "empty" })}>
                 Empty the list
               </button>
             )}

@@ -1,7 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
 import { counted, shareText } from "../../texts";
+import type { ClassState } from "../protocol";
 import { Field, typedNumber, type WallProps } from "./fields";
+import { isolated } from "./names";
+
+function removalText(name: string, { owners, isDoorOpen }: ClassState): string {
+  const coins = owners > 0 ? " Nobody can spend this student's coins any more." : "";
+  const door = isDoorOpen ? "The student can join again under another name, unless you switch off" : "The student cannot join again, unless you switch on";
+  return `Remove ${isolated(name)}? This cannot be undone.${coins} ${door} “New students may join”.`;
+}
 
 /** The list of students, in which the teacher renames and removes them, and sets their shares of the hash rate. */
 export function Students({ wall, command, children }: WallProps & { children: ReactNode }): ReactNode {
@@ -38,7 +46,7 @@ export function Students({ wall, command, children }: WallProps & { children: Re
               type="button"
               className="plain soft"
               aria-label={`Remove ${name}`}
-              onClick={() => confirm(`Remove ${name}? This cannot be undone. Under a new name the student can join again, while new students may.`) && command({ kind: "remove", student: key })}
+              onClick={() => confirm(removalText(name, state)) && command({ kind: "remove", student: key })}
             >
               ✕
             </button>

@@ -1,15 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
 // Keeps what the wall shows up to date, and sends the teacher's commands.
-import { firstRun, longerRun, type Run } from "../../moment";
+import { firstRun, longerRun, Replay } from "../../moment";
 import { Player } from "../../player";
 import { ask, askPart, failureOf, pause } from "../../program";
-import type { Failure } from "../../protocol";
+import type { Failure, World } from "../../protocol";
 import type { Command, Wall } from "../protocol";
+import type { Scene } from "./facts/chains";
+import { isolated } from "./names";
+
+/** The newest moment, and the player of the time line. */
+export interface Shown extends Scene {
+  player: Player;
+}
 
 export interface Watched {
   wall: Wall | null;
   /** Null until the class has started. */
-  shown: { run: Run; player: Player } | null;
+  shown: Shown | null;
   isSilent: boolean;
   /** Why the last command was refused, until the teacher has read it. */
   failure: Failure | null;
@@ -17,11 +24,15 @@ export interface Watched {
 
 const askMilliseconds = 250;
 
+const withIsolatedNames = (world: World): World => ({ ...world, participants: world.participants.map((each) => ({ ...each, name: isolated(each.name) })) });
+
 export class Watch {
   private current: Watched = { wall: null, shown: null, isSilent: false, failure: null };
   private readonly listeners = new Set<() => void>();
   /** Counts the commands, so that an older answer does not replace theirs. */
   private commands = 0;
+  /** Gives the newest moment of the run that is shown. */
+  private replay: Replay | null = null;
 
   readonly state = (): Watched => this.current;
 
@@ -70,19 +81,21 @@ export class Watch {
     const { shown } = this.current;
     const part = await askPart(shown?.run.number ?? 0, shown?.run ?? null, new AbortController().signal);
     const run = shown ? longerRun(shown.run, part) : firstRun(0, part);
-    if (shown && !part.world) {
+    if (shown && this.replay && !part.world) {
       shown.player.extend(run);
-      return this.change({ shown: { ...shown, run } });
+      this.replay.extend(run);
+      return this.change({ shown: { ...shown, run, moment: this.replay.after(run.events.length) } });
     }
     // A student has joined, or has another name or share. All that was worked out of the old world is made anew.
-    const world = part.world ?? run.world;
+    const world = withIsolatedNames(part.world ?? run.world);
     const renewed = { ...run, world, number: world.edition ?? 0 };
     const before = shown?.player.state();
     const player = new Player(renewed, true, before);
     if (shown && before && !before.isFollowing) player.seek(shown.player.time());
     else player.follow();
     shown?.player.end();
-    this.change({ shown: { run: renewed, player } });
+    this.replay = new Replay(renewed);
+    this.change({ shown: { run: renewed, player, moment: this.replay.after(run.events.length) } });
   }
 
   private change(state: Partial<Watched>): void {

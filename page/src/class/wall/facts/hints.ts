@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the wall suggests when nothing happens.
+import type { Event } from "../../../protocol";
+import type { ClassState, Wall } from "../../protocol";
+import { endTask, firstTaskOf } from "../../tasks";
+import type { Scene } from "./chains";
+import { cutOf } from "./cut";
+import { publicationsOf } from "./race";
+
+/** A hint comes when nothing has happened for this long, by the clock of the class. */
+export const patienceSeconds = 25;
+
+export const hints = {
+  bank: "Nobody has paid yet. Choose a classmate on your phone, and send an amount.",
+  pay: "Nobody is paying. Choose a classmate in your wallet, and send an amount.",
+  mine: "Nobody is mining, so the chain stands still. Open “Mine”, and press “Mine steadily”.",
+  cheat: "Nobody is cheating. Open “Cheat” on your phone, and try one.",
+  cut: "The network is not cut yet. Teacher: press “Cut in two”.",
+  side: "On one side nobody is mining, so its ledger stands still. Open “Mine” there too.",
+  heal: "Both sides have blocks of their own. Teacher: press “Heal all links”.",
+  lead: "Nobody leads a team. Pay somebody, wait for a block, and take the payment back under “Cheat”.",
+  join: "The team has less than half of the hash rate, so it is unlikely to catch up. Who joins it?",
+  publish: "The team is ahead. Its leader can publish the chain now.",
+};
+
+export const isCut = ({ cuts, students }: ClassState): boolean => cuts.length > 0 || students.some(({ isBeyondSplit }) => isBeyondSplit);
+
+type Hint = keyof typeof hints;
+
+function cutHint(scene: Scene, state: ClassState): Hint | null {
+  const cut = cutOf(scene, isCut(state));
+  if (!cut) return isCut(state) ? null : "cut";
+  if (cut.stage !== "cut") return null;
+  if (cut.sides.every(({ blocks }) => blocks.length > 0)) return "heal";
+  return cut.sides.some(({ students }) => !students.some((who) => scene.moment.mining[who])) ? "side" : null;
+}
+
+/** After a publication the picture shows the result, and the class talks about it. */
+function teamHint(scene: Scene, { team }: Wall): Hint | null {
+  const { run, moment } = scene;
+  if (!team) return publicationsOf(scene).length === 0 ? "lead" : null;
+  const classHeight = Math.max(...moment.tips.map((tip) => run.blocks[tip].height));
+  if (team.height > classHeight) return "publish";
+  return team.share < 500 ? "join" : null;
+}
+
+/** `since` is the time at which the task began, or at which a team last began or ended. */
+export function hintOf(scene: Scene, wall: Wall, since: number): Hint | null {
+  const { run, moment } = scene;
+  const { task, isPaused, bankPayments } = wall.state;
+  const lacks = (...kinds: Event["kind"][]): boolean =>
+    run.now - Math.max(since, run.events.findLast(({ kind }) => kinds.includes(kind))?.at ?? 0) >= patienceSeconds;
+  if (isPaused || task === endTask || !lacks()) return null;
+  if (task < firstTaskOf.wallet) return bankPayments.length === 0 ? "bank" : null;
+  if (task < firstTaskOf.mining) return lacks("paid") ? "pay" : null;
+  if (task === firstTaskOf.cheats && lacks("cheat")) return "cheat";
+  if (!moment.mining.includes(true) && lacks("rests", "mined")) return "mine";
+  if (task < firstTaskOf.cut || !lacks("fault")) return null;
+  return task === firstTaskOf.cut ? cutHint(scene, wall.state) : teamHint(scene, wall);
+}

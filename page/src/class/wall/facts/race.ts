@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+// The race between a team's secret chain and that of the class.
+import { partsOf } from "../../../chain/owners";
+import type { Run } from "../../../moment";
+import { participantNumber } from "../../../numbers";
+import type { BlockNumber, EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
+import type { Team } from "../../protocol";
+import { branchesOf, commonChain, fatesIn, paymentsOf, presentIn, sceneBefore, tipOf, type Fate, type Scene } from "./chains";
+
+export interface Race {
+  leader: ParticipantNumber;
+  /** What the leader wants back, if the wall knows a payment. */
+  payment: PaymentNumber | undefined;
+  /** The blocks of the class since the fork. */
+  ofClass: BlockNumber[];
+}
+
+export interface Publication extends Race {
+  ofTeam: BlockNumber[];
+  /** Whether most students follow the team's chain now. */
+  hasWon: boolean;
+  fate: Fate | undefined;
+}
+
+/** A team forks just before the block with the payment. If that block has none of the leader, the payment was still waiting. */
+function targetOf({ run, moment }: Scene, leader: ParticipantNumber, ofClass: BlockNumber[]): PaymentNumber | undefined {
+  const isOfLeader = (payment: PaymentNumber): boolean => {
+    const { payer, paid } = partsOf(run.payments[payment]);
+    return payer === leader && paid.some(({ owner }) => owner !== leader);
+  };
+  return paymentsOf(run, ofClass.slice(0, 1)).findLast(isOfLeader) ?? [...paymentsOf(run, ofClass), ...moment.pools[leader]].find(isOfLeader);
+}
+
+/** The race of a team that still mines in secret. */
+export function raceOf(scene: Scene, team: Team): Race & { secretBlocks: number } {
+  const leader = participantNumber(team.leader);
+  const ofClass = commonChain(scene).slice(team.forkHeight + 1);
+  // The list of students may be newer than the run.
+  const payment = leader < scene.moment.pools.length ? targetOf(scene, leader, ofClass) : undefined;
+  return { leader, payment, ofClass, secretBlocks: Math.max(0, team.height - team.forkHeight) };
+}
+
+/** The first tip of the leader, from the publication on, that is higher than this block. */
+function publishedTip({ run, moment }: Scene, leader: ParticipantNumber, rival: BlockNumber): BlockNumber | undefined {
+  const later = run.events.slice(moment.events).flatMap((event) => (event.kind === "tip" && event.who === leader ? [event.block] : []));
+  return [moment.tips[leader], ...later].find((tip) => run.blocks[tip].height > run.blocks[rival].height);
+}
+
+function publicationOf(scene: Scene, event: EventOf<"fault">): Publication[] {
+  const { run } = scene;
+  const leader = event.participants?.at(0);
+  if (leader === undefined) return [];
+  const before = sceneBefore(run, event);
+  const classTip = tipOf(before, presentIn(before.moment).filter((who) => who !== leader));
+  const teamTip = publishedTip(before, leader, classTip);
+  if (teamTip === undefined) return [];
+  const [ofClass, ofTeam] = branchesOf(run, classTip, teamTip);
+  const payment = targetOf(before, leader, ofClass);
+  const hasWon = commonChain(scene).includes(ofTeam[0]);
+  return [{ leader, payment, ofClass, ofTeam, hasWon, fate: payment === undefined ? undefined : fatesIn(scene)(payment) }];
+}
+
+const publicationsIn = (run: Run): EventOf<"fault">[] => run.events.filter((event) => event.kind === "fault").filter(({ fault }) => fault === "publication");
+
+/** All races that ended with a publication, the oldest first. */
+export const publicationsOf = (scene: Scene): Publication[] => publicationsIn(scene.run).flatMap((event) => publicationOf(scene, event));
+
+export const isTakenBack = ({ hasWon, fate }: Publication): boolean => hasWon && fate === "gone";

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the pictures are made of.
+import { Fragment, type CSSProperties, type ReactNode } from "react";
+import { partsOf, totalOf } from "../../../chain/owners";
+import { amountText, type Run } from "../../../moment";
+import { participantNumber } from "../../../numbers";
+import type { BlockNumber, Owner, ParticipantNumber, PaymentNumber } from "../../../protocol";
+import type { Scene } from "../facts/chains";
+import type { WallProps } from "../fields";
+
+export type PictureProps = WallProps & Scene;
+
+/** A larger class is drawn without names, which nobody could read. */
+const namedMax = 42;
+/** The most blocks in a row. */
+const blocksMax = 6;
+
+export function Name({ run, who }: { run: Run; who: Owner | null }): ReactNode {
+  return typeof who === "number" && who < run.world.participants.length ? <bdi>{run.world.participants[who].name}</bdi> : "somebody";
+}
+
+/** "Mina, Jonas and 3 more". Each student is named once. */
+export function Names({ run, students, most = 3 }: { run: Run; students: ParticipantNumber[]; most?: number }): ReactNode {
+  const all = Array.from(new Set(students));
+  const named = all.slice(0, most);
+  return (
+    <>
+      {named.map((who, index) => (
+        <Fragment key={who}>
+          {index === 0 ? "" : index === all.length - 1 ? " and " : ", "}
+          <Name run={run} who={who} />
+        </Fragment>
+      ))}
+      {all.length > most && ` and ${all.length - most} more`}
+    </>
+  );
+}
+
+/** "Mina pays Omar 2.50 BZT". */
+export function Paid({ run, payment }: { run: Run; payment: PaymentNumber }): ReactNode {
+  const { payer, paid } = partsOf(run.payments[payment]);
+  return (
+    <>
+      <Name run={run} who={payer} /> pays <Name run={run} who={paid[0].owner} /> {amountText(totalOf(paid))} BZT
+    </>
+  );
+}
+
+export interface Tile {
+  /** Classes: a colour of the style sheet, and "full" or "outlined". */
+  look?: string;
+  value?: string;
+}
+
+interface CrowdProps extends WallProps {
+  tileOf: (who: ParticipantNumber) => Tile;
+  /** Makes the tiles buttons. */
+  choose?: (who: ParticipantNumber) => void;
+}
+
+/** A tile for each student, always in the same order. */
+export function Crowd({ wall: { state, present }, tileOf, choose }: CrowdProps): ReactNode {
+  const students = state.students.flatMap(({ name, isRemoved }, seat) => (isRemoved ? [] : [{ name, who: participantNumber(seat) }]));
+  const isNamed = students.length <= namedMax;
+  const columns = isNamed ? Math.min(6, Math.ceil(Math.sqrt(students.length))) : Math.ceil(Math.sqrt((choose ? 1 : 4) * students.length));
+  const size = { "--columns": columns, "--rows": Math.ceil(students.length / columns) } as CSSProperties;
+  return (
+    <ul className={isNamed ? "crowd" : "crowd nameless"} style={size}>
+      {students.map(({ name, who }) => {
+        const { look = "", value } = tileOf(who);
+        const content = (
+          <>
+            <bdi className={isNamed ? undefined : "unseen"}>{name}</bdi> {value && <b>{value}</b>}
+          </>
+        );
+        return (
+          <li key={who} title={name} className={present[who] ? look : `${look} away`}>
+            {choose ? <button type="button" className="plain" onClick={() => choose(who)}>{content}</button> : content}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+interface RowProps {
+  run: Run;
+  /** A number of blocks stands for secret ones, of which only that is known. */
+  blocks: BlockNumber[] | number;
+  look: string;
+  /** The length of the longest row in the picture, so that blocks of one height are above each other. */
+  longest?: number;
+  /** Its block gets a mark. */
+  payment?: PaymentNumber;
+}
+
+/** The newest blocks of a branch. If some do not fit, the first place counts them. */
+export function BlockRow({ run, blocks, look, longest, payment }: RowProps): ReactNode {
+  const all = typeof blocks === "number" ? Array.from({ length: blocks }, () => null) : blocks.map((block) => run.blocks[block]);
+  const length = longest ?? all.length;
+  const hidden = length > blocksMax ? Math.min(all.length, length - blocksMax + 1) : 0;
+  const hasPayment = (block: (typeof all)[number]): boolean => payment !== undefined && block !== null && block.payments.includes(payment);
+  const mark = <i role="img" aria-label="has the payment" />;
+  return (
+    <ul className={`block-row ${look}`}>
+      {hidden > 0 && (
+        <li className="earlier">
+          <b>{hidden}</b> <span>earlier</span> {all.slice(0, hidden).some(hasPayment) && mark}
+        </li>
+      )}
+      {all.slice(hidden).map((block, index) => (
+        <li key={block?.hash ?? index}>
+          <b>{block ? block.height : "?"}</b> <span>{!block ? "secret" : block.previous === null ? "the start" : <Name run={run} who={block.miner} />}</span>
+          {hasPayment(block) && mark}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** One of two branches that compete. */
+export function Lane({ title, detail, ...row }: RowProps & { title: string; detail: string }): ReactNode {
+  return (
+    <div className={`lane ${row.look}`}>
+      <p>
+        <b>{title}</b> <span>{detail}</span>
+      </p>
+      <BlockRow {...row} />
+    </div>
+  );
+}
+
+/** A headline, a drawing, and a sentence that says what it means. */
+export function Figure({ title, note, children }: { title: ReactNode; note: ReactNode; children: ReactNode }): ReactNode {
+  return (
+    <>
+      <h2>{title}</h2>
+      {children}
+      <p className="note">{note}</p>
+    </>
+  );
+}
