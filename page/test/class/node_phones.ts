@@ -7,7 +7,7 @@ import type { Teacher } from "./teacher";
 
 export const cableOf = (address: string): string => `${address.replace(/^http/, "ws")}cable`;
 
-export async function nodePhones(teacher: Pick<Teacher, "address" | "code">, count: number): Promise<Device[]> {
+export async function nodePhones(teacher: Pick<Teacher, "address" | "code">, count: number, nameOf = (index: number): string => `Student ${index + 1}`): Promise<Device[]> {
   const { address } = teacher;
   const module = await WebAssembly.compile(await (await fetch(`${address}phone.wasm`)).arrayBuffer());
   const devices: Device[] = [];
@@ -15,7 +15,7 @@ export async function nodePhones(teacher: Pick<Teacher, "address" | "code">, cou
     const kept = new Map<string, string>();
     const storage = { get: (name: string) => kept.get(name) ?? null, set: (name: string, text: string) => void kept.set(name, text) };
     const device = new Device(await Simulator.start(module), cableOf(address), storage);
-    device.join({ code: teacher.code, name: `Student ${devices.length + 1}` });
+    device.join({ code: teacher.code, name: nameOf(devices.length) });
     devices.push(device);
   }
   return devices;
