@@ -62,12 +62,16 @@ void test("a lesson", async (lesson) => {
   await look(mina.page, "lobby");
   await look(wall, "wall-lobby");
   await press("Start the class");
+  const shows = (name: string | RegExp): Promise<void> => wall.getByRole("heading", { name }).first().waitFor();
 
   // 1: the bank.
   await mina.pay(jonas, "4");
   await jonas.sees("14.00 BZT");
   await press("Undo the newest");
   await jonas.sees("10.00 BZT");
+  await wall.getByRole("button", { name: "Jonas 10" }).click();
+  await wall.getByLabel("Balance of Jonas").waitFor();
+  await wall.getByLabel("Customer").selectOption("Mina");
   await type("Balance of Mina", "0");
   await wall.getByLabel("frozen: Mina").click();
   await mina.sees("The bank has frozen your account.");
@@ -82,6 +86,9 @@ void test("a lesson", async (lesson) => {
   await mina.sees("in no block yet; 10 of 10 have it");
   await omar.sees("2.50 more wait for a block");
   await look(mina.page, "wallet");
+  await shows("Mina pays <b>Omar</b> 2.50 BZT");
+  await wall.getByText("10 of 10 have heard of it").waitFor();
+  await look(wall, "wall-spread");
 
   // 3: mining. Tom's phone is frozen from here on, for at least a minute.
   const debugging = await tom.page.context().newCDPSession(tom.page);
@@ -90,15 +97,18 @@ void test("a lesson", async (lesson) => {
   const thaw = sleep(60_000);
   students = students.filter((student) => student !== tom);
   await press("Next task");
+  await shows("Who finds the first block?");
   await press("Students");
   await type("Seconds between blocks", "2");
   await look(wall, "wall-students");
-  await press("Network");
+  await press("Task");
   await aiko.show("Mine");
   await aiko.press("Try one nonce");
   await setMining([aiko, sam, zoe], "Mine steadily");
   await omar.sees("confirmation");
   await look(aiko.page, "mine");
+  await shows(/found block \d+/);
+  await look(wall, "wall-mining");
   await setMining([aiko, sam, zoe], "Stop mining");
   await omar.page.reload();
   assert.equal(await omar.balance(), 1250);
@@ -122,8 +132,9 @@ void test("a lesson", async (lesson) => {
     await sam.sees(new RegExp(`Refused by all 3 neighbours.*${rule}`, "i"));
   }
   await look(sam.page, "cheat");
-  await wall.getByRole("heading", { name: /^Block .* is refused/ }).waitFor();
-  await look(wall, "wall-refused");
+  await shows("1 student tried 3 cheats: 3 stopped");
+  await wall.getByText("1 stopped: A miner may take only the subsidy").waitFor();
+  await look(wall, "wall-cheats");
   await fatima.show("Chain");
   await fatima.sees("It came from Sam");
   await look(fatima.page, "chain");
@@ -131,7 +142,7 @@ void test("a lesson", async (lesson) => {
     await jonas.choose("first to", priya);
     await jonas.choose("second to", fatima);
   });
-  await wall.getByRole("heading", { name: "Jonas has signed two payments of one coin" }).waitFor();
+  await shows("2 students tried 4 cheats: 4 stopped");
   await sleep(2000);
   await settle(aiko);
   await jonas.sees("The other can never be in this chain");
@@ -149,7 +160,7 @@ void test("a lesson", async (lesson) => {
   await press("Next task");
   await arePresent(10);
   await press("Cut in two");
-  await wall.getByRole("heading", { name: /cut/ }).first().waitFor();
+  await shows("The network is cut in two");
   const { height } = await mina.tip();
   await setMining([mina, zoe], "Mine steadily");
   await Promise.all([reaches(mina, height + 1), reaches(zoe, height + 1)]);
@@ -157,19 +168,23 @@ void test("a lesson", async (lesson) => {
   await reaches(zoe, (await mina.tip()).height + 1);
   await zoe.press("Stop mining");
   assert.notEqual((await mina.tip()).hash, (await zoe.tip()).hash);
+  await shows("Two networks, two ledgers");
   await look(wall, "wall-cut");
   await press("Heal all links");
   await agree();
-  await wall.getByText(/A longer chain has replaced .*the rewards of Mina\.$/).waitFor();
+  await shows(/the longer ledger undid/);
+  await wall.getByText("Mina lost the reward.").waitFor();
+  await look(wall, "wall-healed");
   await mina.show("Chain");
   await mina.sees(/you · lost the race/);
   await look(mina.page, "reorganised");
 
   // 6: Liza pays Omar, and takes it back with a team that has most of the hash rate.
   await press("Next task");
+  await shows("Who takes a payment back?");
   await press("Students");
   await type("Weight of Priya", "18");
-  await press("Network");
+  await press("Task");
   await liza.show("Wallet");
   await liza.pay(omar, "5");
   await aiko.show("Chain");
@@ -181,7 +196,8 @@ void test("a lesson", async (lesson) => {
   await priya.show("Cheat");
   await priya.press("Join the team");
   await setMining([aiko], "Mine steadily");
-  await wall.getByText("leads a team of 2 students with 95 %").waitFor();
+  await wall.getByText("95 % of mining").waitFor();
+  await wall.getByText("At stake: Лиза pays <b>Omar</b> 5.00 BZT").waitFor();
   await look(liza.page, "team");
   await look(wall, "wall-team");
   await eventually(async () => {
@@ -191,7 +207,7 @@ void test("a lesson", async (lesson) => {
   await aiko.press("Stop mining");
   await liza.press("Publish our chain");
   await liza.sees("Your payment is gone");
-  await wall.getByText("It undid “Лиза pays <b>Omar</b> 5.00 BZT”.").waitFor();
+  await shows("The team of Лиза took the payment back");
   await look(wall, "wall-taken-back");
   await setMining([liza, priya], "Stop mining");
 
@@ -209,14 +225,22 @@ void test("a lesson", async (lesson) => {
 
   // Afterwards.
   const save = async (button: string): Promise<string> => (await Promise.all([wall.waitForEvent("download"), press(button)]))[0].path();
-  await wall.getByRole("heading", { name: new RegExp(`^All agree on block ${end.height}`) }).waitFor();
+  await press("End the lesson");
+  await shows("11 students kept a ledger without a bank");
+  for (const row of [`${end.height} blocks by`, "4 cheats tried", "1 payment taken back"]) await wall.getByRole("listitem").filter({ hasText: row }).waitFor();
   await look(wall, "wall-end");
   assert.match(command("verify", await save("Save ledger")), new RegExp(`${end.hash}`));
   assert.match(readFileSync(await save("Save report"), "utf8"), /&lt;b&gt;Omar&lt;\/b&gt;/);
+  await press("Back");
+  await shows("The team of Лиза took the payment back");
+  await press("Network");
+  await shows(new RegExp(`^All agree on block ${end.height}`));
+  await look(wall, "wall-network");
   await press("To the start");
-  await wall.getByRole("heading", { name: /participants, one ledger/ }).waitFor();
+  await shows(/participants, one ledger/);
   await press("To now");
   await press("Chain");
+  await wall.getByText("not drawn: 2 invalid blocks").waitFor();
   await look(wall, "wall-chain");
   assert.deepEqual(problems, []);
 });

@@ -103,7 +103,7 @@ async function cut(): Promise<void> {
   const { students } = (await teacher.ask({ kind: "split" })).state;
   const [near, far] = [false, true].map((side) => phones[students.findIndex(({ isBeyondSplit }) => isBeyondSplit === side)]);
   const height = heightOf(near) + 3;
-  await shoot("just-cut", "cut in two");
+  await shoot("just-cut", "is cut in two");
   await pay(far, 6);
   await Promise.all([mineTo(near, height), mineTo(far, height)]);
   await until(() => phones.every((phone) => heightOf(phone) === height));

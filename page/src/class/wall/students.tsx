@@ -5,10 +5,9 @@ import type { ClassState } from "../protocol";
 import { Field, typedNumber, type WallProps } from "./fields";
 import { isolated } from "./names";
 
-function removalText(name: string, { owners, isDoorOpen }: ClassState): string {
-  const coins = owners > 0 ? " Nobody can spend this student's coins any more." : "";
+function removalText(name: string, { isDoorOpen }: ClassState): string {
   const door = isDoorOpen ? "The student can join again under another name, unless you switch off" : "The student cannot join again, unless you switch on";
-  return `Remove ${isolated(name)}? This cannot be undone.${coins} ${door} “New students may join”.`;
+  return `Remove ${isolated(name)}? ${door} “New students may join”.`;
 }
 
 /** The list of students, in which the teacher renames and removes them, and sets their shares of the hash rate. */

@@ -10,16 +10,17 @@ import { publicationsOf } from "./race";
 /** A hint comes when nothing has happened for this long, by the clock of the class. */
 export const patienceSeconds = 25;
 
+/** Each fits one line of the picture. */
 export const hints = {
-  bank: "Nobody has paid yet. Choose a classmate on your phone, and send an amount.",
-  pay: "Nobody is paying. Choose a classmate in your wallet, and send an amount.",
-  mine: "Nobody is mining, so the chain stands still. Open “Mine”, and press “Mine steadily”.",
+  bank: "Nobody has paid yet. Choose a classmate, and pay.",
+  pay: "Nobody is paying. Choose a classmate in your wallet, and pay.",
+  mine: "Nobody is mining. Open “Mine”, and press “Mine steadily”.",
   cheat: "Nobody is cheating. Open “Cheat” on your phone, and try one.",
   cut: "The network is not cut yet. Teacher: press “Cut in two”.",
-  side: "On one side nobody is mining, so its ledger stands still. Open “Mine” there too.",
+  side: "On one side nobody is mining. Open “Mine” there too.",
   heal: "Both sides have blocks of their own. Teacher: press “Heal all links”.",
-  lead: "Nobody leads a team. Pay somebody, wait for a block, and take the payment back under “Cheat”.",
-  join: "The team has less than half of the hash rate, so it is unlikely to catch up. Who joins it?",
+  lead: "Nobody leads a team. Pay somebody, and then open “Cheat”.",
+  join: "With less than half of the mining, a team seldom wins. Who joins?",
   publish: "The team is ahead. Its leader can publish the chain now.",
 };
 

@@ -9,8 +9,8 @@ const paymentsShown = 3;
 
 const amountOf = (text: string): number => (/^\s*0+([.,]0*)?\s*$/.test(text) ? 0 : (readAmount(text.replace(/,(?=\d{3}[,.])/g, "")) ?? NaN));
 
-/** At most four characters for most amounts: "7.5", "120", "1M". */
-const roughAmount = (amount: number): string => (amount / 1e8).toLocaleString("en", { notation: "compact", maximumSignificantDigits: 3 });
+/** What fits a tile: "11.25", "120", "1M". */
+const roughAmount = (amount: number): string => (amount / 1e8).toLocaleString("en", { notation: "compact", maximumSignificantDigits: 4 });
 
 /** The first task: the teacher keeps the only list, and can change it. */
 export function BankPicture(props: PictureProps): ReactNode {
@@ -27,7 +27,7 @@ export function BankPicture(props: PictureProps): ReactNode {
   return (
     <Figure
       title={`The bank's list: ${amountText(customers.reduce((sum, { atBank }) => sum + atBank, 0))} BZT in all`}
-      note="The teacher is the bank, and can change a balance, freeze an account or undo a payment."
+      note="The teacher is the bank, and can change anything. No customer can stop that."
     >
       <div className="bank">
         <Crowd {...props} tileOf={tileOf} choose={(who) => choose(students[who].key)} />

@@ -36,13 +36,13 @@ export function CutPicture(props: PictureProps): ReactNode {
     return (
       <Figure title="One network, one ledger" note="What happens when one half no longer hears the other?">
         <BlockRow run={run} blocks={commonChain(props)} look="first" />
-        <Crowd {...props} tileOf={() => ({ look: "first full" })} />
+        <Crowd {...props} tileOf={() => ({ look: "first tinted" })} />
       </Figure>
     );
   const longest = Math.max(...cut.sides.map(({ blocks }) => blocks.length));
   const tileOf = (who: ParticipantNumber): Tile => {
     const side = cut.sides.findIndex(({ students }) => students.includes(who));
-    return side < 0 ? {} : { look: `${looks[side]} full` };
+    return side < 0 ? {} : { look: `${looks[side]} tinted` };
   };
   return (
     <Figure {...wordsOf(run, cut)}>

@@ -11,21 +11,22 @@ export function MiningPicture(props: PictureProps): ReactNode {
   const chain = commonChain(props);
   const { miner, height, payments } = run.blocks[chain[chain.length - 1]];
   const found = new Map(tally(minersOf(run, chain)));
-  const tileOf = (who: ParticipantNumber): Tile => (found.has(who) ? { look: "first full", value: `${found.get(who)}` } : { look: moment.mining[who] ? "first outlined" : "" });
+  const tileOf = (who: ParticipantNumber): Tile => (found.has(who) ? { look: "first tinted", value: `×${found.get(who)}` } : { look: moment.mining[who] ? "first outlined" : "" });
   const newest = (
     <>
-      <Name run={run} who={miner} /> found block {height}, with {counted(payments.length, "payment")}
+      <Name run={run} who={miner} /> found block {height}
+      {payments.length > 0 && `, with ${counted(payments.length, "payment")}`}
     </>
   );
   const note = (
     <>
       <i className="swatch first outlined" /> mining: {moment.mining.filter(Boolean).length} of {presentIn(moment).length}
-      <i className="swatch first full" /> with blocks in the chain: {found.size}
+      <i className="swatch first tinted" /> with blocks in the chain: {found.size}
     </>
   );
   return (
     <Figure title={height === 0 ? "Who finds the first block?" : newest} note={note}>
-      <BlockRow run={run} blocks={height === 0 ? chain : chain.slice(1)} look="first" />
+      <BlockRow run={run} blocks={chain} look="first" />
       <Crowd {...props} tileOf={tileOf} />
     </Figure>
   );

@@ -47,7 +47,7 @@ export function Paid({ run, payment }: { run: Run; payment: PaymentNumber }): Re
 }
 
 export interface Tile {
-  /** Classes: a colour of the style sheet, and "full" or "outlined". */
+  /** Classes: a colour of the style sheet, and "full", "tinted" or "outlined". */
   look?: string;
   value?: string;
 }
@@ -105,7 +105,7 @@ export function BlockRow({ run, blocks, look, longest, payment }: RowProps): Rea
     <ul className={`block-row ${look}`}>
       {hidden > 0 && (
         <li className="earlier">
-          <b>{hidden}</b> <span>earlier</span> {all.slice(0, hidden).some(hasPayment) && mark}
+          <b>…</b> <span>{hidden} more</span> {all.slice(0, hidden).some(hasPayment) && mark}
         </li>
       )}
       {all.slice(hidden).map((block, index) => (

@@ -14,7 +14,7 @@ function Secret(props: PictureProps & { team: Team }): ReactNode {
   const { leader, payment, ofClass, secretBlocks } = raceOf(props, team);
   const lead = secretBlocks - ofClass.length;
   const longest = Math.max(secretBlocks, ofClass.length);
-  const tileOf = (who: ParticipantNumber): Tile => ({ look: team.members.includes(who) ? "second full" : moment.mining[who] ? "first outlined" : "" });
+  const tileOf = (who: ParticipantNumber): Tile => ({ look: team.members.includes(who) ? "second tinted" : moment.mining[who] ? "first outlined" : "" });
   const classShare = moment.mining.every((mines, who) => !mines || team.members.includes(who)) ? "nobody mines" : `${shareText(1 - team.share / 1000)} of mining`;
   const title = (
     <>
@@ -55,7 +55,7 @@ function Published(props: PictureProps & { publication: Publication }): ReactNod
     <Figure title={title} note={note || "Every phone follows the longest valid chain that it knows."}>
       <Lane {...both} blocks={ofClass} look={hasWon ? "first undone" : "first"} title={`Class: ${ofClass.length}`} detail={hasWon && ofClass.length > 0 ? "undone" : ""} />
       <Lane {...both} blocks={ofTeam} look="second" title={`Team: ${ofTeam.length}`} detail={`followed by ${converts.length}`} />
-      <Crowd {...props} tileOf={(who) => ({ look: converts.includes(who) ? "second full" : "first full" })} />
+      <Crowd {...props} tileOf={(who) => ({ look: converts.includes(who) ? "second tinted" : "first tinted" })} />
     </Figure>
   );
 }
