@@ -50,15 +50,16 @@ async function turnTo(task: number): Promise<void> {
   await until(() => phones.every((phone) => phone.view().status?.task === task));
 }
 
-/** Tries nonces by hand until the phone has this height, so that it finds no block too many. */
-const mineTo = (phone: Device, height: number): Promise<void> =>
-  until(() => {
-    for (let attempt = 0; attempt < 1000 && heightOf(phone) < height; attempt += 1) phone.act({ kind: "attempt" });
-    return heightOf(phone) >= height;
-  });
+async function mineTo(phone: Device, height: number): Promise<void> {
+  if (heightOf(phone) >= height) return;
+  mine([phone], true);
+  await until(() => heightOf(phone) >= height);
+  mine([phone], false);
+}
 
 async function settle(): Promise<void> {
   mine(phones, false);
+  await sleep(1000);
   await mineTo(phones[0], Math.max(...phones.map(heightOf)) + 1);
   await until(() => tipsOf(phones).size === 1);
 }
@@ -77,7 +78,7 @@ async function bankAndPayments(): Promise<void> {
 
 async function miningAndCheats(): Promise<void> {
   await turnTo(3);
-  await teacher.ask({ kind: "pace", seconds: 3 });
+  await teacher.ask({ kind: "pace", seconds: 2 });
   mine(phones.filter((_, seat) => seat % 5 > 0), true);
   await until(() => heightOf(phones[0]) >= 7);
   await shoot("mining", /found block/);
@@ -102,10 +103,15 @@ async function cut(): Promise<void> {
   await shoot("hint", "Nobody is mining");
   const { students } = (await teacher.ask({ kind: "split" })).state;
   const [near, far] = [false, true].map((side) => phones[students.findIndex(({ isBeyondSplit }) => isBeyondSplit === side)]);
-  const height = heightOf(near) + 3;
+  let height = heightOf(near) + 3;
   await shoot("just-cut", "is cut in two");
   await pay(far, 6);
-  await Promise.all([mineTo(near, height), mineTo(far, height)]);
+  // A phone may find one block more before it stops.
+  do {
+    height = Math.max(height, heightOf(near), heightOf(far));
+    await Promise.all([mineTo(near, height), mineTo(far, height)]);
+  } while (heightOf(near) !== heightOf(far));
+  height = heightOf(near);
   await until(() => phones.every((phone) => heightOf(phone) === height));
   await shoot("cut", "two ledgers");
   await teacher.ask({ kind: "heal" });

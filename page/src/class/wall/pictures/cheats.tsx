@@ -42,7 +42,7 @@ export function CheatsPicture({ run }: PictureProps): ReactNode {
   const title = `${counted(cheaters, "student")} tried ${counted(attempts.length, "cheat")}: ${stopped.length} stopped`;
   const note = newest && (
     <>
-      Newest: <Names run={run} students={newest.refusers} most={2} /> stopped <Name run={run} who={newest.who} />.
+      Newest: <Names run={run} students={newest.refusers} /> stopped <Name run={run} who={newest.who} />.
     </>
   );
   return (

@@ -15,7 +15,7 @@ function wordsOf(run: Run, { stage, sides, waiting, gone }: Cut): { title: strin
   const hasBlocks = sides.some(({ blocks }) => blocks.length > 0);
   if (stage === "cut") return { title: hasBlocks ? "Two networks, two ledgers" : "The network is cut in two", note: "No side hears what the other one pays or mines." };
   if (stage === "tied")
-    return { title: "Healed, but both ledgers stay", note: "They are equally long, so each phone keeps the one that it had first. The next block decides." };
+    return { title: "Healed, but both ledgers stay", note: "Both are equally long, so each phone keeps its own. The next block decides." };
   if (stage === "healing") return { title: "Healed: the longer ledger spreads", note: "Each phone checks it, and then drops its own blocks." };
   if (undone.length === 0) return { title: "Healed, and no block is undone", note: "The sides had no rival blocks. Cut again, and let both mine." };
   const note = (
@@ -51,7 +51,7 @@ export function CutPicture(props: PictureProps): ReactNode {
           key={side}
           {...{ run, blocks, longest }}
           look={isUndone ? `${looks[side]} undone` : looks[side]}
-          title={counted(blocks.length, "block")}
+          title={`+${blocks.length} ${blocks.length === 1 ? "block" : "blocks"}`}
           detail={isUndone ? "undone" : students.length > 0 ? counted(students.length, "student") : ""}
         />
       ))}

@@ -14,12 +14,12 @@ export function EndingPicture(props: PictureProps): ReactNode {
     [blocks, "block mined", `blocks by ${counted(miners, "miner")}`, "A block is hard to make, and easy to check."],
     [cheats, "cheat tried", "cheats tried", "Every phone checks every rule."],
     [undone, "block undone", "blocks undone", "The chain with the most work wins."],
-    [takenBack, "payment taken back", "payments taken back", "A majority of the miners can undo a payment."],
+    [takenBack, "payment taken back", "payments taken back", "Most of the hash rate can undo a payment."],
   ];
   return (
     <>
       <h2>{counted(students, "student")} kept a ledger without a bank</h2>
-      <ul className="tally">
+      <ul className="tally summary-rows">
         {rows.map(([count, one, many, lesson]) => (
           <li key={lesson}>
             <b className="count">{count}</b> <b>{count === 1 ? one : many}</b> <p>{lesson}</p>

@@ -11,7 +11,10 @@ export function MiningPicture(props: PictureProps): ReactNode {
   const chain = commonChain(props);
   const { miner, height, payments } = run.blocks[chain[chain.length - 1]];
   const found = new Map(tally(minersOf(run, chain)));
-  const tileOf = (who: ParticipantNumber): Tile => (found.has(who) ? { look: "first tinted", value: `×${found.get(who)}` } : { look: moment.mining[who] ? "first outlined" : "" });
+  const tileOf = (who: ParticipantNumber): Tile => {
+    const look = moment.mining[who] ? "first outlined" : "first";
+    return found.has(who) ? { look: `${look} tinted`, value: `×${found.get(who)}` } : { look };
+  };
   const newest = (
     <>
       <Name run={run} who={miner} /> found block {height}

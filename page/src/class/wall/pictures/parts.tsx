@@ -14,15 +14,17 @@ export type PictureProps = WallProps & Scene;
 const namedMax = 42;
 /** The most blocks in a row. */
 const blocksMax = 6;
+const listedCharactersMax = 26;
 
 export function Name({ run, who }: { run: Run; who: Owner | null }): ReactNode {
   return typeof who === "number" && who < run.world.participants.length ? <bdi>{run.world.participants[who].name}</bdi> : "somebody";
 }
 
-/** "Mina, Jonas and 3 more". Each student is named once. */
-export function Names({ run, students, most = 3 }: { run: Run; students: ParticipantNumber[]; most?: number }): ReactNode {
+/** "Mina, Jonas and 3 more": as many names as fit half a line, and each once. */
+export function Names({ run, students }: { run: Run; students: ParticipantNumber[] }): ReactNode {
   const all = Array.from(new Set(students));
-  const named = all.slice(0, most);
+  const lengthOf = (count: number): number => all.slice(0, count).map((who) => run.world.participants[who].name).join(", ").length;
+  const named = all.slice(0, listedCharactersMax).filter((_, index) => index === 0 || lengthOf(index + 1) <= listedCharactersMax);
   return (
     <>
       {named.map((who, index) => (
@@ -31,7 +33,7 @@ export function Names({ run, students, most = 3 }: { run: Run; students: Partici
           <Name run={run} who={who} />
         </Fragment>
       ))}
-      {all.length > most && ` and ${all.length - most} more`}
+      {all.length > named.length && ` and ${all.length - named.length} more`}
     </>
   );
 }
@@ -58,16 +60,17 @@ interface CrowdProps extends WallProps {
   choose?: (who: ParticipantNumber) => void;
 }
 
-/** A tile for each student, always in the same order. */
+/** A tile for each student, in the order of the seats. Tiles that have no name and cannot be chosen are grouped by their looks. */
 export function Crowd({ wall: { state, present }, tileOf, choose }: CrowdProps): ReactNode {
   const students = state.students.flatMap(({ name, isRemoved }, seat) => (isRemoved ? [] : [{ name, who: participantNumber(seat) }]));
   const isNamed = students.length <= namedMax;
   const columns = isNamed ? Math.min(6, Math.ceil(Math.sqrt(students.length))) : Math.ceil(Math.sqrt((choose ? 1 : 4) * students.length));
   const size = { "--columns": columns, "--rows": Math.ceil(students.length / columns) } as CSSProperties;
+  const tiles = students.map((student) => ({ ...student, look: "", ...tileOf(student.who) }));
+  if (!isNamed && !choose) tiles.sort((one, other) => (one.look === other.look ? 0 : one.look < other.look ? 1 : -1));
   return (
     <ul className={isNamed ? "crowd" : "crowd nameless"} style={size}>
-      {students.map(({ name, who }) => {
-        const { look = "", value } = tileOf(who);
+      {tiles.map(({ name, who, look, value }) => {
         const content = (
           <>
             <bdi className={isNamed ? undefined : "unseen"}>{name}</bdi> {value && <b>{value}</b>}
@@ -99,7 +102,7 @@ export function BlockRow({ run, blocks, look, longest, payment }: RowProps): Rea
   const all = typeof blocks === "number" ? Array.from({ length: blocks }, () => null) : blocks.map((block) => run.blocks[block]);
   const length = longest ?? all.length;
   const hidden = length > blocksMax ? Math.min(all.length, length - blocksMax + 1) : 0;
-  const hasPayment = (block: (typeof all)[number]): boolean => payment !== undefined && block !== null && block.payments.includes(payment);
+  const hasPayment = (block: (typeof all)[number]): boolean => payment !== undefined && block?.payments.includes(payment) === true;
   const mark = <i role="img" aria-label="has the payment" />;
   return (
     <ul className={`block-row ${look}`}>

@@ -45,14 +45,14 @@ function Published(props: PictureProps & { publication: Publication }): ReactNod
       The team of <Name run={run} who={leader} /> {deed}
     </>
   );
-  const note = payment !== undefined && fate && (
+  const note = payment === undefined || !fate ? "Every phone follows the longest valid chain that it knows." : (
     <>
       <i className="swatch payment full round" /> “<Paid run={run} payment={payment} />” {fates[fate]}.
     </>
   );
   const both = { run, payment, longest: ofTeam.length };
   return (
-    <Figure title={title} note={note || "Every phone follows the longest valid chain that it knows."}>
+    <Figure title={title} note={note}>
       <Lane {...both} blocks={ofClass} look={hasWon ? "first undone" : "first"} title={`Class: ${ofClass.length}`} detail={hasWon && ofClass.length > 0 ? "undone" : ""} />
       <Lane {...both} blocks={ofTeam} look="second" title={`Team: ${ofTeam.length}`} detail={`followed by ${converts.length}`} />
       <Crowd {...props} tileOf={(who) => ({ look: converts.includes(who) ? "second tinted" : "first tinted" })} />
