@@ -128,6 +128,12 @@ void test("a payment is taken back only when the class follows a chain without i
   assert.ok(!publicationsOf(raceScene(...won, ...allFollow(4, four))).some(isTakenBack));
 });
 
+void test("a block of the class that only the leader has yet is not taken for the team's", () => {
+  const events = [tip(1, alice, one), fault(2, "publication", alice), ...allFollow(2, three)];
+  const [publication] = publicationsOf(sceneOf({ events, blocks: raceBlocks, payments }));
+  assert.deepEqual([publication.ofClass, publication.ofTeam, isTakenBack(publication)], [[one], [two, three], true]);
+});
+
 function wallAt(task: number, state: Partial<ClassState> = {}, racing: Team | null = null): Wall {
   return { state: { task, isPaused: false, cuts: [], students: [], bankPayments: [], ...state } as ClassState, team: racing } as Wall;
 }

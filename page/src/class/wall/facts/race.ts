@@ -5,7 +5,7 @@ import type { Run } from "../../../moment";
 import { participantNumber } from "../../../numbers";
 import type { BlockNumber, EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
 import type { Team } from "../../protocol";
-import { branchesOf, commonChain, fatesIn, paymentsOf, presentIn, sceneBefore, tipOf, type Fate, type Scene } from "./chains";
+import { branchesOf, commonChain, fatesIn, paymentsOf, sceneBefore, type Fate, type Scene } from "./chains";
 
 export interface Race {
   leader: ParticipantNumber;
@@ -40,10 +40,10 @@ export function raceOf(scene: Scene, team: Team): Race & { secretBlocks: number 
   return { leader, payment, ofClass, secretBlocks: Math.max(0, team.height - team.forkHeight) };
 }
 
-/** The first tip of the leader, from the publication on, that is higher than this block. */
-function publishedTip({ run, moment }: Scene, leader: ParticipantNumber, rival: BlockNumber): BlockNumber | undefined {
+/** The room records a publication first, and then the new tip of the leader. */
+function publishedTip({ run, moment }: Scene, leader: ParticipantNumber): BlockNumber | undefined {
   const later = run.events.slice(moment.events).flatMap((event) => (event.kind === "tip" && event.who === leader ? [event.block] : []));
-  return [moment.tips[leader], ...later].find((tip) => run.blocks[tip].height > run.blocks[rival].height);
+  return later.find((tip) => run.blocks[tip].height > run.blocks[moment.tips[leader]].height);
 }
 
 function publicationOf(scene: Scene, event: EventOf<"fault">): Publication[] {
@@ -51,10 +51,9 @@ function publicationOf(scene: Scene, event: EventOf<"fault">): Publication[] {
   const leader = event.participants?.at(0);
   if (leader === undefined) return [];
   const before = sceneBefore(run, event);
-  const classTip = tipOf(before, presentIn(before.moment).filter((who) => who !== leader));
-  const teamTip = publishedTip(before, leader, classTip);
+  const teamTip = publishedTip(before, leader);
   if (teamTip === undefined) return [];
-  const [ofClass, ofTeam] = branchesOf(run, classTip, teamTip);
+  const [ofClass, ofTeam] = branchesOf(run, before.moment.tips[leader], teamTip);
   const payment = targetOf(before, leader, ofClass);
   const hasWon = commonChain(scene).includes(ofTeam[0]);
   return [{ leader, payment, ofClass, ofTeam, hasWon, fate: payment === undefined ? undefined : fatesIn(scene)(payment) }];
