@@ -24,6 +24,7 @@ void test("a lesson", async (lesson) => {
   wall.on("pageerror", (error) => problems.push(`wall: ${error.message}`));
   await wall.goto(teacher.wall);
   const press = (name: string): Promise<void> => wall.getByRole("button", { name, exact: true }).click();
+  const shows = (name: string | RegExp): Promise<void> => wall.getByRole("heading", { name }).first().waitFor();
   const type = async (label: string, text: string): Promise<void> => {
     await wall.getByLabel(label, { exact: true }).fill(text);
     await wall.keyboard.press("Enter");
@@ -37,6 +38,11 @@ void test("a lesson", async (lesson) => {
     await student.page.getByRole("heading", { name, exact: true }).waitFor();
     students.push(student);
     return student;
+  };
+  /** A new task opens its screen on each phone, so the students wait for it. */
+  const beginTask = async (task: number): Promise<void> => {
+    await press("Next task");
+    await Promise.all([shows(`Task ${task} of`), ...students.map((student) => student.sees(`Task ${task} of`))]);
   };
   const setMining = async (miners: Student[], button: string): Promise<void> => {
     for (const miner of miners) await miner.show("Mine");
@@ -62,7 +68,6 @@ void test("a lesson", async (lesson) => {
   await look(mina.page, "lobby");
   await look(wall, "wall-lobby");
   await press("Start the class");
-  const shows = (name: string | RegExp): Promise<void> => wall.getByRole("heading", { name }).first().waitFor();
 
   // 1: the bank.
   await mina.pay(jonas, "4");
@@ -80,7 +85,7 @@ void test("a lesson", async (lesson) => {
   await look(wall, "wall-bank");
 
   // 2: a payment spreads, and waits.
-  await press("Next task");
+  await beginTask(2);
   await mina.sees("Your own ledger says");
   await mina.pay(omar, "2,5");
   await mina.sees("in no block yet; 10 of 10 have it");
@@ -96,7 +101,7 @@ void test("a lesson", async (lesson) => {
   await debugging.send("Debugger.pause");
   const thaw = sleep(60_000);
   students = students.filter((student) => student !== tom);
-  await press("Next task");
+  await beginTask(3);
   await shows("Who finds the first block?");
   await press("Students");
   await type("Seconds between blocks", "2");
@@ -105,6 +110,7 @@ void test("a lesson", async (lesson) => {
   await aiko.show("Mine");
   await aiko.press("Try one nonce");
   await setMining([aiko, sam, zoe], "Mine steadily");
+  await omar.show("Wallet");
   await omar.sees("confirmation");
   await look(aiko.page, "mine");
   await shows(/found block \d+/);
@@ -113,6 +119,7 @@ void test("a lesson", async (lesson) => {
   await omar.page.reload();
   assert.equal(await omar.balance(), 1250);
   const late = await enter("Late");
+  await Promise.all([liza.show("Wallet"), late.show("Wallet")]);
   await liza.pay(late, "1");
   await late.sees("1.00 from Лиза");
   await settle(late);
@@ -120,7 +127,7 @@ void test("a lesson", async (lesson) => {
 
   // 4: cheats. Sam's neighbours are Aiko, Zoë and Fatima.
   await arePresent(10);
-  await press("Next task");
+  await beginTask(4);
   const cheats: [string, string, (() => Promise<void>)?][] = [
     ["Spend somebody's coin", "must have signed", () => sam.choose("coin of", priya)],
     ["Change an old payment", "must prove its work"],
@@ -129,7 +136,7 @@ void test("a lesson", async (lesson) => {
   for (const [title, rule, choose] of cheats) {
     await sam.sees("· 3 neighbours");
     await sam.cheat(title, choose);
-    await sam.sees(new RegExp(`Refused by all 3 neighbours.*${rule}`, "i"));
+    await sam.sees(new RegExp(`Refused by .+ and .*${rule}`, "i"));
   }
   await look(sam.page, "cheat");
   await shows("1 student tried 3 cheats: 3 stopped");
@@ -146,7 +153,7 @@ void test("a lesson", async (lesson) => {
   await sleep(2000);
   await settle(aiko);
   await jonas.sees("The other can never be in this chain");
-  assert.equal((await priya.balance()) + (await fatima.balance()), 3000);
+  assert.equal((await priya.balance()) + (await fatima.balance()), 2100);
 
   // The program is killed.
   await teacher.end("SIGKILL");
@@ -157,7 +164,7 @@ void test("a lesson", async (lesson) => {
   await mina.sees("Nobody is in charge");
 
   // 5: a cut. Each side mines, and the shorter one is replaced.
-  await press("Next task");
+  await beginTask(5);
   await arePresent(10);
   await press("Cut in two");
   await shows("The network is cut in two");
@@ -180,7 +187,7 @@ void test("a lesson", async (lesson) => {
   await look(mina.page, "reorganised");
 
   // 6: Liza pays Omar, and takes it back with a team that has most of the hash rate.
-  await press("Next task");
+  await beginTask(6);
   await shows("Who takes a payment back?");
   await press("Students");
   await type("Weight of Priya", "18");

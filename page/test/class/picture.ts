@@ -28,7 +28,7 @@ try {
   await mina.press("Mine steadily");
   for (const phone of phones) phone.act({ kind: "mine", isOn: true });
   while (tipsOf(phones).size !== 2 || phones.some((phone) => (phone.view().ledger?.height ?? 0) < 2)) await sleep(200);
-  await sleep(1500);
+  await wall.getByText("Two networks, two ledgers").waitFor();
   const pictures = await Promise.all([wall, mina.page].map(async (page) => (await page.screenshot()).toString("base64")));
   const both = await browser.newPage({ viewport: { width: 1120 + 375 + 6, height: 667 } });
   const images = pictures.map((png) => `<img src="data:image/png;base64,${png}">`);
