@@ -20,7 +20,7 @@ try {
   for (const [index, phone] of phones.entries()) await teacher.ask({ kind: "rename", student: phone.view().key, name: names[index] });
   await teacher.ask({ kind: "start" });
   await teacher.ask({ kind: "task", task: 5 });
-  await teacher.ask({ kind: "pace", seconds: 8 });
+  await teacher.ask({ kind: "pace", seconds: 4 });
   await teacher.ask({ kind: "split" });
   const wall = await browser.newPage({ viewport: { width: 1120, height: 667 } });
   await wall.goto(teacher.wall);
