@@ -79,7 +79,9 @@ void test("two teachers hold classes through Caddy from browsers alone, and the 
   for (const [index, { wall, phone }] of classes.entries()) {
     await eventually(async () => assert.ok((await heightOn(phone)) > heights[index]));
     await wall.getByText("The server does not answer").waitFor({ state: "detached" });
+    await wall.locator("header").getByText(address.slice(0, -1)).waitFor();
     await wall.reload();
+    await press(wall, "Students");
     const [download] = await Promise.all([wall.waitForEvent("download"), press(wall, "Save ledger")]);
     assert.ok(Number(/height +(\d+)/.exec(command("verify", await download.path()))?.[1]) > heights[index]);
   }

@@ -1,14 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // How students get in, and what to try if they cannot.
 import qrcode from "qrcode-generator";
-import { useEffect, useMemo, useState, type ReactNode } from "react";
-import { ClassOnServer, firstPage, isOnServer } from "../rooms/wall";
+import { createContext, useContext, useEffect, useMemo, useState, type ReactNode } from "react";
+import { ClassOnServer, isOnServer } from "../rooms/wall";
 import type { WallProps } from "./fields";
 
 /** ISO/IEC 18004 asks for this many white modules around a code. */
 const quietZone = 4;
 /** If no phone has connected within this time, the advice opens by itself. */
 const patienceMilliseconds = 45_000;
+
+/** Makes another address of the laptop the first one. */
+export const ChooseAddress = createContext<(address: string) => void>(() => undefined);
+
+/** An address without what a browser adds by itself. */
+export const addressText = (address: string): string => address.replace(/^http:\/\/|^https:\/\/(?=[^:]*$)|\/$/g, "");
 
 function QrCode({ text }: { text: string }): ReactNode {
   const { size, path } = useMemo(() => {
@@ -28,15 +34,14 @@ function QrCode({ text }: { text: string }): ReactNode {
 }
 
 export function Invitation({ wall }: WallProps): ReactNode {
-  const { visits, state } = wall;
-  const addresses = isOnServer ? [firstPage] : wall.addresses;
-  const [chosen, choose] = useState("");
+  const { addresses, visits, state } = wall;
+  const choose = useContext(ChooseAddress);
   const [hasWaited, setWaited] = useState(false);
   useEffect(() => {
     const timer = setTimeout(() => setWaited(true), patienceMilliseconds);
     return () => clearTimeout(timer);
   }, []);
-  const address = addresses.includes(chosen) ? chosen : addresses.at(0);
+  const address = addresses.at(0);
   const others = addresses.filter((each) => each !== address);
   return (
     <section className="card invitation" aria-label="Invitation">
@@ -45,7 +50,7 @@ export function Invitation({ wall }: WallProps): ReactNode {
           <QrCode text={`${address}#${state.code}`} />
           <p>
             <span className="soft">Scan it, or open</span>
-            <strong>{address.replace(/^http:\/\/|^https:\/\/(?=[^:]*$)|\/$/g, "")}</strong>
+            <strong>{addressText(address)}</strong>
             <span className="soft">and type the code</span>
             <strong className="code">{state.code}</strong>
           </p>

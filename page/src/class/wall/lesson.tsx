@@ -7,7 +7,7 @@ import { useKeys } from "../../keys";
 import { endTask, firstTaskOf, tasks } from "../tasks";
 import { isCut } from "./facts/hints";
 import { Field, SaveButtons, typedNumber, type WallProps } from "./fields";
-import { Invitation } from "./invitation";
+import { addressText, Invitation } from "./invitation";
 import { SplitButton } from "./links";
 import { TaskPicture } from "./pictures/picture";
 import { Students } from "./students";
@@ -72,7 +72,7 @@ function Entrance({ wall: { addresses, state }, open }: WallProps & { open: () =
     <button type="button" className="plain entrance" title="Show the QR code" onClick={open}>
       {state.isDoorOpen ? (
         <>
-          <bdi>{addresses.at(0)?.replace(/^http:\/\/|\/$/g, "")}</bdi> <span className="soft">code</span> <code>{state.code}</code>
+          <bdi>{addressText(addresses.at(0) ?? "")}</bdi> <span className="soft">code</span> <code>{state.code}</code>
         </>
       ) : (
         <span className="soft">No new students may join</span>

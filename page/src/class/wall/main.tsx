@@ -2,10 +2,11 @@
 // The page on the wall of a class, with the teacher's controls.
 import "../../style.css";
 import "../../page.css";
-import { useSyncExternalStore, type ReactNode } from "react";
+import { useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
 import { Problem } from "../../problem";
 import { openRoot } from "../../root";
-import { isOnServer, ServerSilence, takeSecret } from "../rooms/wall";
+import { firstPage, isOnServer, ServerSilence, takeSecret } from "../rooms/wall";
+import { ChooseAddress } from "./invitation";
 import { Lesson } from "./lesson";
 import { Lobby } from "./lobby";
 import { Watch } from "./watch";
@@ -17,9 +18,14 @@ const silence = {
 };
 
 function WallPage({ watch }: { watch: Watch }): ReactNode {
-  const { wall, shown, isSilent, failure } = useSyncExternalStore(watch.subscribe, watch.state);
+  const { wall: told, shown, isSilent, failure } = useSyncExternalStore(watch.subscribe, watch.state);
+  const [chosen, choose] = useState("");
+  const wall = useMemo(
+    () => told && { ...told, addresses: isOnServer ? [firstPage] : [...told.addresses].sort((one, other) => Number(other === chosen) - Number(one === chosen)) },
+    [told, chosen],
+  );
   return (
-    <>
+    <ChooseAddress.Provider value={choose}>
       {wall?.state.owners === 0 && <Lobby wall={wall} command={watch.command} />}
       {wall && shown && <Lesson wall={wall} command={watch.command} {...shown} />}
       {isSilent && (isOnServer ? <ServerSilence /> : <Problem failure={silence}>{null}</Problem>)}
@@ -30,7 +36,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
           </button>
         </Problem>
       )}
-    </>
+    </ChooseAddress.Provider>
   );
 }
 

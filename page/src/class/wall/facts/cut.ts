@@ -38,7 +38,7 @@ function later(scene: Scene, { blocks }: Side, healing: Event): Side {
   const isBetter = (tip: BlockNumber, best: BlockNumber): boolean => run.blocks[tip].height > run.blocks[best].height && isAncestor(run.blocks, blocks[0], tip);
   const head = Array.from(tips).reduce((best, tip) => (isBetter(tip, best) ? tip : best), blocks[blocks.length - 1]);
   const students = followersOf(scene, blocks[0]);
-  const isUndone = students.length === 0 && scene.moment.running.includes(true);
+  const isUndone = students.length === 0;
   return { students, blocks: chainTo(run.blocks, head).slice(run.blocks[blocks[0]].height), isUndone };
 }
 
@@ -52,7 +52,8 @@ export function cutOf(scene: Scene, isCut: boolean): Cut | null {
   const healing = run.events.findLast((event) => isFault(event, "heal", "reconnect", "split", "disconnect"));
   if (!healing || !isFault(healing, "heal", "reconnect")) return null;
   const sides = sidesIn(sceneBefore(run, healing)).map((side) => later(scene, side, healing));
-  if (sides.length === 0) return null;
+  // With nobody present, as just after a restart, it is not known who follows which side.
+  if (sides.length === 0 || !scene.moment.running.includes(true)) return null;
   const isOpen = sides.every(({ students }) => students.length > 0);
   const undone = paymentsOf(run, sides.flatMap(({ blocks, isUndone }) => (isUndone ? blocks : [])));
   const fateOf = fatesIn(scene);

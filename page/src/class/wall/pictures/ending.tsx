@@ -18,7 +18,7 @@ export function EndingPicture(props: PictureProps): ReactNode {
   ];
   return (
     <>
-      <h2>{counted(students, "student")} kept a ledger without a bank</h2>
+      <h2>{counted(students, "participant")} kept a ledger without a bank</h2>
       <ul className="tally summary-rows">
         {rows.map(([count, one, many, lesson]) => (
           <li key={lesson}>
