@@ -175,7 +175,8 @@ class ServiceTest(ProgramTest):
     def setUp(self):
         super().setUp()
         for unit in (DEPLOY / "systemd").iterdir():
-            (self.folder / unit.name).write_text(unit.read_text().replace("ExecStart=bezant ", f"ExecStart={os.environ['BEZANT']} "))
+            text = unit.read_text().replace("ExecStart=bezant ", f"ExecStart={os.environ['BEZANT']} ")
+            (self.folder / unit.name).write_text(text)
         self.unit = self.folder / "bezant.service"
 
     def analyze(self, *words):

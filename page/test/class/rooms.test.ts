@@ -32,6 +32,11 @@ async function visitor(browser: Browser, address: string, width: number): Promis
   return page;
 }
 
+async function typeCode(phone: Page, code: string): Promise<void> {
+  await phone.getByLabel("Code on the wall").fill(code.toLowerCase());
+  await press(phone, "Join a class");
+}
+
 const heightOn = async (phone: Page): Promise<number> => Number(/\d+/.exec(await phone.locator("[data-tip]").innerText()));
 
 void test("two teachers hold classes through Caddy from browsers alone, and the server is killed once", async (context) => {
@@ -53,8 +58,7 @@ void test("two teachers hold classes through Caddy from browsers alone, and the 
     await look(wall, "rooms-lobby");
     // One student scans the QR code, and the other types the address.
     const phone = await visitor(browser, name === "Ann" ? `${address}#${code}` : address, 375);
-    if (name === "Ben") await phone.getByRole("link", { name: "Join a class" }).click();
-    if (name === "Ben") await phone.getByLabel("code on the wall").fill(code.toLowerCase());
+    if (name === "Ben") await typeCode(phone, code);
     await phone.getByLabel("your name").fill(name);
     await press(phone, "Join");
     await phone.getByText("You are in").waitFor();
@@ -91,6 +95,14 @@ void test("two teachers hold classes through Caddy from browsers alone, and the 
   await press(ben.wall, `Forget ${ben.code}`);
   await ben.wall.goBack();
   await ben.wall.getByText("This link opens no class").waitFor();
+  // A student who types the address gets into a second class, and back into the first.
+  await ben.phone.goto(address);
+  await typeCode(ben.phone, ann.code);
+  await press(ben.phone, "Join");
+  await ann.wall.getByText("3 students").first().waitFor();
+  await ben.phone.goto(address);
+  await typeCode(ben.phone, ben.code);
+  await ben.phone.locator("[data-tip]").waitFor();
   await ann.wall.goto(address);
   await ann.wall.getByRole("link", { name: `Wall of ${ann.code}` }).click();
   await press(ann.wall, "Students");

@@ -28,7 +28,7 @@ function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations
 function Outcome(props: ScreenProps & { name: Cheat["name"] }): ReactNode {
   const { cheat } = props.view;
   return (
-    <p role="status" className="impossible">
+    <p role="status" className={props.name === "team" ? "verdict" : "impossible"}>
       {cheat?.name === props.name && outcomeOf(props, cheat)}
     </p>
   );
@@ -86,7 +86,7 @@ function TeamCard(props: ScreenProps): ReactNode {
         {!isIn && (team ? button("follow", "Join the team") : button("lead", "Take my last payment back"))}
       </div>
       <NewestPayment {...props} />
-      {alert ?? <Outcome {...props} name="team" />}
+      {leads && (view.secretHeight ?? 0) > ledger.height ? <p className="verdict">You are ahead, and can publish.</p> : (alert ?? <Outcome {...props} name="team" />)}
     </section>
   );
 }

@@ -86,9 +86,10 @@ function Standing({ confirmations, waits, heard }: OwnPayment & { heard: string 
   return <span className="soft">in no block yet{heard}</span>;
 }
 
-/** The newest payment to or from a classmate. It has a line also while there is none, so nothing below it moves. */
+/** The newest payment of a team's leader, or else of this student, or else to this student. It has a line also while there is none, so nothing below it moves. */
 export function NewestPayment(props: ScreenProps): ReactNode {
-  const payment = props.ledger.payments.find(({ other }) => other !== props.self);
+  const all = props.ledger.payments.filter(({ other }) => other !== props.self);
+  const payment = all.find(({ isOut, other }) => !isOut && other === props.status.team?.leader) ?? all.find(({ isOut }) => isOut) ?? all.at(0);
   return (
     <ul className="lines" aria-label="Your newest payment">
       <Line left={payment ? titleOf(props, payment) : "You have no payment yet."}>{payment && <Standing {...payment} heard="" />}</Line>

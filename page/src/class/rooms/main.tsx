@@ -9,6 +9,7 @@ import { ask, failureOf } from "../../program";
 import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
 import { sentence } from "../../texts";
+import { codeOf } from "../phone/visits";
 import { addOwnClass, forgetOwnClass, type OwnClass, ownClasses } from "./own_classes";
 
 /** The wall finds the secret of a class that this browser keeps. So the browser's history and its suggestions do not show it. */
@@ -17,8 +18,29 @@ const wallOf = ({ code, secret }: OwnClass): string => `wall/#${ownClasses().som
 async function makeClass(password: string): Promise<void> {
   authorize(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`teacher:${password.trim()}`)))}`);
   const made = await ask<OwnClass>("api/rooms", {});
-  addOwnClass(made);
+  addOwnClass({ ...made, made: Date.now() });
   location.assign(wallOf(made));
+}
+
+/** Asks for the code here, since the phone's page goes back to the last class if it is given none. */
+function Students(): ReactNode {
+  const [code, setCode] = useState("");
+  return (
+    <section className="card">
+      <h2>Students</h2>
+      <form
+        onSubmit={(event) => {
+          event.preventDefault();
+          location.assign(`join/#${encodeURIComponent(codeOf(code))}`);
+        }}
+      >
+        <input aria-label="Code on the wall" placeholder="code on the wall" required autoComplete="off" autoCapitalize="characters" spellCheck={false} value={code} onChange={({ target }) => setCode(target.value)} />
+        <button type="submit" className="primary">
+          Join a class
+        </button>
+      </form>
+    </section>
+  );
 }
 
 function Teachers(): ReactNode {
@@ -58,6 +80,7 @@ function Teachers(): ReactNode {
           <li key={one.code}>
             <a href={wallOf(one)}>
               Wall of <span translate="no">{one.code}</span>
+              {one.made && `, made on ${new Date(one.made).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" })}`}
             </a>
             <button type="button" className="plain link soft" onClick={() => forget(one.code)}>
               Forget<span className="unseen"> {one.code}</span>
@@ -79,12 +102,7 @@ openRoot()(
       <Logo /> Bezant
     </h1>
     <p>A class in which each phone keeps the blockchain, pays, mines and cheats.</p>
-    <section className="card">
-      <h2>Students</h2>
-      <a className="button" href="join/">
-        Join a class
-      </a>
-    </section>
+    <Students />
     <Teachers />
   </main>,
 );

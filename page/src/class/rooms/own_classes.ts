@@ -6,17 +6,22 @@ import { recall } from "../../storage";
 export interface OwnClass {
   code: string;
   secret: string;
+  /** When, in milliseconds. Only the browser keeps that. */
+  made?: number;
 }
 
 const key = "bezant-own-classes";
 
 export function ownClasses(): OwnClass[] {
-  return Array.from(new URLSearchParams(recall("localStorage", key) ?? ""), ([code, secret]) => ({ code, secret }));
+  return Array.from(new URLSearchParams(recall("localStorage", key) ?? ""), ([code, text]) => {
+    const [secret, made] = text.split(" ");
+    return { code, secret, made: Number(made) || undefined };
+  });
 }
 
 function keep(classes: OwnClass[]): void {
   try {
-    localStorage.setItem(key, new URLSearchParams(classes.map(({ code, secret }) => [code, secret])).toString());
+    localStorage.setItem(key, new URLSearchParams(classes.map(({ code, secret, made = 0 }) => [code, `${secret} ${made}`])).toString());
   } catch {
     // The list stays as it was, and the secret link still opens the new class.
   }

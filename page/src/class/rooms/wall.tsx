@@ -48,7 +48,7 @@ export function ClassOnServer(): ReactNode {
     () => setNote("This browser does not let the page copy. The first page of this server lists the classes that you have made here."),
   );
   const remove = (): void => {
-    if (!confirm("Delete this class from the server, with its names and its ledger? That cannot be undone.")) return;
+    if (!confirm(`Delete the class ${room?.code ?? ""} from the server, with its names and its ledger? That cannot be undone.`)) return;
     ask<Room>("api/room", { kind: "delete" }).then(({ code }) => {
       forgetOwnClass(code);
       location.replace(firstPage);

@@ -6,7 +6,7 @@ import { Field, typedNumber, type WallProps } from "./fields";
 import { isolated } from "./names";
 
 function removalText(name: string, { isDoorOpen }: ClassState): string {
-  const door = isDoorOpen ? "The student can join again under another name, unless you switch off" : "The student cannot join again, unless you switch on";
+  const door = isDoorOpen ? "The student can join again, under any free name, unless you switch off" : "The student cannot join again, unless you switch on";
   return `Remove ${isolated(name)}? ${door} “New students may join”.`;
 }
 
