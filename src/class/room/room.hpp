@@ -163,6 +163,7 @@ private:
     void reseat();
     void seat_people_first();
     void split();
+    void heal();
     // room_json.cpp
     [[nodiscard]] Weights weights() const;
     [[nodiscard]] json::value team_in_json(const Weights& weights) const;

@@ -42,8 +42,7 @@ Result<void> Room::command(const json::value& command, Time time_of_day) {
     // The team races one class, so a cut that was left from the task before is healed.
     const bool is_cut =
         !state_.cuts.empty() || std::ranges::any_of(state_.students, &Student::is_beyond_split);
-    if (is_cut && state_.task == team_task && task_before != team_task)
-        (void)change_links("heal", {});
+    if (is_cut && state_.task == team_task && task_before != team_task) heal();
     if (state_.task != team_task && team_) leave_team(team_->members.front());
     note_change();
     is_wiring_due_ = true;
@@ -126,9 +125,7 @@ Result<void> Room::change_links(std::string_view kind, const json::value& comman
         return {};
     }
     if (kind == "heal") {
-        for (Student& student : state_.students) student.is_beyond_split = false;
-        state_.cuts.clear();
-        chronicle_->record(Chronicle::Action::heal);
+        heal();
         return {};
     }
     const sim::Edge link = sim::edge_of(index_in(command, "one"), index_in(command, "other"));
@@ -143,6 +140,12 @@ Result<void> Room::change_links(std::string_view kind, const json::value& comman
     chronicle_->record(is_cut ? Chronicle::Action::cut_link : Chronicle::Action::heal_link,
                        {link.low, link.high});
     return {};
+}
+
+void Room::heal() {
+    for (Student& student : state_.students) student.is_beyond_split = false;
+    state_.cuts.clear();
+    if (chronicle_) chronicle_->record(Chronicle::Action::heal);
 }
 
 /// Cuts the link that divides those who are there most evenly. The network is a tree.

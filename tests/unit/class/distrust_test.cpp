@@ -67,7 +67,7 @@ TEST(ClassCables, ProgramCannotRedirectAPaymentThoughItAnnouncesAndMinesIt) {
 }
 
 TEST(ClassCables, PhoneRefusesAnotherFirstBlockKeyOrClass) {
-    const std::tuple<const char*, const char*, json::value> lies[] = {
+    const std::vector<std::tuple<const char*, const char*, json::value>> lies{
         {"ledger", "owners", 2},
         {"student", "key", std::string(64, '1').c_str()},
         {"challenge", "class", "other"}};
@@ -160,8 +160,8 @@ TEST(ClassDoor, WelshFlagIsNotInvisible) {
     const std::string black = "\U0001F3F4";
     const std::string name = "Gwenllian Morgans " + black + tags;
     EXPECT_EQ(checked_name(name, new_class({})).value_or(""), name);
-    for (const std::string& hidden : {"Gwen" + tags, black + tags + tags, black + tags.substr(4)})
-        EXPECT_FALSE(checked_name(hidden, new_class({})));
+    const std::array bad{"Gwen" + tags, black + tags + tags, black + tags.substr(4)};
+    for (const std::string& hidden : bad) EXPECT_FALSE(checked_name(hidden, new_class({})));
 }
 
 TEST(ClassDoor, FullClassRefusesClearly) {

@@ -57,6 +57,7 @@ protected:
         return {.name = {transaction_id(allocation), seat}, .output = allocation.outputs[seat]};
     }
 
+public:
     TestClass room;
     json::value cable;
 };
@@ -248,9 +249,9 @@ TEST(ClassCables, ChangedItemsOfOneStudentStopNeitherProgramNorPhones) {
     room.begin(4, 6);
     for (int round = 0; round < 300; ++round) {
         if (room.phone(0).is_denied()) room.reload(0);
-        const char* kinds[] = {"pay",  "inflate", "tamper", "forge", "twice",
+        const std::array kinds{"pay",  "inflate", "tamper", "forge", "twice",
                                "lead", "publish", "bank",   "mine"};
-        std::ignore = room.phone(0).act({{"kind", kinds[random.below(9)]},
+        std::ignore = room.phone(0).act({{"kind", kinds.at(random.below(9))},
                                          {"to", 1},
                                          {"also", 2},
                                          {"amount", ".1"},

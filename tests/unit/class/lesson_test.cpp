@@ -57,9 +57,10 @@ TEST(ClassLesson, EachCheatMeetsItsRuleAndTheCheaterStays) {
     room.begin(10, 4);
     room.pay(1, 2);
     ASSERT_TRUE(room.settle());
-    const std::pair<const char*, std::string> cheats[] = {{"forge", "bad_signature"},
-                                                          {"inflate", "coinbase_overclaims"},
-                                                          {"tamper", "insufficient_work"}};
+    const std::vector<std::pair<const char*, std::string>> cheats{
+        {"forge", "bad_signature"},
+        {"inflate", "coinbase_overclaims"},
+        {"tamper", "insufficient_work"}};
     for (const auto& [cheat, rule] : cheats) {
         room.act(3, {{"kind", cheat}, {"to", 8}});
         room.run(seconds(6));

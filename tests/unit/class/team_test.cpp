@@ -28,6 +28,7 @@ protected:
         EXPECT_EQ(room.team(), nullptr);
     }
 
+public:
     TestClass room;
 };
 

@@ -136,9 +136,7 @@ public:
     [[nodiscard]] json::value team() { return room().wall_in_json().at("team"); }
     [[nodiscard]] std::string saved_ledger() { return host().answer("/api/ledger").body; }
     [[nodiscard]] std::size_t size() const { return devices_.size(); }
-    [[nodiscard]] bool has_recorded(std::string_view text) const {
-        return journal.find(text) != std::string::npos;
-    }
+    [[nodiscard]] bool has_recorded(std::string_view text) const { return journal.contains(text); }
 
     [[nodiscard]] ClassHost& host() { return *host_; }
     [[nodiscard]] Room& room() { return host_->room(); }

@@ -111,11 +111,12 @@ private:
         const auto code = given.starts_with(scheme)
                               ? rooms_.unlock(given.substr(scheme.size()), system::time_of_day())
                               : std::nullopt;
-        if (!code)
+        if (!code) {
             co_return web::failure_reply(403,
                                          input_error("This link opens no class",
                                                      "Use the whole secret link. If it is whole, "
                                                      "the class was deleted, or has expired"));
+        }
         const std::string_view target = head.target.substr(wall_prefix.size());
         if (web::path_of(target) == "/api/room") co_return answer_about(*code, head.method, body);
         const auto process = rooms_.process_of(*code);
