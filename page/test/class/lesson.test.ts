@@ -233,7 +233,7 @@ void test("a lesson", async (lesson) => {
   // Afterwards.
   const save = async (button: string): Promise<string> => (await Promise.all([wall.waitForEvent("download"), press(button)]))[0].path();
   await press("End the lesson");
-  await shows("11 students kept a ledger without a bank");
+  await shows("11 participants kept a ledger without a bank");
   for (const row of [`${end.height} blocks by`, "4 cheats tried", "1 payment taken back"]) await wall.getByRole("listitem").filter({ hasText: row }).waitFor();
   await look(wall, "wall-end");
   assert.match(command("verify", await save("Save ledger")), new RegExp(`${end.hash}`));
