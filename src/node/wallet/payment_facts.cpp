@@ -16,7 +16,8 @@ void merge_into(PaymentFacts& known, const PaymentFacts& more) {
         known.transaction = more.transaction;  // it has other signatures
     for (std::size_t i = 0; i < known.spent.size(); ++i)
         known.spent[i].amount = std::max(known.spent[i].amount, more.spent[i].amount);
-    known.sightings.insert(more.sightings.begin(), more.sightings.end());
+    // With a transparent order, newer versions of Boost find the insertion of a range ambiguous.
+    for (const Sighting& sighting : more.sightings) known.sightings.insert(sighting);
     known.seen_at = std::min(known.seen_at, more.seen_at);
     known.seen_height = std::min(known.seen_height, more.seen_height);
     known.offered_at = std::max(known.offered_at, more.offered_at);
