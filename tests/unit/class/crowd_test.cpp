@@ -70,7 +70,7 @@ private:
         EXPECT_TRUE(room_.saved_ledger() == saved);
         for (std::size_t who = 0; who < room_.size() && !keeps_blocks; ++who) reload(who, false);
         room_.run(seconds(1));
-        for (const auto [who, height] : heights) {
+        for (const auto& [who, height] : heights) {
             if (room_.device(who).is_frozen) continue;
             EXPECT_GE(room_.height(who), height) << who << " has lost blocks";
         }
@@ -243,7 +243,7 @@ TEST(ClassCrowd, CheatsAreAnsweredNoBlockIsLostAndTeamsTakePaymentsBack) {
     std::uint64_t overtaken = 0;
     for (std::uint64_t seed = 1; seed <= lessons && !HasFailure(); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
-        overtaken += CrowdedLesson{seed}.play() ? 1 : 0;
+        overtaken += CrowdedLesson{seed}.play() ? 1U : 0U;
     }
     EXPECT_GE(overtaken * 10, lessons * 9);
 }
