@@ -78,6 +78,7 @@ bezant_layer(system EXCEPT http sqlite DEPENDS participant LIBRARIES fmt::fmt Th
 bezant_layer(system/http DEPENDS system LIBRARIES bezant_asio)
 include(BezantPage)
 bezant_layer(cli/view DEPENDS web http)
+bezant_layer(lab DEPENDS web)
 if(BEZANT_NODES)
   bezant_layer(core/keys DEPENDS ledger LIBRARIES Boost::headers)
   bezant_layer(study/fidelity DEPENDS sim statistics)

@@ -34,13 +34,14 @@ DIRECTLY_BELOW = {
     "study/mpi": ["study/sweep"],
     "web": ["study/report", "core/version"],
     "class": ["web"],
+    "lab": ["web"],
     "web/module": ["class"],
     "system": ["core/participant"],
     "node/store": ["core/chain"],
     "node": ["node/store", "system", "system/sqlite", "core/keys"],
     "node/stratum": ["node", "core/text"],
     "node/rpc": ["node/stratum"],
-    "cli": ["node/rpc", "class", "study/sweep", "study/fidelity"],
+    "cli": ["node/rpc", "class", "lab", "study/sweep", "study/fidelity"],
     "python": ["cli"],
 }
 MAY_INCLUDE: dict[str, set[str]] = {}
@@ -229,7 +230,7 @@ def layer_of(path):
 def forbidden_in(layer):
     forbidden = dict(EVERYWHERE)
     is_core = layer.startswith("core")
-    if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "web/module", "class"):
+    if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "web/module", "class", "lab"):
         forbidden |= OUTSIDE_WORLD
     if is_core or layer == "sim":
         forbidden |= TRANSCENDENTAL

@@ -144,6 +144,10 @@ std::vector<ConnectedPeer> World::neighbours(ParticipantId id) const {
     return parts_->engine.neighbours(id);
 }
 
+std::optional<ParticipantId> World::participant_behind(ParticipantId id, PeerId peer) const {
+    return parts_->engine.other_end({.who = id, .peer = peer});
+}
+
 const NetworkAddress& World::address_of(ParticipantId id) const {
     return parts_->engine.address_of(id);
 }

@@ -95,6 +95,9 @@ public:
     [[nodiscard]] bool is_honest(ParticipantId id) const;
     /// The peers that a participant is connected with; none while it does not run.
     [[nodiscard]] std::vector<ConnectedPeer> neighbours(ParticipantId id) const;
+    /// Who a participant's peer is; nothing once their connection has ended.
+    [[nodiscard]] std::optional<ParticipantId> participant_behind(ParticipantId id,
+                                                                  PeerId peer) const;
     /// The address at which a participant can be dialled, if participants find each other.
     [[nodiscard]] const NetworkAddress& address_of(ParticipantId id) const;
     [[nodiscard]] std::optional<ParticipantId> owner_of(const PublicKeyHash& owner) const override;

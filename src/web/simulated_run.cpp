@@ -11,6 +11,7 @@ namespace bezant::web {
 
 std::unique_ptr<sim::Attack> attack_of(const RunSetup& setup) {
     auto attack = sim::make_attack(setup.scenario.attack);
+    if (setup.around_attack) return setup.around_attack(std::move(attack));
     if (!attack || !setup.control) return attack;
     return std::make_unique<sim::HonestTwin>(std::move(attack), *setup.control);
 }

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -25,6 +26,9 @@ struct RunSetup {
         warnings{};  ///< about input that is not used, or may mean something else
     /// If set, this is the control of an attacked run whose chain reached this height.
     std::optional<Height> control{};
+    /// If set, makes the attack that runs from the scenario's, which may be null. So the lab gives
+    /// seats to a student's node.
+    std::function<std::unique_ptr<sim::Attack>(std::unique_ptr<sim::Attack>)> around_attack{};
 };
 
 /// Makes the scenario's attack, or its honest twin if the run is a control. Null if there is none.

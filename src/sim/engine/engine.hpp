@@ -96,6 +96,12 @@ public:
     [[nodiscard]] std::vector<ConnectedPeer> neighbours(ParticipantId who) const {
         return connections_.peers_of(who);
     }
+    /// The participant at the other end of a connection; nothing if this end is closed.
+    [[nodiscard]] std::optional<ParticipantId> other_end(Connections::End end) const {
+        if (!connections_.is_open(end)) return std::nullopt;
+        const Edge ends = connections_.ends_of(connections_.edge(end));
+        return ends.low == end.who ? ends.high : ends.low;
+    }
     [[nodiscard]] const NetworkAddress& address_of(ParticipantId who) const {
         return directory_.home(who);
     }

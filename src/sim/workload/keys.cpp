@@ -28,7 +28,11 @@ Keys::Keys(std::uint64_t seed)
       strangers_(branch(seed, strangers_branch)) {}
 
 SigningKey Keys::of_participant(ParticipantId who) const {
-    return SigningKey::from_seed(derive(participants_, who).key);
+    return SigningKey::from_seed(seed_of_participant(who));
+}
+
+SecretSeed Keys::seed_of_participant(ParticipantId who) const {
+    return derive(participants_, who).key;
 }
 
 SigningKey Keys::of_stranger(std::uint32_t number) const {

@@ -16,6 +16,8 @@ public:
     explicit Keys(std::uint64_t seed);
 
     [[nodiscard]] SigningKey of_participant(ParticipantId who) const;
+    /// Returns the seed of that key, for a participant that is another program.
+    [[nodiscard]] SecretSeed seed_of_participant(ParticipantId who) const;
     [[nodiscard]] SigningKey of_stranger(std::uint32_t number) const;
 
 private:

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "core/ledger/parameters.hpp"
+#include "lab/protocol/events.hpp"
+#include "lab/stages.hpp"
+
+namespace bezant::lab {
+
+/// What holds from a node's start on.
+struct Setting {
+    Stage stage{};
+    Parameters parameters;
+    SecretSeed private_key;                      ///< the node's
+    std::map<PublicKeyHash, std::string> names;  ///< of the owners; the node's own may be missing
+};
+
+/// An event at its time. The examiner adds `start`, and the questions for the node's state.
+struct Step {
+    NodeEvent event;
+    std::uint32_t time = 0;  ///< seconds since 1970
+    /// The rule that the step tests, for a node that takes or refuses its payment or block wrongly.
+    std::string lesson{};
+    bool is_handed_back = false;  ///< what the node makes on `pay` or `mine` is its next event
+};
+
+/// Everything that one copy of a node is told: a case, or its life in a simulation.
+struct History {
+    Setting setting;
+    std::vector<Step> steps;
+};
+
+}  // namespace bezant::lab
