@@ -3,7 +3,6 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
-#include <spawn.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -12,49 +11,9 @@
 #include <cstring>
 #include <utility>
 
+#include "system/spawn.hpp"
+
 namespace bezant::fleet {
-
-namespace {
-
-constexpr mode_t only_ours = S_IRUSR | S_IWUSR;
-
-/// The files and attributes of a new process, released as POSIX requires.
-class SpawnOptions {
-public:
-    SpawnOptions(int input, const std::filesystem::path& output) {
-        posix_spawn_file_actions_init(&files_);
-        posix_spawn_file_actions_adddup2(&files_, input, STDIN_FILENO);
-        posix_spawn_file_actions_addopen(&files_, STDOUT_FILENO, output.c_str(),
-                                         O_WRONLY | O_CREAT | O_APPEND, only_ours);
-        posix_spawn_file_actions_adddup2(&files_, STDOUT_FILENO, STDERR_FILENO);
-        posix_spawnattr_init(&attributes_);
-        posix_spawnattr_setflags(&attributes_, POSIX_SPAWN_SETPGROUP);
-    }
-    SpawnOptions(const SpawnOptions&) = delete;
-    SpawnOptions& operator=(const SpawnOptions&) = delete;
-    ~SpawnOptions() {
-        posix_spawn_file_actions_destroy(&files_);
-        posix_spawnattr_destroy(&attributes_);
-    }
-
-    /// Starts the process. Returns its id or the system's error number.
-    [[nodiscard]] Result<pid_t, int> spawn(std::vector<std::string> words) const {
-        std::vector<char*> arguments;
-        for (std::string& word : words) arguments.push_back(word.data());
-        arguments.push_back(nullptr);
-        pid_t id = 0;
-        const int error =
-            posix_spawn(&id, arguments.front(), &files_, &attributes_, arguments.data(), environ);
-        if (error != 0) return unexpected{error};
-        return id;
-    }
-
-private:
-    posix_spawn_file_actions_t files_{};
-    posix_spawnattr_t attributes_{};
-};
-
-}  // namespace
 
 Result<ChildProcess> ChildProcess::start(const std::vector<std::string>& words,
                                          const std::filesystem::path& output) {
@@ -65,7 +24,10 @@ Result<ChildProcess> ChildProcess::start(const std::vector<std::string>& words,
     std::array<int, 2> ends{};
     if (pipe2(ends.data(), O_CLOEXEC) != 0) return failed(errno);
     const auto [reads, writes] = ends;
-    const auto id = SpawnOptions{reads, output}.spawn(words);
+    system::SpawnOptions options;
+    options.redirect(STDIN_FILENO, reads);
+    options.write_to(output);
+    const auto id = options.spawn(words);
     close(reads);
     if (id) return ChildProcess{*id, writes};
     close(writes);
@@ -78,11 +40,7 @@ ChildProcess::ChildProcess(ChildProcess&& other) noexcept
       is_waited_for_(std::exchange(other.is_waited_for_, true)) {}
 
 ChildProcess::~ChildProcess() {
-    if (!has_ended()) {
-        kill(id_, SIGKILL);
-        while (waitpid(id_, nullptr, 0) < 0 && errno == EINTR) {
-        }
-    }
+    if (!has_ended()) system::kill_and_reap(id_);
     if (input_ >= 0) close(input_);
 }
 
