@@ -11,6 +11,7 @@ constexpr auto program_commands = std::to_array<AddCommand>({
     add_simulate,
     add_site,
     add_class,
+    add_lab,
     add_sweep,
 #ifdef BEZANT_NODES
     add_verify,

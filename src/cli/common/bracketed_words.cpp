@@ -1,11 +1,31 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/common/bracketed_words.hpp"
 
+#include <algorithm>
+#include <span>
+
 namespace bezant::cli {
+
+namespace {
+
+/// Begins a word that follows "--". No typed word can contain it.
+constexpr char verbatim_mark = '\0';
+
+/// The words are in CLI11's order, the last one first.
+void mark_words_after_dashes(std::vector<std::string>& words) {
+    const auto dashes = std::find(words.rbegin(), words.rend(), "--");
+    if (dashes == words.rend()) return;
+    for (std::string& word : std::span{words.begin(), dashes.base() - 1})
+        word.insert(word.begin(), verbatim_mark);
+}
+
+}  // namespace
 
 std::vector<std::string> words_for_parser(int argc, const char* const* argv) {
     std::vector<std::string> words;
     for (int i = argc - 1; i > 0; --i) words.emplace_back(argv[i]);
+    if (words.size() > 2 && words.back() == "lab" && words[words.size() - 2] == "test")
+        mark_words_after_dashes(words);
     if (words.empty() || words.back() != "rpc") return words;
     for (std::string& word : words)
         if (word.starts_with('[') && word.ends_with(']')) word += ' ';
@@ -15,6 +35,11 @@ std::vector<std::string> words_for_parser(int argc, const char* const* argv) {
 std::string without_added_space(std::string word) {
     if (word.starts_with('[') && word.ends_with("] ")) word.pop_back();
     return word;
+}
+
+std::optional<std::string> word_after_dashes(const std::string& word) {
+    if (!word.starts_with(verbatim_mark)) return std::nullopt;
+    return word.substr(1);
 }
 
 }  // namespace bezant::cli

@@ -19,6 +19,7 @@ using AddCommand = Command (*)(CLI::App& program);
 [[nodiscard]] Command add_simulate(CLI::App& program);
 [[nodiscard]] Command add_site(CLI::App& program);
 [[nodiscard]] Command add_class(CLI::App& program);
+[[nodiscard]] Command add_lab(CLI::App& program);
 [[nodiscard]] Command add_sweep(CLI::App& program);
 [[nodiscard]] Command add_bench(CLI::App& program);
 [[nodiscard]] Command add_verify(CLI::App& program);

@@ -23,7 +23,9 @@ std::string suggestion(const std::string& word, const Words& known, std::string 
 }
 
 /// The first word that looks like a flag but is not one of the command; null if there is none.
+/// Words after "--" are no flags.
 const std::string* unknown_flag(std::span<const std::string> words, const CLI::App& app) {
+    words = {words.begin(), std::ranges::find(words, "--")};
     const auto found = std::ranges::find_if(words, [&](const std::string& word) {
         return word.starts_with("--") &&
                app.get_option_no_throw(word.substr(0, word.find('='))) == nullptr;

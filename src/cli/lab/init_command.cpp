@@ -1,0 +1,106 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant lab init`: writes the handout and a starter.
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "cli/common/flag_values.hpp"
+#include "cli/lab/lab_commands.hpp"
+#include "cli/lab/plain_file.hpp"
+#include "cli/lab/starter_files.hpp"
+#include "core/text/shell_word.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+struct StarterChoice {
+    std::string folder;
+    std::string language = "python";
+};
+
+/// Returns the handout and the language's files, with the names that they get in the folder.
+std::vector<sim::BuiltInFile> files_of_starter(const std::string& language) {
+    std::vector<sim::BuiltInFile> files{
+        {"handout.md", starter::built_in_file("handout.md").value()}};
+    const std::string prefix = language + '/';
+    for (const auto& [name, text] : starter::built_in_files())
+        if (name.starts_with(prefix)) files.push_back({name.substr(prefix.size()), text});
+    return files;
+}
+
+Result<void> write_starter(const std::filesystem::path& folder,
+                           const std::vector<sim::BuiltInFile>& files) {
+    std::error_code error;
+    for (const sim::BuiltInFile& file : files) {
+        if (!std::filesystem::exists(std::filesystem::symlink_status(folder / file.name, error)))
+            continue;
+        return unexpected(input_error(
+            fmt::format("{} exists already, so nothing was written", (folder / file.name).string()),
+            "choose another folder"));
+    }
+    std::filesystem::create_directories(folder, error);
+    if (error) {
+        return unexpected(environment_error(
+            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
+    }
+    for (const auto& [name, text] : files)
+        if (auto done = write_plain_file(folder / name, as_bytes(text)); !done) return done;
+    return {};
+}
+
+void print_first_steps(const std::filesystem::path& folder, const std::string& language) {
+    const auto word = [&](const char* name) { return shell_word((folder / name).string()); };
+    if (language == "python") {
+        fmt::print("Read {}, write your code in {}, and test it:\n", word("handout.md"),
+                   word("node.py"));
+        fmt::print("  bezant lab test -- python3 {}\n", word("node.py"));
+    } else if (language == "cpp") {
+        fmt::print("The starter needs these packages, as Debian and Ubuntu name them:\n");
+        fmt::print("  sudo apt install g++ make libsodium-dev nlohmann-json3-dev\n");
+        fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
+                   word("node.cpp"));
+        fmt::print("  make -C {}\n", shell_word(folder.string()));
+        fmt::print("  bezant lab test -- {}\n", word("node"));
+    } else {
+        fmt::print("Read {}, write your node, and test the command that starts it:\n",
+                   word("handout.md"));
+        fmt::print("  bezant lab test -- COMMAND\n");
+    }
+}
+
+Result<void> init_lab(const StarterChoice& choice) {
+    const auto files = files_of_starter(choice.language);
+    // Other programs would take a path that begins with a hyphen for a flag.
+    const std::filesystem::path folder =
+        choice.folder.starts_with('-') ? "./" + choice.folder : choice.folder;
+    if (auto done = write_starter(folder, files); !done) return done;
+    fmt::print("Written to {}:", folder.string());
+    for (const sim::BuiltInFile& file : files) fmt::print(" {}", file.name);
+    fmt::print("\n");
+    print_first_steps(folder, choice.language);
+    return {};
+}
+
+}  // namespace
+
+Command add_lab_init(CLI::App& parent) {
+    CLI::App* app = parent.add_subcommand("init", "Write the handout and a starter for your node");
+    const auto choice = std::make_shared<StarterChoice>();
+    app->add_option("folder", choice->folder, "Folder for the files; none is overwritten")
+        ->option_text("FOLDER")
+        ->required()
+        ->check(allow_name_of("folder"));
+    app->add_option("--language", choice->language,
+                    "Language of the starter: python (default) or cpp; other writes only the "
+                    "handout")
+        ->option_text("NAME")
+        ->check(allow_one_of({"python", "cpp", "other"}));
+    app->footer("Example: bezant lab init mynode --language cpp");
+    return {app, [choice] { return exit_code_of(init_lab(*choice)); }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant lab`: commands for those who write a node of their own (docs/lab.md).
+#include <array>
+
+#include "cli/lab/lab_commands.hpp"
+
+namespace bezant::cli {
+
+Command add_lab(CLI::App& program) {
+    CLI::App* app =
+        program.add_subcommand("lab", "Write a node of your own in any language, and test it");
+    app->require_subcommand(1);
+    app->footer("Example: bezant lab init mynode && bezant lab test -- python3 mynode/node.py");
+    const std::array commands{add_lab_init(*app), add_lab_test(*app)};
+    return {app, [commands] {
+                for (const Command& command : commands)
+                    if (command.app->parsed()) return command.run();
+                return ExitCode::usage;
+            }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,194 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/lab/piped_program.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <cstdio>
+#include <memory>
+#include <optional>
+#include <utility>
+
+#include "cli/lab/harmless_text.hpp"
+#include "cli/lab/kept_process.hpp"
+#include "cli/lab/log_tail.hpp"
+#include "cli/lab/program_mistakes.hpp"
+#include "cli/lab/start_error.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::size_t answer_bytes_max = 4'000'000;
+constexpr std::size_t blank_lines_max = 10'000;  ///< before one answer
+/// How long a program that has not answered in time is watched after its input was closed.
+constexpr double seconds_after_input = 1;
+
+bool is_blank_output(std::string_view text) { return text.find_first_not_of(" \t\r") == text.npos; }
+
+/// Cuts a program's output into lines, and skips those that are blank.
+class AnswerLines {
+public:
+    void add(std::string_view bytes) { rest_ += bytes; }
+
+    /// Takes the next line, without a byte order mark and without its line feed. Returns nothing if
+    /// it has not ended yet, or is a flood.
+    std::optional<std::string> take() {
+        constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+        for (;;) {
+            if (rest_.starts_with(byte_order_mark)) rest_.erase(0, byte_order_mark.size());
+            const std::size_t end = rest_.find('\n');
+            if (end > answer_bytes_max || has_endless_blank_lines()) return std::nullopt;
+            std::string line = rest_.substr(0, end);
+            rest_.erase(0, end + 1);
+            blank_bytes_ = is_blank_output(line) ? blank_bytes_ + end : 0;
+            blank_lines_ = is_blank_output(line) ? blank_lines_ + 1 : 0;
+            if (blank_lines_ == 0) return line;
+        }
+    }
+
+    /// Returns the mistake, if it is a flood that `take` has found no line in.
+    [[nodiscard]] std::optional<lab::Mistake> flood() const {
+        if (has_endless_blank_lines()) return program_mistake::endless_blank_lines();
+        if (rest_.size() > answer_bytes_max) return program_mistake::endless_line(rest_);
+        return std::nullopt;
+    }
+
+    [[nodiscard]] const std::string& rest() const { return rest_; }
+
+private:
+    [[nodiscard]] bool has_endless_blank_lines() const {
+        return blank_lines_ > blank_lines_max || blank_bytes_ > answer_bytes_max;
+    }
+
+    std::string rest_;
+    std::size_t blank_lines_ = 0;
+    std::size_t blank_bytes_ = 0;
+};
+
+class PipedProgram final : public lab::Program {
+public:
+    PipedProgram(std::unique_ptr<KeptProcess> process, PipedProgramOptions options,
+                 std::string_view name)
+        : process_(std::move(process)),
+          options_(std::move(options)),
+          lead_(name.empty() ? "" : std::string{name} + ' '),
+          log_([this](std::string_view line) { show("log ", line); }) {}
+
+    ~PipedProgram() override {
+        if (!options_.is_verbose) return;
+        drain_log();
+        log_.finish();
+    }
+
+    Result<std::string, lab::Mistake> ask(std::string_view line) override {
+        show("lab ", line);
+        process_->write(std::string{line} + '\n');
+        std::optional<std::string> answer = next_line(options_.answer_seconds);
+        if (!answer) return unexpected(diagnose());
+        if (answer->ends_with('\r')) {
+            answer->pop_back();
+            options_.on_crlf();
+        }
+        if (options_.is_verbose) drain_log();
+        show("node", *answer);
+        has_answered_ = true;
+        return *std::move(answer);
+    }
+
+    std::string log() override {
+        if (log_at_timeout_) return *log_at_timeout_;
+        drain_log();
+        return log_.text();
+    }
+
+private:
+    /// Returns nothing if the time is over, the program has ended, or its output is a flood.
+    std::optional<std::string> next_line(double seconds) {
+        using Clock = std::chrono::steady_clock;
+        constexpr std::chrono::milliseconds interval{20};
+        // A much longer turn means that this process was stopped, as by Ctrl+Z. That does not
+        // count.
+        constexpr std::chrono::duration<double> turn_max{0.25};
+        for (auto before = Clock::now();;) {
+            if (auto line = lines_.take()) return line;
+            if (end_ || seconds <= 0 || lines_.flood()) return std::nullopt;
+            process_->wait(interval);
+            receive();
+            const auto now = Clock::now();
+            seconds -= std::min<std::chrono::duration<double>>(now - before, turn_max).count();
+            before = now;
+        }
+    }
+
+    /// Reads a piece of the log and of the output. The program counts as ended only when all that
+    /// it wrote before has been read.
+    void receive() {
+        const std::optional<ProcessEnd> end = process_->end();
+        log_.add(process_->read_errors());
+        const std::string piece = process_->read_output();
+        lines_.add(piece);
+        if (piece.empty()) end_ = end;
+    }
+
+    /// Reads what the log's pipe holds, but does not follow a program that goes on writing.
+    void drain_log() {
+        constexpr int pieces_max = 16;
+        for (int count = 0; count < pieces_max; ++count) {
+            const std::string piece = process_->read_errors();
+            if (piece.empty()) return;
+            log_.add(piece);
+        }
+    }
+
+    /// Finds out why next_line has returned nothing.
+    lab::Mistake diagnose() {
+        if (auto flood = lines_.flood()) return *std::move(flood);
+        if (!end_) return diagnose_silence();
+        if (end_->number != 0) return program_mistake::crashed(*end_, !log().empty());
+        if (!is_blank_output(lines_.rest()))
+            return program_mistake::no_line_end(lines_.rest(), false);
+        return program_mistake::exited(!has_answered_);
+    }
+
+    /// Closes the input: a program that only waits then ends, and writes out what it has buffered.
+    lab::Mistake diagnose_silence() {
+        const program_mistake::Silence silence{.seconds = options_.answer_seconds,
+                                               .is_first_event = !has_answered_,
+                                               .is_event_unread = process_->has_unread_input()};
+        log_at_timeout_ = log();
+        process_->close_input();
+        if (next_line(seconds_after_input)) return program_mistake::not_flushed(silence);
+        if (!is_blank_output(lines_.rest()) && !lines_.flood())
+            return program_mistake::no_line_end(lines_.rest(), true);
+        return end_ ? program_mistake::no_answer(silence) : program_mistake::endless_loop(silence);
+    }
+
+    void show(std::string_view source, std::string_view line) const {
+        if (!options_.is_verbose) return;
+        const std::string text = lead_ + std::string{source} + "  " + harmless_line(line) + '\n';
+        std::fputs(text.c_str(), stderr);
+    }
+
+    std::unique_ptr<KeptProcess> process_;
+    PipedProgramOptions options_;
+    std::string lead_;  ///< of each line of --verbose
+    LogTail log_;
+    /// What the program logs later, such as an error at the end of its input, would mislead.
+    std::optional<std::string> log_at_timeout_;
+    AnswerLines lines_;
+    std::optional<ProcessEnd> end_;
+    bool has_answered_ = false;
+};
+
+}  // namespace
+
+lab::Launcher launcher_of(PipedProgramOptions options) {
+    return [kept = std::move(options)](
+               std::string_view name) -> Result<std::unique_ptr<lab::Program>> {
+        auto process = KeptProcess::start(kept.command);
+        if (!process) return unexpected(start_error_of(kept.command.front(), process.error()));
+        return std::make_unique<PipedProgram>(*std::move(process), kept, name);
+    };
+}
+
+}  // namespace bezant::cli

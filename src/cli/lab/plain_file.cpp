@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/lab/plain_file.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+
+namespace bezant::cli {
+
+namespace {
+
+unexpected<Error> unwritable_plain_file(const std::filesystem::path& path, int error) {
+    return unexpected(
+        environment_error(fmt::format("cannot write {}: {}", path.string(), std::strerror(error))));
+}
+
+}  // namespace
+
+Result<void> write_plain_file(const std::filesystem::path& path, ByteView bytes) {
+    std::ofstream file{path, std::ios::binary | std::ios::trunc};
+    file.write(reinterpret_cast<const char*>(bytes.data()),
+               static_cast<std::streamsize>(bytes.size()));
+    file.close();
+    if (!file) return unwritable_plain_file(path, errno);
+    return {};
+}
+
+Result<void> check_plain_file(const std::filesystem::path& path) {
+    std::error_code error;
+    if (std::filesystem::is_directory(path, error)) return unwritable_plain_file(path, EISDIR);
+    if (access(path.c_str(), W_OK) == 0) return {};
+    if (errno != ENOENT) return unwritable_plain_file(path, errno);
+    const std::filesystem::path folder = path.parent_path() / ".";
+    if (access(folder.c_str(), W_OK | X_OK) != 0) return unwritable_plain_file(path, errno);
+    return {};
+}
+
+}  // namespace bezant::cli
