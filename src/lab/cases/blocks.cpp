@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Stages 3 and 4: blocks, and mining.
+#include <fmt/format.h>
+
 #include <algorithm>
 
 #include "core/ledger/codec.hpp"
@@ -26,6 +28,19 @@ Case block_with(std::string lesson, BlockTweak change) {
 }
 
 std::vector<Output>& reward_of(Block& block) { return block.transactions.front().outputs; }
+
+/// Takes the mark of a coinbase from the first transaction, and signs it as if it were still one.
+void unmark_coinbase(Script& s, Block& block) {
+    Transaction& reward = block.transactions.front();
+    reward.inputs.front().previous = {};
+    Bytes message;
+    Encoder out{message};
+    out.fields(s.parameters().genesis_hash, block.header.previous);
+    encode_without_signatures(out, reward);
+    out.raw(payments_merkle_root(block).view());
+    reward.inputs.front().signature =
+        s.key(miner).sign(tagged_hash("bezant/coinbase", message).view());
+}
 
 std::vector<Case> cases_of_coinbases() {
     const std::string at_most = "A miner may take the subsidy and the fees, or less.";
@@ -57,14 +72,7 @@ std::vector<Case> cases_of_coinbases() {
         block_with({}, [](Script&, Block& b) { b.transactions.clear(); }),
         block_with({}, [](Script&, Block& b) { std::ranges::reverse(b.transactions); }),
         block_with("A coinbase has exactly one input, and that has the index 4294967295.",
-                   [](Script& s, Block& b) {
-                       Transaction& reward = b.transactions.front();
-                       reward.inputs.front().previous.index = 0;
-                       const Hash256 hash = coinbase_signature_message(reward, b.header.previous,
-                                                                       payments_merkle_root(b),
-                                                                       s.parameters().genesis_hash);
-                       reward.inputs.front().signature = s.key(miner).sign(hash.view());
-                   }),
+                   unmark_coinbase),
         block_with({},
                    [](Script& s, Block& b) {
                        b.transactions.push_back(
@@ -147,9 +155,12 @@ void give_block_of_size(Script& s, std::size_t inputs, std::size_t outputs) {
             t.outputs.assign(count, {Amount{100'000}, s.owner(second)});
         };
     };
-    s.give(s.block(s.genesis(), {s.payment({s.coin(first)}, second, spread(outputs / 2)),
-                                 s.payment(coins, second, spread(outputs - outputs / 2))}),
-           "A block may take up to 20,000 bytes, with its header and all signatures.");
+    const Block block =
+        s.block(s.genesis(), {s.payment({s.coin(first)}, second, spread(outputs / 2)),
+                              s.payment(coins, second, spread(outputs - outputs / 2))});
+    s.give(block, fmt::format("A block may take up to 20,000 bytes, with its header and all "
+                              "signatures. This one takes {}.",
+                              encoded_size(block)));
 }
 
 std::vector<Case> cases_of_headers() {
@@ -243,6 +254,12 @@ void mine_behind_the_clock(Script& s) {
     s.add(Mine{});
 }
 
+// Only here does the nonce 0 win, in every other block.
+void mine_easy_blocks(Script& s) {
+    s.set_hashes_per_block(2);
+    for (int i = 0; i < 24; ++i) s.add(Mine{});
+}
+
 void pay_with_rewards(Script& s) {
     for (int i = 0; i < 3; ++i) s.add(Mine{});
     const Amount own{s.output(s.coin(you)).amount.value + s.output(s.coin(you, 1)).amount.value};
@@ -273,7 +290,8 @@ std::vector<Case> cases_of_mining() {
         s.give(s.payment({s.coin(first)}, second));
         s.add(Mine{});
     };
-    return {empty_block, one_payment, mine_payments, mine_behind_the_clock, pay_with_rewards};
+    return {empty_block,           one_payment,      mine_payments,
+            mine_behind_the_clock, mine_easy_blocks, pay_with_rewards};
 }
 
 }  // namespace bezant::lab

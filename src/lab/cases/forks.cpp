@@ -99,6 +99,21 @@ Case give_two_orphans(bool is_valid_first) {
     };
 }
 
+/// An orphan comes twice, once with other transactions under its header.
+Case give_tampered_orphan(bool is_true_first) {
+    return [is_true_first](Script& s) {
+        const Block parent = s.block(s.genesis());
+        const Block orphan = s.block(parent);
+        Block tampered = rival_block(s, parent);
+        tampered.header = orphan.header;
+        s.give(is_true_first ? orphan : tampered);
+        s.give(is_true_first ? tampered : orphan);
+        s.give(parent,
+               "An orphan waits for its parent. A copy with other transactions has the same hash, "
+               "and must not take its place: check the Merkle root first.");
+    };
+}
+
 /// Returns a random tree of blocks with payments, parents first. Some blocks are invalid.
 std::vector<Block> random_tree(Script& s) {
     struct Branch {
@@ -246,10 +261,13 @@ void gossip_a_random_tree(Script& s) {
 }  // namespace
 
 std::vector<Case> cases_of_forks() {
-    return {keep_the_first_of_equals, undo_a_payment,           spend_on_both_branches,
-            spend_across_branches,    take_times_of_own_branch, build_on_an_invalid_block,
-            give_child_first,         give_backwards,           give_two_orphans(true),
-            give_two_orphans(false),  give_a_random_tree,       give_a_random_tree,
+    return {keep_the_first_of_equals,   undo_a_payment,
+            spend_on_both_branches,     spend_across_branches,
+            take_times_of_own_branch,   build_on_an_invalid_block,
+            give_child_first,           give_backwards,
+            give_two_orphans(true),     give_two_orphans(false),
+            give_tampered_orphan(true), give_tampered_orphan(false),
+            give_a_random_tree,         give_a_random_tree,
             give_a_random_tree};
 }
 

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Stage 2: payments and coins.
+#include <fmt/format.h>
+
 #include "core/ledger/codec.hpp"
 #include "lab/cases/cases.hpp"
 
@@ -138,7 +140,10 @@ void give_payment_of_size(Script& s, std::size_t inputs, std::size_t outputs) {
     const Transaction payment = s.payment(coins, second, [&](Transaction& t) {
         t.outputs.assign(outputs, {Amount{100'000}, s.owner(second)});
     });
-    s.give(payment, "A payment may take up to 20,000 bytes, signatures included.");
+    s.give(payment,
+           fmt::format(
+               "A payment may take up to 20,000 bytes, signatures included. This one takes {}.",
+               encoded_size(payment)));
 }
 
 void give_forged_copy_first(Script& s) {
@@ -146,7 +151,9 @@ void give_forged_copy_first(Script& s) {
     Transaction forged = payment;
     forged.inputs[0].signature = s.any<Signature>();
     s.give(forged);
-    s.give(payment, "A forged copy has the id of the true payment. Do not remember it as seen.");
+    s.give(payment,
+           "A forged copy has the id of the true payment, and changes nothing. Do not remember it "
+           "as seen, and spend its coins only after all checks.");
     s.give(payment);
 }
 

@@ -26,21 +26,25 @@ Script::Script(Stage stage, Random random) : random_(random) {
     // No two coins have the same amount, so that an amount tells them apart.
     std::vector<std::uint64_t> amounts{4, 5, 6, 8, 9, 12, 15, 16, 20, 25, 30, 40, 50};
     random_.shuffle(amounts);
-    std::vector<Output> allocation;
     for (std::uint32_t i = 0; i < person_count; ++i) {
         setting.private_key = SecretSeed{any<Hash256>().bytes};
         keys_.push_back(SigningKey::from_seed(setting.private_key));
         const PublicKeyHash person = public_key_hash(keys_.back().public_key());
         if (i < names.size()) setting.names[person] = names[i];
         for (int coin = 0; coin < 2; ++coin)
-            allocation.push_back({.amount = bezants(amounts[allocation.size()]), .owner = person});
+            allocation_.push_back(
+                {.amount = bezants(amounts[allocation_.size()]), .owner = person});
     }
+    set_hashes_per_block(700 + random_.below(600));
+    now_ = genesis().header.time + 100 + static_cast<std::uint32_t>(random_.below(1'000));
+}
+
+void Script::set_hashes_per_block(std::uint64_t hashes) {
     sim::NetworkSettings network = lab_network();
-    network.hashes_per_block = 700 + random_.below(600);
-    setting.parameters = sim::network_parameters(network, {}, allocation);
+    network.hashes_per_block = hashes;
+    history_.setting.parameters = sim::network_parameters(network, {}, allocation_);
     note_outputs(genesis().transactions.front());
     heights_[parameters().genesis_hash] = Height{0};
-    now_ = genesis().header.time + 100 + static_cast<std::uint32_t>(random_.below(1'000));
 }
 
 const SigningKey& Script::key(Person person) const { return keys_[std::to_underlying(person)]; }

@@ -29,6 +29,9 @@ public:
 
     Script(Stage stage, Random random);
 
+    /// Gives the network another target. Call it before anything is made.
+    void set_hashes_per_block(std::uint64_t hashes);
+
     [[nodiscard]] const History& history() const { return history_; }
     [[nodiscard]] const Parameters& parameters() const { return history_.setting.parameters; }
     [[nodiscard]] const Block& genesis() const { return parameters().genesis; }
@@ -86,6 +89,7 @@ private:
     Random random_;
     History history_;
     std::vector<SigningKey> keys_;  ///< by person
+    std::vector<Output> allocation_;
     std::map<OutPoint, Output> outputs_;
     std::map<BlockHash, Height> heights_;
     std::uint32_t now_ = 0;

@@ -35,11 +35,12 @@ unexpected<Mistake> Examiner::invalid_tip(const BlockHash& reported) {
         if (culprit == blocks_.refused(reported))
             return breach(fmt::format("Your node accepted {}. {}", name, why),
                           culprit->rejection.reason);
-        return mistake("invalid_parent",
-                       fmt::format("Your node accepted {}, which builds on the invalid {}. {}",
-                                   name, narrator_.name(culprit->block), why),
-                       "A block is valid only if all blocks before it are. Check each one when "
-                       "its parent is there, also an orphan and a block on another branch.");
+        return mistake(
+            "invalid_parent",
+            fmt::format("Your node accepted {0}, which builds on {1}. But {1} is invalid: {2}",
+                        name, narrator_.name(culprit->block), why),
+            "A block is valid only if all blocks before it are. Check each one when "
+            "its parent is there, also an orphan and a block on another branch.");
     }
     if (blocks_.orphan(reported) != nullptr) {
         return mistake(

@@ -84,9 +84,13 @@ Examiner::Verdict Examiner::check_block_made(const std::optional<Block>& block) 
     }
     const auto effect = blocks_.check(*block, time_);
     if (!effect) {
-        return breach(
-            "Your node mined an invalid block. " + narrator_.why(*block, effect.error(), blocks_),
-            effect.error().reason);
+        std::string what =
+            "Your node mined an invalid block. " + narrator_.why(*block, effect.error(), blocks_);
+        if (effect.error().reason != Reason::unknown_coin)
+            return breach(std::move(what), effect.error().reason);
+        return mistake("unknown_coin", std::move(what),
+                       "A payment must come after those whose outputs it spends. Keep the order in "
+                       "which they entered your mempool.");
     }
     Block full = *block;
     full.transactions.resize(1);

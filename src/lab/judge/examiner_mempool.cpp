@@ -118,6 +118,9 @@ unexpected<Mistake> Examiner::invalid_in_mempool(const std::vector<TransactionId
 }
 
 Examiner::Verdict Examiner::check_nothing_is_missing(const Before& before) {
+    const std::string returning =
+        "In a reorganisation, the payments of the blocks that you leave return to the mempool, "
+        "oldest first. Check the old mempool after them, since it may spend their outputs.";
     // A node may have followed one of these blocks for a moment, and lost payments to it.
     if (std::ranges::any_of(added_, [&](const Valid* block) {
             return block->height > before.tip->height && !blocks_.is_on_chain(*block, *tip_);
@@ -130,8 +133,10 @@ Examiner::Verdict Examiner::check_nothing_is_missing(const Before& before) {
         return mistake(
             "payment_dropped",
             fmt::format("Your node dropped {} from its mempool.", narrator_.name(payment)),
-            "A payment stays in the mempool until a block confirms it or makes it "
-            "invalid. Of two that spend one coin, the first stays.");
+            blocks_.is_on_chain(*before.tip, *tip_)
+                ? "A payment stays in the mempool until a block confirms it or makes it invalid. "
+                  "Of two that spend one coin, the first stays."
+                : returning);
     }
     for (const Valid* block : blocks_.chain_to(*before.tip)) {
         if (blocks_.is_on_chain(*block, *tip_)) continue;
@@ -140,8 +145,7 @@ Examiner::Verdict Examiner::check_nothing_is_missing(const Before& before) {
             return mistake("payment_not_returned",
                            fmt::format("Your node has left {} and lost {}, which is still valid.",
                                        narrator_.name(block->hash), narrator_.name(payment)),
-                           "In a reorganisation, the payments of the blocks that you leave return "
-                           "to the mempool, oldest first and before those that were there.");
+                           returning);
         }
     }
     const auto* paid = std::get_if<PaymentArrives>(&event());

@@ -38,8 +38,15 @@ KnownBlocks::KnownBlocks(const Parameters& parameters) : parameters_(parameters)
 
 std::vector<const KnownBlocks::Valid*> KnownBlocks::add(const Block& block, std::uint32_t now) {
     std::vector<const Valid*> added;
-    if (const BlockHash hash = block_hash(block.header); valid(hash) == nullptr)
-        orphans_[hash] = block;
+    parents_.insert(block.header.previous);
+    if (const BlockHash hash = block_hash(block.header); valid(hash) == nullptr) {
+        if (const auto own = check_merkle_root(block.header, merkle_root(block))) {
+            orphans_[hash] = block;
+            refused_.erase(hash);
+        } else if (orphan(hash) == nullptr) {
+            refused_[hash] = {.block = block, .rejection = own.error()};
+        }
+    }
     const auto has_parent = [this](const auto& orphan) {
         return valid_.contains(orphan.second.header.previous);
     };
@@ -52,7 +59,6 @@ std::vector<const KnownBlocks::Valid*> KnownBlocks::add(const Block& block, std:
             continue;
         }
         const Valid& parent = *valid(child.header.previous);
-        refused_.erase(hash);
         added.push_back(
             &(valid_[hash] = applied(std::move(child), next(parent.height), parent.coins)));
     }
@@ -83,12 +89,6 @@ const KnownBlocks::Refused* KnownBlocks::culprit_of(const BlockHash& hash) const
     BlockHash oldest = hash;
     while (const Block* waiting = orphan(oldest)) oldest = waiting->header.previous;
     return refused(oldest);
-}
-
-bool KnownBlocks::is_parent(const BlockHash& hash) const {
-    return valid_.contains(hash) || std::ranges::any_of(orphans_, [&](const auto& waiting) {
-               return waiting.second.header.previous == hash;
-           });
 }
 
 std::vector<const KnownBlocks::Valid*> KnownBlocks::chain_to(const Valid& tip) const {

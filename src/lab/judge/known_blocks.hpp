@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "core/chain/signature_memo.hpp"
@@ -42,7 +43,7 @@ public:
     /// Returns the refused block that this one is or builds on, or null.
     [[nodiscard]] const Refused* culprit_of(const BlockHash& hash) const;
     /// Whether a block that was given names this one as its parent.
-    [[nodiscard]] bool is_parent(const BlockHash& hash) const;
+    [[nodiscard]] bool is_parent(const BlockHash& hash) const { return parents_.contains(hash); }
 
     /// Returns the chain up to a block, without genesis.
     [[nodiscard]] std::vector<const Valid*> chain_to(const Valid& tip) const;
@@ -59,6 +60,7 @@ private:
     std::map<BlockHash, Valid> valid_;
     std::map<BlockHash, Refused> refused_;
     std::map<BlockHash, Block> orphans_;
+    std::set<BlockHash> parents_;
 };
 
 }  // namespace bezant::lab

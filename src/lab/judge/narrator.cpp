@@ -178,7 +178,7 @@ const Narrator::NamedBlock& Narrator::note(const BlockHash& block, Height height
 
 std::string Narrator::name(const OutPoint& coin) const {
     const auto maker = std::ranges::find(transactions_, coin.transaction, &Named::id);
-    if (maker == transactions_.end()) return "a coin that has not appeared";
+    if (maker == transactions_.end()) return "an unknown coin";
     if (coin.index >= maker->transaction.outputs.size())
         return fmt::format("the output with index {} of {}", coin.index, maker->name);
     const Output& output = maker->transaction.outputs[coin.index];

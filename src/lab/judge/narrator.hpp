@@ -45,7 +45,7 @@ public:
     /// `before` are the coins on which the payment was checked, for a block of this height.
     [[nodiscard]] std::string why(const Transaction& payment, const Rejection& rejection,
                                   const Coins& before, Height height);
-    /// The block's parent must be valid.
+    /// The block's parent must be valid, unless the Merkle root is wrong.
     [[nodiscard]] std::string why(const Block& block, const Rejection& rejection,
                                   const KnownBlocks& blocks);
 

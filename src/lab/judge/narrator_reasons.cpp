@@ -90,14 +90,15 @@ std::string Narrator::why_of_input(const Transaction& payment, const Rejection& 
             return fmt::format("{}, but the signature of that input (index {}) is not valid.",
                                spends, position);
         default:
-            return spends + ". There is no such coin at this point of the chain.";
+            if (with_id(input.previous.transaction).empty()) return spends + ".";
+            return spends + ", which nothing before it on this chain has made.";
     }
 }
 
 std::string Narrator::why(const Block& block, const Rejection& rejection,
                           const KnownBlocks& blocks) {
     const BlockHeader& header = block.header;
-    const KnownBlocks::Valid& parent = *blocks.valid(header.previous);
+    const KnownBlocks::Valid* parent = blocks.valid(header.previous);
     switch (rejection.reason) {
         case Reason::oversized_block:
             return fmt::format("It takes {} bytes.", encoded_size(block));
@@ -111,14 +112,14 @@ std::string Narrator::why(const Block& block, const Rejection& rejection,
             return "Its hash, read with the lowest byte first, is above the target.";
         case Reason::time_too_early:
             return fmt::format("Its time is {}, and the median of the blocks before it is {}.",
-                               header.time, blocks.context_of(parent).median_time_past);
+                               header.time, blocks.context_of(*parent).median_time_past);
         case Reason::time_too_late:
             return fmt::format("Its time, {}, is more than {} seconds after that of the event.",
                                header.time, setting_.parameters.future_seconds_max);
         case Reason::merkle_root_mismatch:
             return "The Merkle root in its header is not that of its transactions.";
         default:
-            return why_of_reward(block, rejection, parent);
+            return why_of_reward(block, rejection, *parent);
     }
 }
 
