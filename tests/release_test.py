@@ -202,6 +202,16 @@ class ReleaseTest(FolderTest):
             self.assertTrue(files_in(site) == files_in(self.site), program)
             self.assertTrue(page.read_bytes() == self.page.read_bytes(), program)
 
+    def test_both_programs_have_the_lab(self):
+        for number, program in enumerate(self.programs):
+            node = self.folder / str(number)
+            run(program, "lab", "init", node, cwd=self.folder)
+            self.assertEqual((node / "handout.md").read_bytes(), (SOURCE / "lab/handout.md").read_bytes())
+            test = (program, "lab", "test", "--seed", 1, "--stage", "1,8", "--timeout", 60, "--", "python3", "node.py")
+            self.assertEqual(attempt(*test, cwd=node).returncode, 1)
+            shutil.copy(SOURCE / "lab/solutions/node.py", node)
+            self.assertIn("2 of 2 stages passed", run(*test, cwd=node))
+
     def test_the_package_has_the_licence_of_every_library(self):
         # The kernel's headers only declare its calls.
         used = source_packages_of(system_files_of(BUILD, "bezant")) - {"linux"} | {"node-react"}

@@ -10,8 +10,8 @@ import unittest
 
 from support.program import SOURCE, USAGE, ProgramTest
 
-COMMANDS = ("simulate", "site", "class", "sweep", "verify", "show", "network", "node", "replay", "rpc", "wallet", "completions",
-            "man", "config", "help")
+COMMANDS = ("simulate", "site", "class", "lab", "sweep", "verify", "show", "network", "node", "replay", "rpc", "wallet",
+            "completions", "man", "config", "help")
 
 WALLET_COMMANDS = ("create", "restore", "show", "address", "export", "sign", "sign-message", "verify-message")
 
