@@ -222,9 +222,11 @@ inline bool verify(const PublicKey& key, const Hash& message, const Signature& s
 // ---- The lines
 
 /// Prints a line to your log. Use it in place of std::cout, which is only for answers.
-template <class... Values>
-void log_line(const Values&... values) {
-    ((std::cerr << values << ' '), ...) << '\n';
+template <class First, class... Others>
+void log_line(const First& first, const Others&... others) {
+    std::cerr << first;
+    ((std::cerr << ' ' << others), ...);
+    std::cerr << '\n';
 }
 
 /// A function of the starter throws this, with its name, until you have written it.
