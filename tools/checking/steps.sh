@@ -83,7 +83,9 @@ step_format() {
 step_layers() { logged python3 tools/check_layers.py; }
 step_scripts() {
     grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
-        logged flake8 tools tools/mutate tests python bench &&
+        logged flake8 tools tools/mutate tests python bench lab &&
+        logged mypy --strict --python-version 3.9 lab/python &&
+        MYPYPATH=lab/python logged mypy --strict --python-version 3.9 lab/solutions &&
         MYPYPATH=python logged mypy --strict --package bezant &&
         MYPYPATH=python logged mypy --strict bench/*.py &&
         (cd tools && logged mypy --strict tidy.py mutate mutation checking) &&
@@ -107,6 +109,11 @@ step_units() { build release all && run_tests release; }
 step_release() { install_clients && build release all && run_tests release; }
 step_torture() {
     build release torture && logged build/release/tests/torture/torture --seconds 60 && tail -n 3 "$log" && run_tests release
+}
+# Each of the two tests keeps two processors busy.
+step_lab() {
+    build release bezant && BEZANT_LAB_LONG=1 run_tests release -j "$(((jobs + 1) / 2))" &&
+        grep -o 'The solution in Python on .*' "$junit" | sed 's/^/   /'
 }
 step_python() { build release "bezant python" "${with_python[@]}" && run_tests release; }
 step_page() { install_npm_packages page && build release bezant && run_tests release; }
