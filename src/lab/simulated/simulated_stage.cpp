@@ -92,6 +92,8 @@ void seat_student(web::RunSetup& setup, const std::shared_ptr<Sitting>& sitting)
         scenario.description = "Ten copies of your node pay, mine and agree.";
     } else {
         scenario.description = "Your node is Dave, among nine of Bezant's.";
+        setup.labels = report::labels_of(scenario.participants, {});
+        setup.labels[dave] += " (yours)";
         add_troubles(scenario);
     }
     setup.source.command =
