@@ -29,10 +29,11 @@ Case block_with(std::string lesson, BlockTweak change) {
 
 std::vector<Output>& reward_of(Block& block) { return block.transactions.front().outputs; }
 
-/// Takes the mark of a coinbase from the first transaction, and signs it as if it were still one.
-void unmark_coinbase(Script& s, Block& block) {
+/// Changes the first transaction so that it is no coinbase, and signs it as if it were still one.
+void unmark_coinbase(Script& s, Block& block, bool adds_input) {
     Transaction& reward = block.transactions.front();
-    reward.inputs.front().previous = {};
+    reward.inputs.front().previous = {{}, adds_input ? coinbase_output_index : 0};
+    if (adds_input) reward.inputs.push_back(reward.inputs.front());
     Bytes message;
     Encoder out{message};
     out.fields(s.parameters().genesis_hash, block.header.previous);
@@ -71,8 +72,10 @@ std::vector<Case> cases_of_coinbases() {
         block_with({}, [](Script&, Block& b) { b.transactions.front().lock_height = Height{2}; }),
         block_with({}, [](Script&, Block& b) { b.transactions.clear(); }),
         block_with({}, [](Script&, Block& b) { std::ranges::reverse(b.transactions); }),
-        block_with("A coinbase has exactly one input, and that has the index 4294967295.",
-                   unmark_coinbase),
+        block_with("The input of a coinbase has the index 4294967295.",
+                   [](Script& s, Block& b) { unmark_coinbase(s, b, false); }),
+        block_with("A coinbase has exactly one input.",
+                   [](Script& s, Block& b) { unmark_coinbase(s, b, true); }),
         block_with({},
                    [](Script& s, Block& b) {
                        b.transactions.push_back(
@@ -209,7 +212,9 @@ void spend_before_it_is_made(Script& s) {
 }
 
 void spend_a_reward(Script& s) {
-    const std::string lesson = "A reward can be spent three blocks after its own, and no earlier.";
+    const std::string lesson =
+        "A reward can be spent three blocks after its own, and no earlier. Its coins are named by "
+        "the id of the coinbase as it came: `coinbase_hash` must change only a copy.";
     Block tip = s.give(s.block(s.genesis()));
     const Transaction payment = s.payment({coin_of(tip.transactions.front())}, first);
     for (int i = 0; i < 2; ++i) {
@@ -250,7 +255,13 @@ void mine_payments(Script& s) {
 }
 
 void mine_behind_the_clock(Script& s) {
-    s.give(block_at(s, s.genesis(), s.now() + 3'000));
+    const Block ahead = s.give(block_at(s, s.genesis(), s.now() + 3'000));
+    s.give(block_at(s, ahead, s.now() + 4'000));
+    s.add(Mine{});
+}
+
+void mine_behind_the_tip(Script& s) {
+    s.give(block_at(s, s.grow(s.genesis(), 1), s.now() + 3'000));
     s.add(Mine{});
 }
 
@@ -271,7 +282,12 @@ void pay_with_rewards(Script& s) {
 }  // namespace
 
 std::vector<Case> cases_of_blocks() {
-    std::vector<Case> cases{[](Script& s) { s.grow(s.genesis(), 2); }};
+    std::vector<Case> cases{[](Script& s) {
+        const std::string lesson =
+            "A valid block on the tip becomes the tip. Log the rule by which you refuse it. Do you "
+            "read its hash with the lowest byte first?";
+        s.give(s.block(s.give(s.block(s.genesis()), lesson)), lesson);
+    }};
     for (Case& each : cases_of_coinbases()) cases.push_back(std::move(each));
     for (Case& each : cases_of_headers()) cases.push_back(std::move(each));
     for (PaymentCase& each : payment_cases()) {
@@ -290,8 +306,8 @@ std::vector<Case> cases_of_mining() {
         s.give(s.payment({s.coin(first)}, second));
         s.add(Mine{});
     };
-    return {empty_block,           one_payment,      mine_payments,
-            mine_behind_the_clock, mine_easy_blocks, pay_with_rewards};
+    return {empty_block,         one_payment,      mine_payments,   mine_behind_the_clock,
+            mine_behind_the_tip, mine_easy_blocks, pay_with_rewards};
 }
 
 }  // namespace bezant::lab

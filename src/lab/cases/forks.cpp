@@ -79,6 +79,12 @@ void give_child_first(Script& s) {
     s.give(parent);
 }
 
+void give_orphan_from_the_future(Script& s) {
+    const Block parent = s.block(s.genesis());
+    s.give(s.block(parent, {}, [](Block& b) { b.header.time += 10'000; }));
+    s.give(parent, "An orphan must obey all rules, that of the clock, too.");
+}
+
 void give_backwards(Script& s) {
     std::vector<Block> chain{s.block(s.genesis())};
     for (int i = 0; i < 3; ++i) chain.push_back(s.block(chain.back()));
@@ -261,13 +267,21 @@ void gossip_a_random_tree(Script& s) {
 }  // namespace
 
 std::vector<Case> cases_of_forks() {
-    return {keep_the_first_of_equals,   undo_a_payment,
-            spend_on_both_branches,     spend_across_branches,
-            take_times_of_own_branch,   build_on_an_invalid_block,
-            give_child_first,           give_backwards,
-            give_two_orphans(true),     give_two_orphans(false),
-            give_tampered_orphan(true), give_tampered_orphan(false),
-            give_a_random_tree,         give_a_random_tree,
+    return {keep_the_first_of_equals,
+            undo_a_payment,
+            spend_on_both_branches,
+            spend_across_branches,
+            take_times_of_own_branch,
+            build_on_an_invalid_block,
+            give_child_first,
+            give_orphan_from_the_future,
+            give_backwards,
+            give_two_orphans(true),
+            give_two_orphans(false),
+            give_tampered_orphan(true),
+            give_tampered_orphan(false),
+            give_a_random_tree,
+            give_a_random_tree,
             give_a_random_tree};
 }
 

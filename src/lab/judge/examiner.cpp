@@ -25,6 +25,8 @@ std::string hint_at(const Compute& question, const json::value& value) {
     const auto bytes = value.is_string() ? from_hex(value.get_string()) : std::nullopt;
     if (bytes && question.expected == json::value(to_hex_reversed(*bytes)))
         return " The bytes are right, but in reverse order.";
+    if (question.expected.is_string() && !bytes)
+        return " The value must be a string of hexadecimal digits.";
     return {};
 }
 
@@ -45,7 +47,11 @@ Result<Answer, Mistake> Examiner::ask(const NodeEvent& question) {
     lines_ += line + "\n";
     is_in_step_ = false;
     const auto written = program_.ask(line);
-    if (!written) return unexpected{written.error()};
+    if (!written) {
+        Mistake lost = written.error();
+        lost.what += fmt::format(" That was at event {}, `{}`.", number_, type_of(question));
+        return unexpected{std::move(lost)};
+    }
     auto answer = read_answer(*written, question, number_);
     is_in_step_ = answer.has_value();
     return answer;
@@ -83,7 +89,7 @@ Result<Answer, Mistake> Examiner::play(const Step& step) {
 Result<Answer, Mistake> Examiner::judge(const Step& step) {
     step_ = &step;
     time_ = step.time;
-    narrator_.tell(step.event);
+    narrator_.tell(step.event, number_ + 1, time_);
     const Before before{.tip = tip_, .mempool = mempool_, .is_news = learn()};
     auto answer = ask(step.event);
     if (!answer) return answer;

@@ -86,11 +86,18 @@ Examiner::Verdict Examiner::check_block_made(const std::optional<Block>& block) 
     if (!effect) {
         std::string what =
             "Your node mined an invalid block. " + narrator_.why(*block, effect.error(), blocks_);
-        if (effect.error().reason != Reason::unknown_coin)
-            return breach(std::move(what), effect.error().reason);
-        return mistake("unknown_coin", std::move(what),
-                       "A payment must come after those whose outputs it spends. Keep the order in "
-                       "which they entered your mempool.");
+        const Reason reason = effect.error().reason;
+        if (reason == Reason::unknown_coin) {
+            return mistake("unknown_coin", std::move(what),
+                           "A payment must come after those whose outputs it spends. Keep the "
+                           "order in which they entered your mempool.");
+        }
+        if (reason == Reason::merkle_root_mismatch) {
+            return mistake("merkle_root_mismatch", std::move(what),
+                           "The root covers the signatures. Sign the coinbase first, and then "
+                           "compute the root of all transactions.");
+        }
+        return breach(std::move(what), reason);
     }
     Block full = *block;
     full.transactions.resize(1);
@@ -127,7 +134,8 @@ Examiner::Verdict Examiner::check_mining(const Block& block, Amount fees) {
         return mistake(
             "wrong_time",
             fmt::format("Your node's block has the time {}, and not {}.", block.header.time, time),
-            "Take the event's time, or the earliest valid time if that is later.");
+            "Take the event's time, or the median time of the last 11 blocks plus 1 if that is "
+            "later.");
     }
     BlockHeader first = block.header;
     sim::redo_work(first, parameters());

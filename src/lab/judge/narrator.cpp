@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 namespace bezant::lab {
 
@@ -49,16 +50,17 @@ Narrator::Narrator(const Setting& setting, const PublicKeyHash& own)
 }
 
 void Narrator::add_step(const std::string& sentence) {
-    lines_.push_back(fmt::format("{}. {}", ++steps_, sentence));
+    lines_.push_back(fmt::format("Event {}: {}", event_, sentence));
 }
 
-void Narrator::tell(const NodeEvent& event) {
+void Narrator::tell(const NodeEvent& event, std::uint64_t number, std::uint32_t time) {
+    event_ = number;
     if (const auto* paid = std::get_if<PaymentArrives>(&event)) {
         const bool is_new = find(paid->payment) == nullptr;
         add_step(fmt::format("{} {}.", giver(paid->from), name(paid->payment)));
         if (is_new) tell_payment(paid->payment);
     } else if (const auto* arrived = std::get_if<BlockArrives>(&event)) {
-        tell_arrival(*arrived);
+        tell_arrival(*arrived, time);
     } else if (const auto* order = std::get_if<Pay>(&event)) {
         add_step(fmt::format("Your node is asked to pay {} to {}, with a fee of {}.",
                              money(order->amount), name(order->owner), money(order->fee)));
@@ -71,7 +73,7 @@ void Narrator::tell(const NodeEvent& event) {
     }
 }
 
-void Narrator::tell_arrival(const BlockArrives& event) {
+void Narrator::tell_arrival(const BlockArrives& event, std::uint32_t time) {
     const Block& block = event.block;
     const std::string sentence = fmt::format("{} {}", giver(event.from), name(block));
     const auto [told, is_new] = told_blocks_.try_emplace(block_hash(block.header), block);
@@ -79,6 +81,11 @@ void Narrator::tell_arrival(const BlockArrives& event) {
     told->second = block;
     add_step(is_new ? fmt::format("{}, on {}.", sentence, name(block.header.previous))
                     : sentence + " again, with the same header and other contents.");
+    // A block's time is told only if it is unusual.
+    if (std::abs(std::int64_t{block.header.time} - time) >
+        setting_.parameters.block_interval_seconds * 5)
+        lines_.push_back(
+            fmt::format("   time: {}, and the event's is {}", block.header.time, time));
     tell_contents(block);
 }
 

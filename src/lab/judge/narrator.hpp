@@ -22,8 +22,8 @@ public:
     /// The setting must outlive the narrator.
     Narrator(const Setting& setting, const PublicKeyHash& own);
 
-    /// Adds a numbered line for an event, and lines for the payments in it.
-    void tell(const NodeEvent& event);
+    /// Adds a line for the event with this number and time, and lines for the payments in it.
+    void tell(const NodeEvent& event, std::uint64_t number, std::uint32_t time);
     /// Adds what the node has made.
     void tell_made(const Transaction& payment);
     void tell_made(const Block& block);
@@ -61,7 +61,7 @@ private:
     };
 
     void add_step(const std::string& sentence);
-    void tell_arrival(const BlockArrives& event);
+    void tell_arrival(const BlockArrives& event, std::uint32_t time);
     /// Adds a line for each of the block's transactions that has not been told.
     void tell_contents(const Block& block);
     void tell_payment(const Transaction& payment);
@@ -79,7 +79,7 @@ private:
     std::vector<Named> transactions_;
     std::map<BlockHash, NamedBlock> blocks_;
     std::map<BlockHash, Block> told_blocks_;
-    std::size_t steps_ = 0;
+    std::uint64_t event_ = 0;  ///< the number of the last one
     std::size_t payments_ = 0;
 };
 
