@@ -33,14 +33,17 @@ Result<std::optional<Trial::Failed>> Trial::play_afresh(const History& history) 
 
 Result<Failure> Trial::shortened(Failed failed, bool has_run_before) {
     if (failed.failure.mistake.is_slow) return failed.failure;
+    // A node that depends on chance may pass once or twice.
     auto again = play_afresh(failed.history);
+    for (int i = 0; i < 4 && again && !*again; ++i) again = play_afresh(failed.history);
     if (!again) return unexpected{again.error()};
     if (!*again) {
         if (!has_run_before) return failed.failure;
         failed.failure.mistake.name = "not_forgotten";
-        failed.failure.mistake.rule =
-            "A new copy of your program passes this case, so something of an earlier case has "
-            "stayed. On `start`, forget everything; look for global and static variables.";
+        failed.failure.mistake.rule +=
+            " But a new copy of your program passes this case. So something of an earlier case has "
+            "stayed: on `start`, forget everything, also global and static variables. Or your node "
+            "depends on chance, such as the order of a set.";
         return failed.failure;
     }
     const auto fewest = without_needless_steps(**again);

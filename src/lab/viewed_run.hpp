@@ -13,7 +13,7 @@ namespace bezant::lab {
 
 /// Returns a loader for the page. A choice of that stage, with any seed and with the visitor's
 /// faults and actions, has the student's node in it. Other choices have only Bezant's nodes, and
-/// a warning that says so.
+/// a warning that says so. A mistake of the node ends the run.
 [[nodiscard]] web::Loader loader_of(Stage stage, Launcher launcher);
 
 }  // namespace bezant::lab

@@ -133,20 +133,21 @@ json::object result_in_json(const sim::Summary& summary, std::span<const report:
     return {{"result", object}};
 }
 
+json::object failure_in_json(const Error& reason) {
+    return {{"failure", json::object{{"what", reason.what}, {"advice", reason.advice}}}};
+}
+
 json::object overlong_run_in_json() {
-    const json::object object{
-        {"what", fmt::format("The page can show {} events and messages, and this run has "
-                             "more",
-                             report::grouped(records_max))},
-        {"advice", "Choose fewer participants or a shorter run."}};
-    return {{"failure", object}};
+    return failure_in_json(
+        input_error(fmt::format("The page can show {} events and messages, and this run has more",
+                                report::grouped(records_max)),
+                    "Choose fewer participants or a shorter run."));
 }
 
 json::object failure_in_json(const sim::RunFailure& failure, const report::People& people) {
-    const json::object object{{"what", fmt::format("The run failed its check \"{}\" {}",
-                                                   failure.check, people.named(failure.detail))},
-                              {"advice", "Change what you did last, or start another run."}};
-    return {{"failure", object}};
+    return failure_in_json(check_error(fmt::format("The run failed its check \"{}\" {}",
+                                                   failure.check, people.named(failure.detail)),
+                                       "Change what you did last, or start another run."));
 }
 
 }  // namespace bezant::web

@@ -28,6 +28,7 @@ namespace bezant::web {
 
 /// An object with the member `failure` of a run that is too long for a recording.
 [[nodiscard]] json::object overlong_run_in_json();
+[[nodiscard]] json::object failure_in_json(const Error& reason);
 /// An object with the member `failure` of a run that failed a check.
 [[nodiscard]] json::object failure_in_json(const sim::RunFailure& failure,
                                            const report::People& people);

@@ -18,6 +18,7 @@ std::unique_ptr<sim::Attack> attack_of(const RunSetup& setup) {
 
 SimulatedRun::SimulatedRun(RunSetup setup)
     : source_(std::move(setup.source)),
+      interruption_(std::move(setup.interruption)),
       world_(setup.scenario, std::move(setup.graph), attack_of(setup)),
       people_(world_, setup.labels),
       recorder_(recording_, people_) {
@@ -35,7 +36,12 @@ bool SimulatedRun::advance() {
     if (recording_.has_ended()) return false;
     for (int i = 0; i < events_at_once; ++i) {
         const std::uint64_t events = world_.events();
-        if (!world_.step()) {
+        const bool goes_on = world_.step();
+        if (const auto reason = interruption_ ? interruption_() : std::nullopt) {
+            recording_.end(world_.elapsed(), failure_in_json(*reason));
+            return false;
+        }
+        if (!goes_on) {
             finish();
             return false;
         }

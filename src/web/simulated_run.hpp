@@ -29,6 +29,8 @@ struct RunSetup {
     /// If set, makes the attack that runs from the scenario's, which may be null. So the lab gives
     /// seats to a student's node.
     std::function<std::unique_ptr<sim::Attack>(std::unique_ptr<sim::Attack>)> around_attack{};
+    /// If set, is asked after each event for a reason to end the run.
+    std::function<std::optional<Error>()> interruption{};
 };
 
 /// Makes the scenario's attack, or its honest twin if the run is a control. Null if there is none.
@@ -64,6 +66,7 @@ private:
     void finish();
 
     report::RunSource source_;
+    std::function<std::optional<Error>()> interruption_;
     sim::World world_;
     report::People people_;
     Recording recording_;

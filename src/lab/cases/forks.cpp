@@ -187,6 +187,21 @@ void return_payments(Script& s) {
     s.add(Mine{});
 }
 
+// With so many, no order but the right one works by chance.
+void return_a_chain_of_payments(Script& s) {
+    OutPoint coin = s.coin(first);
+    Block left = s.genesis();
+    for (int height = 1; height <= 2; ++height) {
+        std::vector<Transaction> payments;
+        for (const Person payee : {second, third, first, second}) {
+            payments.push_back(s.payment({coin}, payee));
+            coin = coin_of(payments.back());
+        }
+        left = s.give(s.block(left, payments));
+    }
+    s.grow(s.genesis(), 3);
+}
+
 void offer_a_young_reward(Script& s) {
     const std::string lesson =
         "The mempool is checked for the block after the tip. A payment that "
@@ -286,9 +301,10 @@ std::vector<Case> cases_of_forks() {
 }
 
 std::vector<Case> cases_of_gossip() {
-    return {clean_the_mempool,    lose_to_a_block,     return_payments, offer_a_young_reward,
-            relay_payments,       relay_blocks,        greet_and_serve, fetch_parents,
-            gossip_a_random_tree, gossip_a_random_tree};
+    return {
+        clean_the_mempool,    lose_to_a_block,      return_payments,     return_a_chain_of_payments,
+        offer_a_young_reward, relay_payments,       relay_blocks,        greet_and_serve,
+        fetch_parents,        gossip_a_random_tree, gossip_a_random_tree};
 }
 
 }  // namespace bezant::lab

@@ -37,7 +37,7 @@ unexpected<Mistake> Examiner::invalid_tip(const BlockHash& reported) {
                           culprit->rejection.reason);
         return mistake(
             "invalid_parent",
-            fmt::format("Your node accepted {0}, which builds on {1}. But {1} is invalid: {2}",
+            fmt::format("Your node accepted {0}, which builds on {1}. That one is invalid. {2}",
                         name, narrator_.name(culprit->block), why),
             "A block is valid only if all blocks before it are. Check each one when "
             "its parent is there, also an orphan and a block on another branch.");

@@ -54,10 +54,11 @@ Examiner::Verdict Examiner::check_send(const Send& send, const Before& before) {
     } else {
         const auto& hash = std::get<BlockHash>(send.content);
         const bool is_time = !std::holds_alternative<BlockRequested>(event());
-        if (is_time && blocks_.is_parent(hash)) return {};
+        if (is_time && blocks_.is_parent(hash) && blocks_.valid(hash) == nullptr) return {};
         return mistake("needless_request",
                        fmt::format("Your node asked {} for {}.", send.to, narrator_.name(hash)),
-                       "Ask only for the parent of an orphan. Do not pass a request on.");
+                       "Ask only for the parent of an orphan, and no longer once you have it. Do "
+                       "not pass a request on.");
     }
     if (before.is_news || mempool_.size() > before.mempool.size()) return {};
     return mistake(

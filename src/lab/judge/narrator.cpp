@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "core/ledger/codec.hpp"
+
 namespace bezant::lab {
 
 namespace {
@@ -101,6 +103,8 @@ void Narrator::tell_made(const Block& block) {
 }
 
 void Narrator::tell_contents(const Block& block) {
+    // Telling is quadratic, and nothing in such a block matters but its size.
+    if (encoded_size(block) > std::size_t{2} * setting_.parameters.block_bytes_max) return;
     for (const Transaction& transaction : block.transactions) {
         const bool is_new = find(transaction) == nullptr;
         if (transaction.is_coinbase()) {

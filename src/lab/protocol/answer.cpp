@@ -241,6 +241,11 @@ Result<Answer, Mistake> read_answer(std::string_view line, const NodeEvent& even
     const Place all{.value = &*object, .path = {}};
     Answer answer;
     if (std::holds_alternative<Status>(event)) {
+        if (all["tip"].is_empty() && all["balances"].is_empty() && all["mempool"].is_empty()) {
+            reader.fail("not_written", "there is nothing yet",
+                        "From stage 2 on, report `tip`, `balances` and `mempool`. At first the tip "
+                        "is the hash of the genesis block.");
+        }
         answer.tip = reader.bytes<BlockHash>(all["tip"]);
         answer.balances = reader.balances(all["balances"]);
         answer.mempool = reader.list(all["mempool"], &AnswerReader::bytes<TransactionId>);

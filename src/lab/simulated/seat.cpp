@@ -12,6 +12,9 @@ namespace bezant::lab {
 
 namespace {
 
+/// A copy gets a few hundred events in a run.
+constexpr std::size_t steps_max = 20'000;
+
 /// Corrects the notices of a mirror, which takes all that is submitted for its own user's.
 class MirrorEffects final : public ForwardingEffects {
 public:
@@ -90,7 +93,7 @@ void StudentSeat::start(const Turn& turn) {
     auto launched = sitting_.launcher(name_of_participant(control_.world(), id_));
     if (!launched) {
         sitting_.error = launched.error();
-        return give_up();
+        return;
     }
     program_ = *std::move(launched);
     examiner_.emplace(setting(), *program_);
@@ -108,6 +111,14 @@ void StudentSeat::connect(PeerId peer, const Turn& turn) {
 
 std::optional<Answer> StudentSeat::tell(const NodeEvent& event, const Turn& turn) {
     if (!examiner_) return std::nullopt;
+    if (examiner_->history().steps.size() == steps_max) {
+        fail({.name = "endless_gossip",
+              .what = "Your node has got " + std::to_string(steps_max) +
+                      " events, and they do not end.",
+              .rule = "Send only what the table of stage 6 asks for.",
+              .is_slow = true});
+        return std::nullopt;
+    }
     const Examiner::Valid* tip = &examiner_->tip();
     auto answer = examiner_->play(
         {.event = event, .time = static_cast<std::uint32_t>(unix_seconds(turn.now))});
@@ -160,14 +171,11 @@ void StudentSeat::mine(const Turn& turn) {
 }
 
 void StudentSeat::fail(const Mistake& mistake) {
-    if (examiner_ && !sitting_.failed)
+    if (examiner_ && !sitting_.failed) {
         sitting_.failed = {.failure = examiner_->failure(mistake), .history = examiner_->history()};
-    give_up();
-}
-
-void StudentSeat::give_up() {
+        sitting_.culprit = name_of_participant(control_.world(), id_);
+    }
     examiner_.reset();
-    control_.inflict({.kind = sim::FaultKind::crash, .participants = {id_}, .neighbour = {}});
 }
 
 }  // namespace bezant::lab

@@ -16,11 +16,12 @@ struct Sitting {
     Stage stage{};
     Launcher launcher;
     std::optional<Trial::Failed> failed{};  ///< the first mistake of any copy
+    std::string culprit{};                  ///< the name of that copy
     std::optional<Error> error{};           ///< why a copy could not be started
 };
 
 /// A copy of a student's node as a participant of a simulation. An examiner judges each of its
-/// answers; after a mistake the participant crashes.
+/// answers; after a mistake the run must end.
 ///
 /// Workload, reports and the page read a Participant. So the seat has one without peers, its
 /// mirror, to which it submits what the student's node has got. The mirror decides nothing.
@@ -51,7 +52,6 @@ private:
     void pay(const PayOrder& order, const Turn& turn);
     void mine(const Turn& turn);
     void fail(const Mistake& mistake);
-    void give_up();
 
     sim::ParticipantId id_;
     Archive& archive_;

@@ -85,7 +85,8 @@ void add_troubles(sim::Scenario& scenario) {
 void seat_student(web::RunSetup& setup, const std::shared_ptr<Sitting>& sitting) {
     sim::Scenario& scenario = setup.scenario;
     const int number = std::to_underlying(sitting->stage);
-    scenario.name = fmt::format("lab, stage {}", number);
+    scenario.name = sitting->stage == Stage::ten_copies ? "ten copies of your node"
+                                                        : "your node among strangers";
     scenario.network = lab_network();
     scenario.mining.hash_rate = 250;
     if (sitting->stage == Stage::ten_copies) {
@@ -98,6 +99,12 @@ void seat_student(web::RunSetup& setup, const std::shared_ptr<Sitting>& sitting)
     }
     setup.source.command =
         fmt::format("bezant lab test --stage {} --seed {} -- COMMAND", number, scenario.seed);
+    setup.interruption = [sitting]() -> std::optional<Error> {
+        if (!sitting->failed) return sitting->error;
+        const Mistake& mistake = sitting->failed->failure.mistake;
+        return check_error(fmt::format("Your node, as {}, has made a mistake", sitting->culprit),
+                           mistake.what + " " + mistake.rule);
+    };
     setup.around_attack = [sitting](std::unique_ptr<sim::Attack> attack) {
         return std::make_unique<Seating>(std::move(attack), sitting);
     };
@@ -145,9 +152,10 @@ web::Loader loader_of(Stage stage, Launcher launcher) {
             !choice.control) {
             seat_student(*setup, std::make_shared<Sitting>(Sitting{stage, launcher}));
         } else {
+            setup->scenario.name += " without your node";
             setup->warnings.emplace_back(
-                "Your node is not in this run, since it knows only the lab's network. Change "
-                "nothing but the seed to get it back");
+                "Your node is not in this run, since it knows only the lab's network. To get it "
+                "back, open the address that the terminal shows");
         }
         return setup;
     };
@@ -170,6 +178,9 @@ Result<StageResult> run_simulated_stage(Stage stage, std::uint64_t seed, const L
     auto failure = Trial{launcher}.shortened(*sitting->failed, false);
     if (!failure) return unexpected{failure.error()};
     result.failure = *std::move(failure);
+    result.failure->history.insert(
+        result.failure->history.begin(),
+        "This is a part of the run. It has its own numbers for events, payments and blocks.");
     return result;
 }
 

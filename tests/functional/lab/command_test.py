@@ -186,7 +186,7 @@ class ViewTest(LabProgramTest):
             printed += line
         self.assertRegex(printed, f"among strangers +{verdict}")
         self.port, tested = int(address[1]), self.recorded()
-        self.ask("/api/run", self.ask("/api/start")["choice"])
+        self.run_number = self.ask("/api/run", self.ask("/api/start")["choice"])["run"]
         wait_until(lambda: self.recorded() != tested, "the page's run starts the node")
         return lab
 
@@ -197,6 +197,11 @@ class ViewTest(LabProgramTest):
 
     def test_a_node_that_fails_is_shown_too(self):
         lab = self.view(ONLY_HASHES, "FAILED")
+
+        def failure():
+            return self.ask(f"/api/run?run={self.run_number}&events=0&blocks=0&payments=0&transfers=0").get("failure")
+        wait_until(failure, "the run ends")
+        self.assertEqual(failure()["what"], "Your node, as Dave, has made a mistake")
         lab.terminate()
         self.assertEqual(lab.wait(PATIENCE_SECONDS), CHECK_FAILED)
 

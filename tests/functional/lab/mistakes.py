@@ -111,6 +111,8 @@ BLOCKS = [
     without(3, "unknown_block_version", 'header["version"] == 1'),
     without(3, "wrong_target", 'header["target"] == parent.block["header"]["target"]'),
     without(3, "insufficient_work", "meets_target(header)"),
+    row("a coinbase may have several inputs", 3, "missing_coinbase", 'len(transaction["inputs"]) == 1 and',
+        'len(transaction["inputs"]) >= 1 and'),
     without(3, "time_too_early", 'header["time"] > median_time(parent)'),
     without(3, "time_too_late", 'header["time"] <= now + FUTURE_SECONDS'),
     without(3, "merkle_root_mismatch", 'header["merkle_root"] == merkle_root(block["transactions"])'),
@@ -167,6 +169,8 @@ MINING = [
         "[coinbase, *self.mempool.payments]", "[coinbase]"),
     row("payments are mined in the wrong order", 4, "unknown_coin", "*self.mempool.payments]", "*self.mempool.payments[::-1]]"),
     row("the miner forgets the median", 4, "time_too_early", MINING_TIME, 'event["time"]'),
+    row("the miner goes by the tip's time", 4, "wrong_time",
+        MINING_TIME, 'max(event["time"], self.tip.block["header"]["time"] + 1)'),
     row("the miner takes the earliest time", 4, "wrong_time", MINING_TIME, "median_time(self.tip) + 1"),
     row("the coinbase has the parent's height", 4, "coinbase_wrong_height",
         '"lock_height": self.tip.height + 1', '"lock_height": self.tip.height'),
@@ -198,6 +202,8 @@ CHAINS = [
         "block: Block, now: int) -> Chain:", "block, now, tip):", "block, now)\n", "block, now, (added or [self.tip])[-1])\n",
         "    coins = dict(parent.coins)\n", "    coins = dict(tip.coins)\n    for each in payments:\n"
         "        apply_payment(genesis_hash, each, coins, height)\n    coins = dict(parent.coins)\n"),
+    row("an orphan's time is not checked", 5, "time_too_late", '["previous"]], block, now)',
+        '["previous"]], block, now if block is first else 2**32)'),
     row("a side block is checked against the tip's times", 5, "no_reorganisation time_too_early",
         "block: Block, now: int) -> Chain:", "block, now, tip):", "block, now)\n", "block, now, (added or [self.tip])[-1])\n",
         "check_header(header, parent, now)", "check_header(header, tip, now)"),
@@ -247,6 +253,11 @@ GOSSIP = [
     row("get_block is not answered for a stale block", 6, "request_not_answered",
         "if chain and asker", "if chain in ancestors(self.tip) and asker"),
     row("peers are kept over start", 6, "not_forgotten", NEW_STATE, "", "class Node:\n", "class Node:\n    peers = []\n\n"),
+    row("payments return in the order of their ids", 6, "payment_not_returned payment_dropped", REFILL,
+        "candidates = sorted(payments_left(self.tip, new), key=transaction_id) + self.mempool.payments"),
+    row("a parent that is there is asked for again", 6, "needless_request", IS_KNOWN,
+        IS_KNOWN.replace("{}", '{"send": [{"to": peer, "type": "get_block", "hash": block["header"]["previous"]} '
+                               'for peer in self.peers]}')),
 ]
 
 MISTAKES = HASHES + PAYMENTS + BLOCKS + MINING + CHAINS + GOSSIP
