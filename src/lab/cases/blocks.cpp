@@ -39,8 +39,8 @@ void unmark_coinbase(Script& s, Block& block, bool adds_input) {
     out.fields(s.parameters().genesis_hash, block.header.previous);
     encode_without_signatures(out, reward);
     out.raw(payments_merkle_root(block).view());
-    reward.inputs.front().signature =
-        s.key(miner).sign(tagged_hash("bezant/coinbase", message).view());
+    for (Input& input : reward.inputs)
+        input.signature = s.key(miner).sign(tagged_hash("bezant/coinbase", message).view());
 }
 
 std::vector<Case> cases_of_coinbases() {

@@ -254,7 +254,7 @@ GOSSIP = [
         "if chain and asker", "if chain in ancestors(self.tip) and asker"),
     row("peers are kept over start", 6, "not_forgotten", NEW_STATE, "", "class Node:\n", "class Node:\n    peers = []\n\n"),
     row("payments return in the order of their ids", 6, "payment_not_returned payment_dropped", REFILL,
-        "candidates = sorted(payments_left(self.tip, new), key=transaction_id) + self.mempool.payments"),
+        "candidates = sorted(payments_left(self.tip, new), key=id_of) + self.mempool.payments"),
     row("a parent that is there is asked for again", 6, "needless_request", IS_KNOWN,
         IS_KNOWN.replace("{}", '{"send": [{"to": peer, "type": "get_block", "hash": block["header"]["previous"]} '
                                'for peer in self.peers]}')),
