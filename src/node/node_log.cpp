@@ -8,7 +8,7 @@
 #include "core/base/hex.hpp"
 #include "core/participant/payments/payment_blame.hpp"
 #include "node/peers/refusals.hpp"
-#include "node/wallet/wallet_meaning.hpp"
+#include "node/wallet/wallet_notice.hpp"
 
 namespace bezant::node {
 

@@ -13,8 +13,8 @@
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
+#include "core/books/payment_plan.hpp"
 #include "core/crypto/hash.hpp"
-#include "node/wallet/payment_plan.hpp"
 #include "system/entropy.hpp"
 
 namespace bezant::cli {
@@ -100,7 +100,7 @@ Result<void> send(const SendOptions& options) {
     const auto passwords = passwords_for(*node, options.password_file);
     if (!passwords) return unexpected{passwords.error()};
     const std::string key = options.idempotency_key.empty()
-                                ? std::string{node::random_key_prefix} +
+                                ? std::string{random_key_prefix} +
                                       to_hex(system::random_bytes<Hash256>().view().first(16))
                                 : options.idempotency_key;
     arguments->push_back("idempotency_key=" + key);

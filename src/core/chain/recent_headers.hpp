@@ -5,6 +5,7 @@
 #include <cstdint>
 
 #include "core/chain/block_tree.hpp"
+#include "core/ledger/codec.hpp"
 #include "core/rules/header_rules.hpp"
 
 namespace bezant {
@@ -24,7 +25,14 @@ public:
     /// The context of that child.
     [[nodiscard]] ParentContext context() const;
 
+    /// Writes and reads all that it knows (docs/formats.md, "Checkpoint"). Reading refuses numbers
+    /// with which the rules could overflow.
+    void encode(Encoder& out) const;
+    [[nodiscard]] static RecentHeaders decode(Decoder& in);
+
 private:
+    RecentHeaders() = default;
+
     Height height_;
     CompactTarget target_;
     std::uint32_t period_time_ = 0;

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <functional>
 #include <vector>
-#include "node/wallet/payment_plan.hpp"
+#include "core/books/payment_plan.hpp"
 
 namespace bezant::rpc {
 
@@ -40,10 +40,10 @@ std::uint64_t least_fee_rate(const node::RunningNode& node) {
     // A full pool demands more than what it has evicted.
     const std::uint64_t own = std::max(fee_rate_min, floor > pool.limits().fee_per_kilobyte_min
                                                          ? floor.value / bytes_per_kilobyte + 1
-                                                         : node::fee_rate_to_reach(floor));
+                                                         : fee_rate_to_reach(floor));
     const std::vector<Amount> floors = node.participant().fee_floors_of_peers();
-    const std::uint64_t theirs = floors.empty() ? 0 : node::fee_rate_to_reach(floors.front());
-    return theirs <= node::peers_factor_max * own ? std::max(own, theirs) : own;
+    const std::uint64_t theirs = floors.empty() ? 0 : fee_rate_to_reach(floors.front());
+    return theirs <= peers_factor_max * own ? std::max(own, theirs) : own;
 }
 
 Result<std::uint64_t, RpcError> fee_rate_within(node::RunningNode& node, std::uint32_t blocks) {

@@ -42,7 +42,7 @@ LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Ke
       ledger_(driver),
       books_(content_.graph, keyring, ledger_),
       saved_progress_(content_.progress) {
-    const BlockTree& blocks = ledger_.blocks();
+    const BlockTree& blocks = driver_.archive().blocks();
     WalletProgress& progress = content_.progress;
     const auto told = blocks.find(progress.reported_tip);
     books_.mark_changed(told ? next(blocks.height_of(blocks.fork_point(*told, ledger_.tip())))
@@ -58,7 +58,7 @@ LiveWallet::LiveWallet(WalletContent content, WalletDatabase& database, keys::Ke
 // The chain.
 
 WalletState LiveWallet::state() const {
-    const BlockNode& tip = ledger_.blocks()[ledger_.tip()];
+    const BlockNode& tip = driver_.archive().blocks()[ledger_.tip()];
     if (content_.progress.tip != tip.hash || must_read_again()) return WalletState::scanning;
     return tip.work < content_.progress.work ? WalletState::unsure : WalletState::up_to_date;
 }
@@ -153,7 +153,7 @@ void LiveWallet::step_back(BlockIndex block, Time now) {
     // The wallet does not wait for blocks that the operator has set aside.
     if (driver_.participant().chain().is_set_aside(block)) {
         content_.progress.reach = Height{stale.height.value - 1};
-        content_.progress.work = ledger_.blocks()[stale.parent].work;
+        content_.progress.work = driver_.archive().blocks()[stale.parent].work;
     }
 }
 
@@ -171,7 +171,8 @@ std::size_t LiveWallet::step_forward(Height height, Time now) {
         for (const Output& output : transaction.outputs) keyring_.mark_used(output.owner);
     }
     content_.progress.tip = stored.hash;
-    const BlockNode& block = ledger_.blocks()[ledger_.blocks().ancestor(ledger_.tip(), height)];
+    const BlockNode& block =
+        driver_.archive().blocks()[driver_.archive().blocks().ancestor(ledger_.tip(), height)];
     if (block.work >= content_.progress.work) {
         content_.progress.reach = height;
         content_.progress.work = block.work;

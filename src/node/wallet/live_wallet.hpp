@@ -6,10 +6,11 @@
 #include <string>
 #include <vector>
 
+#include "core/books/wallet_books.hpp"
+#include "core/books/wallet_state.hpp"
 #include "node/wallet/node_ledger_view.hpp"
-#include "node/wallet/wallet_books.hpp"
 #include "node/wallet/wallet_database.hpp"
-#include "node/wallet/wallet_state.hpp"
+#include "node/wallet/wallet_notice.hpp"
 
 namespace bezant::node {
 

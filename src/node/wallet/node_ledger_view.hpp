@@ -1,36 +1,66 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include "core/books/ledger_view.hpp"
 #include "core/mempool/chain_limits.hpp"
 #include "node/driver/driver.hpp"
-#include "node/wallet/ledger_view.hpp"
 
 namespace bezant::node {
 
 /// The stored chain and the mempool of a node.
 class NodeLedgerView final : public LedgerView {
 public:
-    explicit NodeLedgerView(Driver& driver) : driver_(driver) {}
+    explicit NodeLedgerView(Driver& driver) : driver_(driver), blocks_(driver.archive().blocks()) {}
 
-    [[nodiscard]] const BlockTree& blocks() const override { return driver_.archive().blocks(); }
+    [[nodiscard]] const Parameters& parameters() const override {
+        return driver_.archive().parameters();
+    }
     [[nodiscard]] BlockIndex tip() const override { return driver_.archive().stored_tip(); }
-    [[nodiscard]] std::uint32_t coinbase_maturity() const override {
-        return driver_.archive().parameters().coinbase_maturity;
+    [[nodiscard]] Height height_of(BlockIndex tip) const override { return blocks_.height_of(tip); }
+    [[nodiscard]] Height fork_height(BlockIndex one, BlockIndex other) const override {
+        return blocks_.height_of(blocks_.fork_point(one, other));
+    }
+    [[nodiscard]] bool has_block(BlockIndex tip, Height height,
+                                 const BlockHash& block) const override {
+        return blocks_[blocks_.ancestor(tip, height)].hash == block;
     }
     [[nodiscard]] bool has_coin(const OutPoint& coin) const override {
         return driver_.ledger().coin(coin).has_value();
     }
     [[nodiscard]] bool holds(const TransactionId& payment) const override {
-        return driver_.participant().mempool().find(payment).has_value();
+        return pool().find(payment).has_value();
     }
-    [[nodiscard]] bool allows_child_of(const TransactionId& payment) const override {
-        const Mempool& pool = driver_.participant().mempool();
-        const auto held = pool.find(payment);
-        return held && is_within_chain_limits(std::span{&*held, 1}, pool);
+    [[nodiscard]] bool allows_child_of(std::span<const TransactionId> parents) const override {
+        std::vector<TransactionIndex> held;
+        for (const TransactionId& parent : parents) {
+            const auto index = pool().find(parent);
+            if (!index) return false;
+            held.push_back(*index);
+        }
+        return is_within_chain_limits(held, pool());
+    }
+    [[nodiscard]] Ancestry ancestry_of(const TransactionId& payment) const override {
+        Ancestry sums;
+        for (const TransactionIndex ancestor : pool().ancestors(pool().find(payment).value())) {
+            ++sums.payments;
+            sums.bytes += pool().entry(ancestor)->bytes;
+            sums.fees.value += pool().entry(ancestor)->fee.value;
+        }
+        return sums;
+    }
+    [[nodiscard]] std::vector<TransactionId> descendants_of(
+        const TransactionId& payment) const override {
+        std::vector<TransactionId> ids;
+        for (const TransactionIndex each : pool().descendants(pool().find(payment).value()))
+            ids.push_back(driver_.archive().transactions()[each].id);
+        return ids;
     }
 
 private:
+    [[nodiscard]] const Mempool& pool() const { return driver_.participant().mempool(); }
+
     Driver& driver_;
+    const BlockTree& blocks_;
 };
 
 }  // namespace bezant::node

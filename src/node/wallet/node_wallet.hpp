@@ -10,12 +10,12 @@
 #include <string>
 #include <variant>
 
+#include "core/books/payment_plan.hpp"
 #include "core/mempool/refusal.hpp"
 #include "node/lifetime.hpp"
 #include "node/node_status.hpp"
 #include "node/portioned_work.hpp"
 #include "node/wallet/live_wallet.hpp"
-#include "node/wallet/payment_plan.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
 #include "system/entropy.hpp"
 #include "system/file_lock.hpp"
@@ -160,14 +160,10 @@ private:
     [[nodiscard]] std::uint64_t text_count() const;
     void tell(const WalletNotice& notice);
 
-    [[nodiscard]] PaymentPlanner planner() {
-        return {live_->books(), driver_.archive(), driver_.participant().mempool()};
-    }
-    [[nodiscard]] Result<keys::UnsignedPayment, SendError> draw_up(keys::CoinChoice choice,
+    [[nodiscard]] PaymentPlanner planner() { return PaymentPlanner{live_->books()}; }
+    [[nodiscard]] Result<keys::UnsignedPayment, SendError> draw_up(const keys::CoinChoice& choice,
                                                                    const SendOrder& order);
     [[nodiscard]] Paid carry_out(PaymentPlanner::Plan plan, const SendOrder& order);
-    [[nodiscard]] Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
-        const SendOrder& order, bool of_any_amount) const;
     [[nodiscard]] Hash256 invoice_key(const SendOrder& order) const;
     [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
         const SendOrder& order) const;

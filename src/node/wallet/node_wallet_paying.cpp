@@ -4,73 +4,12 @@
 
 #include <tuple>
 #include "core/base/check.hpp"
+#include "core/books/orders.hpp"
 #include "core/crypto/hash.hpp"
 #include "core/keys/signing.hpp"
-#include "node/wallet/exclusion.hpp"
 #include "node/wallet/node_wallet.hpp"
 
 namespace bezant::node {
-
-namespace {
-
-/// Identifies what an order pays, and to whom. Its limits on the cost do not matter.
-Hash256 digest_of(const SendOrder& order) {
-    std::vector<Output> outputs = order.outputs;
-    std::ranges::sort(outputs, {},
-                      [](const Output& each) { return std::tie(each.owner, each.amount); });
-    Bytes bytes;
-    Encoder out{bytes};
-    out.u8(static_cast<std::uint8_t>(order.meaning));
-    for (const Output& output : outputs) encode(out, output);
-    return sha256(bytes);
-}
-
-/// Returns whether a payment gives one of an order's payees what the order gives them. An amount
-/// from which a fee is taken may differ.
-bool repeats(const SendOrder& order, const PaymentFacts& payment) {
-    return std::ranges::any_of(payment.transaction.outputs, [&](const Output& paid) {
-        return std::ranges::any_of(order.outputs, [&](const Output& wanted) {
-            return paid.owner == wanted.owner &&
-                   (paid.amount == wanted.amount || order.meaning != keys::AmountMeaning::paid);
-        });
-    });
-}
-
-/// Returns whether a payment pays any of these owners.
-bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners) {
-    return std::ranges::any_of(payment.transaction.outputs,
-                               [&](const Output& paid) { return owners.contains(paid.owner); });
-}
-
-}  // namespace
-
-/// An order repeats each failed payment of its idempotency key, and each of the same amount to one
-/// of its payees.
-Result<std::vector<keys::SpentCoin>, SendError> NodeWallet::coins_to_exclude_repeats(
-    const SendOrder& order, bool of_any_amount) const {
-    std::set<PublicKeyHash> payees;
-    for (const Output& output : order.outputs) payees.insert(output.owner);
-    const auto [first, end] = live_->content().invoices.equal_range(invoice_key(order));
-    std::vector<keys::SpentCoin> coins;
-    for (const PaymentFacts* failed : books().failed()) {
-        const bool has_key = std::any_of(first, end, [&](const auto& each) {
-            return each.second.receipt.payment == failed->id;
-        });
-        if (!has_key && !pays_any(*failed, payees)) continue;
-        const bool is_repeated = has_key || repeats(order, *failed);
-        if (!is_repeated && !of_any_amount) continue;
-        const Exclusion exclusion = exclusion_of(*failed, books());
-        if (exclusion.coin) {
-            if (std::ranges::count(coins, exclusion.coin->coin, &keys::SpentCoin::coin) == 0)
-                coins.push_back(*exclusion.coin);
-        } else if (is_repeated &&
-                   exclusion.depth < (state() == WalletState::up_to_date ? safe_confirmations
-                                                                         : final_confirmations)) {
-            return unexpected{SendError::cannot_exclude};
-        }
-    }
-    return coins;
-}
 
 const PaymentFacts* NodeWallet::may_have_paid(const SendOrder& order) const {
     if (order.idempotency_key.starts_with(random_key_prefix)) return nullptr;
@@ -89,24 +28,18 @@ const PaymentFacts* NodeWallet::may_have_paid(const SendOrder& order) const {
     return std::ranges::any_of(live_->content().invoices, is_its_key) ? nullptr : newest;
 }
 
-/// Failed payments of another amount to the same payee are excluded, too, if that is possible.
 PaymentPlanner::Plan NodeWallet::quote(const SendOrder& order) {
     if (state() > WalletState::unsure) return unexpected{SendError::scanning};
-    for (bool of_any_amount = true;; of_any_amount = false) {
-        const auto required = coins_to_exclude_repeats(order, of_any_amount);
-        if (!required) return unexpected{required.error()};
-        Random random{next_choice_};
-        auto plan = planner().choose(order, random, *required);
-        if (plan && !required->empty() && !planner().fits_pool(*plan))
-            plan = unexpected{SendError::chain_too_long};
-        if (plan || required->empty() || !of_any_amount) return plan;
-    }
+    std::set<TransactionId> of_key;
+    const auto [first, end] = live_->content().invoices.equal_range(invoice_key(order));
+    for (auto each = first; each != end; ++each) of_key.insert(each->second.receipt.payment);
+    return plan_order(order, live_->books(), of_key, state(), Random{next_choice_});
 }
 
 Result<keys::UnsignedPayment, SendError> NodeWallet::prepare(const SendOrder& order) {
     auto plan = quote(order);
     if (!plan) return unexpected{plan.error()};
-    auto payment = draw_up(*std::move(plan), order);
+    auto payment = draw_up(*plan, order);
     std::ignore = live_->add({});  // the key for its change
     return payment;
 }
@@ -130,27 +63,10 @@ NodeWallet::Paid NodeWallet::merge(Amount amount_max, const FeeOrder& fee) {
     return carry_out(planner().merge(amount_max, fee), {});
 }
 
-/// The key for change is new as long as a wallet restored from its words would find it; after
-/// that, keys are reused.
-Result<keys::UnsignedPayment, SendError> NodeWallet::draw_up(keys::CoinChoice choice,
+Result<keys::UnsignedPayment, SendError> NodeWallet::draw_up(const keys::CoinChoice& choice,
                                                              const SendOrder& order) {
     next_choice_ = random_.next();
-    std::vector<Output> outputs = order.outputs;
-    if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
-    if (choice.change > Amount{}) {
-        auto path = keyring_.issue(keys::KeyBranch::change);
-        if (!path) path = keyring_.next_unused(keys::KeyBranch::change);
-        if (!path) return unexpected{SendError::no_key_for_change};
-        // A random position, so that the order does not reveal which output is change.
-        const auto index = static_cast<std::ptrdiff_t>(random_.below(outputs.size() + 1));
-        outputs.insert(outputs.begin() + index,
-                       {choice.change, public_key_hash(keyring_.public_key(*path))});
-    }
-    auto payment = keys::prepare_payment(choice.coins, std::move(outputs), keyring_, file_.genesis);
-    // Without change it could be the same transaction as one that was given up.
-    while (live_->graph().find(transaction_id(payment.transaction)) != nullptr)
-        ++payment.transaction.lock_height.value;
-    return payment;
+    return payment_of(choice, order, books(), keyring_, random_);
 }
 
 NodeWallet::Paid NodeWallet::carry_out(PaymentPlanner::Plan plan, const SendOrder& order) {

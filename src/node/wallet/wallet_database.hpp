@@ -10,22 +10,13 @@
 #include <vector>
 
 #include "core/base/uint256.hpp"
+#include "core/books/payment_plan.hpp"
 #include "core/keys/keyring.hpp"
-#include "node/wallet/wallet_meaning.hpp"
 #include "system/sqlite/database.hpp"
 
 namespace bezant::node {
 
 inline constexpr std::int64_t wallet_database_version = 1;
-
-/// The result of an order to pay.
-struct Receipt {
-    TransactionId payment;
-    Amount paid;  ///< to the payees
-    Amount fee;
-
-    friend bool operator==(const Receipt&, const Receipt&) = default;
-};
 
 /// A payment that was made with an idempotency key.
 struct Invoice {

@@ -4,7 +4,7 @@
 #include <boost/json.hpp>
 
 #include "node/rpc/json/ledger_json.hpp"
-#include "node/wallet/wallet_meaning.hpp"
+#include "node/wallet/wallet_notice.hpp"
 
 namespace bezant::rpc {
 
@@ -69,7 +69,7 @@ void EventFeed::noticed(const Notice& notice, Time now) {
 
 void EventFeed::wallet_noticed(const node::WalletNotice& notice) {
     if (subscribers_.empty() || notice.kind != node::WalletNotice::Kind::changed) return;
-    const node::HistoryItem& item = notice.item;
+    const HistoryItem& item = notice.item;
     json::object what{{"txid", shown_hash(item.payment.id)},
                       {"status", to_text(item.status)},
                       {"received", in_json(item.payment.received)},

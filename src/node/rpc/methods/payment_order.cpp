@@ -16,8 +16,8 @@ namespace bezant::rpc {
 
 namespace {
 
-ErrorCode code_of(node::SendError error) {
-    using enum node::SendError;
+ErrorCode code_of(SendError error) {
+    using enum SendError;
     switch (error) {
         case insufficient_funds:
             return ErrorCode::wallet_insufficient_funds;
@@ -49,8 +49,8 @@ ErrorCode code_of(node::SendError error) {
     return ErrorCode::wallet_error;
 }
 
-bool asks_for_too_much(node::SendError error) {
-    using enum node::SendError;
+bool asks_for_too_much(SendError error) {
+    using enum SendError;
     return error == insufficient_funds || error == chain_too_long || error == change_not_held ||
            error == too_many_coins;
 }
@@ -71,21 +71,20 @@ bool is_set(const Arguments& arguments, std::string_view name) {
 }
 
 /// The id of the payment, or, if `verbose` is set, an object with amount and fee, too.
-Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet,
-                       const node::Receipt& receipt, bool is_repeated) {
-    const node::PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
-    const node::PaymentStatus status = wallet.books().status_of(payment);
+Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const Receipt& receipt,
+                       bool is_repeated) {
+    const PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
+    const PaymentStatus status = wallet.books().status_of(payment);
     if (const auto obstacle = wallet.obstacle_of(payment->id)) {
         call.afterwards.warn(advice_on(payment->id, *obstacle));
-    } else if (status != node::PaymentStatus::confirmed &&
-               wallet.state() == node::WalletState::up_to_date &&
+    } else if (status != PaymentStatus::confirmed && wallet.state() == WalletState::up_to_date &&
                !call.node.participant().mempool().find(payment->id)) {
         call.afterwards.warn(fmt::format(
             "the payment of this idempotency key is {}, and not in the node's mempool; to "
             "pay again with the key, give it up with abandontransaction",
             to_text(status)));
     }
-    if (status != node::PaymentStatus::confirmed)
+    if (status != PaymentStatus::confirmed)
         warn_of_doubt(call, wallet, "the fate of this payment is not known yet");
     if (const auto warning = wallet.database_warning();
         warning && call.arguments.find("idempotency_key"))
@@ -146,7 +145,7 @@ Result<std::vector<Output>, RpcError> outputs_of(const Call& call, std::string_v
                 fmt::format("parameter '{}': got no address", parameter));
 }
 
-Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
+Result<FeeOrder, RpcError> fee_order_of(const Call& call) {
     const Arguments& arguments = call.arguments;
     const auto given = arguments.find("fee_rate");
     const auto target = arguments.find("conf_target");
@@ -155,14 +154,14 @@ Result<node::FeeOrder, RpcError> fee_order_of(const Call& call) {
                     "parameters 'fee_rate' and 'conf_target' both set the fee; give one of them");
     }
     const Amount fee_max = arguments.amount(*arguments.find("max_fee"));
-    if (given) return node::FeeOrder{arguments.rate(*given), fee_max};
+    if (given) return FeeOrder{arguments.rate(*given), fee_max};
     const auto rate = fee_rate_within(call.node, target ? arguments.number(*target) : 1);
     if (!rate) return unexpected{rate.error()};
-    return node::FeeOrder{std::max(*rate, call.node.wallet()->missed_fee_rate()), fee_max};
+    return FeeOrder{std::max(*rate, call.node.wallet()->missed_fee_rate()), fee_max};
 }
 
-Result<node::SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
-                                           keys::AmountMeaning meaning) {
+Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
+                                     keys::AmountMeaning meaning) {
     const Arguments& arguments = call.arguments;
     if (is_set(arguments, "replaceable")) {
         return fail(ErrorCode::invalid_parameter,
@@ -170,19 +169,19 @@ Result<node::SendOrder, RpcError> order_of(const Call& call, std::vector<Output>
     }
     const auto fee = fee_order_of(call);
     if (!fee) return unexpected{fee.error()};
-    node::SendOrder order{.outputs = std::move(outputs),
-                          .fee = *fee,
-                          .meaning = meaning,
-                          .idempotency_key = text_named(arguments, "idempotency_key"),
-                          .label = text_named(arguments, "comment"),
-                          .payee = text_named(arguments, "comment_to")};
+    SendOrder order{.outputs = std::move(outputs),
+                    .fee = *fee,
+                    .meaning = meaning,
+                    .idempotency_key = text_named(arguments, "idempotency_key"),
+                    .label = text_named(arguments, "comment"),
+                    .payee = text_named(arguments, "comment_to")};
     if (arguments.find("idempotency_key") && order.idempotency_key.empty())
         return fail(ErrorCode::invalid_parameter,
                     "parameter 'idempotency_key': got an empty string");
     return order;
 }
 
-Result<node::SendOrder, RpcError> order_of(const Call& call) {
+Result<SendOrder, RpcError> order_of(const Call& call) {
     const Arguments& arguments = call.arguments;
     const auto owner =
         owner_of_address(arguments.text(0), call.node.archive().parameters().address_prefix);
@@ -219,18 +218,17 @@ boost::asio::awaitable<Answer> with_passphrase(const Call& call, const Paying& p
         if (!unlocked)
             co_return fail(ErrorCode::wallet_passphrase_incorrect, unlocked.error().what);
         std::optional<Answer> answer;
-        if (wallet.state() != node::WalletState::scanning ||
-            wallet.keyring().key_count() == key_count)
+        if (wallet.state() != WalletState::scanning || wallet.keyring().key_count() == key_count)
             answer = paying(wallet);
         wallet.lock();
         if (answer) co_return *std::move(answer);
     }
 }
 
-boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& order) {
+boost::asio::awaitable<Answer> pay(const Call& call, const SendOrder& order) {
     const Paying paying = [&](node::NodeWallet& wallet) -> Answer {
         // Peers may have told their least fees while the call waited.
-        node::SendOrder present = order;
+        SendOrder present = order;
         present.fee = fee_order_of(call).value_or(order.fee);
         const std::size_t known = wallet.live().graph().all().size();
         const auto receipt = wallet.pay(present);
@@ -240,36 +238,34 @@ boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& orde
     co_return co_await with_passphrase(call, paying);
 }
 
-RpcError payment_error(const Call& call, const node::PaymentError& error,
-                       const node::FeeOrder& fee) {
+RpcError payment_error(const Call& call, const node::PaymentError& error, const FeeOrder& fee) {
     if (const auto* refusal = std::get_if<Refusal>(&error))
         return error_for(call.node.archive(), *refusal);
-    const node::SendError why = std::get<node::SendError>(error);
-    if (why == node::SendError::scanning) return not_up_to_date(*call.node.wallet());
+    const SendError why = std::get<SendError>(error);
+    if (why == SendError::scanning) return not_up_to_date(*call.node.wallet());
     std::string message{to_text(why)};
-    if (why == node::SendError::locked) {
+    if (why == SendError::locked) {
         message +=
             call.node.wallet()->has_secret()
                 ? ": call walletpassphrase first"
                 : ", because it only watches; preparepayment makes a payment to sign elsewhere";
     }
-    if (why == node::SendError::fee_too_high)
+    if (why == SendError::fee_too_high)
         message +=
             fmt::format(" (fee_rate {}, max_fee {} BZT)", fee.units_per_byte, to_text(fee.fee_max));
     return {code_of(why), std::move(message)};
 }
 
-RpcError payment_error(const Call& call, const node::PaymentError& error,
-                       const node::SendOrder& order) {
+RpcError payment_error(const Call& call, const node::PaymentError& error, const SendOrder& order) {
     RpcError refusal = payment_error(call, error, order.fee);
-    if (const auto* why = std::get_if<node::SendError>(&error);
+    if (const auto* why = std::get_if<SendError>(&error);
         why != nullptr && asks_for_too_much(*why)) {
         refusal.message += fmt::format("; at most {} BZT can be paid now",
                                        to_text(call.node.wallet()->payable(order)));
     }
-    if (const auto* why = std::get_if<node::SendError>(&error);
-        why != nullptr && *why == node::SendError::may_be_paid) {
-        if (const node::PaymentFacts* const paid = call.node.wallet()->may_have_paid(order)) {
+    if (const auto* why = std::get_if<SendError>(&error);
+        why != nullptr && *why == SendError::may_be_paid) {
+        if (const PaymentFacts* const paid = call.node.wallet()->may_have_paid(order)) {
             refusal.message += fmt::format(
                 "; if you want a second one, first note what that one was for: 'bezant rpc "
                 "setcomment {} TEXT'",

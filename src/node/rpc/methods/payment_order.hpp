@@ -46,27 +46,26 @@ inline constexpr Parameter comment_parameter{"comment", ParameterType::text,
                                                                const json::object& amounts);
 
 /// The fee that fee_rate or conf_target, and max_fee ask for.
-[[nodiscard]] Result<node::FeeOrder, RpcError> fee_order_of(const Call& call);
+[[nodiscard]] Result<FeeOrder, RpcError> fee_order_of(const Call& call);
 /// The order to pay these outputs, with all else that the arguments say.
-[[nodiscard]] Result<node::SendOrder, RpcError> order_of(const Call& call,
-                                                         std::vector<Output> outputs,
-                                                         keys::AmountMeaning meaning);
+[[nodiscard]] Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outputs,
+                                                   keys::AmountMeaning meaning);
 /// The order of a method whose parameters begin with `payment_parameters`.
-[[nodiscard]] Result<node::SendOrder, RpcError> order_of(const Call& call);
+[[nodiscard]] Result<SendOrder, RpcError> order_of(const Call& call);
 
 using Paying = std::function<Answer(node::NodeWallet& wallet)>;
 /// Calls `paying` with the node's wallet, which is unlocked meanwhile if there is a passphrase.
 [[nodiscard]] boost::asio::awaitable<Answer> with_passphrase(const Call& call,
                                                              const Paying& paying);
 /// Carries out an order, and answers as sendtoaddress does.
-[[nodiscard]] boost::asio::awaitable<Answer> pay(const Call& call, const node::SendOrder& order);
+[[nodiscard]] boost::asio::awaitable<Answer> pay(const Call& call, const SendOrder& order);
 
 /// The error for a payment that is refused.
 [[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
-                                     const node::FeeOrder& fee);
+                                     const FeeOrder& fee);
 /// The same for an order. If it asks for too much, the message says how much can be paid now.
 [[nodiscard]] RpcError payment_error(const Call& call, const node::PaymentError& error,
-                                     const node::SendOrder& order);
+                                     const SendOrder& order);
 
 /// The errors of methods that choose coins, for their documentation.
 [[nodiscard]] std::vector<ErrorCase> payment_errors();

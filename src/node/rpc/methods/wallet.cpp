@@ -4,11 +4,11 @@
 #include <boost/json.hpp>
 #include <set>
 
+#include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
-#include "node/wallet/wallet_meaning.hpp"
 
 namespace bezant::rpc {
 
@@ -24,10 +24,10 @@ Answer get_balance(const Call& call) {
 Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    const node::WalletBalance balance = (*wallet)->books().balance();
+    const WalletBalance balance = (*wallet)->books().balance();
     Amount usable;
     for (const keys::SpentCoin& coin : (*wallet)->books().free_change())
-        if ((*wallet)->books().is_usable(coin.coin)) node::add(usable, coin.output.amount);
+        if ((*wallet)->books().is_usable(coin.coin)) add(usable, coin.output.amount);
     return json::object{
         {"mine", json::object{{"trusted", in_json(balance.spendable)},
                               {"change", in_json(balance.waiting_change)},
@@ -38,7 +38,7 @@ Answer get_balances(const Call& call) {
 }
 
 json::object coin_in_json(const Call& call, const node::NodeWallet& wallet,
-                          const node::UnspentCoin& coin) {
+                          const UnspentCoin& coin) {
     return {{"txid", shown_hash(coin.outpoint.transaction)},
             {"vout", coin.outpoint.index},
             {"address", shown_address(call, coin.output.owner)},
@@ -62,7 +62,7 @@ struct CoinFilter {
     Amount sum_enough{UINT64_MAX};  ///< the list ends when its coins are worth this much
     std::size_t count_max = SIZE_MAX;
 
-    [[nodiscard]] bool accepts(const node::UnspentCoin& coin) const {
+    [[nodiscard]] bool accepts(const UnspentCoin& coin) const {
         if (only_free && ((!coin.is_mature && !include_immature) || coin.is_reserved)) return false;
         if (coin.output.amount < amount_min || coin.output.amount > amount_max) return false;
         if (!include_unsafe && coin.confirmations == 0 && !coin.is_change) return false;
@@ -118,10 +118,10 @@ Answer list_unspent(const Call& call) {
     if (!filter) return unexpected{filter.error()};
     json::array coins;
     Amount sum;
-    for (const node::UnspentCoin& coin : (*wallet)->books().unspent()) {
+    for (const UnspentCoin& coin : (*wallet)->books().unspent()) {
         if (!filter->accepts(coin)) continue;
         coins.emplace_back(coin_in_json(call, **wallet, coin));
-        node::add(sum, coin.output.amount);
+        add(sum, coin.output.amount);
         if (coins.size() >= filter->count_max || sum >= filter->sum_enough) break;
     }
     return coins;

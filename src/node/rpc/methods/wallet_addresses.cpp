@@ -7,11 +7,11 @@
 #include <map>
 #include <ranges>
 
+#include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_entries.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
-#include "node/wallet/wallet_meaning.hpp"
 
 namespace bezant::rpc {
 
@@ -52,8 +52,7 @@ awaitable<Answer> get_new_address(const Call& call) {
             fmt::format("parameter 'address_type': there are only addresses of the type {}",
                         address_kind));
     }
-    if ((*wallet)->state() > node::WalletState::unsure)
-        co_return unexpected{not_up_to_date(**wallet)};
+    if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
     if (!(*wallet)->knows_its_addresses())
         warn_of_doubt(call, **wallet,
                       "a restored wallet may hand out an address that was paid before");
@@ -128,17 +127,17 @@ struct Income {
 /// Returns the income of each key that has one, by the arguments of listreceivedbyaddress.
 std::map<PublicKeyHash, Income> incomes_of(const Call& call, const node::NodeWallet& wallet) {
     std::map<PublicKeyHash, Income> incomes;
-    wallet.books().visit_history(nullptr, [&](const node::PaymentFacts* payment) {
-        const node::HistoryItem item = *wallet.books().item_of(payment);
+    wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
+        const HistoryItem item = *wallet.books().item_of(payment);
         if (!wallet.books().counts(payment) || item.confirmations < call.arguments.number(0) ||
             (is_immature(call, item) && !call.arguments.flag(4)))
             return true;
         for (const Output& output : payment->transaction.outputs) {
-            if (!node::is_ours(output, wallet.keyring())) continue;
+            if (!is_ours(output, wallet.keyring())) continue;
             Income& income =
                 incomes.try_emplace(output.owner, Income{.confirmations = item.confirmations})
                     .first->second;
-            node::add(income.amount, output.amount);
+            add(income.amount, output.amount);
             if (income.payments.empty() || income.payments.back() != payment->id)
                 income.payments.push_back(payment->id);
         }

@@ -11,10 +11,7 @@ namespace bezant::rpc {
 
 namespace {
 
-using node::PaymentKind;
-using node::PaymentStatus;
-
-std::string_view category_of_income(const Call& call, const node::HistoryItem& item) {
+std::string_view category_of_income(const Call& call, const HistoryItem& item) {
     if (item.payment.kind != PaymentKind::coinbase) return "receive";
     if (item.status == PaymentStatus::lost) return "orphan";
     return is_immature(call, item) ? "immature" : "generate";
@@ -22,19 +19,19 @@ std::string_view category_of_income(const Call& call, const node::HistoryItem& i
 
 }  // namespace
 
-bool is_immature(const Call& call, const node::HistoryItem& item) {
+bool is_immature(const Call& call, const HistoryItem& item) {
     const bool is_allocation = item.block && item.block->height == Height{};
     return item.payment.kind == PaymentKind::coinbase && !is_allocation &&
            item.confirmations < call.node.archive().parameters().coinbase_maturity;
 }
 
-json::array conflicts_of(const node::HistoryItem& item) {
+json::array conflicts_of(const HistoryItem& item) {
     json::array rivals;
     for (const TransactionId& rival : item.rivals) rivals.emplace_back(shown_hash(rival));
     return rivals;
 }
 
-json::object shared_members(const node::NodeWallet& wallet, const node::HistoryItem& item) {
+json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& item) {
     json::object object{
         {"txid", shown_hash(item.payment.id)},
         {"confirmations", item.is_impossible ? -1 : std::int64_t{item.confirmations}},
@@ -59,7 +56,7 @@ json::object shared_members(const node::NodeWallet& wallet, const node::HistoryI
 }
 
 std::vector<json::object> details_of(const Call& call, const node::NodeWallet& wallet,
-                                     const node::HistoryItem& item) {
+                                     const HistoryItem& item) {
     const std::vector<Output>& outputs =
         wallet.live().graph().find(item.payment.id)->transaction.outputs;
     const bool is_paying = item.payment.sent > Amount{};
@@ -101,8 +98,8 @@ std::vector<json::object> details_of(const Call& call, const node::NodeWallet& w
 }
 
 std::vector<json::object> entries_of(const Call& call, const node::NodeWallet& wallet,
-                                     const node::PaymentFacts* payment, std::string_view label) {
-    const node::HistoryItem item = *wallet.books().item_of(payment);
+                                     const PaymentFacts* payment, std::string_view label) {
+    const HistoryItem item = *wallet.books().item_of(payment);
     std::vector<json::object> entries = details_of(call, wallet, item);
     if (!label.empty() && label != "*") {
         std::erase_if(entries, [&](const json::object& entry) {

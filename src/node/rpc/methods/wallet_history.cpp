@@ -17,8 +17,8 @@ namespace {
 
 constexpr std::uint32_t listed_max = 10'000;
 
-std::string_view name_of(node::PaymentKind kind) {
-    using enum node::PaymentKind;
+std::string_view name_of(PaymentKind kind) {
+    using enum PaymentKind;
     switch (kind) {
         case others:
             return "receive";
@@ -38,15 +38,15 @@ json::object output_in_json(const Call& call, const node::NodeWallet& wallet,
 }
 
 json::object payment_in_json(const Call& call, const node::NodeWallet& wallet,
-                             const node::PaymentFacts* facts) {
-    const node::HistoryItem item = *wallet.books().item_of(facts);
-    const node::WalletPayment& payment = item.payment;
+                             const PaymentFacts* facts) {
+    const HistoryItem item = *wallet.books().item_of(facts);
+    const WalletPayment& payment = item.payment;
     json::object object{{"txid", shown_hash(payment.id)},
                         {"time", item.time},
                         {"category", name_of(payment.kind)},
                         {"received", in_json(payment.received)},
                         {"sent", in_json(payment.sent)}};
-    if (payment.kind == node::PaymentKind::ours) object["fee"] = in_json(payment.fee);
+    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
     json::array others;
     for (const Output& output : payment.counterparts)
         others.emplace_back(output_in_json(call, wallet, output));
@@ -68,9 +68,9 @@ json::object payment_in_json(const Call& call, const node::NodeWallet& wallet,
 }
 
 /// Returns the payment whose id is this argument, if it concerns the wallet.
-Result<const node::PaymentFacts*, RpcError> payment_named(const Call& call,
-                                                          const node::NodeWallet& wallet,
-                                                          std::size_t argument) {
+Result<const PaymentFacts*, RpcError> payment_named(const Call& call,
+                                                    const node::NodeWallet& wallet,
+                                                    std::size_t argument) {
     const auto* payment = wallet.live().graph().find(call.arguments.hash<TransactionId>(argument));
     if (wallet.books().item_of(payment)) return payment;
     return fail(ErrorCode::invalid_address_or_key, "the wallet has no payment with this id");
@@ -78,7 +78,7 @@ Result<const node::PaymentFacts*, RpcError> payment_named(const Call& call,
 
 /// Lists payments newest first or, in bitcoind's form, their entries newest last.
 json::array page_of_history(const Call& call, const node::NodeWallet& wallet,
-                            const node::PaymentFacts* after) {
+                            const PaymentFacts* after) {
     const Arguments& arguments = call.arguments;
     const std::size_t count = arguments.number(0);
     std::size_t skip = arguments.number(1);
@@ -88,7 +88,7 @@ json::array page_of_history(const Call& call, const node::NodeWallet& wallet,
         --skip;
         return false;
     };
-    wallet.books().visit_history(after, [&](const node::PaymentFacts* payment) {
+    wallet.books().visit_history(after, [&](const PaymentFacts* payment) {
         if (list.size() == count) return false;
         const std::int64_t time = wallet.books().item_of(payment)->time;
         if (time < arguments.number(5) || time > arguments.number(6)) return true;
@@ -124,13 +124,12 @@ Answer get_transaction(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto payment = payment_named(call, **wallet, 0);
     if (!payment) return unexpected{payment.error()};
-    const node::HistoryItem item = *(*wallet)->books().item_of(*payment);
-    const node::WalletPayment& meaning = item.payment;
+    const HistoryItem item = *(*wallet)->books().item_of(*payment);
+    const WalletPayment& meaning = item.payment;
     json::object object{
         {"amount",
          difference_in_json(Amount{meaning.received.value + meaning.fee.value}, meaning.sent)}};
-    if (meaning.kind == node::PaymentKind::ours)
-        object["fee"] = difference_in_json({}, meaning.fee);
+    if (meaning.kind == PaymentKind::ours) object["fee"] = difference_in_json({}, meaning.fee);
     const json::object shared = shared_members(**wallet, item);
     object.insert(shared.begin(), shared.end());
     object["status"] = to_text(item.status);

@@ -26,7 +26,7 @@ Result<node::NodeWallet*, RpcError> wallet_to_show(const Call& call) {
 }
 
 boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const Call& call) {
-    using enum node::WalletState;
+    using enum WalletState;
     constexpr std::chrono::seconds patience{30};
     const auto end = std::chrono::steady_clock::now() + patience;
     for (bool is_open = true; is_open;) {

@@ -22,7 +22,7 @@ Result<keys::AmountMeaning, RpcError> meaning_of(const Call& call, const json::o
                 "the only one, and its address is given here");
 }
 
-Result<node::SendOrder, RpcError> order_for_many(const Call& call) {
+Result<SendOrder, RpcError> order_for_many(const Call& call) {
     if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
     const json::object& amounts = call.arguments.object(1);
     auto outputs = outputs_of(call, "amounts", amounts);

@@ -16,13 +16,13 @@ namespace bezant::rpc {
 
 namespace {
 
-using WalletPayments = std::vector<const node::PaymentFacts*>;
+using WalletPayments = std::vector<const PaymentFacts*>;
 
 /// The entries of payments that are given newest first, with the oldest entry first.
 json::array entries_of_all(const Call& call, const node::NodeWallet& wallet,
                            const WalletPayments& payments) {
     json::array list;
-    for (const node::PaymentFacts* payment : payments)
+    for (const PaymentFacts* payment : payments)
         for (json::object& entry : entries_of(call, wallet, payment, {}))
             list.emplace_back(std::move(entry));
     std::ranges::reverse(list);
@@ -37,7 +37,7 @@ WalletPayments removed_since(const Call& call, const node::NodeWallet& wallet, B
         const BlockNode& stale = blocks[block];
         for (const auto& seen :
              std::views::reverse(wallet.live().graph().seen(stale.height, next(stale.height)))) {
-            const node::Sighting here{stale.height, seen.position, stale.hash, stale.header.time};
+            const Sighting here{stale.height, seen.position, stale.hash, stale.header.time};
             if (seen.payment->sightings.contains(here) && wallet.books().item_of(seen.payment))
                 payments.push_back(seen.payment);
         }
@@ -76,10 +76,10 @@ Answer list_since_block(const Call& call) {
     const bool is_elsewhere =
         known ? *known && !call.node.participant().chain().is_on_best_chain(**known)
               : known.error().code == ErrorCode::invalid_address_or_key;
-    const node::WalletState state = wallet.state();
-    const bool lacks_blocks = state == node::WalletState::catching_up ||
-                              wallet.live().state() == node::WalletState::unsure;
-    if (state == node::WalletState::scanning || (lacks_blocks && is_elsewhere))
+    const WalletState state = wallet.state();
+    const bool lacks_blocks =
+        state == WalletState::catching_up || wallet.live().state() == WalletState::unsure;
+    if (state == WalletState::scanning || (lacks_blocks && is_elsewhere))
         return unexpected{not_up_to_date(wallet)};
     if (!known) return unexpected{known.error()};
     WalletPayments recent;
@@ -90,7 +90,7 @@ Answer list_since_block(const Call& call) {
         recent = wallet.books().since(blocks.height_of(fork), call.arguments.number(1));
         if (call.arguments.flag(3)) removed = removed_since(call, wallet, **known);
     } else {
-        wallet.books().visit_history(nullptr, [&](const node::PaymentFacts* payment) {
+        wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
             recent.push_back(payment);
             return true;
         });

@@ -23,7 +23,7 @@ boost::asio::awaitable<Answer> quote_payment(const Call& call) {
 Amount paid_to(const PublicKeyHash& owner, const keys::UnsignedPayment& payment) {
     Amount sum;
     for (const Output& output : payment.transaction.outputs)
-        if (output.owner == owner) node::add(sum, output.amount);
+        if (output.owner == owner) add(sum, output.amount);
     return sum;
 }
 

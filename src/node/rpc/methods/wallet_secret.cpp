@@ -30,7 +30,7 @@ boost::asio::awaitable<Answer> rescan_blockchain(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) co_return unexpected{wallet.error()};
     (*wallet)->rescan();
-    while (call.node.wallet()->state() == node::WalletState::scanning) {
+    while (call.node.wallet()->state() == WalletState::scanning) {
         const bool is_open = co_await call.watch.yield();
         if (!is_open) co_return json::value(nullptr);
     }
@@ -48,7 +48,7 @@ Answer get_wallet_info(const Call& call) {
                         {"gap_limit", (*wallet)->keyring().gap_limit()},
                         {"private_keys_enabled", (*wallet)->has_secret()},
                         {"scanned_height", live.scanned_height().value},
-                        {"scanning", (*wallet)->state() == node::WalletState::scanning},
+                        {"scanning", (*wallet)->state() == WalletState::scanning},
                         {"state", to_text((*wallet)->state())},
                         {"stuck", stuck_in_json(**wallet)},
                         {"warnings", warnings_of(**wallet)}};

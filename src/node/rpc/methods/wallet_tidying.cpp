@@ -12,7 +12,7 @@ namespace bezant::rpc {
 namespace {
 
 using PayingItself = node::NodeWallet::Paid (*)(const Arguments&, node::NodeWallet&,
-                                                const node::FeeOrder&);
+                                                const FeeOrder&);
 
 boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
     const Paying paying = [&](node::NodeWallet& wallet) -> Answer {
@@ -33,14 +33,14 @@ boost::asio::awaitable<Answer> pay_itself(const Call& call, PayingItself make) {
 
 boost::asio::awaitable<Answer> bump_payment(const Call& call) {
     return pay_itself(
-        call, [](const Arguments& arguments, node::NodeWallet& wallet, const node::FeeOrder& fee) {
+        call, [](const Arguments& arguments, node::NodeWallet& wallet, const FeeOrder& fee) {
             return wallet.bump(arguments.hash<TransactionId>(0), fee);
         });
 }
 
 boost::asio::awaitable<Answer> merge_coins(const Call& call) {
     return pay_itself(
-        call, [](const Arguments& arguments, node::NodeWallet& wallet, const node::FeeOrder& fee) {
+        call, [](const Arguments& arguments, node::NodeWallet& wallet, const FeeOrder& fee) {
             return wallet.merge(arguments.has(0) ? arguments.amount(0) : Amount{UINT64_MAX}, fee);
         });
 }

@@ -8,7 +8,7 @@
 
 #include "node/rpc/http/event_session.hpp"
 #include "node/rpc/json/ledger_json.hpp"
-#include "node/wallet/wallet_meaning.hpp"
+#include "node/wallet/wallet_notice.hpp"
 #include "system/http/access.hpp"
 #include "tests/unit/node/rpc/server_test.hpp"
 
@@ -196,11 +196,11 @@ TEST_F(Events, ReportOnlyChangesOfTheWalletsPayments) {
     };
     node::WalletNotice notice;
     notice.kind = Kind::stuck;
-    notice.item.status = node::PaymentStatus::lost;
+    notice.item.status = PaymentStatus::lost;
     tell(notice);
     notice.kind = Kind::changed;
-    notice.item.status = node::PaymentStatus::confirmed;
-    notice.before = node::PaymentStatus::waiting;
+    notice.item.status = PaymentStatus::confirmed;
+    notice.before = PaymentStatus::waiting;
     notice.item.block = {.height = Height{7}, .block = node.archive().parameters().genesis_hash};
     tell(notice);
     node.extend();

@@ -359,7 +359,7 @@ protected:
         live->update(now);
         return coin.coin.transaction;
     }
-    PaymentPlanner planner() { return {live->books(), host.driver().archive(), host.pool()}; }
+    PaymentPlanner planner() { return PaymentPlanner{live->books()}; }
     PaymentPlanner::Plan plan(Amount amount, keys::AmountMeaning meaning = {}) {
         SendOrder order = host.order_of(amount, 0);
         order.meaning = meaning;
@@ -420,7 +420,7 @@ protected:
 };
 
 TEST_F(PlansWithManyCoins, MergeAsManyAsFitIntoAPayment) {
-    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
+    PaymentPlanner planner{live->books()};
     const std::size_t merged = planner.merge(bezants(10), {1}).value().coins.size();
     EXPECT_LE(encoded_size_of_transaction(merged, 1), host.parameters().transaction_bytes_max);
     EXPECT_GT(encoded_size_of_transaction(merged + 1, 1), host.parameters().transaction_bytes_max);
@@ -435,7 +435,7 @@ protected:
 };
 
 TEST_F(PlansWithSmallPayments, FillAPaymentToItsLastByte) {
-    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
+    PaymentPlanner planner{live->books()};
     EXPECT_EQ(planner.merge(bezants(10), {1}).value().coins.size(), 7U);
 }
 
@@ -445,7 +445,7 @@ TEST_F(PlansWithSmallPayments, SpeedUpAPaymentWithTheFirstOfEqualCoins) {
     const Output half{Amount{bezants(1).value / 2 - 500}, WalletHost::address(1)};
     const TransactionId id =
         host.hand_in(test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters()));
-    PaymentPlanner planner{live->books(), host.driver().archive(), host.pool()};
+    PaymentPlanner planner{live->books()};
     EXPECT_EQ(planner.bump(id, {50}, keyring).value().coins.front().coin, (OutPoint{id, 0}));
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/wallet_meaning.hpp"
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include "node/wallet/wallet_notice.hpp"
 #include "tests/unit/core/keys/wallets.hpp"
 
 namespace bezant::node {

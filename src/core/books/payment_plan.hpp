@@ -5,11 +5,10 @@
 #include <string_view>
 #include <vector>
 
+#include "core/books/wallet_books.hpp"
 #include "core/keys/coin_choice.hpp"
-#include "core/mempool/mempool.hpp"
-#include "node/wallet/wallet_books.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 /// Limits on the cost of a payment.
 struct FeeOrder {
@@ -38,6 +37,15 @@ struct SendOrder {
     std::string idempotency_key{};
     std::string label{};  ///< of the payment
     std::string payee{};  ///< a name for who is paid
+};
+
+/// The result of an order to pay.
+struct Receipt {
+    TransactionId payment;
+    Amount paid;  ///< to the payees
+    Amount fee;
+
+    friend bool operator==(const Receipt&, const Receipt&) = default;
 };
 
 enum class SendError : std::uint8_t {
@@ -70,8 +78,7 @@ public:
     using Plan = Result<keys::CoinChoice, SendError>;
 
     /// The books must be up to date.
-    PaymentPlanner(WalletBooks& books, const Archive& archive, const Mempool& pool)
-        : books_(books), archive_(archive), pool_(pool) {}
+    explicit PaymentPlanner(WalletBooks& books) : books_(books), pool_(books.ledger()) {}
 
     /// Chooses confirmed coins or, if they are not enough, also change of the wallet's own waiting
     /// payments, as far as the pool allows chains of payments.
@@ -97,13 +104,12 @@ private:
     [[nodiscard]] Plan choose_with_change(const keys::ChoiceOrder& order, SendError without,
                                           Random& random);
     [[nodiscard]] Result<keys::SpentCoin, SendError> coin_to_bump(
-        TransactionIndex payment, const keys::Keyring& keyring) const;
-    [[nodiscard]] std::uint64_t missing_fee(TransactionIndex payment, std::uint64_t rate) const;
+        const TransactionId& payment, const keys::Keyring& keyring) const;
+    [[nodiscard]] std::uint64_t missing_fee(const TransactionId& payment, std::uint64_t rate) const;
     [[nodiscard]] bool has_room_for_a_coin(const keys::CoinChoice& choice) const;
 
     WalletBooks& books_;
-    const Archive& archive_;
-    const Mempool& pool_;
+    const LedgerView& pool_;
 };
 
-}  // namespace bezant::node
+}  // namespace bezant

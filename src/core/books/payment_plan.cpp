@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/payment_plan.hpp"
+#include "core/books/payment_plan.hpp"
 
 #include <algorithm>
 
 #include "core/base/check.hpp"
 #include "core/keys/signing.hpp"
-#include "core/mempool/chain_limits.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 namespace {
 
@@ -45,7 +44,7 @@ std::optional<Amount> whole_amount(const SendOrder& order) {
 /// Adds change to the confirmed coins while this object exists: as much as one payment may spend.
 class Offer {
 public:
-    Offer(keys::CoinsByAmount& coins, const Mempool& pool) : coins_(coins), pool_(pool) {}
+    Offer(keys::CoinsByAmount& coins, const LedgerView& pool) : coins_(coins), pool_(pool) {}
     Offer(const Offer&) = delete;
     Offer& operator=(const Offer&) = delete;
     ~Offer() {
@@ -55,10 +54,8 @@ public:
     /// Adds a coin of change. Returns false if a payment of all these coins would depend on too
     /// many others.
     bool add(const keys::SpentCoin& coin) {
-        const auto parent = pool_.find(coin.coin.transaction);
-        if (!parent) return false;
-        parents_.push_back(*parent);
-        if (is_within_chain_limits(parents_, pool_)) {
+        parents_.push_back(coin.coin.transaction);
+        if (pool_.allows_child_of(parents_)) {
             add_unchecked(coin);
             return true;
         }
@@ -72,17 +69,18 @@ public:
 
 private:
     keys::CoinsByAmount& coins_;
-    const Mempool& pool_;
-    std::vector<TransactionIndex> parents_;
+    const LedgerView& pool_;
+    std::vector<TransactionId> parents_;
     std::vector<OutPoint> offered_;
 };
 
 /// Returns the change that is in the pool, sorted by the number of payments that it depends on.
-std::vector<keys::SpentCoin> by_ancestors(const keys::CoinsByAmount& change, const Mempool& pool) {
+std::vector<keys::SpentCoin> by_ancestors(const keys::CoinsByAmount& change,
+                                          const LedgerView& pool) {
     std::vector<std::pair<std::size_t, keys::SpentCoin>> counted;
     for (const keys::SpentCoin& coin : change)
-        if (const auto parent = pool.find(coin.coin.transaction))
-            counted.emplace_back(pool.ancestors(*parent).size(), coin);
+        if (pool.holds(coin.coin.transaction))
+            counted.emplace_back(pool.ancestry_of(coin.coin.transaction).payments, coin);
     std::ranges::stable_sort(counted, {}, [](const auto& each) { return each.first; });
     std::vector<keys::SpentCoin> sorted;
     for (const auto& [count, coin] : counted) sorted.push_back(coin);
@@ -92,7 +90,7 @@ std::vector<keys::SpentCoin> by_ancestors(const keys::CoinsByAmount& change, con
 /// Adds one coin after another until they are enough to pay.
 template <class Coins>
 std::optional<keys::CoinChoice> choose_among(const Coins& change, keys::CoinsByAmount& coins,
-                                             const Mempool& pool, const keys::ChoiceOrder& order,
+                                             const LedgerView& pool, const keys::ChoiceOrder& order,
                                              Random& random) {
     Offer offer{coins, pool};
     for (const keys::SpentCoin& coin : change) {
@@ -104,17 +102,17 @@ std::optional<keys::CoinChoice> choose_among(const Coins& change, keys::CoinsByA
 
 /// Chooses all coins, or nothing if one payment cannot spend all of the change in the pool.
 std::optional<keys::CoinChoice> choose_all(const keys::CoinsByAmount& change,
-                                           keys::CoinsByAmount& coins, const Mempool& pool,
+                                           keys::CoinsByAmount& coins, const LedgerView& pool,
                                            const keys::ChoiceOrder& order, Random& random) {
     Offer offer{coins, pool};
     for (const keys::SpentCoin& coin : change)
-        if (pool.find(coin.coin.transaction) && !offer.add(coin)) return std::nullopt;
+        if (pool.holds(coin.coin.transaction) && !offer.add(coin)) return std::nullopt;
     auto choice = keys::choose_coins(coins, order, random);
     return choice ? std::optional{std::move(*choice)} : std::nullopt;
 }
 
 template <class Coins>
-Amount payable_of(const Coins& change, keys::CoinsByAmount& coins, const Mempool& pool,
+Amount payable_of(const Coins& change, keys::CoinsByAmount& coins, const LedgerView& pool,
                   const keys::ChoiceOrder& order) {
     Offer offer{coins, pool};
     for (const keys::SpentCoin& coin : change) offer.add(coin);
@@ -193,7 +191,7 @@ keys::ChoiceOrder PaymentPlanner::choice_order(const SendOrder& order, Amount am
     return {.amount = amount,
             .output_count = order.outputs.size(),
             .units_per_byte = order.fee.units_per_byte,
-            .transaction_bytes_max = archive_.parameters().transaction_bytes_max,
+            .transaction_bytes_max = pool_.parameters().transaction_bytes_max,
             .fee_max = order.fee.fee_max,
             .meaning = order.meaning};
 }
@@ -232,17 +230,17 @@ PaymentPlanner::Plan PaymentPlanner::choose_with_change(const keys::ChoiceOrder&
     const auto later = keys::choose_coins(coins, order, random);
     if (!later) return unexpected{error_of(later.error())};
     const auto is_outside = [&](const keys::SpentCoin& each) {
-        return change.contains(each.coin) && !pool_.find(each.coin.transaction);
+        return change.contains(each.coin) && !pool_.holds(each.coin.transaction);
     };
     return unexpected{std::ranges::any_of(later->coins, is_outside) ? SendError::change_not_held
                                                                     : SendError::chain_too_long};
 }
 
 bool PaymentPlanner::fits_pool(const keys::CoinChoice& choice) const {
-    std::vector<TransactionIndex> parents;
+    std::vector<TransactionId> parents;
     for (const keys::SpentCoin& coin : choice.coins)
-        if (const auto parent = pool_.find(coin.coin.transaction)) parents.push_back(*parent);
-    return is_within_chain_limits(parents, pool_);
+        if (pool_.holds(coin.coin.transaction)) parents.push_back(coin.coin.transaction);
+    return pool_.allows_child_of(parents);
 }
 
 Amount PaymentPlanner::payable(const SendOrder& order) {
@@ -253,28 +251,23 @@ Amount PaymentPlanner::payable(const SendOrder& order) {
 }
 
 /// Returns what a payment and its ancestors in the pool together pay less than this rate.
-std::uint64_t PaymentPlanner::missing_fee(TransactionIndex payment, std::uint64_t rate) const {
-    std::uint64_t wanted = 0;
-    std::uint64_t paid = 0;
-    for (const TransactionIndex ancestor : pool_.ancestors(payment)) {
-        wanted += rate * pool_.entry(ancestor)->bytes;
-        paid += pool_.entry(ancestor)->fee.value;
-    }
-    return wanted - std::min(wanted, paid);
+std::uint64_t PaymentPlanner::missing_fee(const TransactionId& payment, std::uint64_t rate) const {
+    const LedgerView::Ancestry all = pool_.ancestry_of(payment);
+    return rate * all.bytes - std::min(rate * all.bytes, all.fees.value);
 }
 
 Result<keys::SpentCoin, SendError> PaymentPlanner::coin_to_bump(
-    TransactionIndex payment, const keys::Keyring& keyring) const {
+    const TransactionId& payment, const keys::Keyring& keyring) const {
     Result<keys::SpentCoin, SendError> best = unexpected{SendError::no_coin_to_bump};
-    for (const TransactionIndex each : pool_.descendants(payment)) {
-        const TransactionFact& fact = archive_.transactions()[each];
-        for (std::uint32_t i = 0; i < fact.transaction.outputs.size(); ++i) {
-            const Output& output = fact.transaction.outputs[i];
-            if (!is_ours(output, keyring) || books_.is_reserved({fact.id, i}) ||
+    for (const TransactionId& id : pool_.descendants_of(payment)) {
+        const PaymentFacts* const facts = books_.graph().find(id);
+        for (std::uint32_t i = 0; facts != nullptr && i < facts->transaction.outputs.size(); ++i) {
+            const Output& output = facts->transaction.outputs[i];
+            if (!is_ours(output, keyring) || books_.is_reserved({id, i}) ||
                 (best && best->output.amount >= output.amount))
                 continue;
-            if (is_within_chain_limits(std::span{&each, 1}, pool_)) {
-                best = keys::SpentCoin{{fact.id, i}, output};
+            if (pool_.allows_child_of({&id, 1})) {
+                best = keys::SpentCoin{{id, i}, output};
             } else if (!best) {
                 best = unexpected{SendError::chain_too_long};
             }
@@ -285,19 +278,19 @@ Result<keys::SpentCoin, SendError> PaymentPlanner::coin_to_bump(
 
 bool PaymentPlanner::has_room_for_a_coin(const keys::CoinChoice& choice) const {
     return encoded_size_of_transaction(choice.coins.size() + 1, 1) <=
-           archive_.parameters().transaction_bytes_max;
+           pool_.parameters().transaction_bytes_max;
 }
 
 PaymentPlanner::Plan PaymentPlanner::bump(const TransactionId& payment, const FeeOrder& fee,
                                           const keys::Keyring& keyring) {
     const std::uint64_t rate = fee.units_per_byte;
     if (rate > keys::units_per_byte_max) return unexpected{SendError::fee_too_high};
-    const auto held = pool_.find(payment);
-    if (!held) return unexpected{SendError::not_held};
-    const auto first = coin_to_bump(*held, keyring);
+    if (!pool_.holds(payment)) return unexpected{SendError::not_held};
+    const auto first = coin_to_bump(payment, keyring);
     if (!first) return unexpected{first.error()};
-    const std::uint64_t missing = missing_fee(*pool_.find(first->coin.transaction), rate);
-    if (missing == 0 || missing_fee(*held, rate) == 0) return unexpected{SendError::fee_is_enough};
+    const std::uint64_t missing = missing_fee(first->coin.transaction, rate);
+    if (missing == 0 || missing_fee(payment, rate) == 0)
+        return unexpected{SendError::fee_is_enough};
     keys::CoinChoice choice{.coins = {*first}, .paid = {}, .fee = {}, .change = {}};
     Amount sum = first->output.amount;
     for (auto next = books_.free_coins().begin();; ++next) {
@@ -326,4 +319,4 @@ PaymentPlanner::Plan PaymentPlanner::merge(Amount amount_max, const FeeOrder& fe
     return with_rest_as_change(std::move(choice), sum, fee);
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

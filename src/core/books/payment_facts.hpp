@@ -14,7 +14,7 @@
 #include "core/base/time.hpp"
 #include "core/ledger/transaction.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 /// A block in which a transaction was seen, whether that is on the chain now or not.
 struct Sighting {
@@ -104,4 +104,4 @@ private:
     std::vector<Position> seen_;  ///< sorted
 };
 
-}  // namespace bezant::node
+}  // namespace bezant

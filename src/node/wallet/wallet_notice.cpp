@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/wallet_meaning.hpp"
+#include "node/wallet/wallet_notice.hpp"
 
 #include <fmt/format.h>
 
@@ -13,17 +13,6 @@
 namespace bezant::node {
 
 namespace {
-
-std::vector<Output> coins_spent_by(const PaymentFacts& facts, const PaymentGraph& graph) {
-    std::vector<Output> spent = facts.spent;
-    for (std::size_t i = 0; i < spent.size(); ++i) {
-        const auto& [id, index] = facts.transaction.inputs[i].previous;
-        const PaymentFacts* parent = spent[i].amount == Amount{} ? graph.find(id) : nullptr;
-        if (parent != nullptr && index < parent->transaction.outputs.size())
-            spent[i] = parent->transaction.outputs[index];
-    }
-    return spent;
-}
 
 std::string described(const WalletPayment& payment, std::string_view address_prefix) {
     const bool we_pay = payment.sent > Amount{};
@@ -44,11 +33,6 @@ std::string why_lost(const HistoryItem& item) {
 }
 
 }  // namespace
-
-std::string_view to_text(PaymentStatus status) {
-    constexpr std::array names{"confirmed", "waiting", "lost", "abandoned"};
-    return names.at(static_cast<std::size_t>(status));
-}
 
 std::string_view to_text(Obstacle::Kind kind) {
     constexpr std::array names{"expired", "fee_too_low", "dust"};
@@ -103,44 +87,6 @@ std::optional<std::string> warning_of(const WalletNotice& notice, std::string_vi
             fmt::format("it was {}, and is {} now", to_text(*notice.before), to_text(item.status)));
     }
     return std::nullopt;
-}
-
-bool concerns(const Transaction& transaction, std::span<const Output> spent,
-              const keys::Keyring& keyring) {
-    const auto ours = [&](const Output& output) { return is_ours(output, keyring); };
-    return std::ranges::any_of(spent, ours) || std::ranges::any_of(transaction.outputs, ours);
-}
-
-WalletPayment meaning_of(const PaymentFacts& facts, const PaymentGraph& graph,
-                         const keys::Keyring& keyring) {
-    const std::vector<Output> spent = coins_spent_by(facts, graph);
-    const std::vector<Output>& outputs = facts.transaction.outputs;
-    WalletPayment payment;
-    payment.id = facts.id;
-    payment.kind = spent.empty() ? PaymentKind::coinbase : PaymentKind::ours;
-    for (const Output& coin : spent) {
-        if (is_ours(coin, keyring)) {
-            add(payment.sent, coin.amount);
-        } else {
-            payment.kind = PaymentKind::others;
-        }
-    }
-    Amount paid;
-    for (const Output& output : outputs) {
-        add(paid, output.amount);
-        if (is_ours(output, keyring)) add(payment.received, output.amount);
-    }
-    if (payment.kind == PaymentKind::ours && payment.sent > paid)
-        payment.fee = Amount{payment.sent.value - paid.value};
-    for (const Output& other : payment.sent > Amount{} ? outputs : spent) {
-        if (!is_ours(other, keyring) && payment.counterparts.size() < counterparts_max)
-            payment.counterparts.push_back(other);
-    }
-    return payment;
-}
-
-void add(Amount& sum, Amount amount) {
-    sum = checked_add(sum, amount).value_or(Amount{UINT64_MAX});
 }
 
 }  // namespace bezant::node

@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string_view>
 
-namespace bezant::node {
+namespace bezant {
 
 /// Whether a wallet knows the network's chain, from best to worst (docs/wallet.md).
 enum class WalletState : std::uint8_t {
@@ -20,4 +20,4 @@ enum class WalletState : std::uint8_t {
     return names.at(static_cast<std::size_t>(state));
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/exclusion.hpp"
+#include "core/books/exclusion.hpp"
 
 #include <algorithm>
 
-namespace bezant::node {
+namespace bezant {
 
 namespace {
 
@@ -77,4 +77,4 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     return {{}, depth};
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

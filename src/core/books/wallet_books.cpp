@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The books of what is on the chain.
-#include "node/wallet/wallet_books.hpp"
+#include "core/books/wallet_books.hpp"
 
 #include <algorithm>
 #include "core/base/prefetch.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 namespace {
 
@@ -48,8 +48,8 @@ WalletBooks::WalletBooks(const PaymentGraph& graph, const keys::Keyring& keyring
     : graph_(graph),
       keyring_(keyring),
       ledger_(ledger),
-      blocks_(ledger.blocks()),
-      tip_(ledger.tip()) {
+      tip_(ledger.tip()),
+      next_height_(next(ledger.height_of(tip_))) {
     (void)has_keys_of_known_owners();
     start_over();
 }
@@ -115,7 +115,8 @@ bool WalletBooks::has_keys_of_known_owners() {
 void WalletBooks::move_to(BlockIndex tip) {
     const Height immature_before = first_immature();
     const Height end_before = next_height();
-    const Height fork = blocks_.height_of(blocks_.fork_point(std::exchange(tip_, tip), tip));
+    const Height fork = ledger_.fork_height(std::exchange(tip_, tip), tip);
+    next_height_ = next(ledger_.height_of(tip));
     for (const auto& seen : graph_.seen(next(fork), std::max(end_before, next_height())))
         file(seen.payment);
     const Height immature = first_immature();
@@ -190,7 +191,7 @@ bool WalletBooks::is_in_history(const PaymentGraph::Position& seen) const {
 const Sighting* WalletBooks::on_chain(Payment payment) const {
     for (const Sighting& sighting : payment->sightings) {
         if (sighting.height < next_height() &&
-            blocks_[blocks_.ancestor(tip_, sighting.height)].hash == sighting.block)
+            ledger_.has_block(tip_, sighting.height, sighting.block))
             return &sighting;
     }
     return nullptr;
@@ -202,12 +203,10 @@ WalletBooks::Payment WalletBooks::confirmed_spender(const OutPoint& coin) const 
     return nullptr;
 }
 
-Height WalletBooks::next_height() const { return next(blocks_.height_of(tip_)); }
-
 /// Returns the lowest height whose reward the next block cannot spend (rule immature_coinbase).
 Height WalletBooks::first_immature() const {
     const std::uint32_t end = next_height().value + 1;
-    return Height{end - std::min(end, ledger_.coinbase_maturity())};
+    return Height{end - std::min(end, ledger_.parameters().coinbase_maturity)};
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

@@ -9,11 +9,11 @@
 #include <utility>
 #include <vector>
 
+#include "core/books/ledger_view.hpp"
+#include "core/books/wallet_meaning.hpp"
 #include "core/keys/coins_by_amount.hpp"
-#include "node/wallet/ledger_view.hpp"
-#include "node/wallet/wallet_meaning.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {
@@ -83,6 +83,7 @@ public:
         return is_waiting(payment) && counts(payment) && verdict_of(payment)->is_trusted;
     }
     [[nodiscard]] const PaymentGraph& graph() const { return graph_; }
+    [[nodiscard]] const LedgerView& ledger() const { return ledger_; }
     /// Returns whether a coin, of any owner, is unspent on the chain, or of a waiting payment.
     [[nodiscard]] bool exists(const OutPoint& coin) const {
         return is_waiting(graph_.find(coin.transaction)) || ledger_.has_coin(coin);
@@ -90,7 +91,7 @@ public:
     /// Returns whether a new payment of the wallet can spend a coin.
     [[nodiscard]] bool is_usable(const OutPoint& coin) const {
         return free_.contains(coin) ||
-               (change_.contains(coin) && ledger_.allows_child_of(coin.transaction));
+               (change_.contains(coin) && ledger_.allows_child_of({&coin.transaction, 1}));
     }
     /// Returns whether a waiting payment spends this coin of the wallet.
     [[nodiscard]] bool is_reserved(const OutPoint& coin) const { return reserved_.contains(coin); }
@@ -110,7 +111,7 @@ public:
     void each_coin(const std::function<void(const OutPoint&)>& visit) const;
     /// Returns the block of a payment on the chain, or null.
     [[nodiscard]] const Sighting* on_chain(Payment payment) const;
-    [[nodiscard]] Height next_height() const;
+    [[nodiscard]] Height next_height() const { return next_height_; }
     /// Returns all unspent coins, ordered by outpoint.
     [[nodiscard]] std::vector<UnspentCoin> unspent() const;
     /// Visits the payments after `after`, or all if that is null, until `visit` returns false.
@@ -175,8 +176,8 @@ private:
     const PaymentGraph& graph_;
     const keys::Keyring& keyring_;
     const LedgerView& ledger_;
-    const BlockTree& blocks_;
     BlockIndex tip_;
+    Height next_height_;
     bool is_behind_ = true;
     std::set<Payment> changed_;
 
@@ -199,4 +200,4 @@ private:
     keys::CoinsByAmount change_;
 };
 
-}  // namespace bezant::node
+}  // namespace bezant

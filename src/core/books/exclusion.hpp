@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-#include "node/wallet/wallet_books.hpp"
+#include "core/books/wallet_books.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 /// How a new payment can make sure that no chain has both it and a lost or abandoned one.
 struct Exclusion {
@@ -21,4 +21,4 @@ inline constexpr std::uint32_t final_confirmations = 100;
 
 [[nodiscard]] Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books);
 
-}  // namespace bezant::node
+}  // namespace bezant

@@ -2,9 +2,9 @@
 // The books of what is not on the chain: which payments wait, and which coins they reserve.
 #include <algorithm>
 
-#include "node/wallet/wallet_books.hpp"
+#include "core/books/wallet_books.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 void WalletBooks::judge_all() {
     are_verdicts_stale_ = false;
@@ -172,4 +172,4 @@ std::vector<WalletBooks::Payment> WalletBooks::parents_first(
     return order;
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include <ranges>
-#include "node/wallet/wallet_books.hpp"
+#include "core/books/wallet_books.hpp"
 
-namespace bezant::node {
+namespace bezant {
 
 WalletBalance WalletBooks::balance() const {
     WalletBalance balance;
@@ -181,4 +181,4 @@ std::vector<WalletBooks::Payment> WalletBooks::failed() const {
     return payments;
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

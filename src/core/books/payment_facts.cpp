@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "node/wallet/payment_facts.hpp"
+#include "core/books/payment_facts.hpp"
 
 #include <algorithm>
 #include <tuple>
 #include <utility>
 
-namespace bezant::node {
+namespace bezant {
 
 namespace {
 
@@ -104,4 +104,4 @@ std::span<const PaymentGraph::Position> PaymentGraph::seen(Height first, Height 
             })};
 }
 
-}  // namespace bezant::node
+}  // namespace bezant

@@ -1,0 +1,107 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/books/orders.hpp"
+
+#include <algorithm>
+#include <tuple>
+
+#include "core/books/exclusion.hpp"
+#include "core/crypto/hash.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// Returns whether a payment pays any of these owners.
+bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners) {
+    return std::ranges::any_of(payment.transaction.outputs,
+                               [&](const Output& paid) { return owners.contains(paid.owner); });
+}
+
+/// An order repeats each failed payment of its idempotency key, and each of the same amount to one
+/// of its payees.
+Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
+    const SendOrder& order, const WalletBooks& books, const std::set<TransactionId>& of_key,
+    WalletState state, bool of_any_amount) {
+    std::set<PublicKeyHash> payees;
+    for (const Output& output : order.outputs) payees.insert(output.owner);
+    std::vector<keys::SpentCoin> coins;
+    for (const PaymentFacts* failed : books.failed()) {
+        const bool has_key = of_key.contains(failed->id);
+        if (!has_key && !pays_any(*failed, payees)) continue;
+        const bool is_repeated = has_key || repeats(order, *failed);
+        if (!is_repeated && !of_any_amount) continue;
+        const Exclusion exclusion = exclusion_of(*failed, books);
+        if (exclusion.coin) {
+            if (std::ranges::count(coins, exclusion.coin->coin, &keys::SpentCoin::coin) == 0)
+                coins.push_back(*exclusion.coin);
+        } else if (is_repeated &&
+                   exclusion.depth < (state == WalletState::up_to_date ? safe_confirmations
+                                                                       : final_confirmations)) {
+            return unexpected{SendError::cannot_exclude};
+        }
+    }
+    return coins;
+}
+
+}  // namespace
+
+Hash256 digest_of(const SendOrder& order) {
+    std::vector<Output> outputs = order.outputs;
+    std::ranges::sort(outputs, {},
+                      [](const Output& each) { return std::tie(each.owner, each.amount); });
+    Bytes bytes;
+    Encoder out{bytes};
+    out.u8(static_cast<std::uint8_t>(order.meaning));
+    for (const Output& output : outputs) encode(out, output);
+    return sha256(bytes);
+}
+
+bool repeats(const SendOrder& order, const PaymentFacts& payment) {
+    return std::ranges::any_of(payment.transaction.outputs, [&](const Output& paid) {
+        return std::ranges::any_of(order.outputs, [&](const Output& wanted) {
+            return paid.owner == wanted.owner &&
+                   (paid.amount == wanted.amount || order.meaning != keys::AmountMeaning::paid);
+        });
+    });
+}
+
+// Failed payments of another amount to the same payee are excluded, too, if that is possible.
+PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
+                                const std::set<TransactionId>& of_key, WalletState state,
+                                const Random& random) {
+    PaymentPlanner planner{books};
+    for (bool of_any_amount = true;; of_any_amount = false) {
+        const auto required = coins_to_exclude_repeats(order, books, of_key, state, of_any_amount);
+        if (!required) return unexpected{required.error()};
+        Random draws = random;
+        auto plan = planner.choose(order, draws, *required);
+        if (plan && !required->empty() && !planner.fits_pool(*plan))
+            plan = unexpected{SendError::chain_too_long};
+        if (plan || required->empty() || !of_any_amount) return plan;
+    }
+}
+
+Result<keys::UnsignedPayment, SendError> payment_of(const keys::CoinChoice& choice,
+                                                    const SendOrder& order,
+                                                    const WalletBooks& books,
+                                                    keys::Keyring& keyring, Random& random) {
+    std::vector<Output> outputs = order.outputs;
+    if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
+    if (choice.change > Amount{}) {
+        auto path = keyring.issue(keys::KeyBranch::change);
+        if (!path) path = keyring.next_unused(keys::KeyBranch::change);
+        if (!path) return unexpected{SendError::no_key_for_change};
+        // A random position, so that the order does not reveal which output is change.
+        const auto index = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
+        outputs.insert(outputs.begin() + index,
+                       {choice.change, public_key_hash(keyring.public_key(*path))});
+    }
+    auto payment = keys::prepare_payment(choice.coins, std::move(outputs), keyring,
+                                         books.ledger().parameters().genesis_hash);
+    // Without change it could be the same transaction as one that was given up.
+    while (books.graph().find(transaction_id(payment.transaction)) != nullptr)
+        ++payment.transaction.lock_height.value;
+    return payment;
+}
+
+}  // namespace bezant

@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/base/uint256.hpp"
+#include "core/chain/recent_headers.hpp"
+
+namespace bezant::light {
+
+/// A block by its place in a chain.
+struct BlockName {
+    Height height;
+    BlockHash hash;
+
+    friend bool operator==(const BlockName&, const BlockName&) = default;
+};
+
+/// All that is needed to check the headers after a block, without those before it.
+struct Checkpoint {
+    BlockHash hash;
+    Uint256 work;  ///< of the chain up to the block, genesis included
+    RecentHeaders recent;
+
+    [[nodiscard]] static Checkpoint of_genesis(const Parameters& parameters);
+
+    [[nodiscard]] Height height() const { return recent.context().height; }
+    [[nodiscard]] BlockName name() const { return {height(), hash}; }
+};
+
+void encode(Encoder& out, const BlockName& block);
+void encode(Encoder& out, const Checkpoint& checkpoint);
+[[nodiscard]] BlockName decode_block_name(Decoder& in);
+[[nodiscard]] Checkpoint decode_checkpoint(Decoder& in);
+
+void encode_work(Encoder& out, const Uint256& work);
+/// Refuses work that no chain has, so that sums cannot overflow.
+[[nodiscard]] Uint256 decode_work(Decoder& in);
+
+}  // namespace bezant::light

@@ -1,0 +1,135 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/light/header_chain.hpp"
+
+#include <algorithm>
+
+#include "core/light/list_codec.hpp"
+
+namespace bezant::light {
+
+HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Checkpoint>& start)
+    : checkpoints_{Checkpoint::of_genesis(parameters)},
+      tip_(start.value_or(checkpoints_.front())),
+      start_(tip_.height()),
+      firm_(start_),
+      older_{{Height{0}, parameters.genesis_hash}},
+      newest_{tip_.hash} {
+    if (start_ > Height{0}) checkpoints_.push_back(tip_);
+}
+
+Result<void, Rejection> HeaderChain::add(const BlockHeader& header, Time now,
+                                         const Parameters& parameters) {
+    if (header.previous != tip_.hash)
+        return unexpected{Rejection{Reason::unknown_parent, {}, {}, {}, {}}};
+    const ParentContext parent = tip_.recent.context();
+    if (auto valid = check_header(header, parent, parameters); !valid) return valid;
+    if (auto due = check_header_clock(header, now, parameters); !due) return due;
+
+    const Height height = next(parent.height);
+    const bool is_overdue = parameters.schedule == TargetSchedule::realtime &&
+                            std::int64_t{header.time} - parent.time >= overdue_gap(parameters);
+    if (!is_overdue || header.target == next_target(parent, parameters)) firm_ = height;
+    tip_.hash = block_hash(header);
+    tip_.work = tip_.work + work_of_target(target_from_compact(header.target).value());
+    tip_.recent.add(header, parameters);
+    newest_.push_back(tip_.hash);
+    if (height.value % checkpoint_interval == 0) checkpoints_.push_back(tip_);
+    return {};
+}
+
+std::optional<BlockHash> HeaderChain::hash_at(Height height) const {
+    const Height top = tip_.height();
+    if (height > top) return std::nullopt;
+    if (const std::size_t depth = top.value - height.value; depth < newest_.size())
+        return newest_[newest_.size() - 1 - depth];
+    const auto found = older_.find(height);
+    return found == older_.end() ? std::nullopt : std::optional{found->second};
+}
+
+Height HeaderChain::next_known(Height height) const {
+    const Height first_new{tip_.height().value + 1 - static_cast<std::uint32_t>(newest_.size())};
+    if (height >= first_new) return height;
+    const auto found = older_.lower_bound(height);
+    return found == older_.end() ? first_new : std::min(found->first, first_new);
+}
+
+bool HeaderChain::link(const BlockName& block, std::span<const BlockHeader> headers) {
+    std::map<Height, BlockHash> linked;
+    BlockName last = block;
+    for (const BlockHeader& header : headers) {
+        if (header.previous != last.hash) return false;
+        linked[last.height] = last.hash;
+        last = {next(last.height), block_hash(header)};
+    }
+    if (!has(last)) return false;
+    older_.merge(linked);
+    return true;
+}
+
+std::vector<BlockName> HeaderChain::locator() const {
+    std::vector<BlockName> blocks{tip_.name()};
+    for (std::size_t back = 1; back < checkpoints_.size(); back *= 2) {
+        const BlockName block = checkpoints_[checkpoints_.size() - back].name();
+        if (block != blocks.back()) blocks.push_back(block);
+    }
+    if (blocks.back().height > Height{0}) blocks.push_back(checkpoints_.front().name());
+    return blocks;
+}
+
+HeaderChain HeaderChain::cut_at(Height height) const {
+    HeaderChain cut = *this;
+    while (cut.checkpoints_.back().height() > height) cut.checkpoints_.pop_back();
+    cut.tip_ = cut.checkpoints_.back();
+    const Height top = cut.tip_.height();
+    cut.firm_ = std::min(firm_, top);
+    if (top < start_) cut.start_ = Height{0};
+    cut.older_.erase(cut.older_.upper_bound(top), cut.older_.end());
+    const std::size_t gone = tip_.height().value - top.value;
+    if (gone < newest_.size()) {
+        cut.newest_.resize(newest_.size() - gone);
+    } else {
+        cut.newest_ = {cut.tip_.hash};
+    }
+    return cut;
+}
+
+const Checkpoint& HeaderChain::checkpoint_below(std::uint32_t depth) const {
+    const std::uint32_t top = tip_.height().value;
+    const Height wanted = std::max(start_, Height{top - std::min(top, depth)});
+    return *std::prev(std::ranges::upper_bound(checkpoints_, wanted, {}, &Checkpoint::height));
+}
+
+void HeaderChain::encode(Encoder& out, const std::set<Height>& kept) const {
+    out.fields(start_.value, firm_.value);
+    write_list(out, std::span{checkpoints_}.subspan(1));
+    light::encode(out, tip_);
+    std::vector<BlockName> blocks;
+    for (const Height height : kept) {
+        if (const auto hash = hash_at(height)) blocks.push_back({height, *hash});
+    }
+    write_list(out, blocks);
+}
+
+HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
+    HeaderChain chain{parameters};
+    chain.start_ = Height{in.u32("start")};
+    chain.firm_ = Height{in.u32("firm height")};
+    for (const Checkpoint& each : read_list(in, "checkpoint count", SIZE_MAX, decode_checkpoint)) {
+        if (each.height() <= chain.checkpoints_.back().height())
+            in.fail(DecodeReason::bad_value, "checkpoint");
+        chain.checkpoints_.push_back(each);
+        chain.older_[each.height()] = each.hash;
+    }
+    chain.tip_ = decode_checkpoint(in);
+    chain.newest_ = {chain.tip_.hash};
+    if (std::max({chain.checkpoints_.back().height(), chain.start_, chain.firm_}) >
+        chain.tip_.height())
+        in.fail(DecodeReason::bad_value, "tip");
+    for (const BlockName& block : read_list(in, "block count", SIZE_MAX, decode_block_name)) {
+        if (block.height > chain.tip_.height()) in.fail(DecodeReason::bad_value, "height");
+        chain.older_.emplace(block.height, block.hash);
+    }
+    return chain;
+}
+
+}  // namespace bezant::light

@@ -1,0 +1,151 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/light/light_ledger.hpp"
+
+#include <algorithm>
+
+#include "core/rules/transaction_format.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+/// The limit of a node's mempool for ancestors and for descendants (docs/rules.md).
+constexpr std::size_t chain_max = 25;
+
+}  // namespace
+
+LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
+                         std::span<const Transaction* const> waiting,
+                         const std::set<TransactionId>& accepted, bool is_behind, Time now)
+    : memory_(memory),
+      keyring_(keyring),
+      height_(memory.chain.tip().work < memory.least_work ? Height{0}
+                                                          : memory.chain.firm_height()) {
+    std::vector<std::pair<TransactionId, Sighting>> sightings;
+    for (auto [id, payment] : memory.payments) {
+        for (const Sighting& seen : std::exchange(payment.sightings, {})) {
+            sightings.emplace_back(id, seen);
+            // A block that does not count yet is as good as a mempool.
+            if (seen.height > height_ && memory.chain.has({seen.height, seen.block}))
+                held_.insert(id);
+        }
+        if (accepted.contains(id)) held_.insert(id);
+        graph_.add(std::move(payment));
+    }
+    CHECK(graph_.add(sightings), "each sighting is of a payment");
+    add_waiting({waiting.begin(), waiting.end()}, now);
+    std::erase_if(held_, [&](const TransactionId& id) { return is_confirmed(*graph_.find(id)); });
+    books_.emplace(graph_, keyring, *this);
+    books_->update(is_behind || height_ < memory.chain.tip().height());
+}
+
+// A server may list a child before its parent.
+void LightLedger::add_waiting(std::vector<const Transaction*> waiting, Time now) {
+    const auto add = [&](const Transaction* payment) {
+        const TransactionId id = transaction_id(*payment);
+        if (graph_.find(id) == nullptr) {
+            if (!may_be_valid(*payment)) return false;
+            graph_.add(facts_of(*payment, {}, next(height_), now));
+        }
+        held_.insert(id);
+        return true;
+    };
+    for (std::size_t pass = 0; pass < chain_max && std::erase_if(waiting, add) > 0; ++pass) {
+    }
+}
+
+// Nothing proves that a stranger's payment is valid. But no server may reserve the wallet's coins,
+// or make up change, by a payment that the wallet's keys have not signed.
+bool LightLedger::may_be_valid(const Transaction& payment) const {
+    if (!check_payment_format(payment, parameters(), maximum_supply(parameters()))) return false;
+    std::vector<Output> spent;
+    bool is_own = false;
+    for (const Input& input : payment.inputs) {
+        const Output* coin = output_of(input.previous);
+        const PublicKeyHash signer = public_key_hash(input.public_key);
+        if (coin != nullptr && coin->owner != signer) return false;
+        if (coin != nullptr) spent.push_back(*coin);
+        is_own = is_own || keyring_.path_of(signer).has_value();
+    }
+    if (!is_own) return concerns(payment, {}, keyring_);
+    if (spent.size() < payment.inputs.size()) return false;
+    const Hash256 message = signature_message(payment, spent, parameters().genesis_hash);
+    return std::ranges::all_of(payment.inputs, [&](const Input& input) {
+        return verify(input.public_key, message.view(), input.signature);
+    });
+}
+
+const Output* LightLedger::output_of(const OutPoint& coin) const {
+    const PaymentFacts* creator = graph_.find(coin.transaction);
+    if (creator == nullptr || coin.index >= creator->transaction.outputs.size()) return nullptr;
+    return &creator->transaction.outputs[coin.index];
+}
+
+bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
+    return std::ranges::any_of(payment.sightings, [&](const Sighting& seen) {
+        return seen.height <= height_ && memory_.chain.has({seen.height, seen.block});
+    });
+}
+
+// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender.
+bool LightLedger::has_coin(const OutPoint& coin) const {
+    const auto spenders = graph_.spenders(coin);
+    if (std::ranges::any_of(spenders,
+                            [&](const PaymentFacts* each) { return is_confirmed(*each); }))
+        return false;
+    const Output* output = output_of(coin);
+    if (output != nullptr && is_ours(*output, keyring_))
+        return is_confirmed(*graph_.find(coin.transaction));
+    return std::ranges::any_of(spenders, [&](const PaymentFacts* each) { return holds(each->id); });
+}
+
+std::set<const PaymentFacts*> LightLedger::held_ancestors(
+    std::vector<TransactionId> payments) const {
+    std::set<const PaymentFacts*> found;
+    while (!payments.empty()) {
+        const TransactionId id = payments.back();
+        payments.pop_back();
+        if (!holds(id) || !found.insert(graph_.find(id)).second) continue;
+        for (const Input& input : graph_.find(id)->transaction.inputs)
+            payments.push_back(input.previous.transaction);
+    }
+    return found;
+}
+
+bool LightLedger::allows_child_of(std::span<const TransactionId> parents) const {
+    if (!std::ranges::all_of(parents, [&](const TransactionId& id) { return holds(id); }))
+        return false;
+    const auto ancestors = held_ancestors({parents.begin(), parents.end()});
+    return ancestors.size() < chain_max &&
+           std::ranges::all_of(
+               ancestors,
+               [&](const PaymentFacts* each) {
+                   return descendants_of(each->id).size() < chain_max;
+               });
+}
+
+// The fee of a stranger's payment is unknown, and counts as none.
+LedgerView::Ancestry LightLedger::ancestry_of(const TransactionId& payment) const {
+    Ancestry sums;
+    for (const PaymentFacts* ancestor : held_ancestors({payment})) {
+        ++sums.payments;
+        sums.bytes += encoded_size(ancestor->transaction);
+        add(sums.fees, meaning_of(*ancestor, graph_, keyring_).fee);
+    }
+    return sums;
+}
+
+std::vector<TransactionId> LightLedger::descendants_of(const TransactionId& payment) const {
+    std::vector<TransactionId> found{payment};
+    for (std::size_t at = 0; at < found.size(); ++at) {
+        const PaymentFacts& parent = *graph_.find(found[at]);
+        for (std::uint32_t i = 0; i < parent.transaction.outputs.size(); ++i) {
+            for (const PaymentFacts* child : graph_.spenders({parent.id, i}))
+                if (holds(child->id) && std::ranges::count(found, child->id) == 0)
+                    found.push_back(child->id);
+        }
+    }
+    return found;
+}
+
+}  // namespace bezant::light

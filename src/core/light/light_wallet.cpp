@@ -1,0 +1,208 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/light/light_wallet.hpp"
+
+#include <algorithm>
+
+namespace bezant::light {
+
+namespace {
+
+constexpr Duration rest_max = seconds(32);
+
+}  // namespace
+
+LightWallet::LightWallet(Memory memory, keys::Keyring keyring)
+    : memory_(std::move(memory)), keyring_(std::move(keyring)), sessions_(memory_.servers.size()) {
+    const keys::AccountKeys before = keyring_.keys();
+    learn_genesis();
+    // The keys may be from an earlier moment than the memory.
+    for (const auto& [id, payment] : memory_.payments) learn(payment);
+    has_changed_ = keyring_.keys() != before;
+}
+
+std::vector<Outgoing> LightWallet::requests(Time now) {
+    std::vector<Outgoing> all;
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        Session& session = sessions_[i];
+        // A longer rest means that the clock was set back.
+        const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
+        if (session.has_lied() || (session.open && !session.is_waiting())) continue;
+        if (rests && !session.status) continue;
+        auto question = next_question(server(i), now);
+        const auto* status = question ? std::get_if<GetStatus>(&*question) : nullptr;
+        const bool only_waits = status != nullptr && status->seen;
+        if (!question || (only_waits && (session.open || rests))) continue;
+        session.resting_until = only_waits ? now + seconds(1) : Time{};
+        session.open = {.number = ++requests_, .question = *question};
+        all.push_back(
+            {.number = requests_,
+             .server = memory_.servers[i].url,
+             .body = encoded(Request{memory_.parameters.genesis_hash, *std::move(question)}),
+             .is_waiting = only_waits});
+    }
+    return all;
+}
+
+void LightWallet::answered(std::uint64_t request, ByteView reply, Time now) {
+    now_ = now;
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        Session& session = sessions_[i];
+        if (!session.open || session.open->number != request) continue;
+        const Question question = std::move(session.open->question);
+        session.open.reset();
+        auto read = reply_from_bytes(reply);
+        const Verdict verdict =
+            read ? take(server(i), question, *std::move(read), now)
+                 : unexpected{problem_of(ProblemKind::malformed, memory_.servers[i].url)};
+        if (!verdict) set_back(session, verdict.error(), now);
+    }
+}
+
+void LightWallet::failed(std::uint64_t request, const std::string& why, Time now) {
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        if (sessions_[i].open && sessions_[i].open->number == request)
+            set_back(sessions_[i], problem_of(ProblemKind::silent, memory_.servers[i].url, why),
+                     now);
+    }
+}
+
+// A fork that is half checked and a scan that is half done go on after the rest.
+void LightWallet::set_back(Session& session, Problem problem, Time now) {
+    ledger_.reset();
+    session.resting_until =
+        now + std::min(rest_max, seconds(1) * (1 << std::min(session.failures, 5U)));
+    ++session.failures;
+    session.problem = std::move(problem);
+    session.open.reset();
+    session.status.reset();
+    session.level_at.reset();
+    session.stalls = 0;
+    session.offered.clear();
+    session.accepted.clear();
+    if (session.problem->kind == ProblemKind::silent || session.problem->kind == ProblemKind::busy)
+        return;
+    session.branch.reset();
+    session.scan.reset();
+}
+
+std::optional<Time> LightWallet::next_request_at() const {
+    std::optional<Time> first;
+    for (const Session& session : sessions_) {
+        if (!session.open && !session.has_lied())
+            first = std::min(first.value_or(session.resting_until), session.resting_until);
+    }
+    return first;
+}
+
+bool LightWallet::is_settled() const {
+    return std::ranges::all_of(sessions_, [](const Session& session) {
+        const bool is_retrying = session.failures > 0 && !session.status;
+        return !session.open || session.is_waiting() || is_retrying;
+    });
+}
+
+void LightWallet::wake() {
+    for (Session& session : sessions_) {
+        if (const auto* sent =
+                session.open ? std::get_if<Submit>(&session.open->question) : nullptr)
+            session.offered.erase(transaction_id(sent->payment));
+        session.open.reset();
+        session.resting_until = {};
+        session.is_status_old = true;
+    }
+}
+
+Result<void> LightWallet::add_server(const Link& link) {
+    if (!link.network.empty() && link.network != fingerprint_of(memory_.parameters.genesis_hash))
+        return unexpected{
+            input_error("the link is for another network than " + memory_.parameters.name,
+                        "make a wallet of its own for that network")};
+    if (link.server.empty())
+        return unexpected{
+            input_error("the link names no server", "give a URL such as http://ada:7434")};
+    if (std::ranges::count(memory_.servers, link.server, &KnownServer::url) > 0) return {};
+    if (memory_.servers.size() == servers_max)
+        return unexpected{
+            input_error("a wallet has at most " + std::to_string(servers_max) + " servers",
+                        "remove one first")};
+    memory_.servers.push_back({.url = link.server});
+    sessions_.emplace_back();
+    change();
+    return {};
+}
+
+void LightWallet::remove_server(std::string_view url) {
+    const auto found = std::ranges::find(memory_.servers, url, &KnownServer::url);
+    if (found == memory_.servers.end()) return;
+    sessions_.erase(sessions_.begin() + (found - memory_.servers.begin()));
+    memory_.servers.erase(found);
+    change();
+}
+
+// The work that it has seen is forgotten, too: a test network may have been started anew.
+void LightWallet::rescan() {
+    memory_.chain = HeaderChain{memory_.parameters};
+    memory_.least_work = {};
+    forget_above(Height{0});
+    for (Session& session : sessions_) session = {};
+}
+
+Result<void, keys::KeyringError> LightWallet::unlock(const SecretBytes<64>& seed) {
+    const std::size_t count = keyring_.key_count();
+    const auto unlocked = keyring_.unlock(seed);
+    if (keyring_.key_count() != count) {
+        change();
+        learn_genesis();
+    }
+    return unlocked;
+}
+
+void LightWallet::change() {
+    has_changed_ = true;
+    ledger_.reset();
+}
+
+void LightWallet::learn(PaymentFacts facts) {
+    change();
+    // Each key that is marked may bring further keys, to which the same payment pays.
+    for (std::size_t count = 0;
+         !facts.sightings.empty() &&
+         std::exchange(count, keyring_.key_count()) != keyring_.key_count();) {
+        for (const Output& output : facts.transaction.outputs) keyring_.mark_used(output.owner);
+    }
+    PaymentFacts& known = memory_.payments.try_emplace(facts.id, facts).first->second;
+    for (const Sighting& seen : facts.sightings) {
+        // Two servers may give one payment of a block different positions.
+        if (std::ranges::count(known.sightings, seen.block, &Sighting::block) == 0)
+            known.sightings.insert(seen);
+    }
+}
+
+void LightWallet::learn_genesis() {
+    const Block& genesis = memory_.parameters.genesis;
+    if (!concerns(genesis.transactions.front(), {}, keyring_)) return;
+    PaymentFacts facts = facts_of(genesis.transactions.front(), {}, Height{0},
+                                  from_unix_seconds(genesis.header.time));
+    facts.sightings.insert({Height{0}, 0, memory_.parameters.genesis_hash, genesis.header.time});
+    learn(std::move(facts));
+}
+
+// Called when the blocks above this height have been replaced.
+void LightWallet::forget_above(Height height) {
+    change();
+    memory_.born = std::min(memory_.born, height);
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        memory_.servers[i].height = std::min(memory_.servers[i].height, height);
+        Session& session = sessions_[i];
+        if (session.open && !std::holds_alternative<Submit>(session.open->question))
+            session.open.reset();
+        session.branch.reset();
+        session.scan.reset();
+        session.level_at.reset();
+        session.is_status_old = true;
+        if (session.shared.height > height)
+            session.shared = {Height{0}, memory_.parameters.genesis_hash};
+    }
+}
+
+}  // namespace bezant::light

@@ -1,0 +1,167 @@
+// SPDX-License-Identifier: Apache-2.0
+// How a light wallet checks the replies of its servers.
+#include <algorithm>
+
+#include "core/light/light_wallet.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+/// An honest server stalls when its chain changes between two requests, but not so often in a row.
+constexpr std::uint32_t stalls_max = 5;
+
+unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
+                          const std::string& detail = {}) {
+    return unexpected{problem_of(kind, server.url, detail)};
+}
+
+bool is_proved(const ProvenPayment& payment) {
+    return payment.transaction.is_coinbase() == (payment.proof.position == 0) &&
+           proves(payment.proof, full_transaction_id(payment.transaction),
+                  payment.header.merkle_root);
+}
+
+}  // namespace
+
+LightWallet::Verdict LightWallet::take(Server server, const Question& question, Reply reply,
+                                       Time now) {
+    if (const auto* refusal = std::get_if<Refusal>(&reply))
+        return take_refusal(server, question, *refusal);
+    if (reply.index() != question.index()) return blame(server.known, ProblemKind::malformed);
+    if (auto* status = std::get_if<Status>(&reply))
+        return take_status(server, std::get<GetStatus>(question), std::move(*status));
+    if (const auto* headers = std::get_if<Headers>(&reply))
+        return take_headers(server, std::get<GetHeaders>(question), *headers, now);
+    if (auto* payments = std::get_if<Payments>(&reply))
+        return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
+    const TransactionId id = transaction_id(std::get<Submit>(question).payment);
+    server.session.accepted.insert(id);
+    server.session.refused.erase(id);
+    ledger_.reset();
+    return {};
+}
+
+LightWallet::Verdict LightWallet::take_refusal(Server server, const Question& question,
+                                               const Refusal& refusal) {
+    const auto* offered = std::get_if<Submit>(&question);
+    if (offered != nullptr && refusal.why == Refusal::Why::payment) {
+        server.session.refused[transaction_id(offered->payment)] = refusal.rule;
+        return {};
+    }
+    if (refusal.why != Refusal::Why::not_on_chain)
+        return blame(server.known, problem_with(refusal));
+    server.session.branch.reset();
+    server.session.scan.reset();
+    return stall(server);
+}
+
+LightWallet::Verdict LightWallet::stall(Server server) {
+    server.session.is_status_old = true;
+    if (++server.session.stalls < stalls_max) return {};
+    return blame(server.known, ProblemKind::withholds);
+}
+
+LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& question,
+                                              Status status) {
+    Session& session = server.session;
+    if (status.shared >= question.locator.size())
+        return blame(server.known, ProblemKind::malformed);
+    if (!session.status || session.status->tip != status.tip) session.offered.clear();
+    session.shared = question.locator[status.shared];
+    session.lacks_our_tip = status.shared > 0;
+    if (session.branch && !session.lacks_our_tip) session.branch.reset();
+    session.accepted.clear();
+    session.is_status_old = false;
+    session.status = std::move(status);
+    ledger_.reset();
+    return {};
+}
+
+LightWallet::Verdict LightWallet::take_headers(Server server, const GetHeaders& question,
+                                               const Headers& reply, Time now) {
+    Session& session = server.session;
+    if (reply.headers.size() > question.count) return blame(server.known, ProblemKind::malformed);
+    if (question.count < headers_max) {
+        if (!session.scan) return {};
+        if (!memory_.chain.link(question.after, reply.headers))
+            return blame(server.known, ProblemKind::stale_proof);
+        return check_page(server);
+    }
+    HeaderChain& extended = session.branch ? *session.branch : memory_.chain;
+    if (extended.tip().name() != question.after) return {};  // another server was faster
+    Result<void, Rejection> valid;
+    for (auto header = reply.headers.begin(); valid && header != reply.headers.end(); ++header)
+        valid = extended.add(*header, now, memory_.parameters);
+    const Checkpoint tip = extended.tip();
+    if (session.branch && tip.work > chain().tip().work) {
+        memory_.chain = *std::move(session.branch);
+        forget_above(session.fork);
+    }
+    if (!session.branch) {
+        change();
+        session.shared = tip.name();
+        session.lacks_our_tip = false;
+    }
+    if (!valid) {
+        return blame(server.known, problem_with(valid.error()),
+                     std::string{to_text(valid.error().reason)});
+    }
+    if (reply.headers.size() < question.count && tip.work < session.status->work)
+        return stall(server);
+    // Its chain has grown meanwhile, so its mempool has changed.
+    if (tip.work > session.status->work) session.is_status_old = true;
+    return {};
+}
+
+LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments& question,
+                                                Payments reply) {
+    if (!server.session.scan) return {};
+    Scan& scan = *server.session.scan;
+    if (reply.payments.empty() && !reply.is_complete)
+        return blame(server.known, ProblemKind::malformed);
+    for (ProvenPayment& payment : reply.payments) {
+        const Place place{payment.height, payment.proof.position};
+        const PaymentFacts facts = facts_of(payment.transaction, {}, {}, {});
+        if (!is_proved(payment)) return blame(server.known, ProblemKind::false_proof);
+        if (place.height > question.last.height)
+            return blame(server.known, ProblemKind::stale_proof);
+        if (place < scan.next || !scan.seen.insert(facts.id).second ||
+            !concerns(facts.transaction, facts.spent, keyring_))
+            return blame(server.known, ProblemKind::malformed);
+        scan.next = {place.height, place.position + 1};
+        scan.page.push_back(std::move(payment));
+    }
+    scan.is_last_page = reply.is_complete;
+    return check_page(server);
+}
+
+// Stops at a payment whose block's hash is not kept; the next request is for the headers after it.
+LightWallet::Verdict LightWallet::check_page(Server server) {
+    Scan& scan = *server.session.scan;
+    for (; !scan.page.empty(); scan.page.pop_front()) {
+        ProvenPayment& payment = scan.page.front();
+        const auto hash = chain().hash_at(payment.height);
+        if (!hash) return {};
+        if (*hash != block_hash(payment.header))
+            return blame(server.known, ProblemKind::stale_proof);
+        PaymentFacts facts = facts_of(std::move(payment.transaction), {}, payment.height,
+                                      from_unix_seconds(payment.header.time));
+        facts.sightings.insert(
+            {payment.height, payment.proof.position, *hash, payment.header.time});
+        server.known.told.insert(facts.id);
+        learn(std::move(facts));
+    }
+    if (!std::exchange(scan.is_last_page, false)) return {};
+    scan.owners.resize(scan.owners.size() - std::min(scan.owners.size(), owners_max));
+    scan.next = {scan.first, 0};
+    scan.seen.clear();
+    if (!scan.owners.empty()) return {};
+    server.known.keys = scan.keys;
+    server.known.height = scan.last.height;
+    server.session.scan.reset();
+    change();
+    return {};
+}
+
+}  // namespace bezant::light

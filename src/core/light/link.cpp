@@ -1,0 +1,211 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/light/link.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <set>
+
+#include "core/base/hex.hpp"
+#include "core/base/text_encoding.hpp"
+#include "core/ledger/parameters_codec.hpp"
+#include "core/light/problem.hpp"
+
+namespace bezant::light {
+
+namespace {
+
+constexpr std::size_t network_bytes = 8;
+constexpr std::size_t checkpoint_bytes = 16;
+
+bool is_plain(char character) {
+    return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z') ||
+           (character >= '0' && character <= '9') || character == '-' || character == '_';
+}
+
+// A full stop is encoded, too: at the end of a link, chat programs would leave it out.
+std::string percent_encoded(std::string_view text) {
+    std::string written;
+    for (const char& character : text)
+        written +=
+            is_plain(character) ? std::string{character} : "%" + to_hex(as_bytes({&character, 1}));
+    return written;
+}
+
+std::optional<std::string> percent_decoded(std::string_view text) {
+    std::string read;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] != '%') {
+            read += text[i];
+            continue;
+        }
+        const auto byte = from_hex(text.substr(i + 1, 2));
+        if (!byte || byte->size() != 1) return std::nullopt;
+        read += static_cast<char>(byte->front());
+        i += 2;
+    }
+    return read;
+}
+
+std::optional<Fingerprint> fingerprint_in(std::string_view text, std::size_t bytes) {
+    const auto read = from_hex(text);
+    return read && read->size() == bytes ? std::optional{to_hex(*read)} : std::nullopt;
+}
+
+std::optional<Link::Block> block_in(std::string_view text) {
+    const std::size_t dot = std::min(text.find('.'), text.size());
+    Height height;
+    const auto number = std::from_chars(text.data(), text.data() + dot, height.value);
+    if (number.ec != std::errc{} || number.ptr != text.data() + dot || dot == text.size())
+        return std::nullopt;
+    const auto checkpoint = fingerprint_in(text.substr(dot + 1), checkpoint_bytes);
+    return checkpoint ? std::optional{Link::Block{height, *checkpoint}} : std::nullopt;
+}
+
+/// Returns whether the value is one that the field allows.
+bool read_field(Link& link, std::string_view name, std::string_view text) {
+    const auto value = percent_decoded(text);
+    if (!value) return false;
+    if (name == "network") {
+        link.network = fingerprint_in(*value, network_bytes).value_or("");
+        return !link.network.empty();
+    }
+    if (name == "block") return (link.block = block_in(*value)).has_value();
+    if (name == "amount")
+        return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
+    if (name == "to")
+        return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
+    if (name == "note") return check_note(link.note = *value).has_value();
+    return true;
+}
+
+Result<std::string> server_in(std::string_view url) {
+    if (url.empty()) return std::string{};
+    const std::size_t scheme_end = url.find("://");
+    const bool has_scheme = scheme_end != std::string_view::npos;
+    std::string scheme{has_scheme ? url.substr(0, scheme_end) : "http"};
+    std::string rest{has_scheme ? url.substr(scheme_end + 3) : url};
+    rest.erase(std::min(rest.find('?'), rest.size()));
+    rest.erase(rest.find_last_not_of('/') + 1);
+    const auto lower = [](char each) {
+        return each >= 'A' && each <= 'Z' ? char(each + 'a' - 'A') : each;
+    };
+    std::ranges::transform(scheme, scheme.begin(), lower);
+    std::transform(rest.begin(), std::ranges::find(rest, '/'), rest.begin(), lower);
+    const auto is_allowed = [](char each) {
+        return is_plain(each) || std::string_view{".:/[]%~"}.contains(each);
+    };
+    if ((scheme != "http" && scheme != "https") || rest.empty() || rest.front() == '/' ||
+        rest.size() + 8 > url_bytes_max || !std::ranges::all_of(rest, is_allowed)) {
+        return unexpected{input_error("this is not the URL of a server of wallets",
+                                      "give an invitation, or a URL such as http://ada:7434")};
+    }
+    return scheme + "://" + rest;
+}
+
+bool commits_to_rules(const Parameters& parameters) {
+    Parameters again = parameters;
+    set_genesis(again, parameters.genesis.header.time, parameters.first_target(),
+                parameters.genesis.transactions.front().outputs);
+    return again.genesis_hash == parameters.genesis_hash;
+}
+
+}  // namespace
+
+Fingerprint fingerprint_of(const BlockHash& genesis) {
+    return to_hex(genesis.view().first(network_bytes));
+}
+
+Link invitation_to(std::string server, const BlockHash& genesis, const Checkpoint& checkpoint) {
+    const Hash256 hash = tagged_hasher("bezant/checkpoint")
+                             .update(genesis.view())
+                             .update(encoded(checkpoint))
+                             .finish();
+    return {.server = std::move(server),
+            .network = fingerprint_of(genesis),
+            .block = Link::Block{checkpoint.height(), to_hex(hash.view().first(checkpoint_bytes))}};
+}
+
+std::string to_text(const Link& link) {
+    std::string fields;
+    const auto add = [&](std::string_view name, const std::string& value) {
+        if (!value.empty())
+            fields += (fields.empty() ? "#" : "&") + std::string{name} + "=" + value;
+    };
+    add("network", link.network);
+    if (link.block)
+        add("block", std::to_string(link.block->height.value) + "." + link.block->checkpoint);
+    add("to", link.address);
+    if (link.amount) add("amount", to_text(*link.amount));
+    add("note", percent_encoded(link.note));
+    return link.server.empty() ? fields : link.server + "/" + fields;
+}
+
+Result<Link> link_from_text(std::string_view text) {
+    constexpr std::string_view spaces = " \t\r\n";
+    text.remove_prefix(std::min(text.find_first_not_of(spaces), text.size()));
+    text = text.substr(0, text.find_last_not_of(spaces) + 1);
+    const std::size_t mark = std::min(text.find('#'), text.size());
+    auto server = server_in(text.substr(0, mark));
+    if (!server) return unexpected{server.error()};
+    Link link{.server = *std::move(server)};
+    std::set<std::string_view> names;
+    for (std::size_t at = mark + 1; at < text.size();) {
+        const std::string_view field = text.substr(at, text.find('&', at) - at);
+        at += field.size() + 1;
+        const std::size_t equals = std::min(field.find('='), field.size());
+        const std::string_view name = field.substr(0, equals);
+        if (!names.insert(name).second ||
+            !read_field(link, name, field.substr(std::min(equals + 1, field.size())))) {
+            return unexpected{
+                input_error("the link is damaged at '" + percent_encoded(name.substr(0, 20)) + "'",
+                            "ask for it again, and copy all of it")};
+        }
+    }
+    return link;
+}
+
+Result<void> check_note(std::string_view note) {
+    for (std::size_t at = 0, size = 0; at < note.size(); at += size) {
+        size = utf8_character_size(note, at);
+        const char32_t code = size == 0 ? 0 : utf8_code_point(note.substr(at, size));
+        // The last two ranges turn the direction of the text around them.
+        if (code < 0x20 || (code >= 0x7f && code < 0xa0) || (code >= 0x2028 && code <= 0x202e) ||
+            (code >= 0x2066 && code <= 0x2069))
+            return unexpected{
+                input_error("the note is not one line of text", "leave out control characters")};
+    }
+    if (note.size() <= note_bytes_max) return {};
+    return unexpected{input_error("the note is too long",
+                                  "it may have " + std::to_string(note_bytes_max) + " bytes")};
+}
+
+Bytes network_request(const Link& link) {
+    return encoded(Request{
+        .genesis = {},
+        .question = GetNetwork{link.block ? std::optional{link.block->height} : std::nullopt}});
+}
+
+Result<Network> network_in_reply(const Link& link, ByteView reply) {
+    const auto failure = [&](ProblemKind kind) {
+        return unexpected{environment_error(problem_of(kind, link.server).text)};
+    };
+    auto read = reply_from_bytes(reply);
+    if (!read) return failure(ProblemKind::malformed);
+    if (const auto* refusal = std::get_if<Refusal>(&*read)) {
+        return failure(refusal->why == Refusal::Why::not_on_chain ? ProblemKind::lacks_checkpoint
+                                                                  : problem_with(*refusal));
+    }
+    auto* network = std::get_if<Network>(&*read);
+    if (network == nullptr) return failure(ProblemKind::malformed);
+    const BlockHash& genesis = network->parameters.genesis_hash;
+    if (!link.network.empty() && link.network != fingerprint_of(genesis))
+        return failure(ProblemKind::other_network);
+    if (!commits_to_rules(network->parameters)) return failure(ProblemKind::other_rules);
+    if (network->checkpoint.height() == Height{0})
+        network->checkpoint = Checkpoint::of_genesis(network->parameters);
+    if (link.block && link.block != invitation_to({}, genesis, network->checkpoint).block)
+        return failure(ProblemKind::lacks_checkpoint);
+    return std::move(*network);
+}
+
+}  // namespace bezant::light

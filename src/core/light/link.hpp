@@ -1,0 +1,59 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/light/messages.hpp"
+
+namespace bezant::light {
+
+/// The first bytes of a hash, in hexadecimal.
+using Fingerprint = std::string;
+
+/// A server's URL, and what follows its `#`: an invitation to a network, or a request to pay
+/// (docs/formats.md, "Links"). Browsers do not send that part to the server.
+struct Link {
+    /// A checkpoint that the author of the link vouches for.
+    struct Block {
+        Height height;
+        Fingerprint checkpoint;
+
+        friend bool operator==(const Block&, const Block&) = default;
+    };
+
+    std::string server;     ///< without a slash at its end; empty if only the rest is known
+    Fingerprint network{};  ///< empty if the link names none
+    std::optional<Block> block{};
+    std::string address{};  ///< to be paid, not yet checked; empty in an invitation
+    std::optional<Amount> amount{};
+    std::string note{};
+
+    friend bool operator==(const Link&, const Link&) = default;
+};
+
+/// An invitation names a block with at least so many on top, which no reorganisation should reach.
+inline constexpr std::uint32_t checkpoint_depth = 100;
+inline constexpr std::size_t url_bytes_max = 300;
+inline constexpr std::size_t note_bytes_max = 200;
+
+[[nodiscard]] Fingerprint fingerprint_of(const BlockHash& genesis);
+[[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
+                                 const Checkpoint& checkpoint);
+
+[[nodiscard]] std::string to_text(const Link& link);
+/// Reads a link or a plain URL. Without a scheme it is `http`. Unknown fields are skipped, because
+/// later versions may add some.
+[[nodiscard]] Result<Link> link_from_text(std::string_view text);
+
+/// Refuses a note that is too long, is no UTF-8, or has control characters.
+[[nodiscard]] Result<void> check_note(std::string_view note);
+
+/// Returns the request with which a wallet learns the network of a link's server.
+[[nodiscard]] Bytes network_request(const Link& link);
+/// Reads the reply. It checks that the genesis block commits to the rules, and that network and
+/// checkpoint are those of the link, as far as that names them.
+[[nodiscard]] Result<Network> network_in_reply(const Link& link, ByteView reply);
+
+}  // namespace bezant::light

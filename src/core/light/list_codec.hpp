@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <type_traits>
+#include <vector>
+
+#include "core/ledger/codec.hpp"
+
+namespace bezant::light {
+
+// Flags and lists in the formats of light wallets.
+
+inline void write_flag(Encoder& out, bool flag) { out.u8(flag ? 1 : 0); }
+
+[[nodiscard]] inline bool read_flag(Decoder& in, std::string_view field) {
+    return in.number(field, 1) == 1;
+}
+
+template <class Items>
+void write_list(Encoder& out, const Items& items) {
+    out.size(items.size());
+    for (const auto& item : items) encode(out, item);
+}
+
+/// Reads a count and so many items. It allocates only for items that are there.
+template <class Read>
+[[nodiscard]] auto read_list(Decoder& in, std::string_view field, std::size_t count_max,
+                             Read read) {
+    std::vector<std::invoke_result_t<Read, Decoder&>> items;
+    for (std::uint64_t left = in.number(field, count_max); left > 0 && !in.failed(); --left)
+        items.push_back(read(in));
+    return items;
+}
+
+}  // namespace bezant::light

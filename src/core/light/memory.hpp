@@ -1,0 +1,68 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <array>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "core/books/payment_plan.hpp"
+#include "core/light/header_chain.hpp"
+#include "core/light/messages.hpp"
+
+namespace bezant::light {
+
+/// The first eight bytes of the file, built like those of a ledger file.
+inline constexpr std::array<Byte, 8> memory_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
+inline constexpr std::uint32_t memory_version = 1;
+
+inline constexpr std::size_t servers_max = 8;
+
+using KeyCounts = std::array<std::uint32_t, keys::key_branches.size()>;
+
+/// A server, and how far it was asked.
+struct KnownServer {
+    std::string url;
+    /// It was asked for all payments of so many keys of each branch, up to this height.
+    KeyCounts keys{};
+    Height height{};
+    std::set<TransactionId> told{};  ///< the payments that it has proved
+};
+
+/// A payment that was made with an idempotency key.
+struct PaidOrder {
+    Hash256 key;    ///< hash of the idempotency key
+    Hash256 order;  ///< digest_of the order
+    Receipt receipt;
+};
+
+/// What a light wallet keeps between two starts, besides its keys (docs/formats.md, "Light wallet
+/// file"). It has only what was proved, or what the owner did. The words restore all but the notes,
+/// the idempotency keys and payments that no server has got.
+struct Memory {
+    Parameters parameters;
+    PublicKeyHash first_owner;  ///< tells whose it is
+    Uint256 least_work;         ///< a chain with less confirms nothing
+    Height born;                ///< no block up to here has a payment of these keys
+    HeaderChain chain;
+    std::vector<KnownServer> servers{};
+    std::map<TransactionId, PaymentFacts> payments{};
+    std::vector<PaidOrder> orders{};
+    std::map<TransactionId, std::string> payment_notes{};
+    std::map<PublicKeyHash, std::string> address_notes{};
+};
+
+/// Whether the keys of a wallet can have had money before now.
+enum class KeyAge : std::uint8_t {
+    fresh,  ///< no: the wallet starts at the network's checkpoint
+    used,   ///< yes: it checks all headers, and asks for all payments
+};
+
+/// Returns the memory of a wallet that joins a network, without a server.
+[[nodiscard]] Memory new_memory(const Network& network, const keys::Keyring& keyring, KeyAge age);
+
+void encode(Encoder& out, const Memory& memory);
+[[nodiscard]] Result<Memory, DecodeError> memory_from_bytes(ByteView bytes);
+
+}  // namespace bezant::light

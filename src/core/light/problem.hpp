@@ -1,0 +1,66 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "core/light/messages.hpp"
+
+namespace bezant::light {
+
+enum class ProblemKind : std::uint8_t {
+    // A server cannot help now.
+    silent,
+    busy,
+    not_ready,
+    unknown_version,
+    malformed,
+    other_network,
+    other_rules,
+    lacks_checkpoint,
+    early_block,  ///< its chain is ahead of this device's clock
+    withholds,    ///< it does not deliver the chain that it claims
+    // It has sent something that no honest server sends, and is no longer believed.
+    too_little_work,
+    invalid_header,
+    false_proof,
+    stale_proof,
+    // It differs from what the wallet knows.
+    lags,
+    weaker_chain,
+    leaves_out,
+    refuses_payment,
+    // Of the wallet as a whole.
+    no_server,
+    weak_chain,  ///< the best chain has less work than the invitation's
+    old_tip,
+    cheap_blocks,
+    lacks_keys,
+    expired,
+};
+
+/// Returns the name for programs, such as "false_proof".
+[[nodiscard]] std::string_view to_text(ProblemKind kind);
+
+[[nodiscard]] constexpr bool is_lie(ProblemKind kind) {
+    return kind >= ProblemKind::too_little_work && kind <= ProblemKind::stale_proof;
+}
+
+/// Something that the owner of a wallet should know.
+struct Problem {
+    ProblemKind kind{};
+    std::string server;  ///< its URL; empty if none is to blame
+    std::string text;    ///< says what is wrong and what to do, without a full stop
+
+    friend bool operator==(const Problem&, const Problem&) = default;
+};
+
+/// `detail` is a number, a name or a reason, for the kinds whose sentence has a place for one.
+[[nodiscard]] Problem problem_of(ProblemKind kind, const std::string& server,
+                                 const std::string& detail = {});
+
+// These return what is wrong with a server that has sent this.
+[[nodiscard]] ProblemKind problem_with(const Refusal& refusal);
+[[nodiscard]] ProblemKind problem_with(const Rejection& of_header);
+
+}  // namespace bezant::light

@@ -1,0 +1,45 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "core/books/wallet_meaning.hpp"
+
+namespace bezant::node {
+
+/// Why a waiting payment is stuck.
+struct Obstacle {
+    enum class Kind : std::uint8_t {
+        expired,      ///< it has waited too long, and is no longer submitted
+        fee_too_low,  ///< for peers
+        dust,         ///< an output is too small for peers
+    };
+    Kind kind{};
+    std::uint64_t fee_rate = 0;  ///< that they demand, for each byte
+};
+[[nodiscard]] std::string_view to_text(Obstacle::Kind kind);
+/// Returns a sentence that says what is wrong with the payment, and what to do.
+[[nodiscard]] std::string advice_on(const TransactionId& payment, const Obstacle& obstacle);
+
+/// Something that the owner must learn at once.
+struct WalletNotice {
+    enum class Kind : std::uint8_t {
+        double_spend_attempted,  ///< the rival tries to spend a coin of this payment
+        stuck,                   ///< it will not be confirmed unless the owner acts
+        changed,                 ///< the payment is new, or has another status or block
+    };
+    Kind kind{};
+    HistoryItem item;
+    std::optional<PaymentStatus> before{};  ///< nothing if the payment is new
+    Obstacle obstacle{};                    ///< if it is stuck
+    /// Of the rewards that were lost together, the first has their number, and the others have 0.
+    std::size_t lost_rewards = 1;
+};
+/// Returns the notice as a warning, or nothing if no money is at risk. Addresses in it begin with
+/// this prefix.
+[[nodiscard]] std::optional<std::string> warning_of(const WalletNotice& notice,
+                                                    std::string_view address_prefix);
+
+}  // namespace bezant::node
