@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// One instance of the simulator, or of a student's phone, as WebAssembly. It needs neither a page nor a worker, so it runs in Node too.
+// One instance of the simulator, of a student's phone or of a wallet, as WebAssembly. It needs neither a page nor a worker, so it runs
+// in Node too.
 import { ProgramError, type Reply } from "../channel/channel";
 import type { Failure } from "../protocol";
 
@@ -58,9 +59,9 @@ export class Simulator {
   }
 
   /** Answers a request of protocol.ts. The target starts with a slash. */
-  answer(target: string, body = ""): Reply {
+  answer(target: string, body: string | Uint8Array = ""): Reply {
     const { exports } = this;
-    const [head, rest] = [target, body].map((text) => new TextEncoder().encode(text));
+    const [head, rest] = [target, body].map((part) => (typeof part === "string" ? new TextEncoder().encode(part) : part));
     return this.guarded(() => {
       const request = this.bytesAt(exports.request_buffer(head.length + rest.length));
       request.set(head);

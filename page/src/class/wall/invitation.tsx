@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // How students get in, and what to try if they cannot.
-import qrcode from "qrcode-generator";
-import { createContext, useContext, useEffect, useMemo, useState, type ReactNode } from "react";
+import { createContext, useContext, useEffect, useState, type ReactNode } from "react";
+import { QrCode } from "../../qr_code";
 import { ClassOnServer, isOnServer } from "../rooms/wall";
 import type { WallProps } from "./fields";
 
-/** ISO/IEC 18004 asks for this many white modules around a code. */
-const quietZone = 4;
 /** If no phone has connected within this time, the advice opens by itself. */
 const patienceMilliseconds = 45_000;
 
@@ -15,23 +13,6 @@ export const ChooseAddress = createContext<(address: string) => void>(() => unde
 
 /** An address without what a browser adds by itself. */
 export const addressText = (address: string): string => address.replace(/^http:\/\/|^https:\/\/(?=[^:]*$)|\/$/g, "");
-
-function QrCode({ text }: { text: string }): ReactNode {
-  const { size, path } = useMemo(() => {
-    const code = qrcode(0, "M");
-    code.addData(text);
-    code.make();
-    const all = Array.from({ length: code.getModuleCount() }, (_, index) => index);
-    const squares = all.flatMap((y) => all.filter((x) => code.isDark(y, x)).map((x) => `M${x + quietZone} ${y + quietZone}h1v1h-1z`));
-    return { size: all.length + 2 * quietZone, path: squares.join("") };
-  }, [text]);
-  return (
-    <svg className="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={`QR code of ${text}`} shapeRendering="crispEdges">
-      <rect width={size} height={size} fill="#fff" />
-      <path d={path} fill="#000" />
-    </svg>
-  );
-}
 
 export function Invitation({ wall }: WallProps): ReactNode {
   const { addresses, visits, state } = wall;

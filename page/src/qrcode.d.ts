@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the wall uses of the library qrcode-generator, which the build takes from the system.
+// What the pages use of the library qrcode-generator, which the build takes from the system.
 declare module "qrcode-generator" {
   interface Code {
     addData(text: string): void;
