@@ -64,7 +64,7 @@ public:
 
     /// Returns the next position. There must be one left.
     std::size_t next() {
-        const std::size_t drawn = drawn_ + random_.below(count_ - drawn_);
+        const std::size_t drawn = drawn_ + static_cast<std::size_t>(random_.below(count_ - drawn_));
         const std::size_t position = at(drawn);
         moved_[drawn] = at(drawn_++);
         return position;
