@@ -15,9 +15,9 @@ constexpr std::array realtime_members{&RealtimeState::lag,          &RealtimeSta
 }  // namespace
 
 RecentHeaders::RecentHeaders(const Parameters& parameters)
-    : target_(parameters.first_target()),
-      period_time_(parameters.genesis.header.time),
-      times_{parameters.genesis.header.time} {}
+    : target_(parameters.first_target()), times_{parameters.genesis.header.time} {
+    if (parameters.schedule == TargetSchedule::retarget) period_time_ = times_.front();
+}
 
 RecentHeaders::RecentHeaders(BlockIndex last, const BlockTree& blocks,
                              const RealtimeState& realtime, const Parameters& parameters)
@@ -32,7 +32,9 @@ RecentHeaders::RecentHeaders(BlockIndex last, const BlockTree& blocks,
 void RecentHeaders::add(const BlockHeader& header, const Parameters& parameters) {
     height_ = next(height_);
     target_ = header.target;
-    if (period_start(height_, parameters) == height_) period_time_ = header.time;
+    if (parameters.schedule == TargetSchedule::retarget &&
+        period_start(height_, parameters) == height_)
+        period_time_ = header.time;
     if (parameters.schedule == TargetSchedule::realtime)
         realtime_ = state_after(realtime_, std::int64_t{header.time} - times_.front(), parameters);
     if (times_.size() == times_.capacity()) times_.pop_back();

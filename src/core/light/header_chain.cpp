@@ -7,6 +7,15 @@
 
 namespace bezant::light {
 
+namespace {
+
+Height checkpoint_after(const Checkpoint& checkpoint) {
+    constexpr std::uint32_t interval = HeaderChain::checkpoint_interval;
+    return Height{(checkpoint.height().value / interval + 1) * interval};
+}
+
+}  // namespace
+
 HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Checkpoint>& start)
     : checkpoints_{Checkpoint::of_genesis(parameters)},
       tip_(start.value_or(checkpoints_.front())),
@@ -115,15 +124,19 @@ HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
     chain.start_ = Height{in.u32("start")};
     chain.firm_ = Height{in.u32("firm height")};
     for (const Checkpoint& each : read_list(in, "checkpoint count", SIZE_MAX, decode_checkpoint)) {
-        if (each.height() <= chain.checkpoints_.back().height())
+        const bool is_start = chain.checkpoints_.size() == 1 && chain.start_ > Height{0};
+        if (each.height() !=
+            (is_start ? chain.start_ : checkpoint_after(chain.checkpoints_.back())))
             in.fail(DecodeReason::bad_value, "checkpoint");
         chain.checkpoints_.push_back(each);
         chain.older_[each.height()] = each.hash;
     }
     chain.tip_ = decode_checkpoint(in);
     chain.newest_ = {chain.tip_.hash};
-    if (std::max({chain.checkpoints_.back().height(), chain.start_, chain.firm_}) >
-        chain.tip_.height())
+    const Checkpoint& last = chain.checkpoints_.back();
+    if (chain.start_ > last.height() ||
+        std::max(last.height(), chain.firm_) > chain.tip_.height() ||
+        chain.tip_.height() >= checkpoint_after(last))
         in.fail(DecodeReason::bad_value, "tip");
     for (const BlockName& block : read_list(in, "block count", SIZE_MAX, decode_block_name)) {
         if (block.height > chain.tip_.height()) in.fail(DecodeReason::bad_value, "height");

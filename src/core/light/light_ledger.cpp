@@ -23,6 +23,10 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
                                                           : memory.chain.firm_height()) {
     std::vector<std::pair<TransactionId, Sighting>> sightings;
     for (auto [id, payment] : memory.payments) {
+        // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
+        if (!payment.sightings.empty() && !is_confirmed(payment) &&
+            !payment.transaction.is_coinbase() && !may_be_valid(payment.transaction))
+            continue;
         for (const Sighting& seen : std::exchange(payment.sightings, {})) {
             sightings.emplace_back(id, seen);
             // A block that does not count yet is as good as a mempool.
@@ -58,25 +62,35 @@ void LightLedger::add_waiting(std::vector<const Transaction*> waiting, Time now)
 // or make up change, by a payment that the wallet's keys have not signed.
 bool LightLedger::may_be_valid(const Transaction& payment) const {
     if (!check_payment_format(payment, parameters(), maximum_supply(parameters()))) return false;
+    const auto is_own = [&](const Input& input) {
+        return keyring_.path_of(public_key_hash(input.public_key)).has_value();
+    };
+    const auto is_known = [&](const Input& input) { return output_of(input.previous) != nullptr; };
+    const bool can_be_judged = std::ranges::any_of(payment.inputs, is_own)
+                                   ? std::ranges::all_of(payment.inputs, is_known)
+                                   : concerns(payment, {}, keyring_);
+    return can_be_judged && !is_forged(payment);
+}
+
+// A signature covers the amounts of all coins, so it can be checked only if all are known.
+bool LightLedger::is_forged(const Transaction& payment) const {
     std::vector<Output> spent;
-    bool is_own = false;
     for (const Input& input : payment.inputs) {
         const Output* coin = output_of(input.previous);
-        const PublicKeyHash signer = public_key_hash(input.public_key);
-        if (coin != nullptr && coin->owner != signer) return false;
+        if (coin != nullptr && coin->owner != public_key_hash(input.public_key)) return true;
         if (coin != nullptr) spent.push_back(*coin);
-        is_own = is_own || keyring_.path_of(signer).has_value();
     }
-    if (!is_own) return concerns(payment, {}, keyring_);
-    if (spent.size() < payment.inputs.size()) return false;
+    if (spent.size() < payment.inputs.size() || !concerns({}, spent, keyring_)) return false;
     const Hash256 message = signature_message(payment, spent, parameters().genesis_hash);
-    return std::ranges::all_of(payment.inputs, [&](const Input& input) {
+    return !std::ranges::all_of(payment.inputs, [&](const Input& input) {
         return verify(input.public_key, message.view(), input.signature);
     });
 }
 
 const Output* LightLedger::output_of(const OutPoint& coin) const {
-    const PaymentFacts* creator = graph_.find(coin.transaction);
+    const auto kept = memory_.payments.find(coin.transaction);
+    const PaymentFacts* creator =
+        kept == memory_.payments.end() ? graph_.find(coin.transaction) : &kept->second;
     if (creator == nullptr || coin.index >= creator->transaction.outputs.size()) return nullptr;
     return &creator->transaction.outputs[coin.index];
 }
@@ -94,8 +108,10 @@ bool LightLedger::has_coin(const OutPoint& coin) const {
                             [&](const PaymentFacts* each) { return is_confirmed(*each); }))
         return false;
     const Output* output = output_of(coin);
-    if (output != nullptr && is_ours(*output, keyring_))
-        return is_confirmed(*graph_.find(coin.transaction));
+    if (output != nullptr && is_ours(*output, keyring_)) {
+        const PaymentFacts* creator = graph_.find(coin.transaction);
+        return creator != nullptr && is_confirmed(*creator);
+    }
     return std::ranges::any_of(spenders, [&](const PaymentFacts* each) { return holds(each->id); });
 }
 

@@ -27,6 +27,9 @@ public:
     [[nodiscard]] WalletBooks& books() { return *books_; }
     /// Whether an unconfirmed payment concerns the wallet, and passes all that it can check.
     [[nodiscard]] bool may_be_valid(const Transaction& payment) const;
+    /// Whether the coins of a payment, as far as they are known, show that it is not signed by
+    /// their owners.
+    [[nodiscard]] bool is_forged(const Transaction& payment) const;
 
     [[nodiscard]] const Parameters& parameters() const override { return memory_.parameters; }
     [[nodiscard]] BlockIndex tip() const override { return genesis_index; }

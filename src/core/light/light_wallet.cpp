@@ -8,15 +8,17 @@ namespace bezant::light {
 namespace {
 
 constexpr Duration rest_max = seconds(32);
+/// A server that cannot hold a waiting request is asked at this interval.
+constexpr Duration polling_interval = seconds(5);
 
 }  // namespace
 
 LightWallet::LightWallet(Memory memory, keys::Keyring keyring)
     : memory_(std::move(memory)), keyring_(std::move(keyring)), sessions_(memory_.servers.size()) {
     const keys::AccountKeys before = keyring_.keys();
-    learn_genesis();
     // The keys may be from an earlier moment than the memory.
-    for (const auto& [id, payment] : memory_.payments) learn(payment);
+    for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
+    learn_genesis();
     has_changed_ = keyring_.keys() != before;
 }
 
@@ -32,8 +34,9 @@ std::vector<Outgoing> LightWallet::requests(Time now) {
         const auto* status = question ? std::get_if<GetStatus>(&*question) : nullptr;
         const bool only_waits = status != nullptr && status->seen;
         if (!question || (only_waits && (session.open || rests))) continue;
-        session.resting_until = only_waits ? now + seconds(1) : Time{};
-        session.open = {.number = ++requests_, .question = *question};
+        if (only_waits) session.resting_until = now + seconds(1);
+        session.open = {
+            .number = ++requests_, .question = *question, .asked_at = now, .keys = watched()};
         all.push_back(
             {.number = requests_,
              .server = memory_.servers[i].url,
@@ -48,22 +51,36 @@ void LightWallet::answered(std::uint64_t request, ByteView reply, Time now) {
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
         if (!session.open || session.open->number != request) continue;
-        const Question question = std::move(session.open->question);
-        session.open.reset();
-        auto read = reply_from_bytes(reply);
+        const bool has_waited = session.is_waiting();
+        const Session::Open open = *std::exchange(session.open, std::nullopt);
+        auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
+        if (read && std::holds_alternative<Status>(*read)) {
+            session.status_at = open.asked_at;
+            session.status_keys = open.keys;
+        }
         const Verdict verdict =
-            read ? take(server(i), question, *std::move(read), now)
+            read ? take(server(i), open.question, *std::move(read), now)
                  : unexpected{problem_of(ProblemKind::malformed, memory_.servers[i].url)};
-        if (!verdict) set_back(session, verdict.error(), now);
+        if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
     }
 }
 
 void LightWallet::failed(std::uint64_t request, const std::string& why, Time now) {
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        if (sessions_[i].open && sessions_[i].open->number == request)
-            set_back(sessions_[i], problem_of(ProblemKind::silent, memory_.servers[i].url, why),
-                     now);
+        Session& session = sessions_[i];
+        if (!session.open || session.open->number != request) continue;
+        end_without_answer(session, session.is_waiting(),
+                           problem_of(ProblemKind::silent, memory_.servers[i].url, why), now);
     }
+}
+
+// Proxies and busy servers end waiting requests. A plain one then shows whether the server is gone.
+void LightWallet::end_without_answer(Session& session, bool has_waited, Problem problem, Time now) {
+    if (!has_waited || problem.kind > ProblemKind::busy)
+        return set_back(session, std::move(problem), now);
+    session.open.reset();
+    session.is_status_old = true;
+    session.resting_until = now + polling_interval;
 }
 
 // A fork that is half checked and a scan that is half done go on after the rest.
@@ -75,7 +92,8 @@ void LightWallet::set_back(Session& session, Problem problem, Time now) {
     session.problem = std::move(problem);
     session.open.reset();
     session.status.reset();
-    session.level_at.reset();
+    session.leaving.clear();
+    session.level.reset();
     session.stalls = 0;
     session.offered.clear();
     session.accepted.clear();
@@ -117,7 +135,8 @@ Result<void> LightWallet::add_server(const Link& link) {
         return unexpected{
             input_error("the link is for another network than " + memory_.parameters.name,
                         "make a wallet of its own for that network")};
-    if (link.server.empty())
+    if (const auto plain = link_from_text(link.server);
+        link.server.empty() || !plain || plain->server != link.server)
         return unexpected{
             input_error("the link names no server", "give a URL such as http://ada:7434")};
     if (std::ranges::count(memory_.servers, link.server, &KnownServer::url) > 0) return {};
@@ -149,10 +168,15 @@ void LightWallet::rescan() {
 
 Result<void, keys::KeyringError> LightWallet::unlock(const SecretBytes<64>& seed) {
     const std::size_t count = keyring_.key_count();
+    const KeyCounts before = watched();
     const auto unlocked = keyring_.unlock(seed);
     if (keyring_.key_count() != count) {
         change();
+        for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
         learn_genesis();
+    }
+    if (watched() != before) {
+        for (Session& session : sessions_) session.level.reset();
     }
     return unlocked;
 }
@@ -164,17 +188,21 @@ void LightWallet::change() {
 
 void LightWallet::learn(PaymentFacts facts) {
     change();
-    // Each key that is marked may bring further keys, to which the same payment pays.
-    for (std::size_t count = 0;
-         !facts.sightings.empty() &&
-         std::exchange(count, keyring_.key_count()) != keyring_.key_count();) {
-        for (const Output& output : facts.transaction.outputs) keyring_.mark_used(output.owner);
-    }
+    mark_keys_of(facts);
     PaymentFacts& known = memory_.payments.try_emplace(facts.id, facts).first->second;
     for (const Sighting& seen : facts.sightings) {
         // Two servers may give one payment of a block different positions.
         if (std::ranges::count(known.sightings, seen.block, &Sighting::block) == 0)
             known.sightings.insert(seen);
+    }
+}
+
+// Each key that is marked may bring further keys, to which the same payment pays.
+void LightWallet::mark_keys_of(const PaymentFacts& payment) {
+    if (payment.sightings.empty()) return;
+    for (std::size_t count = 0; count != keyring_.key_count();) {
+        count = keyring_.key_count();
+        for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);
     }
 }
 
@@ -198,7 +226,8 @@ void LightWallet::forget_above(Height height) {
             session.open.reset();
         session.branch.reset();
         session.scan.reset();
-        session.level_at.reset();
+        session.level.reset();
+        session.broken_links = 0;
         session.is_status_old = true;
         if (session.shared.height > height)
             session.shared = {Height{0}, memory_.parameters.genesis_hash};

@@ -135,13 +135,16 @@ private:
     /// Notes that the books are out of date, and that memory or keys must be stored.
     void change();
     void set_back(Session& session, Problem problem, Time now);
+    void end_without_answer(Session& session, bool has_waited, Problem problem, Time now);
     /// Adds facts that are true, and marks the keys as used that a block shows to be so.
     void learn(PaymentFacts facts);
+    void mark_keys_of(const PaymentFacts& payment);
     void learn_genesis();
     void forget_above(Height height);
 
     // Questions (light_wallet_asking.cpp).
     [[nodiscard]] std::optional<Question> next_question(Server server, Time now);
+    [[nodiscard]] std::optional<Question> closing_question(Server server, Time now);
     [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
     [[nodiscard]] std::optional<Question> headers_question(Session& session) const;
     [[nodiscard]] std::optional<Question> payments_question(Server server);
@@ -158,9 +161,13 @@ private:
     [[nodiscard]] Verdict take_status(Server server, const GetStatus& question, Status status);
     [[nodiscard]] Verdict take_headers(Server server, const GetHeaders& question,
                                        const Headers& reply, Time now);
+    [[nodiscard]] Verdict take_old_headers(Server server, const BlockName& block,
+                                           const Headers& reply);
     [[nodiscard]] Verdict take_payments(Server server, const GetPayments& question, Payments reply);
     [[nodiscard]] Verdict check_page(Server server);
     [[nodiscard]] static Verdict stall(Server server);
+    [[nodiscard]] static Verdict break_link(Server server);
+    [[nodiscard]] bool has_forged(const Session& session) const;
 
     [[nodiscard]] bool is_level(const Session& session, Time now) const;
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;

@@ -14,16 +14,34 @@ std::optional<Question> LightWallet::next_question(Server server, Time now) {
     session.branch.reset();
     if (chain().has(session.status->tip)) session.shared = session.status->tip;
     if (auto question = payments_question(server)) return question;
+    return closing_question(server, now);
+}
 
-    session.problem.reset();
-    session.failures = session.stalls = 0;
-    // A waiting request may be from before a sleep, and says nothing of now.
-    if (!session.open && session.shared == chain().tip().name() && is_scanned(server.known)) {
-        if (!session.level_at) ledger_.reset();
-        session.level_at = std::min(now, now_);
+// The server has told all that its status promises.
+std::optional<Question> LightWallet::closing_question(Server server, Time now) {
+    Session& session = server.session;
+    if (!std::exchange(session.leaving, {}).empty()) ledger_.reset();
+    // The mempool may have payments of the keys that the scan has brought.
+    if (session.status_keys != watched() && !is_level(session, now))
+        return status_question(session, false);
+    if (!session.open && has_forged(session)) {
+        set_back(session, problem_of(ProblemKind::forged_payment, server.known.url), now);
+        return std::nullopt;
     }
+    if (session.shared == chain().tip().name() && is_scanned(server.known))
+        session.level = {.asked_at = session.status_at, .height = session.shared.height};
     if (auto question = offer(session, now)) return question;
-    return status_question(session, true);
+
+    if (session.claimed > chain().tip().work) {
+        session.problem = problem_of(ProblemKind::withholds, server.known.url);
+        session.failures = std::max(session.failures, 1U);
+    } else {
+        session.problem.reset();
+        session.failures = session.stalls = 0;
+    }
+    // The status must not expire while a request waits.
+    const Duration age_max = session.open ? status_age_max : status_age_max - wait_max - seconds(5);
+    return status_question(session, now - session.status_at <= age_max);
 }
 
 // With more keys than a request may name, the newest ones matter most.
@@ -92,7 +110,7 @@ std::optional<Scan> LightWallet::next_scan(Server server) {
 }
 
 std::optional<Question> LightWallet::offer(Session& session, Time now) const {
-    if (!session.level_at) return std::nullopt;
+    if (!session.level) return std::nullopt;
     std::set<TransactionId> held;
     for (const Transaction& payment : session.status->waiting) held.insert(transaction_id(payment));
     const WalletBooks& all = books();

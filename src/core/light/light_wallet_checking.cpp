@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "core/light/light_wallet.hpp"
+#include "core/rules/transaction_format.hpp"
 
 namespace bezant::light {
 
@@ -10,6 +11,7 @@ namespace {
 
 /// An honest server stalls when its chain changes between two requests, but not so often in a row.
 constexpr std::uint32_t stalls_max = 5;
+constexpr std::uint32_t broken_links_max = 3;
 
 unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
                           const std::string& detail = {}) {
@@ -22,6 +24,28 @@ bool is_proved(const ProvenPayment& payment) {
                   payment.header.merkle_root);
 }
 
+Result<void, Rejection> check_format(const Transaction& transaction, const Parameters& rules) {
+    return transaction.is_coinbase()
+               ? check_coinbase_format(transaction, rules, maximum_supply(rules))
+               : check_payment_format(transaction, rules, maximum_supply(rules));
+}
+
+/// No mempool has rivals, and the books take quadratic time for them.
+bool has_rivals(const std::vector<Transaction>& payments) {
+    std::set<OutPoint> coins;
+    return std::ranges::any_of(payments, [&](const Transaction& payment) {
+        return std::ranges::any_of(payment.inputs, [&](const Input& input) {
+            return !coins.insert(input.previous).second;
+        });
+    });
+}
+
+/// Whether a request is for the headers that lead from an old block to a known hash.
+bool asks_for_link(const Question& question) {
+    const auto* headers = std::get_if<GetHeaders>(&question);
+    return headers != nullptr && headers->count < headers_max;
+}
+
 }  // namespace
 
 LightWallet::Verdict LightWallet::take(Server server, const Question& question, Reply reply,
@@ -31,8 +55,13 @@ LightWallet::Verdict LightWallet::take(Server server, const Question& question, 
     if (reply.index() != question.index()) return blame(server.known, ProblemKind::malformed);
     if (auto* status = std::get_if<Status>(&reply))
         return take_status(server, std::get<GetStatus>(question), std::move(*status));
-    if (const auto* headers = std::get_if<Headers>(&reply))
-        return take_headers(server, std::get<GetHeaders>(question), *headers, now);
+    if (const auto* headers = std::get_if<Headers>(&reply)) {
+        const auto& asked = std::get<GetHeaders>(question);
+        if (headers->headers.size() > asked.count)
+            return blame(server.known, ProblemKind::malformed);
+        return asks_for_link(question) ? take_old_headers(server, asked.after, *headers)
+                                       : take_headers(server, asked, *headers, now);
+    }
     if (auto* payments = std::get_if<Payments>(&reply))
         return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
     const TransactionId id = transaction_id(std::get<Submit>(question).payment);
@@ -51,9 +80,24 @@ LightWallet::Verdict LightWallet::take_refusal(Server server, const Question& qu
     }
     if (refusal.why != Refusal::Why::not_on_chain)
         return blame(server.known, problem_with(refusal));
+    if (asks_for_link(question)) return break_link(server);
     server.session.branch.reset();
     server.session.scan.reset();
     return stall(server);
+}
+
+// Once proves nothing: the server's chain may have changed since it sent the payment.
+LightWallet::Verdict LightWallet::break_link(Server server) {
+    server.session.scan.reset();
+    if (++server.session.broken_links < broken_links_max) return stall(server);
+    return blame(server.known, ProblemKind::stale_proof);
+}
+
+bool LightWallet::has_forged(const Session& session) const {
+    const LedgerView& ledger = books().ledger();
+    return std::ranges::any_of(session.status->waiting, [&](const Transaction& payment) {
+        return !ledger.holds(transaction_id(payment)) && ledger_->is_forged(payment);
+    });
 }
 
 LightWallet::Verdict LightWallet::stall(Server server) {
@@ -65,9 +109,16 @@ LightWallet::Verdict LightWallet::stall(Server server) {
 LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& question,
                                               Status status) {
     Session& session = server.session;
-    if (status.shared >= question.locator.size())
+    if (status.shared >= question.locator.size() || has_rivals(status.waiting))
         return blame(server.known, ProblemKind::malformed);
-    if (!session.status || session.status->tip != status.tip) session.offered.clear();
+    if (session.status && session.status->tip != status.tip) {
+        session.offered.clear();
+        for (const Transaction& payment : session.status->waiting)
+            session.leaving.emplace(transaction_id(payment), payment);
+        for (const TransactionId& id : session.accepted)
+            session.leaving.emplace(id, memory_.payments.at(id).transaction);
+    }
+    session.claimed = std::max(session.claimed, status.work);
     session.shared = question.locator[status.shared];
     session.lacks_our_tip = status.shared > 0;
     if (session.branch && !session.lacks_our_tip) session.branch.reset();
@@ -81,13 +132,6 @@ LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& qu
 LightWallet::Verdict LightWallet::take_headers(Server server, const GetHeaders& question,
                                                const Headers& reply, Time now) {
     Session& session = server.session;
-    if (reply.headers.size() > question.count) return blame(server.known, ProblemKind::malformed);
-    if (question.count < headers_max) {
-        if (!session.scan) return {};
-        if (!memory_.chain.link(question.after, reply.headers))
-            return blame(server.known, ProblemKind::stale_proof);
-        return check_page(server);
-    }
     HeaderChain& extended = session.branch ? *session.branch : memory_.chain;
     if (extended.tip().name() != question.after) return {};  // another server was faster
     Result<void, Rejection> valid;
@@ -109,9 +153,24 @@ LightWallet::Verdict LightWallet::take_headers(Server server, const GetHeaders& 
     }
     if (reply.headers.size() < question.count && tip.work < session.status->work)
         return stall(server);
-    // Its chain has grown meanwhile, so its mempool has changed.
-    if (tip.work > session.status->work) session.is_status_old = true;
+    // Its chain has grown meanwhile. To ask for a new status first would never end on a fast chain.
+    if (tip.work > session.status->work) {
+        session.status->tip = tip.name();
+        session.status->work = tip.work;
+    }
     return {};
+}
+
+LightWallet::Verdict LightWallet::take_old_headers(Server server, const BlockName& block,
+                                                   const Headers& reply) {
+    if (!server.session.scan) return {};
+    if (!memory_.chain.link(block, reply.headers)) return break_link(server);
+    server.session.broken_links = 0;
+    // A fork that takes over later must know these hashes, too, if they are below it.
+    for (Session& session : sessions_) {
+        if (session.branch) (void)session.branch->link(block, reply.headers);
+    }
+    return check_page(server);
 }
 
 LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments& question,
@@ -124,6 +183,10 @@ LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments
         const Place place{payment.height, payment.proof.position};
         const PaymentFacts facts = facts_of(payment.transaction, {}, {}, {});
         if (!is_proved(payment)) return blame(server.known, ProblemKind::false_proof);
+        if (const auto valid = check_format(payment.transaction, memory_.parameters); !valid) {
+            return blame(server.known, ProblemKind::invalid_header,
+                         std::string{to_text(valid.error().reason)});
+        }
         if (place.height > question.last.height)
             return blame(server.known, ProblemKind::stale_proof);
         if (place < scan.next || !scan.seen.insert(facts.id).second ||
@@ -160,6 +223,7 @@ LightWallet::Verdict LightWallet::check_page(Server server) {
     server.known.keys = scan.keys;
     server.known.height = scan.last.height;
     server.session.scan.reset();
+    learn_genesis();  // it may pay keys that the scan has brought
     change();
     return {};
 }

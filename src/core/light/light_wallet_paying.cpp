@@ -122,6 +122,10 @@ void LightWallet::keep_own(const Transaction& payment, Time now) {
         kept.push_back(*ancestor);
     kept.push_back(facts_of(payment, {}, next(chain().tip().height()), now));
     for (PaymentFacts& facts : kept) learn(std::move(facts));
+    // If it was given up or has expired, it begins anew.
+    PaymentFacts& own = memory_.payments.at(transaction_id(payment));
+    own.is_given_up = false;
+    own.seen_at = now;
 }
 
 Result<keys::UnsignedPayment, SendError> LightWallet::prepare(const SendOrder& order, Time now) {

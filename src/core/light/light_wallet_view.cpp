@@ -8,8 +8,6 @@ namespace bezant::light {
 
 namespace {
 
-/// A server that was level counts as level for so long: two waiting requests, and a little more.
-constexpr Duration level_time_max = seconds(60);
 /// A server may be so many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
 /// A tip is old so many block intervals after the future limit, as for a node.
@@ -24,11 +22,9 @@ std::string age_text(std::int64_t age) {
 }  // namespace
 
 bool LightWallet::is_level(const Session& session, Time now) const {
-    const auto index = static_cast<std::size_t>(&session - sessions_.data());
-    const std::uint32_t scanned = std::max(memory_.servers[index].height, memory_.born).value;
-    return session.level_at && session.status && now - *session.level_at <= level_time_max &&
+    return session.level && session.status && now - session.level->asked_at <= status_age_max &&
            std::max(chain().tip().height(), session.status->tip.height).value <=
-               scanned + spreading_blocks;
+               session.level->height.value + spreading_blocks;
 }
 
 std::vector<std::string> LightWallet::level_servers(Time now) const {
@@ -48,17 +44,22 @@ WalletState LightWallet::state(Time now) const {
         if (is_level(session, now)) continue;
         if (session.status && session.status->work > chain().tip().work)
             return WalletState::catching_up;
-        const bool is_unheard = !session.status || session.is_status_old ||
-                                (session.level_at && now - *session.level_at > level_time_max);
-        if (is_unheard && !has_level) return WalletState::catching_up;
-        is_scanning = is_scanning || (session.scan && !has_level);
+        if (has_level) continue;
+        if (!session.status || session.is_status_old) return WalletState::catching_up;
+        if (!session.scan && now - session.status_at > status_age_max)
+            return WalletState::catching_up;
+        // It has the wallet's tip, so only its payments are missing.
+        is_scanning = is_scanning || session.scan ||
+                      (session.status->tip == chain().tip().name() &&
+                       chain().tip().work >= memory_.least_work);
     }
     if (is_scanning) return WalletState::scanning;
     const auto doubts = own_problems(now);
     const bool has_doubt = std::ranges::any_of(
         doubts, [](const Problem& each) { return each.kind != ProblemKind::expired; });
     for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
-        if (is_level(sessions_[i], now) && !omission_of(memory_.servers[i]))
+        if (is_level(sessions_[i], now) && !sessions_[i].problem &&
+            !omission_of(memory_.servers[i]))
             return WalletState::up_to_date;
     }
     return WalletState::unsure;
@@ -172,6 +173,7 @@ WalletBooks& LightWallet::books() const {
         // The mempool of a server with less work may have payments that the chain has overruled.
         if (!session.status || session.status->work < chain().tip().work) continue;
         for (const Transaction& payment : session.status->waiting) waiting.push_back(&payment);
+        for (const auto& [id, payment] : session.leaving) waiting.push_back(&payment);
         accepted.insert(session.accepted.begin(), session.accepted.end());
         is_behind = is_behind && !is_scanned(memory_.servers[i]);
     }

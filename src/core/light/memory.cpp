@@ -49,8 +49,14 @@ PaymentFacts read_payment(Decoder& in) {
         return Sighting{Height{from.u32("height")}, from.u32("position"),
                         from.fixed<BlockHash>("block hash"), from.u32("time")};
     };
-    for (const Sighting& seen : read_list(in, "block count", SIZE_MAX, read_sighting))
+    for (const Sighting& seen : read_list(in, "block count", SIZE_MAX, read_sighting)) {
+        // In another order, inserting would take quadratic time.
+        if (!payment.sightings.empty() && seen <= *payment.sightings.rbegin()) {
+            in.fail(DecodeReason::bad_value, "block count");
+            break;
+        }
         payment.sightings.insert(seen);
+    }
     return payment;
 }
 

@@ -32,6 +32,9 @@ constexpr auto wordings = std::to_array<Wording>({
      "@ sent a block that breaks a rule (%), and is no longer believed; use another server"},
     {"false_proof",
      "@ sent a payment with a false proof, and is no longer believed; use another server"},
+    {"forged_payment",
+     "@ sent a payment of this wallet's coins with a false signature, and is no longer believed; "
+     "use another server"},
     {"stale_proof",
      "@ sent a payment from a block that is not on the chain, and is no longer "
      "believed; use another server"},

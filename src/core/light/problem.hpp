@@ -24,6 +24,7 @@ enum class ProblemKind : std::uint8_t {
     too_little_work,
     invalid_header,
     false_proof,
+    forged_payment,
     stale_proof,
     // It differs from what the wallet knows.
     lags,

@@ -11,6 +11,9 @@
 
 namespace bezant::light {
 
+/// A status counts for so long after its request: two waiting requests, and a little more.
+inline constexpr Duration status_age_max = seconds(60);
+
 /// Asks one server for the payments of some keys in a range of blocks, a page at a time.
 struct Scan {
     Height first;
@@ -29,6 +32,13 @@ struct Session {
     struct Open {
         std::uint64_t number = 0;
         Question question;
+        Time asked_at;
+        KeyCounts keys{};  ///< that the wallet watched then
+    };
+    /// A status after which the wallet had the server's tip, and had asked for all payments.
+    struct Level {
+        Time asked_at;
+        Height height;
     };
 
     std::optional<Open> open;
@@ -36,16 +46,21 @@ struct Session {
     std::optional<Problem> problem;  ///< a lie stays; all else goes once the server is level
     std::uint32_t failures = 0;      ///< since it was last level
     std::uint32_t stalls = 0;        ///< replies since then that brought the wallet no further
+    std::uint32_t broken_links = 0;  ///< old blocks in a row that did not lead to the chain
+    Uint256 claimed;                 ///< the most work that it has claimed
 
     std::optional<Status> status;
+    Time status_at;  ///< of its request, because a reply may have lain there during a sleep
+    KeyCounts status_keys{};
     bool is_status_old = false;
+    /// What its mempool held before its last block, until the wallet has read that block.
+    std::map<TransactionId, Transaction> leaving;
     BlockName shared;                   ///< the newest block that is known to be on both chains
     bool lacks_our_tip = false;         ///< when it gave its status
     std::optional<HeaderChain> branch;  ///< its fork, for as long as that has not more work
     Height fork;                        ///< where the branch began
     std::optional<Scan> scan;
-    /// When it last had the wallet's tip, and had been asked for all payments.
-    std::optional<Time> level_at;
+    std::optional<Level> level;  ///< the last one
 
     // The payments that it was offered since its last block.
     std::set<TransactionId> offered;
