@@ -22,6 +22,9 @@ public:
                                      const std::string& password_file) const;
     void show_words() const;
 
+    [[nodiscard]] const keys::Keyring& keyring() const { return keyring_; }
+    [[nodiscard]] SecretBytes<64> seed() const { return secret_.seed(); }
+
 private:
     keys::WalletSecret secret_;
     keys::Keyring keyring_;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "cli/client/node_answer.hpp"
+#include "core/base/hex.hpp"
 
 namespace bezant::cli {
 
@@ -13,15 +14,38 @@ bool is_amount(std::string_view text) {
     return amount_from_text(text).value_or(Amount{}) > Amount{};
 }
 
+/// An amount on the command line overrules that of the link.
+Result<Payee> payee_in_link(const PaymentFlags& flags) {
+    const auto link = light::link_from_text(flags.address);
+    if (!link) return unexpected{link.error()};
+    if (link->address.empty()) {
+        return unexpected{input_error("this link has no address to pay; it may be an invitation",
+                                      "ask for the link that the payee's wallet shows to receive")};
+    }
+    Payee payee{link->address, flags.amount, link->note, link->network};
+    if (!link->amount) return payee;
+    if (payee.amount.empty()) payee.amount = to_text(*link->amount);
+    if (amount_from_text(payee.amount) != link->amount)
+        print_warning(fmt::format("the link asks for {} BZT", to_text(*link->amount)));
+    return payee;
+}
+
 }  // namespace
 
 ValueCheck allow_amount() {
     return allow("an amount of BZT above 0 with at most eight decimals, such as 0.1", is_amount);
 }
 
+ValueCheck allow_payment_id() {
+    return allow("64 hexadecimal digits, as the history shows them", [](const std::string& text) {
+        return fixed_from_hex_reversed<TransactionId>(text).has_value();
+    });
+}
+
 void add_fee_flags(CLI::App& app, FeeFlags& flags) {
     app.add_option("--fee-rate", flags.fee_rate,
-                   "Fee for each byte, in units of 0.00000001 BZT (default: the node's estimate "
+                   "Fee for each byte, in units of 0.00000001 BZT (default: the estimate of node "
+                   "or servers "
                    "for the next block, at least 2)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, UINT32_MAX));
@@ -39,25 +63,55 @@ std::vector<std::string> arguments_of(const FeeFlags& flags) {
 }
 
 void add_payment_flags(CLI::App& app, PaymentFlags& flags) {
-    app.add_option("address", flags.address, "Address to pay to")->required();
-    app.add_option("amount", flags.amount,
-                   "Amount in BZT, such as 1.5; or 'all', for everything that can be spent now")
+    app.add_option("address", flags.address,
+                   "Address to pay to; or, in quotes, a link that asks for a payment")
         ->required();
+    app.add_option("amount", flags.amount,
+                   "Amount in BZT, such as 1.5; or 'all', for everything that can be spent now");
     add_fee_flags(app, flags.fee);
     app.add_flag("--fee-included", flags.fee_included,
                  "Take the fee from the amount, so that the payee gets less");
-    add_node_location(app, flags.location);
+    add_wallet_location(app, flags.location);
 }
 
-Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags) {
-    if (flags.amount != "all" && !is_amount(flags.amount)) {
-        return unexpected{
-            usage_error(fmt::format("'{}' is not an amount that can be paid", flags.amount),
-                        "write a number with at most eight decimals, such as 1.5, or 'all'")};
-    }
+Result<Payee> payee_of(const PaymentFlags& flags) {
+    const bool is_link = flags.address.find_first_of("#/") != std::string::npos;
+    auto payee = is_link ? payee_in_link(flags) : Payee{flags.address, flags.amount};
+    if (!payee || payee->amount == "all" || is_amount(payee->amount)) return payee;
+    return unexpected{
+        usage_error(payee->amount.empty()
+                        ? "amount is required"
+                        : fmt::format("'{}' is not an amount that can be paid", payee->amount),
+                    "write a number with at most eight decimals, such as 1.5, or 'all'")};
+}
+
+Result<void> check_network(const Payee& payee, const BlockHash& genesis) {
+    if (payee.network.empty() || payee.network == light::fingerprint_of(genesis)) return {};
+    return unexpected{input_error("the link asks for money of another network",
+                                  "pay it from a wallet of that network")};
+}
+
+Result<rpc::HttpClient> node_to_pay(const PaymentFlags& flags, const Payee& payee) {
+    auto node = connect_to_node(flags.location.node);
+    if (!node || payee.network.empty()) return node;
+    const auto answer = call(*node, "getblockhash", std::array{std::string{"0"}});
+    if (!answer) return unexpected{answer.error()};
+    const auto genesis = fixed_from_hex_reversed<BlockHash>(*answer);
+    if (!genesis) return not_understood("getblockhash");
+    if (auto fits = check_network(payee, *genesis); !fits) return unexpected{fits.error()};
+    return node;
+}
+
+Error watch_only_error(const std::string& subject) {
+    return input_error(subject + " a watch-only wallet, which cannot pay",
+                       "write the payment with 'bezant wallet prepare', and sign it on the machine "
+                       "that has the keys");
+}
+
+std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& payee) {
     std::vector<std::string> arguments = arguments_of(flags.fee);
     arguments.insert(arguments.end(),
-                     {"address=" + flags.address, "amount=" + flags.amount,
+                     {"address=" + payee.address, "amount=" + payee.amount,
                       fmt::format("subtractfeefromamount={}", flags.fee_included)});
     return arguments;
 }

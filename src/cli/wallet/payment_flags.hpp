@@ -7,13 +7,13 @@
 #include <string>
 #include <vector>
 
-#include "cli/client/node_call.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/wallet_location.hpp"
 #include "core/base/amount.hpp"
 
 namespace bezant::cli {
 
-/// Limits on the fee. Those that are not given are left to the node.
+/// Limits on the fee. Those that are not given are left to the node or the servers.
 struct FeeFlags {
     std::optional<std::uint32_t> fee_rate;
     std::string max_fee;
@@ -21,20 +21,37 @@ struct FeeFlags {
 void add_fee_flags(CLI::App& app, FeeFlags& flags);
 /// Allows an amount of BZT above 0.
 [[nodiscard]] ValueCheck allow_amount();
+[[nodiscard]] ValueCheck allow_payment_id();
 
-/// The flags of a payment from the wallet of a running node.
+/// The flags of a payment.
 struct PaymentFlags {
-    NodeLocation location;
-    std::string address;
+    WalletLocation location;
+    std::string address;  ///< or a link
     std::string amount;
     FeeFlags fee;
     bool fee_included = false;
 };
 void add_payment_flags(CLI::App& app, PaymentFlags& flags);
 
+/// What the flags ask to pay, by an address or by a link.
+struct Payee {
+    std::string address;  ///< not yet checked
+    std::string amount;   ///< a valid one, or "all"
+    std::string note{};
+    light::Fingerprint network{};  ///< empty if any will do
+};
+[[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
+/// Refuses a link that is for another network.
+[[nodiscard]] Result<void> check_network(const Payee& payee, const BlockHash& genesis);
+/// Connects to the node of the flags, and checks that it has the payee's network.
+[[nodiscard]] Result<rpc::HttpClient> node_to_pay(const PaymentFlags& flags, const Payee& payee);
+
+/// `subject` is the beginning of a sentence, such as "the node has".
+[[nodiscard]] Error watch_only_error(const std::string& subject);
+
 /// These convert flags to arguments of the node's payment methods, each in the form NAME=VALUE.
 [[nodiscard]] std::vector<std::string> arguments_of(const FeeFlags& flags);
-[[nodiscard]] Result<std::vector<std::string>> arguments_of(const PaymentFlags& flags);
+[[nodiscard]] std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& payee);
 
 struct PaymentCost {
     Amount amount;

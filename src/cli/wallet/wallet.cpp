@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet`: commands for wallet files, and for the wallet of a running node.
+// `bezant wallet`: commands for wallet files, for the wallet of a running node, and for light
+// wallets.
 #include <array>
 
 #include "cli/client/core_files.hpp"
@@ -11,13 +12,16 @@ Command add_wallet(CLI::App& program) {
     CLI::App* app = program.add_subcommand("wallet", "Create wallets, pay, receive and sign");
     app->require_subcommand(1);
     app->footer(
-        "balance, send, bump, merge, prepare, history and rescan need a running node with the\n"
-        "wallet (bezant node --wallet FILE). The other commands need no node and no network.\n"
+        "balance, send, bump, merge, prepare, submit, abandon, history and rescan need either a\n"
+        "running node with the wallet (bezant node --wallet FILE), or --wallet FILE and, once,\n"
+        "--server with the URL or invitation of somebody's node: that is a light wallet.\n"
+        "The other commands need no node.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
         add_wallet_create(*app),        add_wallet_restore(*app), add_wallet_show(*app),
         add_wallet_address(*app),       add_wallet_balance(*app), add_wallet_send(*app),
         add_wallet_bump(*app),          add_wallet_merge(*app),   add_wallet_prepare(*app),
+        add_wallet_submit(*app),        add_wallet_abandon(*app), add_wallet_servers(*app),
         add_wallet_history(*app),       add_wallet_rescan(*app),  add_wallet_backup(*app),
         add_wallet_recover(*app),       add_wallet_export(*app),  add_wallet_gap_limit(*app),
         add_wallet_password(*app),      add_wallet_sign(*app),    add_wallet_sign_message(*app),

@@ -6,9 +6,10 @@
 #include <vector>
 
 #include "cli/client/node_answer.hpp"
-#include "cli/client/node_call.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "cli/wallet/wallet_location.hpp"
 #include "core/text/json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "study/report/amount_column.hpp"
 
 namespace bezant::cli {
@@ -27,12 +28,8 @@ constexpr std::array<Balance, 4> balances{{
     {"immature", "mined, not yet spendable"},
 }};
 
-Result<void> show_balance(const NodeLocation& location) {
-    auto node = connect_to_node(location);
-    if (!node) return unexpected{node.error()};
-    const auto answer = call(*node, "getbalances");
-    if (!answer) return unexpected{answer.error()};
-    const json::value object = json_or_null(*answer);
+/// Prints the result of getbalances.
+Result<void> print_balance(const json::value& object) {
     report::AmountColumn column;
     std::vector<Amount> amounts;
     for (const Balance& balance : balances) {
@@ -52,13 +49,33 @@ Result<void> show_balance(const NodeLocation& location) {
     return {};
 }
 
+Result<void> show_light_balance(const LightFlags& flags) {
+    const auto driver = LightDriver::open_fresh(flags, LightDriver::Use::look);
+    if (!driver) return unexpected{driver.error()};
+    if (auto printed = print_balance(rpc::balances_in_json((*driver)->wallet().books())); !printed)
+        return printed;
+    (*driver)->warn();
+    return (*driver)->check_up_to_date("so it may have more or less than this");
+}
+
+Result<void> show_balance(const WalletLocation& location) {
+    if (location.is_light()) return show_light_balance(location.light());
+    auto node = connect_to_node(location.node);
+    if (!node) return unexpected{node.error()};
+    const auto answer = call(*node, "getbalances");
+    if (!answer) return unexpected{answer.error()};
+    return print_balance(json_or_null(*answer));
+}
+
 }  // namespace
 
 Command add_wallet_balance(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("balance", "Show the balance of a node's wallet");
-    const auto location = std::make_shared<NodeLocation>();
-    add_node_location(*app, *location);
-    app->footer("Example: bezant wallet balance --data one");
+    CLI::App* app = wallet.add_subcommand("balance", "Show the balance of a wallet");
+    const auto location = std::make_shared<WalletLocation>();
+    add_wallet_location(*app, *location);
+    app->footer(
+        "Example: bezant wallet balance --data one\n"
+        "Example: bezant wallet balance --wallet mia.bzw --server http://ada:7434");
     return {app, [location] { return exit_code_of(show_balance(*location)); }};
 }
 

@@ -25,7 +25,7 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_sign_message(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_verify_message(CLI::App& wallet);
 
-// These use the wallet of a running node.
+// These use the wallet of a running node, or a light wallet.
 [[nodiscard]] Command add_wallet_balance(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_send(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_bump(CLI::App& wallet);
@@ -33,5 +33,10 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_prepare(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_history(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_rescan(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_submit(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_abandon(CLI::App& wallet);
+
+// This one is for light wallets only.
+[[nodiscard]] Command add_wallet_servers(CLI::App& wallet);
 
 }  // namespace bezant::cli

@@ -5,23 +5,25 @@
 #include <array>
 #include <chrono>
 #include <cstdio>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "cli/client/node_answer.hpp"
-#include "cli/client/node_call.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "cli/wallet/wallet_location.hpp"
 #include "core/text/csv.hpp"
 #include "core/text/json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 
 namespace bezant::cli {
 
 namespace {
 
 struct HistoryFlags {
-    NodeLocation location;
+    WalletLocation location;
     std::optional<std::uint32_t> count;
     std::string since;
     std::string until;
@@ -153,20 +155,46 @@ Result<json::value> history_page(rpc::HttpClient& node, const HistoryFlags& flag
     return page;
 }
 
-Result<void> show_history(const HistoryFlags& flags) {
+/// Returns such a page of a light wallet. `after` is the last payment of the page before, or null.
+json::value light_history_page(const light::LightWallet& wallet, const HistoryFlags& flags,
+                               std::size_t count, const PaymentFacts*& after) {
+    const std::int64_t since = moment_from_text(flags.since, false).value_or(0);
+    const std::int64_t until = moment_from_text(flags.until, true).value_or(UINT32_MAX);
+    const auto note_in = [](const auto& notes, const auto& subject) {
+        const auto found = notes.find(subject);
+        return found == notes.end() ? std::string{} : found->second;
+    };
+    const auto label_of = [&](const PublicKeyHash& owner) {
+        return note_in(wallet.memory().address_notes, owner);
+    };
+    const WalletBooks& books = wallet.books();
+    json::array page;
+    books.visit_history(after, [&](const PaymentFacts* payment) {
+        if (page.size() == count) return false;
+        const std::int64_t time = books.item_of(payment)->time;
+        if (time < since || time > until) return true;
+        page.emplace_back(rpc::payment_in_json(
+            *payment, books, wallet.keyring(),
+            {label_of, note_in(wallet.memory().payment_notes, payment->id), {}}));
+        after = payment;
+        return true;
+    });
+    // Its numbers get the types that they have in a node's answer.
+    return json_or_null(json_text(page));
+}
+
+/// Returns so many payments after the one with this id, which ended the page before.
+using HistoryPages = std::function<Result<json::value>(std::size_t, const std::string&)>;
+
+Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_page) {
     constexpr std::size_t page_max = 2'000;
-    if (moment_from_text(flags.since, false) >
-        moment_from_text(flags.until, true).value_or(UINT32_MAX))
-        return unexpected{usage_error("--since is later than --until", "exchange the two")};
-    auto node = connect_to_node(flags.location);
-    if (!node) return unexpected{node.error()};
     const bool has_range = !flags.since.empty() || !flags.until.empty();
     const std::size_t wanted =
         flags.count.value_or(flags.is_csv || flags.is_json || has_range ? UINT32_MAX : 10);
     std::size_t shown = 0;
     std::string last;
     do {
-        const auto page = history_page(*node, flags, std::min(page_max, wanted - shown), last);
+        const auto page = next_page(std::min(page_max, wanted - shown), last);
         if (!page) return unexpected{page.error()};
         if (shown == 0) fmt::print("{}", flags.is_csv ? csv_head : flags.is_json ? "[" : "");
         for (const json::value& item : items_of(*page)) {
@@ -186,11 +214,34 @@ Result<void> show_history(const HistoryFlags& flags) {
     return {};
 }
 
+Result<void> show_light_history(const HistoryFlags& flags) {
+    const auto driver = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::look);
+    if (!driver) return unexpected{driver.error()};
+    const PaymentFacts* last = nullptr;
+    auto printed = print_history(flags, [&](std::size_t count, const std::string&) {
+        return light_history_page((*driver)->wallet(), flags, count, last);
+    });
+    if (!printed) return printed;
+    (*driver)->warn();
+    return (*driver)->check_up_to_date("so payments may be missing");
+}
+
+Result<void> show_history(const HistoryFlags& flags) {
+    if (moment_from_text(flags.since, false) >
+        moment_from_text(flags.until, true).value_or(UINT32_MAX))
+        return unexpected{usage_error("--since is later than --until", "exchange the two")};
+    if (flags.location.is_light()) return show_light_history(flags);
+    auto node = connect_to_node(flags.location.node);
+    if (!node) return unexpected{node.error()};
+    return print_history(flags, [&](std::size_t count, const std::string& after) {
+        return history_page(*node, flags, count, after);
+    });
+}
+
 }  // namespace
 
 Command add_wallet_history(CLI::App& wallet) {
-    CLI::App* app =
-        wallet.add_subcommand("history", "List the payments of a node's wallet, newest first");
+    CLI::App* app = wallet.add_subcommand("history", "List the payments of a wallet, newest first");
     const auto flags = std::make_shared<HistoryFlags>();
     app->add_option("--count", flags->count,
                     "Number of payments to list (default: 10; all with any of the next four flags)")
@@ -208,7 +259,7 @@ Command add_wallet_history(CLI::App& wallet) {
     CLI::Option* const csv =
         app->add_flag("--csv", flags->is_csv, "Print a table for a spreadsheet");
     app->add_flag("--json", flags->is_json, "Print JSON")->excludes(csv);
-    add_node_location(*app, flags->location);
+    add_wallet_location(*app, flags->location);
     app->footer(
         "Example: bezant wallet history --data one --since 2026-01-01 --until 2026-12-31 --csv");
     return {app, [flags] { return exit_code_of(show_history(*flags)); }};

@@ -6,6 +6,9 @@
 
 #include "cli/client/secret_input.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "cli/wallet/light/light_file.hpp"
+#include "cli/wallet/payment_flags.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
@@ -27,7 +30,7 @@ Result<void> show(const std::string& path) {
     const auto line = [](std::string_view label, const std::string& text) {
         fmt::print("  {:<14}{}\n", label, text);
     };
-    line("network", network_of(*file).name);
+    line("network", network_of(path, *file).name);
     line("account",
          fmt::format("{} (coin type {})", file->account.account, file->account.coin_type));
     line("secret", file->secret ? "encrypted by a password" : "none: this is a watch-only wallet");
@@ -44,7 +47,7 @@ Result<void> show(const std::string& path) {
 Result<void> list_addresses(const std::string& path) {
     const auto file = node::read_wallet_file(path);
     if (!file) return unexpected{file.error()};
-    const WalletNetwork network = network_of(*file);
+    const WalletNetwork network = network_of(path, *file);
     const keys::Keyring keyring = file->keyring();
     const keys::BranchKeys& keys = file->keys.front();
     for (std::uint32_t i = 0; i < std::max(keys.issued, keys.used); ++i)
@@ -61,8 +64,50 @@ Result<void> issue_address(const std::string& path) {
     if (!database) return unexpected{database.error()};
     const auto owner = node::issue_address(path, database->get(), keyring);
     if (!owner) return unexpected{owner.error()};
-    fmt::print("{}\n", address_of(*owner, network_of(*file).address_prefix));
+    fmt::print("{}\n", address_of(*owner, network_of(path, *file).address_prefix));
     return {};
+}
+
+struct AddressFlags {
+    bool lists = false;
+    bool is_link = false;
+    std::string amount;
+    std::string note;
+};
+
+Result<void> print_payment_link(LightDriver& driver, const AddressFlags& flags) {
+    light::LightWallet& wallet = driver.wallet();
+    const auto owner = wallet.address_for(flags.note);
+    if (!owner) return unexpected{owner.error()};
+    if (auto saved = driver.save(); !saved) return saved;
+    const light::Memory& memory = wallet.memory();
+    light::Link link = wallet.invitation(memory.servers.empty() ? "" : memory.servers.front().url);
+    link.address = address_of(*owner, memory.parameters.address_prefix);
+    link.amount = amount_from_text(flags.amount);
+    link.note = flags.note;
+    fmt::print("{}\n", to_text(link));
+    return {};
+}
+
+/// A light wallet asks no server for this, but waits for a command that does.
+Result<void> hand_out(const std::string& path, const AddressFlags& flags) {
+    if (flags.lists) return list_addresses(path);
+    if (!has_light_file(path)) {
+        if (!flags.is_link) return issue_address(path);
+        return unexpected{usage_error(
+            fmt::format("a link names a server, and {} has none", path),
+            fmt::format("add one: bezant wallet servers --wallet {} --server URL", path))};
+    }
+    const auto driver = LightDriver::open({.wallet = path}, LightDriver::Use::look);
+    if (!driver) return unexpected{driver.error()};
+    const light::LightWallet& wallet = (*driver)->wallet();
+    if (wallet.progress().scanned < wallet.progress().checked ||
+        wallet.memory().chain.tip().work < wallet.memory().least_work) {
+        print_warning(
+            "the wallet has not read the whole chain, so this address may have been used; 'bezant "
+            "wallet balance' reads the rest");
+    }
+    return flags.is_link ? print_payment_link(**driver, flags) : issue_address(path);
 }
 
 struct ExportFlags {
@@ -147,12 +192,22 @@ Command add_wallet_show(CLI::App& wallet) {
 Command add_wallet_address(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("address", "Print a new address to receive a payment");
     const auto path = add_file_argument(*app);
-    const auto list = std::make_shared<bool>(false);
-    app->add_flag("--list", *list, "List the addresses given out so far instead");
+    const auto flags = std::make_shared<AddressFlags>();
+    app->add_flag("--list", flags->lists, "List the addresses given out so far instead");
+    CLI::Option* const link =
+        app->add_flag(
+               "--link", flags->is_link,
+               "Print a link that a phone or 'bezant wallet send' pays; needs a light wallet")
+            ->excludes("--list");
+    app->add_option("--amount", flags->amount, "Amount that the link asks for, in BZT")
+        ->option_text("AMOUNT")
+        ->check(allow_amount())
+        ->needs(link);
+    app->add_option("--note", flags->note, "What the link's payment is for")
+        ->option_text("TEXT")
+        ->needs(link);
     app->footer("Example: bezant wallet address my.bzw");
-    return {app, [path, list] {
-                return exit_code_of(*list ? list_addresses(*path) : issue_address(*path));
-            }};
+    return {app, [path, flags] { return exit_code_of(hand_out(*path, *flags)); }};
 }
 
 Command add_wallet_export(CLI::App& wallet) {

@@ -10,6 +10,9 @@
 
 #include "cli/client/secret_input.hpp"
 #include "cli/common/flag_values.hpp"
+#include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "cli/wallet/light/light_file.hpp"
 #include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -25,6 +28,7 @@ namespace {
 struct MakingFlags {
     std::string path;
     NetworkFlags network;
+    std::vector<std::string> servers;
     std::uint32_t account = 0;
     std::size_t words = 12;
     std::optional<std::uint32_t> gap_limit;
@@ -55,19 +59,62 @@ NewWallet wallet_for(const MakingFlags& flags, keys::WalletSecret secret,
             flags.gap_limit.value_or(keys::gap_limit_default)};
 }
 
+/// The network of a new wallet and, for a light one, what its servers have told.
+struct Home {
+    WalletNetwork network;
+    std::optional<light::Network> served{};
+    std::vector<light::Link> links{};
+};
+
+Result<Home> home_of(const MakingFlags& flags) {
+    if (flags.servers.empty()) {
+        const auto network = network_of(flags.network);
+        if (!network) return unexpected{network.error()};
+        return Home{*network};
+    }
+    const auto links = links_of(flags.servers);
+    if (!links) return unexpected{links.error()};
+    const auto served = network_of_servers(*links, std::nullopt, 0);
+    if (!served) return unexpected{served.error()};
+    return Home{network_of(served->parameters), *served, *links};
+}
+
+/// Starts the light file of a wallet, unless one is left from the same words, and reads the chain.
+Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewWallet& made,
+                          light::KeyAge age) {
+    const auto driver =
+        LightDriver::open({.wallet = flags.path, .servers = flags.servers}, LightDriver::Use::look,
+                          first_memory(*home.served, home.links, made.keyring(), age));
+    if (!driver) return unexpected{driver.error()};
+    CHECK((*driver)->wallet().unlock(made.seed()), "the keys are those of this seed");
+    if (auto synced = (*driver)->sync(); !synced) return synced;
+    (*driver)->warn();
+    if (age == light::KeyAge::fresh) return {};
+    return (*driver)->check_level(
+        fmt::format("so run 'bezant wallet balance --wallet {}' to read the rest", flags.path));
+}
+
 Result<void> create(const MakingFlags& flags) {
-    const auto network = network_of(flags.network);
-    if (!network) return unexpected{network.error()};
+    if (has_light_file(flags.path) && !system::is_taken(flags.path)) {
+        return unexpected{
+            input_error(light_file_of(flags.path).string() + " is left from another wallet",
+                        "move it away, or choose another name")};
+    }
+    const auto home = home_of(flags);
+    if (!home) return unexpected{home.error()};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
     const NewWallet wallet =
-        wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, *network);
-    if (auto made = wallet.write(flags.path, *network, flags.password_file); !made) return made;
+        wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, home->network);
+    if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)
+        return made;
     if (flags.gap_limit > keys::gap_limit_default)
         fmt::print("Write down the gap limit, {}, with the words: restoring needs it.\n",
                    *flags.gap_limit);
     wallet.show_words();
-    return {};
+    std::fflush(stdout);
+    if (!home->served) return {};
+    return join_servers(flags, *home, wallet, light::KeyAge::fresh);
 }
 
 /// Names the wrong word only if it was typed: words from a file must not end up in error logs.
@@ -90,8 +137,8 @@ Result<std::uint32_t> ask_for_gap_limit() {
 }
 
 Result<void> restore(MakingFlags flags) {
-    const auto network = network_of(flags.network);
-    if (!network) return unexpected{network.error()};
+    const auto home = home_of(flags);
+    if (!home) return unexpected{home.error()};
     const bool typed = ::isatty(STDIN_FILENO) == 1;
     if (typed) fmt::print(stderr, "Words: ");
     const auto words = read_secret_input();
@@ -105,23 +152,28 @@ Result<void> restore(MakingFlags flags) {
         if (!limit) return unexpected{limit.error()};
         flags.gap_limit = *limit;
     }
-    auto made = wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, *network)
-                    .write(flags.path, *network, flags.password_file);
-    if (made && !flags.gap_limit) {
+    const NewWallet wallet =
+        wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, home->network);
+    if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)
+        return made;
+    if (!flags.gap_limit) {
         fmt::print(
             "its gap limit is {}; if it had a higher one, set that with 'bezant wallet "
             "gap-limit'\n",
             keys::gap_limit_default);
     }
-    if (made)
-        fmt::print(
-            "until a node has read the chain for it, it hands out its old addresses again\n");
-    return made;
+    if (home->served) return join_servers(flags, *home, wallet, light::KeyAge::used);
+    fmt::print("until a node has read the chain for it, it hands out its old addresses again\n");
+    return {};
 }
 
 void add_making_flags(CLI::App& app, MakingFlags& flags) {
     app.add_option("file", flags.path, "Wallet file to write (.bzw); must not exist")->required();
     add_network_flags(app, flags.network);
+    add_server_flag(app, flags.servers,
+                    "Make it a light wallet of this server, which tells the network; may be "
+                    "repeated")
+        ->excludes("--network", "--genesis");
     app.add_option(
            "--account", flags.account,
            "Number of the account: each has its own keys from the same seed phrase (default: 0)")
@@ -151,7 +203,9 @@ Command add_wallet_create(CLI::App& wallet) {
                     "Number of words in the seed phrase: 12 or 24 (default: 12)")
         ->option_text("NUMBER")
         ->check(allow_one_of({std::to_string(few_words), std::to_string(many_words)}));
-    app->footer("Example: bezant wallet create my.bzw --network local");
+    app->footer(
+        "Example: bezant wallet create my.bzw --network local\n"
+        "Example: bezant wallet create mia.bzw --server http://ada:7434");
     return {app, [flags] { return exit_code_of(create(*flags)); }};
 }
 

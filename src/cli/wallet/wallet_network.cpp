@@ -7,6 +7,7 @@
 
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/wallet/light/light_file.hpp"
 #include "core/base/hex.hpp"
 #include "core/keys/key_path.hpp"
 
@@ -53,7 +54,17 @@ Result<WalletNetwork> network_of(const NetworkFlags& flags) {
     return network;
 }
 
-WalletNetwork network_of(const keys::WalletFile& file) {
+WalletNetwork network_of(const Parameters& rules) {
+    WalletNetwork network{rules.name, rules.genesis_hash, rules.address_prefix};
+    if (const auto usual = built_in_parameters(rules.name);
+        usual && usual->genesis_hash != rules.genesis_hash) {
+        network.name = fmt::format("like {}, with genesis {}", rules.name,
+                                   to_hex_reversed(rules.genesis_hash.view()));
+    }
+    return network;
+}
+
+WalletNetwork network_of(const std::string& path, const keys::WalletFile& file) {
     std::string prefix;
     for (const char* name : built_in_names) {
         WalletNetwork network = built_in(name);
@@ -61,6 +72,7 @@ WalletNetwork network_of(const keys::WalletFile& file) {
         if (keys::coin_type_of(network.address_prefix) == file.account.coin_type)
             prefix = network.address_prefix;
     }
+    if (const auto memory = read_light_file(path, file)) return network_of(memory->parameters);
     return {fmt::format("with genesis {}", to_hex_reversed(file.genesis.view())), file.genesis,
             prefix};
 }

@@ -30,9 +30,12 @@ void add_network_flags(CLI::App& app, NetworkFlags& flags);
 /// The network that the flags name, perhaps with another genesis block.
 [[nodiscard]] Result<WalletNetwork> network_of(const NetworkFlags& flags);
 
-/// The network of a wallet file. For one that is not built in, the address prefix follows from the
-/// coin type.
-[[nodiscard]] WalletNetwork network_of(const keys::WalletFile& file);
+/// The network of these rules. A stranger's may have taken the name of a built-in one.
+[[nodiscard]] WalletNetwork network_of(const Parameters& rules);
+
+/// The network of a wallet file. One that is not built in comes from the wallet's light file;
+/// without that, the address prefix follows from the coin type.
+[[nodiscard]] WalletNetwork network_of(const std::string& path, const keys::WalletFile& file);
 
 /// The built-in networks whose addresses have this prefix.
 [[nodiscard]] std::vector<WalletNetwork> networks_with_prefix(std::string_view prefix);

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// `bezant wallet send`, `bump` and `merge`, which let the wallet of a node pay.
+// `bezant wallet send`, `bump` and `merge`, which let the wallet of a node or a light wallet pay.
 #include <fmt/format.h>
 
 #include <memory>
@@ -9,13 +9,14 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
+#include "cli/wallet/light/light_paying.hpp"
 #include "cli/wallet/payment_flags.hpp"
-#include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "core/base/hex.hpp"
 #include "core/books/payment_plan.hpp"
 #include "core/crypto/hash.hpp"
 #include "system/entropy.hpp"
+#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -23,30 +24,48 @@ namespace {
 
 struct SendOptions {
     PaymentFlags payment;
-    std::string password_file;
     std::string idempotency_key;
     std::string comment;
 };
 
 /// The flags of a payment of the wallet to itself.
 struct TidyingOptions {
-    NodeLocation location;
+    WalletLocation location;
     FeeFlags fee;
-    std::string password_file;
     std::string subject;  ///< the payment to speed up, or the largest amount to merge
 };
 
 using Arguments = std::vector<std::string>;
 
 /// Prints amount and fee of the payment, before the password is asked for.
+void print_cost(const PaymentCost& cost, const std::string& address) {
+    fmt::print(stderr, "paying {} BZT to {}, fee {} BZT\n", to_text(cost.amount), address,
+               to_text(cost.fee));
+}
+
+void print_paid(const PaymentCost& cost, const std::string& address, const std::string& id,
+                bool is_repeated) {
+    if (is_repeated)
+        fmt::print(stderr, "this idempotency key was paid before, so nothing more is paid:\n");
+    fmt::print("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost.fee), to_text(cost.amount),
+               address, id);
+}
+
+void print_tidied(const PaymentCost& cost, std::uint64_t fee_rate, std::size_t coins,
+                  const std::string& id) {
+    fmt::print(
+        "fee {} BZT, for a rate of {} units a byte\n{} BZT from {} coin{} back to this "
+        "wallet\npayment {}\n",
+        to_text(cost.fee), fee_rate, to_text(cost.amount), coins, coins == 1 ? "" : "s", id);
+}
+
 Result<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
                        const std::string& address) {
     const auto answer = call_named(node, "quotepayment", arguments);
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, "quotepayment");
     if (!cost) return unexpected{cost.error()};
-    fmt::print(stderr, "paying {} BZT to {}, fee {} BZT\n", to_text(cost->amount), address,
-               to_text(cost->fee));
+    print_cost(*cost, address);
     return {};
 }
 
@@ -55,11 +74,8 @@ Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std
     const auto info = call(node, "getwalletinfo");
     if (!info) return unexpected{info.error()};
     const json::value state = json_or_null(*info);
-    if (member_of(state, "private_keys_enabled") != json::value(true)) {
-        return unexpected{input_error("the node has a watch-only wallet, which cannot pay",
-                                      "write the payment with 'bezant wallet prepare', and "
-                                      "sign it on the machine that has the keys")};
-    }
+    if (member_of(state, "private_keys_enabled") != json::value(true))
+        return unexpected{watch_only_error("the node has")};
     if (member_of(state, "unlocked_until") != json::value(0)) return {};
     return passwords_from(file);
 }
@@ -88,33 +104,74 @@ Error with_key(Error failure, const std::string& key) {
     return failure;
 }
 
-Result<void> send(const SendOptions& options) {
-    auto arguments = arguments_of(options.payment);
-    if (!arguments) return unexpected{arguments.error()};
-    auto node = connect_to_node(options.payment.location);
+std::string key_for(const SendOptions& options) {
+    if (!options.idempotency_key.empty()) return options.idempotency_key;
+    return std::string{random_key_prefix} +
+           to_hex(system::random_bytes<Hash256>().view().first(16));
+}
+
+Result<void> send_by_node(const SendOptions& options, const Payee& payee) {
+    Arguments arguments = arguments_of(options.payment, payee);
+    auto node = node_to_pay(options.payment, payee);
     if (!node) return unexpected{node.error()};
-    const std::string& address = options.payment.address;
-    const auto shown = show_cost(*node, *arguments, address);
+    const auto shown = show_cost(*node, arguments, payee.address);
     // A repeated payment may have been made already, so that there is no money left to quote for.
     if (!shown && options.idempotency_key.empty()) return shown;
-    const auto passwords = passwords_for(*node, options.password_file);
+    const auto passwords = passwords_for(*node, options.payment.location.password_file);
     if (!passwords) return unexpected{passwords.error()};
-    const std::string key = options.idempotency_key.empty()
-                                ? std::string{random_key_prefix} +
-                                      to_hex(system::random_bytes<Hash256>().view().first(16))
-                                : options.idempotency_key;
-    arguments->push_back("idempotency_key=" + key);
-    arguments->emplace_back("verbose=true");
-    arguments->push_back("comment=" + json_text(json::value(options.comment)));
-    const auto answer = pay(*node, "sendtoaddress", *arguments, *passwords);
+    const std::string key = key_for(options);
+    arguments.push_back("idempotency_key=" + key);
+    arguments.emplace_back("verbose=true");
+    arguments.push_back("comment=" + json_text(json::value(payee.note)));
+    const auto answer = pay(*node, "sendtoaddress", arguments, *passwords);
     if (!answer) return unexpected{with_key(answer.error(), key)};
     const auto cost = cost_in(*answer, "sendtoaddress");
     if (!cost) return unexpected{cost.error()};
-    if (member_of(json_or_null(*answer), "repeated") == json::value(true))
-        fmt::print(stderr, "this idempotency key was paid before, so nothing more is paid:\n");
-    fmt::print("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost->fee), to_text(cost->amount),
-               address, text_in(json_or_null(*answer), "txid"));
+    const json::value made = json_or_null(*answer);
+    print_paid(*cost, payee.address, text_in(made, "txid"),
+               member_of(made, "repeated") == json::value(true));
     return {};
+}
+
+/// Shows the cost, asks for the password, and signs.
+Result<Receipt> pay_anew(LightDriver& driver, const SendOrder& order, const std::string& address) {
+    const auto plan = driver.wallet().quote(order, system::time_of_day());
+    if (!plan) return refusal_of(driver, plan.error(), order);
+    print_cost({plan->paid, plan->fee}, address);
+    if (auto unlocked = driver.unlock(); !unlocked) return unexpected{unlocked.error()};
+    const auto receipt = driver.wallet().pay(order, system::time_of_day());
+    if (!receipt) return refusal_of(driver, receipt.error(), order);
+    return *receipt;
+}
+
+Result<void> send_light(const SendOptions& options, const Payee& payee) {
+    if (auto plain = light::check_note(payee.note); !plain) {
+        plain.error().where = "--comment";
+        return unexpected{as_kind(ErrorKind::usage, plain.error())};
+    }
+    const auto opened = open_to_pay(options.payment.location.light());
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    auto order = order_of(options.payment, payee, driver.wallet());
+    if (!order) return unexpected{order.error()};
+    order->idempotency_key = key_for(options);
+    order->label = payee.note;
+    const auto before = driver.wallet().made_before(*order);
+    if (!before) return refusal_of(driver, before.error(), *order);
+    const auto receipt = *before ? **before : pay_anew(driver, *order, payee.address);
+    if (!receipt) return unexpected{receipt.error()};
+    const auto report = [&] {
+        print_paid({receipt->paid, receipt->fee}, payee.address,
+                   to_hex_reversed(receipt->payment.view()), before->has_value());
+    };
+    return deliver(driver, receipt->payment, report, order->idempotency_key);
+}
+
+Result<void> send(const SendOptions& options) {
+    auto payee = payee_of(options.payment);
+    if (!payee) return unexpected{payee.error()};
+    if (!options.comment.empty()) payee->note = options.comment;
+    return (options.payment.location.is_light() ? send_light : send_by_node)(options, *payee);
 }
 
 /// Calls bumppayment or mergecoins, whose first parameter has this name.
@@ -123,29 +180,60 @@ Result<void> pay_itself(const TidyingOptions& options, std::string_view method,
     Arguments arguments = arguments_of(options.fee);
     if (!options.subject.empty())
         arguments.push_back(fmt::format("{}={}", parameter, options.subject));
-    auto node = connect_to_node(options.location);
+    auto node = connect_to_node(options.location.node);
     if (!node) return unexpected{node.error()};
-    const auto passwords = passwords_for(*node, options.password_file);
+    const auto passwords = passwords_for(*node, options.location.password_file);
     if (!passwords) return unexpected{passwords.error()};
     const auto answer = pay(*node, method, arguments, *passwords);
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, method);
     if (!cost) return unexpected{cost.error()};
     const json::value made = json_or_null(*answer);
-    const std::int64_t coins = count_in(made, "coins");
-    fmt::print(
-        "fee {} BZT, for a rate of {} units a byte\n{} BZT from {} coin{} back to this "
-        "wallet\npayment {}\n",
-        to_text(cost->fee), count_in(made, "fee_rate"), to_text(cost->amount), coins,
-        coins == 1 ? "" : "s", text_in(made, "txid"));
+    print_tidied(*cost, static_cast<std::uint64_t>(count_in(made, "fee_rate")),
+                 static_cast<std::size_t>(count_in(made, "coins")), text_in(made, "txid"));
     return {};
+}
+
+using TidyingPlan = std::function<PaymentPlanner::Plan(const light::LightWallet&, const FeeOrder&)>;
+
+Result<void> pay_itself_light(const TidyingOptions& options, const TidyingPlan& plan) {
+    const auto opened = open_to_pay(options.location.light());
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    light::LightWallet& wallet = driver.wallet();
+    const SendOrder order{.outputs = {}, .fee = fee_order_of(options.fee, wallet)};
+    if (const auto trial = plan(wallet, order.fee); !trial)
+        return refusal_of(driver, trial.error(), order);
+    if (auto unlocked = driver.unlock(); !unlocked) return unlocked;
+    const auto receipt = wallet.carry_out(plan(wallet, order.fee), order, system::time_of_day());
+    if (!receipt) return refusal_of(driver, receipt.error(), order);
+    return deliver(driver, receipt->payment, [&] {
+        const Transaction& made = wallet.memory().payments.at(receipt->payment).transaction;
+        print_tidied({made.outputs.front().amount, receipt->fee}, order.fee.units_per_byte,
+                     made.inputs.size(), to_hex_reversed(receipt->payment.view()));
+    });
+}
+
+Result<void> bump_waiting(const TidyingOptions& options) {
+    if (!options.location.is_light()) return pay_itself(options, "bumppayment", "txid");
+    const auto id = fixed_from_hex_reversed<TransactionId>(options.subject).value();
+    return pay_itself_light(options, [&](const light::LightWallet& wallet, const FeeOrder& fee) {
+        return PaymentPlanner{wallet.books()}.bump(id, fee, wallet.keyring());
+    });
+}
+
+Result<void> merge_small(const TidyingOptions& options) {
+    if (!options.location.is_light()) return pay_itself(options, "mergecoins", "max_amount");
+    const Amount largest = amount_from_text(options.subject).value_or(Amount{UINT64_MAX});
+    return pay_itself_light(options, [&](const light::LightWallet& wallet, const FeeOrder& fee) {
+        return PaymentPlanner{wallet.books()}.merge(largest, fee);
+    });
 }
 
 std::shared_ptr<TidyingOptions> add_tidying_flags(CLI::App& app) {
     auto options = std::make_shared<TidyingOptions>();
     add_fee_flags(app, options->fee);
-    add_password_file(app, options->password_file);
-    add_node_location(app, options->location);
+    add_wallet_location(app, options->location);
     return options;
 }
 
@@ -156,11 +244,12 @@ Command add_wallet_bump(CLI::App& wallet) {
         wallet.add_subcommand("bump", "Speed up a waiting payment, your own or one to you");
     const auto options = add_tidying_flags(*app);
     app->add_option("payment", options->subject, "Id of the payment, as the history shows it")
-        ->required();
+        ->required()
+        ->check(allow_payment_id());
     app->footer(
         "The wallet spends its output of that payment, with a fee that is enough for both.\n"
         "Example: bezant wallet bump 65a6…13a4 --fee-rate 20 --data one");
-    return {app, [options] { return exit_code_of(pay_itself(*options, "bumppayment", "txid")); }};
+    return {app, [options] { return exit_code_of(bump_waiting(*options)); }};
 }
 
 Command add_wallet_merge(CLI::App& wallet) {
@@ -173,25 +262,25 @@ Command add_wallet_merge(CLI::App& wallet) {
     app->footer(
         "One payment takes the smallest coins, as many as fit. Repeat the command for more.\n"
         "Example: bezant wallet merge --max-amount 0.01 --data one");
-    return {app,
-            [options] { return exit_code_of(pay_itself(*options, "mergecoins", "max_amount")); }};
+    return {app, [options] { return exit_code_of(merge_small(*options)); }};
 }
 
 Command add_wallet_send(CLI::App& wallet) {
-    CLI::App* app = wallet.add_subcommand("send", "Pay from a node's wallet");
+    CLI::App* app = wallet.add_subcommand("send", "Pay an address, or a link that asks for money");
     const auto options = std::make_shared<SendOptions>();
     add_payment_flags(*app, options->payment);
-    add_password_file(*app, options->password_file);
     app->add_option(
            "--idempotency-key", options->idempotency_key,
            "Any text that identifies this payment: a command that is repeated with the same "
            "text pays only once")
         ->option_text("TEXT");
-    app->add_option("--comment", options->comment, "A text to keep with the payment in the wallet")
+    app->add_option("--comment", options->comment,
+                    "A text to keep with the payment in the wallet (default: the note of the link)")
         ->option_text("TEXT");
     app->footer(
         "A locked wallet is unlocked for this payment only.\n"
-        "Example: bezant wallet send tbzt1example 1.5 --data one");
+        "Example: bezant wallet send tbzt1example 1.5 --data one\n"
+        "Example: bezant wallet send tbzt1example 2.5 --wallet mia.bzw --server http://ada:7434");
     return {app, [options] { return exit_code_of(send(*options)); }};
 }
 

@@ -73,9 +73,8 @@ Result<keys::Keyring> keyring_for(std::span<const Output> coins, const keys::Wal
     return keyring;
 }
 
-void show_payment(const keys::UnsignedPayment& payment, const keys::WalletFile& file,
+void show_payment(const keys::UnsignedPayment& payment, const WalletNetwork& network,
                   const keys::Keyring& keyring) {
-    const WalletNetwork network = network_of(file);
     const auto line = [&](std::string_view label, const Output& output) {
         fmt::print("  {:<9}{:>18} BZT  {}{}\n", label, to_text(output.amount),
                    address_of(output.owner, network.address_prefix),
@@ -97,10 +96,7 @@ Result<void> write_signed(const std::string& out, keys::UnsignedPayment payment,
     if (done.is_complete()) {
         const std::string text = to_hex(encoded(done.transaction)) + "\n";
         if (auto written = write_new_file(out, as_bytes(text)); !written) return written;
-        fmt::print(
-            "{0}: the signed transaction; send it with 'bezant rpc sendrawtransaction $(cat "
-            "{0})'\n",
-            out);
+        fmt::print("{0}: the signed transaction; send it with 'bezant wallet submit {0}'\n", out);
         return {};
     }
     payment.transaction = done.transaction;
@@ -120,7 +116,7 @@ Result<void> sign(const SigningFlags& flags) {
     if (count_unknown(payment->spent, *keyring) > 0)
         keyring = keyring_for(payment->spent, *file, flags.password_file);
     if (!keyring) return unexpected{keyring.error()};
-    show_payment(*payment, *file, *keyring);
+    show_payment(*payment, network_of(flags.path, *file), *keyring);
     if (!flags.yes && !confirm("Sign it? [y/N] ")) return refuse_unsigned();
     if (!keyring->is_unlocked()) keyring = unlock_keyring(*file, flags.password_file);
     if (!keyring) return unexpected{keyring.error()};
@@ -145,7 +141,7 @@ Result<PublicKeyHash> owner_from(const std::string& address, std::string_view pr
 Result<void> sign_text(const SigningFlags& flags) {
     const auto file = node::read_wallet_file(flags.path);
     if (!file) return unexpected{file.error()};
-    const auto owner = owner_from(flags.address, network_of(*file).address_prefix);
+    const auto owner = owner_from(flags.address, network_of(flags.path, *file).address_prefix);
     if (!owner) return unexpected{owner.error()};
     const auto keyring = keyring_for(std::array{Output{{}, *owner}}, *file, flags.password_file);
     if (!keyring) return unexpected{keyring.error()};

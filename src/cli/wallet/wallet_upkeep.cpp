@@ -5,9 +5,11 @@
 #include <memory>
 
 #include "cli/client/node_answer.hpp"
-#include "cli/client/node_call.hpp"
 #include "cli/node/node_options.hpp"
+#include "cli/wallet/light/light_file.hpp"
+#include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
+#include "cli/wallet/wallet_location.hpp"
 #include "node/wallet/wallet_backup.hpp"
 
 namespace bezant::cli {
@@ -25,16 +27,72 @@ void print_content(const node::BackupSummary& summary) {
                summary.transactions, summary.labels, summary.idempotency_keys);
 }
 
+/// Reads the light file of a wallet, or that of its backup; nothing if there is none.
+Result<std::optional<light::Memory>> light_part_of(const std::string& path,
+                                                   const std::string& wallet) {
+    if (!has_light_file(path)) return std::nullopt;
+    const auto file = node::read_wallet_file(wallet);
+    if (!file) return unexpected{file.error()};
+    auto memory = read_light_file(path, *file);
+    if (!memory) return unexpected{memory.error()};
+    return *std::move(memory);
+}
+
+void print_content(const light::Memory& memory) {
+    print_content(
+        node::BackupSummary{.transactions = memory.payments.size(),
+                            .labels = memory.payment_notes.size() + memory.address_notes.size(),
+                            .idempotency_keys = memory.orders.size()});
+}
+
 Result<void> back_up(const BackupFlags& flags) {
+    const auto memory = light_part_of(flags.wallet, flags.wallet);
+    if (!memory) return unexpected{memory.error()};
+    if (has_light_file(flags.backup)) {
+        return unexpected{
+            input_error(light_file_of(flags.backup).string() + " exists", "choose a new name")};
+    }
     const auto summary = node::write_backup({flags.wallet, flags.backup, flags.data});
     if (!summary) return unexpected{summary.error()};
     fmt::print("{}: a backup of {}; put it back with 'bezant wallet recover'\n", flags.backup,
                flags.wallet);
-    print_content(*summary);
+    if (summary->had_database || !*memory) print_content(*summary);
+    if (*memory) {
+        const std::filesystem::path second = light_file_of(flags.backup);
+        if (auto written = write_new_file(second, encoded(**memory)); !written) return written;
+        fmt::print("{}: its servers, notes and idempotency keys; keep it beside {}\n",
+                   second.string(), flags.backup);
+        print_content(**memory);
+        return {};
+    }
     if (!summary->had_database)
         print_warning(
             "the backup has only the keys, because the wallet has no database; if a node keeps "
             "that in its own folder, name the folder with --data");
+    return {};
+}
+
+/// A light file that exists may be newer than that of the backup, so it stays.
+Result<void> recover_light_file(const BackupFlags& flags) {
+    const auto lock = lock_light_file(flags.wallet);
+    if (!lock) return unexpected{lock.error()};
+    const auto saved = light_part_of(flags.backup, flags.wallet);
+    if (!saved) return unexpected{saved.error()};
+    const std::string own = light_file_of(flags.wallet);
+    if (has_light_file(flags.wallet)) {
+        print_warning(fmt::format(
+            "{} stays as it is; to get the notes and idempotency keys of the backup instead, move "
+            "it away and recover again",
+            own));
+        return {};
+    }
+    if (auto written = write_light_file(flags.wallet, **saved); !written) return written;
+    fmt::print("{}: it has all of {} again; its servers tell the rest\n", flags.wallet,
+               flags.backup);
+    print_content(**saved);
+    print_warning(
+        "notes and idempotency keys from after the backup are gone: look at the history before you "
+        "repeat a payment");
     return {};
 }
 
@@ -44,6 +102,7 @@ Result<void> recover(const BackupFlags& flags) {
     if (summary->damaged)
         print_warning("the wallet's database could not be read, and is now " +
                       summary->damaged->string());
+    if (has_light_file(flags.backup)) return recover_light_file(flags);
     fmt::print("{}: it has all of {} again; its node reads the chain for the rest\n", flags.wallet,
                flags.backup);
     print_content(*summary);
@@ -56,13 +115,31 @@ Result<void> recover(const BackupFlags& flags) {
     return {};
 }
 
-Result<void> rescan(const NodeLocation& location) {
+Result<std::int64_t> rescan_by_node(const NodeLocation& location) {
     auto node = connect_to_node(location);
     if (!node) return unexpected{node.error()};
     const auto answer = call(*node, "rescanblockchain");
     if (!answer) return unexpected{answer.error()};
-    fmt::print("the wallet has read the chain again, up to height {}\n",
-               count_in(json_or_null(*answer), "stop_height"));
+    return count_in(json_or_null(*answer), "stop_height");
+}
+
+Result<std::int64_t> rescan_light(const LightFlags& flags) {
+    const auto opened = LightDriver::open(flags, LightDriver::Use::look);
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    driver.wallet().rescan();
+    if (auto refreshed = driver.refresh(); !refreshed) return unexpected{refreshed.error()};
+    driver.warn();
+    if (auto level = driver.check_level("and its next command reads the rest"); !level)
+        return unexpected{level.error()};
+    return driver.wallet().progress().scanned.value;
+}
+
+Result<void> rescan(const WalletLocation& location) {
+    const auto height =
+        location.is_light() ? rescan_light(location.light()) : rescan_by_node(location.node);
+    if (!height) return unexpected{height.error()};
+    fmt::print("the wallet has read the chain again, up to height {}\n", *height);
     return {};
 }
 
@@ -84,7 +161,8 @@ Command add_wallet_backup(CLI::App& wallet) {
     app->add_option("out", flags->backup, "File to write; must not exist")->required();
     add_node_folder(*app, *flags);
     app->footer(
-        "A node that uses the wallet need not be stopped.\nExample: bezant wallet backup my.bzw "
+        "A node that uses the wallet need not be stopped. A light wallet gets a second file, "
+        "OUT.light.\nExample: bezant wallet backup my.bzw "
         "monday.backup");
     return {app, [flags] { return exit_code_of(back_up(*flags)); }};
 }
@@ -103,10 +181,9 @@ Command add_wallet_recover(CLI::App& wallet) {
 }
 
 Command add_wallet_rescan(CLI::App& wallet) {
-    CLI::App* app =
-        wallet.add_subcommand("rescan", "Let a node's wallet read the whole chain again");
-    const auto location = std::make_shared<NodeLocation>();
-    add_node_location(*app, *location);
+    CLI::App* app = wallet.add_subcommand("rescan", "Let a wallet read the whole chain again");
+    const auto location = std::make_shared<WalletLocation>();
+    add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet rescan --data one");
     return {app, [location] { return exit_code_of(rescan(*location)); }};
 }

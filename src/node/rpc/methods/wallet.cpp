@@ -7,6 +7,7 @@
 #include "core/books/wallet_meaning.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 
@@ -24,17 +25,9 @@ Answer get_balance(const Call& call) {
 Answer get_balances(const Call& call) {
     const auto wallet = wallet_of(call);
     if (!wallet) return unexpected{wallet.error()};
-    const WalletBalance balance = (*wallet)->books().balance();
-    Amount usable;
-    for (const keys::SpentCoin& coin : (*wallet)->books().free_change())
-        if ((*wallet)->books().is_usable(coin.coin)) add(usable, coin.output.amount);
-    return json::object{
-        {"mine", json::object{{"trusted", in_json(balance.spendable)},
-                              {"change", in_json(balance.waiting_change)},
-                              {"untrusted_pending", in_json(balance.waiting_incoming)},
-                              {"immature", in_json(balance.immature)}}},
-        {"spendable_change", in_json(usable)},
-        {"warnings", warnings_of(**wallet)}};
+    json::object balances = balances_in_json((*wallet)->books());
+    balances["warnings"] = warnings_of(**wallet);
+    return balances;
 }
 
 json::object coin_in_json(const Call& call, const node::NodeWallet& wallet,

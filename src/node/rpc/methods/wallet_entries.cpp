@@ -5,6 +5,7 @@
 #include <boost/json.hpp>
 
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
 
 namespace bezant::rpc {
@@ -23,12 +24,6 @@ bool is_immature(const Call& call, const HistoryItem& item) {
     const bool is_allocation = item.block && item.block->height == Height{};
     return item.payment.kind == PaymentKind::coinbase && !is_allocation &&
            item.confirmations < call.node.archive().parameters().coinbase_maturity;
-}
-
-json::array conflicts_of(const HistoryItem& item) {
-    json::array rivals;
-    for (const TransactionId& rival : item.rivals) rivals.emplace_back(shown_hash(rival));
-    return rivals;
 }
 
 json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& item) {

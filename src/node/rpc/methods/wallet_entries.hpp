@@ -14,9 +14,6 @@ namespace bezant::rpc {
 /// Whether a payment is a reward that the next block cannot spend.
 [[nodiscard]] bool is_immature(const Call& call, const HistoryItem& item);
 
-/// The ids of a payment's rivals.
-[[nodiscard]] json::array conflicts_of(const HistoryItem& item);
-
 /// Members that all entries of a payment share: `txid`, `confirmations`, the block, times, labels.
 [[nodiscard]] json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& item);
 

@@ -7,6 +7,7 @@
 #include <cstddef>
 
 #include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/json/wallet_json.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/wallet_entries.hpp"
 #include "node/rpc/methods/wallet_lookup.hpp"
@@ -17,54 +18,12 @@ namespace {
 
 constexpr std::uint32_t listed_max = 10'000;
 
-std::string_view name_of(PaymentKind kind) {
-    using enum PaymentKind;
-    switch (kind) {
-        case others:
-            return "receive";
-        case coinbase:
-            return "generate";
-        case ours:
-            return "send";
-    }
-    return "";
-}
-
-json::object output_in_json(const Call& call, const node::NodeWallet& wallet,
-                            const Output& output) {
-    return {{"address", shown_address(call, output.owner)},
-            {"amount", in_json(output.amount)},
-            {"label", label_of(wallet, output.owner)}};
-}
-
-json::object payment_in_json(const Call& call, const node::NodeWallet& wallet,
-                             const PaymentFacts* facts) {
-    const HistoryItem item = *wallet.books().item_of(facts);
-    const WalletPayment& payment = item.payment;
-    json::object object{{"txid", shown_hash(payment.id)},
-                        {"time", item.time},
-                        {"category", name_of(payment.kind)},
-                        {"received", in_json(payment.received)},
-                        {"sent", in_json(payment.sent)}};
-    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
-    json::array others;
-    for (const Output& output : payment.counterparts)
-        others.emplace_back(output_in_json(call, wallet, output));
-    object["counterparts"] = std::move(others);
-    json::array own;
-    for (const Output& output : facts->transaction.outputs) {
-        const auto path = wallet.keyring().path_of(output.owner);
-        if (path && (path->branch == keys::KeyBranch::receiving || payment.sent == Amount{}))
-            own.emplace_back(output_in_json(call, wallet, output));
-    }
-    object["addresses"] = std::move(own);
-    object["status"] = to_text(item.status);
-    object["confirmations"] = item.confirmations;
-    if (item.block) object["blockheight"] = item.block->height.value;
-    object["walletconflicts"] = conflicts_of(item);
-    object["comment"] = wallet.label({node::LabelKind::payment, payment.id.bytes});
-    object["to"] = wallet.label({node::LabelKind::payee, payment.id.bytes});
-    return object;
+json::object noted_payment(const node::NodeWallet& wallet, const PaymentFacts& facts) {
+    return payment_in_json(
+        facts, wallet.books(), wallet.keyring(),
+        {.label_of = [&](const PublicKeyHash& owner) { return label_of(wallet, owner); },
+         .comment = wallet.label({node::LabelKind::payment, facts.id.bytes}),
+         .payee = wallet.label({node::LabelKind::payee, facts.id.bytes})});
 }
 
 /// Returns the payment whose id is this argument, if it concerns the wallet.
@@ -93,7 +52,7 @@ json::array page_of_history(const Call& call, const node::NodeWallet& wallet,
         const std::int64_t time = wallet.books().item_of(payment)->time;
         if (time < arguments.number(5) || time > arguments.number(6)) return true;
         if (!arguments.has(2)) {
-            if (is_taken()) list.emplace_back(payment_in_json(call, wallet, payment));
+            if (is_taken()) list.emplace_back(noted_payment(wallet, *payment));
             return true;
         }
         for (json::object& entry : entries_of(call, wallet, payment, arguments.text(2)))

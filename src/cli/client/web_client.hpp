@@ -1,0 +1,49 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <chrono>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "core/base/bytes.hpp"
+#include "core/base/result.hpp"
+
+namespace bezant::cli {
+
+/// Sends POST requests to several servers at once, by HTTP or HTTPS, and keeps their connections.
+/// A certificate must be for the URL's host, and signed by an authority that the system trusts, or
+/// one of SSL_CERT_FILE or SSL_CERT_DIR. It follows no redirection, and uses no proxy.
+///
+/// A request is sent again if a kept connection turns out to be closed, so that must do no harm.
+class WebClient {
+public:
+    /// The end of a request: the body of a reply with status 200, or a few words on what failed.
+    struct Ended {
+        std::uint64_t number = 0;
+        Result<Bytes, std::string> reply;
+    };
+    /// A request fails after so long without a byte from its server, and after so long in all.
+    struct Patience {
+        std::chrono::seconds silence;
+        std::chrono::seconds total;
+    };
+
+    explicit WebClient(std::size_t reply_bytes_max);
+    WebClient(const WebClient&) = delete;
+    WebClient& operator=(const WebClient&) = delete;
+    ~WebClient();
+
+    /// Starts a request, and cancels an open one to the same URL. The URL has a scheme and a path.
+    void post(std::uint64_t number, const std::string& url, ByteView body);
+    /// Works until a request ends, but for at most a tenth of a second.
+    [[nodiscard]] std::vector<Ended> wait(Patience patience);
+    [[nodiscard]] bool is_idle() const;
+
+private:
+    struct State;
+    std::unique_ptr<State> state_;
+};
+
+}  // namespace bezant::cli

@@ -1,0 +1,120 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/light/joining.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <thread>
+
+#include "core/light/problem.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+Result<light::Network> network_in(const WebClient::Ended& ended, const light::Link& link,
+                                  const std::optional<BlockHash>& genesis) {
+    if (!ended.reply) {
+        return unexpected{environment_error(
+            light::problem_of(light::ProblemKind::silent, link.server, ended.reply.error()).text)};
+    }
+    auto network = light::network_in_reply(link, *ended.reply);
+    if (!network || !genesis || network->parameters.genesis_hash == *genesis) return network;
+    return unexpected{
+        input_error(fmt::format("{} serves the network {}, and the wallet is for another",
+                                link.server, network->parameters.name),
+                    "name a server of the wallet's network, or create a wallet for this one")};
+}
+
+Result<light::Network> ask_for_network(std::span<const light::Link> links,
+                                       const std::optional<BlockHash>& genesis) {
+    WebClient client{light::reply_bytes_max};
+    for (std::size_t i = 0; i < links.size(); ++i) {
+        client.post(i, links[i].server + std::string{light::request_path},
+                    light::network_request(links[i]));
+    }
+    std::optional<Error> failure;
+    while (!client.is_idle()) {
+        for (const WebClient::Ended& ended : client.wait(patience_with_only_server)) {
+            auto network = network_in(ended, links[ended.number], genesis);
+            if (network) return network;
+            if (failure) network.error().what = failure->what + "\n  " + network.error().what;
+            failure = network.error();
+        }
+    }
+    return unexpected{*failure};
+}
+
+}  // namespace
+
+CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help) {
+    return app.add_option("--server", servers, help)
+        ->option_text("URL|INVITATION")
+        ->allow_extra_args(false);
+}
+
+Result<std::vector<light::Link>> links_of(const std::vector<std::string>& servers) {
+    if (servers.size() > light::servers_max) {
+        return unexpected{usage_error(
+            fmt::format("a wallet has at most {} servers", light::servers_max), "name fewer")};
+    }
+    std::vector<light::Link> links;
+    light::Fingerprint network;
+    for (const std::string& text : servers) {
+        auto link = light::link_from_text(text);
+        if (link && link->server.empty())
+            link = unexpected{usage_error("it names no server", "give a URL or an invitation")};
+        if (link && !link->network.empty() && !network.empty() && link->network != network)
+            link = unexpected{usage_error("the invitations are to different networks", "give one")};
+        if (!link) {
+            link.error().where = "--server";
+            return unexpected{as_kind(ErrorKind::usage, link.error())};
+        }
+        if (network.empty()) network = link->network;
+        links.push_back(*std::move(link));
+    }
+    return links;
+}
+
+// Whatever the invitation vouches for may come from any server.
+Result<light::Network> network_of_servers(std::span<const light::Link> links,
+                                          const std::optional<BlockHash>& genesis,
+                                          std::uint32_t wait_seconds) {
+    light::Link vouched;
+    for (const light::Link& link : links) {
+        if (vouched.network.empty()) vouched.network = link.network;
+        if (!vouched.block) vouched.block = link.block;
+    }
+    if (genesis && !vouched.network.empty() && vouched.network != light::fingerprint_of(*genesis)) {
+        return unexpected{input_error("the invitation is to another network than the wallet's",
+                                      "create a wallet for it with 'bezant wallet create'")};
+    }
+    std::vector<light::Link> asked;
+    for (const light::Link& link : links) asked.emplace_back(vouched).server = link.server;
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{wait_seconds};
+    auto network = ask_for_network(asked, genesis);
+    while (!network && network.error().kind == ErrorKind::environment &&
+           std::chrono::steady_clock::now() < end) {
+        std::this_thread::sleep_for(std::chrono::milliseconds{200});
+        network = ask_for_network(asked, genesis);
+    }
+    return network;
+}
+
+light::Memory first_memory(light::Network network, std::span<const light::Link> links,
+                           const keys::Keyring& keyring, light::KeyAge age) {
+    const bool is_vouched =
+        std::ranges::any_of(links, [](const light::Link& link) { return link.block.has_value(); });
+    if (age == light::KeyAge::used && !is_vouched)
+        network.checkpoint = light::Checkpoint::of_genesis(network.parameters);
+    return light::new_memory(network, keyring, age);
+}
+
+void explain_trust(const std::string& server) {
+    fmt::print(stderr,
+               "{} is now a server of this wallet. It learns your addresses{}, and can withhold "
+               "payments; it cannot spend your money.\n",
+               server, server.starts_with("https") ? "" : ", as does the network without TLS");
+}
+
+}  // namespace bezant::cli

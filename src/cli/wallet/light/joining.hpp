@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <CLI/CLI.hpp>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "cli/client/web_client.hpp"
+#include "core/light/link.hpp"
+#include "core/light/memory.hpp"
+
+namespace bezant::cli {
+
+// How a wallet first meets its servers.
+
+/// For a server on which the wallet depends.
+inline constexpr WebClient::Patience patience_with_only_server{std::chrono::seconds{10},
+                                                               std::chrono::seconds{60}};
+
+CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help);
+
+/// Reads the values of --server. Invitations among them must be to one network.
+[[nodiscard]] Result<std::vector<light::Link>> links_of(const std::vector<std::string>& servers);
+
+/// Asks all servers for their network, and returns the first answer that fits: that has the
+/// checkpoint of the first invitation, if there is one, and this genesis block, if it is given.
+/// Asks again for so many seconds if none does.
+[[nodiscard]] Result<light::Network> network_of_servers(std::span<const light::Link> links,
+                                                        const std::optional<BlockHash>& genesis,
+                                                        std::uint32_t wait_seconds);
+
+/// Returns the memory of a wallet that meets these servers. Used keys have all headers checked, so
+/// the work of the checkpoint counts for them only if an invitation vouches for it.
+[[nodiscard]] light::Memory first_memory(light::Network network, std::span<const light::Link> links,
+                                         const keys::Keyring& keyring, light::KeyAge age);
+
+/// Says on standard error what a wallet trusts a new server with.
+void explain_trust(const std::string& server);
+
+}  // namespace bezant::cli

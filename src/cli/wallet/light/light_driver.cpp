@@ -1,0 +1,297 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/light/light_driver.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <algorithm>
+
+#include "cli/common/status_line.hpp"
+#include "cli/common/terminal.hpp"
+#include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/light/light_file.hpp"
+#include "cli/wallet/wallet_access.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// For the other servers, once one has told all.
+constexpr WebClient::Patience patience_with_further_server{std::chrono::seconds{3},
+                                                           std::chrono::seconds{20}};
+/// A server that is busy, or fails after it has helped, is asked again for so long.
+constexpr double retrying_seconds = 10;
+constexpr double saving_seconds = 1;
+
+bool has_problem(const light::LightWallet& wallet, const auto& is_meant) {
+    return std::ranges::any_of(wallet.problems(system::time_of_day()), is_meant,
+                               &light::Problem::kind);
+}
+
+bool has_level_server(const light::LightWallet& wallet) {
+    return !wallet.level_servers(system::time_of_day()).empty();
+}
+
+/// Follows the progress of one sync: shows it, and tells whether another attempt is worth the time.
+class SyncProgress {
+public:
+    explicit SyncProgress(const light::LightWallet& wallet)
+        : wallet_(wallet), last_(wallet.progress()) {}
+    SyncProgress(const SyncProgress&) = delete;
+    SyncProgress& operator=(const SyncProgress&) = delete;
+    ~SyncProgress() { line_.clear(); }
+
+    void update() {
+        const light::Progress now = wallet_.progress();
+        if (now.checked > last_.checked || now.scanned > last_.scanned) {
+            advanced_at_ = seconds();
+            last_ = {
+                std::max(now.checked, last_.checked), std::max(now.scanned, last_.scanned), {}};
+        }
+        if (!line_.is_due()) return;
+        if (now.checked < now.target) {
+            line_.show(fmt::format("checking block {} of {}", now.checked.value, now.target.value));
+        } else if (now.scanned < now.target) {
+            line_.show(fmt::format("looking for payments after block {} of {}", now.scanned.value,
+                                   now.target.value));
+        } else {
+            line_.show("waiting for a server");
+        }
+    }
+
+    [[nodiscard]] double seconds() const { return line_.seconds(); }
+
+    [[nodiscard]] bool is_worth_retrying() const {
+        if (seconds() > advanced_at_.value_or(0) + retrying_seconds) return false;
+        return has_problem(wallet_, [&](light::ProblemKind kind) {
+            return kind == light::ProblemKind::busy ||
+                   (advanced_at_ && kind == light::ProblemKind::silent);
+        });
+    }
+
+private:
+    const light::LightWallet& wallet_;
+    StatusLine line_{errors_go_to_terminal()};
+    light::Progress last_;
+    std::optional<double> advanced_at_;
+};
+
+Result<light::Memory> memory_for(const LightFlags& flags, const keys::WalletFile& file,
+                                 const std::vector<light::Link>& links,
+                                 std::optional<light::Memory> first) {
+    if (has_light_file(flags.wallet)) return read_light_file(flags.wallet, file);
+    if (first) return *std::move(first);
+    if (links.empty()) {
+        return unexpected{usage_error(
+            flags.wallet + " has no server yet",
+            "name one with --server; or, if a node has the wallet, leave out --wallet")};
+    }
+    if (file.keys.front().keys.empty())
+        return unexpected{input_error(flags.wallet + " has no keys", "restore it from its words")};
+    const auto network = network_of_servers(links, file.genesis, flags.wait_seconds);
+    if (!network) return unexpected{network.error()};
+    return first_memory(*network, links, file.keyring(), light::KeyAge::used);
+}
+
+Result<std::vector<system::FileLock>> locks_for(const std::string& wallet, LightDriver::Use use) {
+    std::vector<system::FileLock> locks;
+    auto own = lock_light_file(wallet);
+    if (!own) return unexpected{own.error()};
+    if (use == LightDriver::Use::pay) {
+        auto against_nodes = system::FileLock::to_use(wallet);
+        if (!against_nodes) {
+            return unexpected{environment_error(
+                wallet + " is in use by a node, which would spend the same coins",
+                "pay through that node, without --wallet and --server; or stop it")};
+        }
+        locks.push_back(*std::move(against_nodes));
+    }
+    locks.push_back(*std::move(own));
+    return locks;
+}
+
+/// Returns the keys, with those addresses as handed out that unconfirmed payments pay. A server can
+/// invent such payments, so they take at most half of the gap limit.
+keys::Keyring keys_to_store(const light::LightWallet& wallet) {
+    keys::Keyring keyring = wallet.keyring();
+    const std::uint32_t end = keyring.keys().front().used + keyring.gap_limit() / 2;
+    for (const PaymentFacts* payment : wallet.books().waiting()) {
+        for (const Output& output : payment->transaction.outputs) {
+            const auto path = keyring.path_of(output.owner);
+            if (path && path->branch == keys::KeyBranch::receiving)
+                keyring.note_issued(std::min(path->index + 1, end));
+        }
+    }
+    return keyring;
+}
+
+bool is_offer(const light::Outgoing& request) {
+    return std::holds_alternative<light::Submit>(
+        light::request_from_bytes(request.body).value().question);
+}
+
+}  // namespace
+
+LightDriver::LightDriver(LightFlags flags, keys::WalletFile file, light::Memory memory,
+                         std::vector<system::FileLock> locks)
+    : flags_(std::move(flags)),
+      file_(std::move(file)),
+      locks_(std::move(locks)),
+      wallet_(std::move(memory), file_.keyring()) {}
+
+Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, Use use,
+                                                       std::optional<light::Memory> first) {
+    const auto links = links_of(flags.servers);
+    if (!links) return unexpected{links.error()};
+    auto locks = locks_for(flags.wallet, use);
+    if (!locks) return unexpected{locks.error()};
+    auto file = node::read_wallet_file(flags.wallet);
+    if (!file) return unexpected{file.error()};
+    auto memory = memory_for(flags, *file, *links, std::move(first));
+    if (!memory) return unexpected{memory.error()};
+    auto driver = std::make_unique<LightDriver>(flags, *std::move(file), *std::move(memory),
+                                                *std::move(locks));
+    if (auto added = driver->add_servers(*links); !added) return unexpected{added.error()};
+    return driver;
+}
+
+Result<std::unique_ptr<LightDriver>> LightDriver::open_fresh(const LightFlags& flags, Use use,
+                                                             Offers offers) {
+    auto driver = open(flags, use);
+    if (!driver) return driver;
+    if (auto done = (*driver)->refresh(offers); !done) return unexpected{done.error()};
+    return driver;
+}
+
+Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
+    for (const light::Link& link : links) {
+        const std::size_t before = wallet_.memory().servers.size();
+        if (auto added = wallet_.add_server(link); !added) return added;
+        if (wallet_.memory().servers.size() > before) new_servers_.push_back(link.server);
+    }
+    for (const std::string& server : new_servers_) explain_trust(server);
+    return {};
+}
+
+// The keys come first, because the memory counts how many of them a server was asked for.
+Result<void> LightDriver::save() {
+    keys::Keyring keyring = keys_to_store(wallet_);
+    keys::Keyring stored = file_.keyring();
+    if (!stored.merge(keyring.keys(), keyring.gap_limit()) || stored.keys() != file_.keys) {
+        auto file = change_wallet(flags_.wallet, keyring);
+        if (!file) return unexpected{file.error()};
+        file_ = *std::move(file);
+    }
+    if (!wallet_.take_changed()) return {};
+    return write_light_file(flags_.wallet, wallet_.memory());
+}
+
+// A command ends before news could come, so it sends no request that only waits.
+void LightDriver::send_requests(Offers offers) {
+    for (const light::Outgoing& request : wallet_.requests(system::time_of_day())) {
+        if (request.is_waiting || (offers == Offers::withhold && is_offer(request))) continue;
+        client_.post(request.number, request.server + std::string{light::request_path},
+                     request.body);
+    }
+}
+
+void LightDriver::take_replies() {
+    const auto patience =
+        has_level_server(wallet_) ? patience_with_further_server : patience_with_only_server;
+    for (const WebClient::Ended& ended : client_.wait(patience)) {
+        if (ended.reply) {
+            wallet_.answered(ended.number, *ended.reply, system::time_of_day());
+        } else {
+            wallet_.failed(ended.number, ended.reply.error(), system::time_of_day());
+        }
+    }
+}
+
+// The owner's deeds are saved before the first request. All that changes later, servers can tell
+// again, so saving it now and then is enough.
+Result<void> LightDriver::sync(Offers offers) {
+    if (auto saved = save(); !saved) return saved;
+    SyncProgress progress{wallet_};
+    for (double saved_at = 0;;) {
+        send_requests(offers);
+        if (wallet_.is_settled() || client_.is_idle()) {
+            const bool waits = progress.seconds() < flags_.wait_seconds;
+            if (has_level_server(wallet_) || (!waits && !progress.is_worth_retrying())) break;
+            if (waits && client_.is_idle()) wallet_.wake();
+        }
+        take_replies();
+        progress.update();
+        if (progress.seconds() < saved_at + saving_seconds) continue;
+        if (auto saved = save(); !saved) return saved;
+        saved_at = progress.seconds();
+    }
+    return save();
+}
+
+/// A new URL that serves no wallets of this network is a mistake, and is not remembered.
+Result<void> LightDriver::forget_wrong_servers() {
+    std::optional<Error> failure;
+    for (const light::Problem& problem : wallet_.problems(system::time_of_day())) {
+        if (problem.kind != light::ProblemKind::other_network ||
+            std::ranges::count(new_servers_, problem.server) == 0)
+            continue;
+        wallet_.remove_server(problem.server);
+        failure = input_error(problem.text, "the wallet does not remember it");
+    }
+    if (!failure) return {};
+    if (auto saved = save(); !saved) return saved;
+    return unexpected{*failure};
+}
+
+Result<void> LightDriver::refresh(Offers offers) {
+    if (auto synced = sync(offers); !synced) return synced;
+    if (auto right = forget_wrong_servers(); !right) return right;
+    const bool can_ask = ::isatty(STDIN_FILENO) == 1 && errors_go_to_terminal();
+    if (!wallet_.keyring().lacks_keys() || !has_secret() ||
+        (flags_.password_file.empty() && !can_ask))
+        return {};
+    fmt::print(stderr, "the wallet has used up its keys, and derives more with its password\n");
+    return unlock(offers);
+}
+
+Result<void> LightDriver::unlock(Offers offers) {
+    if (wallet_.keyring().is_unlocked()) return {};
+    const auto secret = secret_of(file_, flags_.password_file);
+    if (!secret) return unexpected{secret.error()};
+    if (const auto unlocked = wallet_.unlock(secret->seed()); !unlocked) {
+        return unexpected{
+            input_error(std::string{keys::to_text(unlocked.error())},
+                        "restore the wallet from its seed phrase with 'bezant wallet restore'")};
+    }
+    wallet_.wake();
+    return sync(offers);
+}
+
+void LightDriver::warn() {
+    std::fflush(stdout);
+    for (const light::Problem& problem : wallet_.problems(system::time_of_day())) {
+        std::string text = problem.text;
+        if (problem.kind == light::ProblemKind::no_server) text += " with --server";
+        if (problem.kind == light::ProblemKind::lacks_keys) {
+            text += has_secret() ? " (--password-file)"
+                                 : "; a watch-only wallet must be exported again with more --keys";
+        }
+        print_warning(text);
+    }
+}
+
+Result<void> LightDriver::check_up_to_date(std::string_view consequence) {
+    if (wallet_.state(system::time_of_day()) == WalletState::up_to_date) return {};
+    const Error failure = environment_error(
+        fmt::format("the wallet is not up to date, {}", consequence),
+        fmt::format("it knows the payments up to block {}", wallet_.progress().scanned.value));
+    return unexpected{has_problem(wallet_, light::is_lie) ? as_kind(ErrorKind::check, failure)
+                                                          : failure};
+}
+
+Result<void> LightDriver::check_level(std::string_view consequence) {
+    return has_level_server(wallet_) ? Result<void>{} : check_up_to_date(consequence);
+}
+
+}  // namespace bezant::cli

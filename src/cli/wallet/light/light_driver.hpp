@@ -1,0 +1,81 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/client/web_client.hpp"
+#include "core/keys/wallet_file.hpp"
+#include "core/light/light_wallet.hpp"
+#include "system/file_lock.hpp"
+
+namespace bezant::cli {
+
+/// The flags that name a light wallet, and its new servers.
+struct LightFlags {
+    std::string wallet;
+    std::vector<std::string> servers{};
+    std::string password_file{};
+    std::uint32_t wait_seconds = 0;  ///< for a server that is not ready
+};
+
+/// Runs a light wallet for one command: it has the wallet's files, which no other command uses
+/// meanwhile, and the connections to its servers.
+class LightDriver {
+public:
+    /// A wallet that pays must not be that of a running node.
+    enum class Use : std::uint8_t { look, pay };
+    /// Whether servers are offered the wallet's own payments that they lack.
+    enum class Offers : std::uint8_t { send, withhold };
+
+    /// Reads the wallet, and adds the servers of the flags. A wallet without a light file starts
+    /// with `first` or, without that, asks them for its network.
+    [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open(
+        const LightFlags& flags, Use use, std::optional<light::Memory> first = {});
+    /// Does that, and then `refresh`.
+    [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open_fresh(
+        const LightFlags& flags, Use use, Offers offers = Offers::send);
+
+    /// `open` calls this.
+    LightDriver(LightFlags flags, keys::WalletFile file, light::Memory memory,
+                std::vector<system::FileLock> locks);
+
+    [[nodiscard]] light::LightWallet& wallet() { return wallet_; }
+    [[nodiscard]] const std::string& path() const { return flags_.wallet; }
+    [[nodiscard]] bool has_secret() const { return file_.secret.has_value(); }
+
+    /// Stores what has changed. When this succeeds, it is on the disk.
+    [[nodiscard]] Result<void> save();
+    /// Saves, and exchanges requests until each server has told all or has failed. Fails only if
+    /// the files do; the wallet's state says whether it is up to date.
+    [[nodiscard]] Result<void> sync(Offers offers = Offers::send);
+    /// Syncs. If the keys run out, it unlocks the wallet, provided that it can get the password.
+    [[nodiscard]] Result<void> refresh(Offers offers = Offers::send);
+    /// Takes the password from its file or the terminal, unless the wallet is unlocked. That may
+    /// take long and add keys, so it syncs again.
+    [[nodiscard]] Result<void> unlock(Offers offers = Offers::send);
+
+    /// Prints the wallet's problems as warnings.
+    void warn();
+    /// Returns an error unless the wallet is up to date. `consequence` says what that means.
+    [[nodiscard]] Result<void> check_up_to_date(std::string_view consequence);
+    /// Returns that error if no server has the wallet's chain and has told all its payments.
+    [[nodiscard]] Result<void> check_level(std::string_view consequence);
+
+private:
+    [[nodiscard]] Result<void> add_servers(const std::vector<light::Link>& links);
+    [[nodiscard]] Result<void> forget_wrong_servers();
+    void send_requests(Offers offers);
+    void take_replies();
+
+    LightFlags flags_;
+    keys::WalletFile file_;
+    std::vector<system::FileLock> locks_;
+    light::LightWallet wallet_;
+    WebClient client_{light::reply_bytes_max};
+    std::vector<std::string> new_servers_;
+};
+
+}  // namespace bezant::cli

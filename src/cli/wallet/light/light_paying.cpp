@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/wallet/light/light_paying.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::cli {
+
+Result<std::unique_ptr<LightDriver>> open_to_pay(const LightFlags& flags) {
+    auto driver = LightDriver::open(flags, LightDriver::Use::pay);
+    if (!driver) return driver;
+    if (!(*driver)->has_secret()) return unexpected{watch_only_error(flags.wallet + " is")};
+    if (auto done = (*driver)->refresh(); !done) return unexpected{done.error()};
+    return driver;
+}
+
+FeeOrder fee_order_of(const FeeFlags& flags, const light::LightWallet& wallet) {
+    const std::uint64_t advised = wallet.fee_rate(system::time_of_day()).value_or(0);
+    return {.units_per_byte = flags.fee_rate ? *flags.fee_rate : advised,
+            .fee_max = amount_from_text(flags.max_fee).value_or(keys::fee_max_default)};
+}
+
+Result<SendOrder> order_of(const PaymentFlags& flags, const Payee& payee,
+                           const light::LightWallet& wallet) {
+    const Parameters& rules = wallet.memory().parameters;
+    if (auto fits = check_network(payee, rules.genesis_hash); !fits)
+        return unexpected{fits.error()};
+    const auto owner = owner_of_address(payee.address, rules.address_prefix);
+    if (!owner) return unexpected{input_error(owner.error().text, "copy the whole address")};
+    const auto amount = amount_from_text(payee.amount);
+    const auto meaning =
+        flags.fee_included ? keys::AmountMeaning::spent : keys::AmountMeaning::paid;
+    return SendOrder{.outputs = {{amount.value_or(Amount{}), *owner}},
+                     .fee = fee_order_of(flags.fee, wallet),
+                     .meaning = amount ? meaning : keys::AmountMeaning::all};
+}
+
+unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder& order) {
+    using enum SendError;
+    driver.warn();
+    if (why != key_of_another) {
+        if (auto level = driver.check_level("so nothing was paid"); !level)
+            return unexpected{level.error()};
+    }
+    Error error = input_error(std::string{to_text(why)});
+    constexpr std::string_view of_node = "the node's mempool";
+    if (const std::size_t at = error.what.find(of_node); at != std::string::npos)
+        error.what.replace(at, of_node.size(), "a server's mempool");
+    if (why == scanning) error.kind = ErrorKind::environment;
+    if (why == fee_too_high) {
+        error.advice = fmt::format("--fee-rate is {}, and --max-fee {} BZT",
+                                   order.fee.units_per_byte, to_text(order.fee.fee_max));
+    }
+    const std::array too_much{insufficient_funds, chain_too_long, change_not_held, too_many_coins};
+    if (!order.outputs.empty() && std::ranges::count(too_much, why) > 0) {
+        error.advice = fmt::format("at most {} BZT can be paid now",
+                                   to_text(PaymentPlanner{driver.wallet().books()}.payable(order)));
+    }
+    return unexpected{std::move(error)};
+}
+
+Result<void> deliver(LightDriver& driver, const TransactionId& payment,
+                     const std::function<void()>& report, const std::string& key) {
+    const std::string repeating =
+        key.empty() ? "" : ". To repeat this command safely, add --idempotency-key " + key;
+    auto done = driver.save();
+    if (done) report();
+    std::fflush(stdout);
+    if (done) done = driver.sync();
+    if (!done) {
+        done.error().advice = "the payment may have been made" + repeating;
+        return done;
+    }
+    driver.warn();
+    if (driver.wallet().is_delivered(payment)) return {};
+    const bool is_refused =
+        std::ranges::count(driver.wallet().problems(system::time_of_day()),
+                           light::ProblemKind::refuses_payment, &light::Problem::kind) > 0;
+    const Error failure = environment_error(
+        "no server has said that it took the payment",
+        fmt::format("the wallet keeps it, and offers it again whenever it asks its servers, so do "
+                    "not pay again. To give it up: bezant wallet abandon {} --wallet {}{}",
+                    to_hex_reversed(payment.view()), driver.path(), repeating));
+    return unexpected{is_refused ? as_kind(ErrorKind::check, failure) : failure};
+}
+
+}  // namespace bezant::cli

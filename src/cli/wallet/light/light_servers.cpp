@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant wallet servers`.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "cli/wallet/wallet_commands.hpp"
+#include "system/wall_clock.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+struct ServersFlags {
+    LightFlags light;
+    std::vector<std::string> removed;
+};
+
+Result<void> remove_servers(LightDriver& driver, const std::vector<std::string>& urls) {
+    for (const std::string& url : urls) {
+        const auto link = light::link_from_text(url);
+        if (!link || std::ranges::count(driver.wallet().memory().servers, link->server,
+                                        &light::KnownServer::url) == 0) {
+            return unexpected{usage_error(fmt::format("{} has no server {}", driver.path(), url),
+                                          "without --remove, the command lists its servers")};
+        }
+        driver.wallet().remove_server(link->server);
+    }
+    return {};
+}
+
+/// Returns the names of a server's problems or, without any, whether it has the wallet's chain.
+std::string condition_of(const std::string& server, const light::LightWallet& wallet) {
+    const Time now = system::time_of_day();
+    std::vector<std::string_view> names;
+    for (const light::Problem& problem : wallet.problems(now))
+        if (problem.server == server) names.push_back(to_text(problem.kind));
+    if (!names.empty()) return fmt::format("{}", fmt::join(names, " "));
+    return std::ranges::count(wallet.level_servers(now), server) > 0 ? "ok" : "behind";
+}
+
+Result<void> list_servers(const ServersFlags& flags) {
+    const auto opened = LightDriver::open(flags.light, LightDriver::Use::look);
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    if (auto removed = remove_servers(driver, flags.removed); !removed) return removed;
+    if (auto refreshed = driver.refresh(); !refreshed) return refreshed;
+    for (const light::KnownServer& server : driver.wallet().memory().servers)
+        fmt::print("{}  {}\n", server.url, condition_of(server.url, driver.wallet()));
+    driver.warn();
+    return {};
+}
+
+}  // namespace
+
+Command add_wallet_servers(CLI::App& wallet) {
+    CLI::App* app =
+        wallet.add_subcommand("servers", "List, add and remove the servers of a light wallet");
+    const auto flags = std::make_shared<ServersFlags>();
+    app->add_option("--wallet", flags->light.wallet, "Wallet file (.bzw)")
+        ->option_text("FILE")
+        ->required();
+    add_server_flag(*app, flags->light.servers, "Add this server; may be repeated");
+    app->add_option("--remove", flags->removed, "Remove this server; may be repeated")
+        ->option_text("URL")
+        ->allow_extra_args(false);
+    app->footer(
+        "It asks each server, and prints 'ok' or what is wrong with it.\n"
+        "Example: bezant wallet servers --wallet mia.bzw --remove http://ada:7434");
+    return {app, [flags] { return exit_code_of(list_servers(*flags)); }};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/rpc/json/wallet_json.hpp"
+
+#include <boost/json.hpp>
+
+#include "core/ledger/address.hpp"
+#include "node/rpc/json/ledger_json.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+std::string_view category_name(PaymentKind kind) {
+    using enum PaymentKind;
+    switch (kind) {
+        case others:
+            return "receive";
+        case coinbase:
+            return "generate";
+        case ours:
+            return "send";
+    }
+    return "";
+}
+
+}  // namespace
+
+json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books,
+                             const keys::Keyring& keyring, const PaymentNotes& notes) {
+    const auto labelled = [&](const Output& output) {
+        return json::object{
+            {"address",
+             bezant::address_of(output.owner, books.ledger().parameters().address_prefix)},
+            {"amount", in_json(output.amount)},
+            {"label", notes.label_of(output.owner)}};
+    };
+    const HistoryItem item = *books.item_of(&facts);
+    const WalletPayment& payment = item.payment;
+    json::object object{{"txid", shown_hash(payment.id)},
+                        {"time", item.time},
+                        {"category", category_name(payment.kind)},
+                        {"received", in_json(payment.received)},
+                        {"sent", in_json(payment.sent)}};
+    if (payment.kind == PaymentKind::ours) object["fee"] = in_json(payment.fee);
+    json::array others;
+    for (const Output& output : payment.counterparts) others.emplace_back(labelled(output));
+    object["counterparts"] = std::move(others);
+    json::array own;
+    for (const Output& output : facts.transaction.outputs) {
+        const auto path = keyring.path_of(output.owner);
+        if (path && (path->branch == keys::KeyBranch::receiving || payment.sent == Amount{}))
+            own.emplace_back(labelled(output));
+    }
+    object["addresses"] = std::move(own);
+    object["status"] = to_text(item.status);
+    object["confirmations"] = item.confirmations;
+    if (item.block) object["blockheight"] = item.block->height.value;
+    object["walletconflicts"] = conflicts_of(item);
+    object["comment"] = notes.comment;
+    object["to"] = notes.payee;
+    return object;
+}
+
+json::object balances_in_json(const WalletBooks& books) {
+    const WalletBalance balance = books.balance();
+    Amount usable;
+    for (const keys::SpentCoin& coin : books.free_change())
+        if (books.is_usable(coin.coin)) add(usable, coin.output.amount);
+    return {{"mine", json::object{{"trusted", in_json(balance.spendable)},
+                                  {"change", in_json(balance.waiting_change)},
+                                  {"untrusted_pending", in_json(balance.waiting_incoming)},
+                                  {"immature", in_json(balance.immature)}}},
+            {"spendable_change", in_json(usable)}};
+}
+
+json::array conflicts_of(const HistoryItem& item) {
+    json::array rivals;
+    for (const TransactionId& rival : item.rivals) rivals.emplace_back(shown_hash(rival));
+    return rivals;
+}
+
+}  // namespace bezant::rpc
