@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# The WebAssembly modules: the simulator, bezant.wasm.gz, and the phone of a student, phone.wasm.gz.
+# The WebAssembly modules: the simulator, bezant.wasm.gz; the phone of a student, phone.wasm.gz; the light wallet, wallet.wasm.gz.
 set(folder ${PROJECT_SOURCE_DIR}/src/web/module)
 # Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB.
 foreach(layer base crypto chain participant)
@@ -24,3 +24,5 @@ endfunction()
 # A run has as much memory as it has natively.
 bezant_module(bezant web 1999962112 simulator.cpp digest_reply.cpp)
 bezant_module(phone class 268435456 phone.cpp)
+bezant_module(wallet light 268435456 wallet.cpp wallet_keys.cpp wallet_paying.cpp wallet_view.cpp)
+target_link_libraries(wallet.wasm PRIVATE bezant_web)

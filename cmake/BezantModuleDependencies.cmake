@@ -32,7 +32,15 @@ set(sources sodium/utils.c sodium/codecs.c crypto_verify/sodium/verify.c crypto_
             crypto_auth/hmacsha512/auth_hmacsha512.c crypto_shorthash/crypto_shorthash.c
             crypto_shorthash/siphash24/ref/shorthash_siphash24_ref.c crypto_sign/crypto_sign.c
             crypto_sign/ed25519/ref10/keypair.c crypto_sign/ed25519/ref10/open.c crypto_sign/ed25519/ref10/sign.c
-            crypto_core/ed25519/core_ed25519.c crypto_core/ed25519/ref10/ed25519_ref10.c)
+            crypto_core/ed25519/core_ed25519.c crypto_core/ed25519/ref10/ed25519_ref10.c
+            # A wallet's password: Argon2id and XChaCha20-Poly1305.
+            crypto_pwhash/argon2/pwhash_argon2id.c crypto_pwhash/argon2/argon2.c crypto_pwhash/argon2/argon2-core.c
+            crypto_pwhash/argon2/argon2-encoding.c crypto_pwhash/argon2/argon2-fill-block-ref.c
+            crypto_pwhash/argon2/blake2b-long.c crypto_generichash/blake2b/ref/generichash_blake2b.c
+            crypto_generichash/blake2b/ref/blake2b-ref.c crypto_generichash/blake2b/ref/blake2b-compress-ref.c
+            crypto_aead/xchacha20poly1305/sodium/aead_xchacha20poly1305.c crypto_core/hchacha20/core_hchacha20.c
+            crypto_stream/chacha20/stream_chacha20.c crypto_stream/chacha20/ref/chacha20_ref.c
+            crypto_onetimeauth/poly1305/onetimeauth_poly1305.c crypto_onetimeauth/poly1305/donna/poly1305_donna.c)
 list(TRANSFORM sources PREPEND ${sodium}/)
 add_library(module_sodium STATIC ${sources})
 configure_file(${libraries}/libsodium/builds/msvc/version.h ${libraries}/include/sodium/version.h COPYONLY)
@@ -40,7 +48,7 @@ target_compile_definitions(module_sodium PRIVATE CONFIGURED NATIVE_LITTLE_ENDIAN
 target_include_directories(module_sodium SYSTEM PUBLIC ${sodium}/include ${sodium}/include/sodium ${libraries}/include)
 add_library(PkgConfig::sodium ALIAS module_sodium)
 
-# The simulator asks OpenSSL only for SHA-256, which libsodium has, too.
+# The modules ask OpenSSL only for SHA-256 and PBKDF2, which src/web/module/sodium.cpp makes of libsodium.
 set(BEZANT_LEFT_OUT ${PROJECT_SOURCE_DIR}/src/core/crypto/sha256.cpp ${PROJECT_SOURCE_DIR}/src/core/crypto/pbkdf2.cpp)
 add_library(OpenSSL::Crypto ALIAS module_sodium)
 

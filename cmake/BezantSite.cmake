@@ -1,9 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# The target `site`: the files that `bezant site` copies and `bezant class` serves. They are pages and WebAssembly modules,
-# which a second build of this project makes in the folder `module`. Only who asks for this target needs the packages of the
-# group `site` in tools/packages.txt. Once it is built, it is installed with the program.
+# The target `site`: the files that `bezant site` copies, and that `bezant class` and `bezant node --serve-wallets` serve. They
+# are pages and WebAssembly modules, which a second build of this project makes in the folder `module`. Only who asks for this
+# target needs the packages of the group `site` in tools/packages.txt. Once it is built, it is installed with the program.
 set(site_folder ${PROJECT_BINARY_DIR}/site_files)
 set(class_sources ${PROJECT_SOURCE_DIR}/page/src/class)
+set(wallet_sources ${PROJECT_SOURCE_DIR}/page/src/wallet)
 set(module_folder ${PROJECT_BINARY_DIR}/module)
 add_custom_command(
   OUTPUT ${module_folder}/build.ninja
@@ -41,6 +42,12 @@ add_custom_target(
           ${PROJECT_SOURCE_DIR}/page/rooms.html ${module_folder}/phone.wasm.gz ${site_folder}/class
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class ${GZIP} --best --no-name --force phone.html phone.js phone.css
           wall.html wall.js wall.css rooms.html rooms.js rooms.css
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}/wallet
+  COMMAND ${page_bundler} wallet=${wallet_sources}/main.tsx worker=${wallet_sources}/worker/worker.ts
+          --outdir=${site_folder}/wallet
+  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/wallet.html ${module_folder}/wallet.wasm.gz ${site_folder}/wallet
+  COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet ${GZIP} --best --no-name --force wallet.html wallet.js wallet.css
+          worker.js
   COMMAND bezant_simulate --version > ${site_folder}/version.txt
   COMMENT "Building the simulator for browsers"
   USES_TERMINAL VERBATIM)

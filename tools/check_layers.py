@@ -37,13 +37,14 @@ DIRECTLY_BELOW = {
     "web": ["study/report", "core/version"],
     "class": ["web"],
     "lab": ["web"],
-    "web/module": ["class"],
+    "web/module": ["class", "core/light"],
     "system": ["core/participant"],
     "node/store": ["core/chain"],
     "node": ["node/store", "system", "system/sqlite", "core/light"],
     "node/stratum": ["node", "core/text"],
     "node/rpc": ["node/stratum"],
-    "cli": ["node/rpc", "class", "lab", "study/sweep", "study/fidelity"],
+    "node/serving": ["node/rpc"],
+    "cli": ["node/serving", "class", "lab", "study/sweep", "study/fidelity"],
     "python": ["cli"],
 }
 MAY_INCLUDE: dict[str, set[str]] = {}

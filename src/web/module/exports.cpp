@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a WebAssembly module offers to the script that holds it (page/src/worker/simulator.ts). One
-// instance holds one run, or one phone. cmake/BezantModule.cmake lists these functions for the
+// instance holds one run, phone or wallet. cmake/BezantModule.cmake lists these functions for the
 // linker.
 #include <cstdlib>
 #include <new>

@@ -7,7 +7,7 @@
 
 namespace bezant::web {
 
-// Each of the two WebAssembly modules defines these: simulator.cpp and phone.cpp.
+// Each WebAssembly module defines these: simulator.cpp, phone.cpp and wallet.cpp.
 
 [[nodiscard]] Reply module_reply(std::string_view target, std::string_view body);
 /// Works a little between requests. Returns false if there is nothing more to do.

@@ -1,0 +1,108 @@
+// SPDX-License-Identifier: Apache-2.0
+// The wallet on a phone (docs/phone.md).
+import "../style.css";
+import "./wallet.css";
+import { useEffect, useRef, useState, type ReactNode } from "react";
+import { openRoot } from "../root";
+import { home, replace, screenOf, useScreen, type Screen } from "./navigation";
+import { Alert, errorText, failureText, Page } from "./parts";
+import type { Opened, Standing, Words } from "./protocol";
+import { Home } from "./screens/home";
+import { Confirm, Pay } from "./screens/pay";
+import { Receive, Request } from "./screens/receive";
+import { Invite, Remove, Settings } from "./screens/settings";
+import { Create, Restore, Welcome } from "./screens/start";
+import { ShowWords, WriteWords } from "./screens/words";
+import { ask, useStanding, wakeWithPage } from "./wallet";
+
+const folder = new URL(".", location.href).href;
+const link = folder + location.hash;
+
+function Stopped({ text, hasLink = false }: { text: string; hasLink?: boolean }): ReactNode {
+  return (
+    <Page title={hasLink ? "This link does not open" : "The wallet does not open"} corner={null}>
+      <Alert>{text}</Alert>
+      <button type="button" className="primary" onClick={() => location.reload()}>
+        Try again
+      </button>
+      {hasLink && (
+        <a className="button" href={folder}>
+          Go on without the link
+        </a>
+      )}
+    </Page>
+  );
+}
+
+function OpenScreen({ screen, standing, server }: { screen: Screen; standing: Standing & { kind: "open" }; server: string }): ReactNode {
+  const { view } = standing;
+  switch (screen.name) {
+    case "pay":
+      return <Pay key={screen.payee?.address} payee={screen.payee} view={view} />;
+    case "confirm":
+      return <Confirm key={JSON.stringify(screen.order)} order={screen.order} view={view} />;
+    case "receive":
+      return <Receive server={server} />;
+    case "request":
+      return <Request request={screen.request} view={view} />;
+    case "settings":
+      return <Settings view={view} />;
+    case "invite":
+      return <Invite server={server} name={view.name} />;
+    case "words":
+      return <ShowWords />;
+    default:
+      return <Home view={view} storageFailure={standing.storageFailure} />;
+  }
+}
+
+/** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
+function useUpLink({ address, amount, note, network }: Opened, isReady: boolean): void {
+  const isUsed = useRef(false);
+  useEffect(() => {
+    if (!isReady || isUsed.current) return;
+    isUsed.current = true;
+    const plain = `#network=${network}`;
+    if (location.hash !== plain) replace(address ? screenOf({ address, amount, note }) : home, plain);
+  }, [address, amount, note, network, isReady]);
+}
+
+function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): ReactNode {
+  const screen = useScreen();
+  const [newWords, setNewWords] = useState<Words | null>(null);
+  const isReady = standing.kind === "open" && standing.areWordsWritten;
+  useUpLink(opened, isReady);
+  // These words must not outlive their wallet, nor the check that they were written.
+  useEffect(() => {
+    if (isReady || standing.kind === "none") setNewWords(null);
+  }, [isReady, standing.kind]);
+  if (standing.kind === "stopped") return null;
+  if (standing.kind === "damaged") return <Remove why={failureText(standing.failure)} />;
+  if (screen.name === "restore") return <Restore hasWallet={standing.kind === "open"} />;
+  if (standing.kind === "none") return screen.name === "create" ? <Create made={setNewWords} /> : <Welcome opened={opened} link={link} />;
+  if (screen.name === "remove") return <Remove />;
+  if (!isReady) return <WriteWords words={newWords} opened={setNewWords} />;
+  return <OpenScreen screen={screen} standing={standing} server={opened.server} />;
+}
+
+function Start(): ReactNode {
+  const standing = useStanding();
+  const [opened, setOpened] = useState<Opened | string | null>(null);
+  useEffect(() => {
+    if (history.state === null) replace(home);
+    ask("open", { link }).then(
+      (answer) => (setOpened(answer), wakeWithPage()),
+      (error: unknown) => setOpened(errorText(error)),
+    );
+  }, []);
+  if (standing?.kind === "stopped") return <Stopped text={failureText(standing.failure)} />;
+  if (typeof opened === "string") return <Stopped text={opened} hasLink={location.hash !== ""} />;
+  if (opened && standing) return <Wallet opened={opened} standing={standing} />;
+  return (
+    <Page title="Bezant" corner={null}>
+      <p className="soft">The wallet loads …</p>
+    </Page>
+  );
+}
+
+openRoot()(<Start />);

@@ -1,0 +1,47 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. It has no secret.
+import { useSyncExternalStore } from "react";
+import type { Order, Payee } from "./protocol";
+
+export type Screen =
+  | { name: "home" | "create" | "restore" | "receive" | "settings" | "invite" | "words" | "remove" }
+  | { name: "request"; request: Payee & { link: string } }
+  | { name: "pay"; payee?: Payee }
+  | { name: "confirm"; order: Order };
+
+export const home: Screen = { name: "home" };
+const listeners = new Set<() => void>();
+let shown = (history.state as Screen | null) ?? home;
+
+function show(screen: Screen): void {
+  shown = screen;
+  for (const listener of listeners) listener();
+}
+
+export function go(screen: Screen): void {
+  history.pushState(screen, "");
+  show(screen);
+}
+
+/** Shows a screen in place of this one, which Back then skips. */
+export function replace(screen: Screen, address?: string): void {
+  history.replaceState(screen, "", address);
+  show(screen);
+}
+
+/** Goes home from a screen that is done, unless another one is shown by now. */
+export function leave(name: Screen["name"]): void {
+  if (shown.name === name) replace(home);
+}
+
+export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: { ...payee, round: 0 } } : { name: "pay", payee });
+
+// A link that differs only after the # does not load the page again. Its entry of the history has no state.
+addEventListener("popstate", ({ state }) => (state ? show(state as Screen) : location.reload()));
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+export const useScreen = (): Screen => useSyncExternalStore(subscribe, () => shown);

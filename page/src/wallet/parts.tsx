@@ -1,0 +1,154 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the wallet's screens are made of.
+import { useEffect, useRef, useState, type FormEvent, type InputHTMLAttributes, type ReactNode } from "react";
+import { ProgramError } from "../channel/channel";
+import type { Failure } from "../protocol";
+import { go, home } from "./navigation";
+
+/** Makes a sentence of the module's words, which have no capital and no full stop. */
+export const sentence = (text: string): string => `${/^https?:/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+export const failureText = ({ what, advice }: Failure): string => sentence(advice ? `${what}; ${advice}` : what);
+export const errorText = (error: unknown): string => (error instanceof ProgramError ? failureText(error.failure) : String(error));
+export const refusal = (what: string, advice: string): ProgramError => new ProgramError({ what, advice });
+export const counted = (count: number, noun: string): string => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
+
+/** A screen. Its heading takes the focus, so that a screen reader tells of the change. */
+export function Page({ title, corner = <ToHome />, children }: { title: string; corner?: ReactNode; children: ReactNode }): ReactNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    heading.current?.focus();
+    scrollTo(0, 0);
+  }, [title]);
+  return (
+    <main className="wallet">
+      <header>
+        <h1 ref={heading} tabIndex={-1}>
+          {title}
+        </h1>
+        {corner}
+      </header>
+      {children}
+    </main>
+  );
+}
+
+function ToHome(): ReactNode {
+  return <Link press={() => go(home)}>Close</Link>;
+}
+
+export function Link({ press, children }: { press: () => void; children: ReactNode }): ReactNode {
+  return (
+    <button type="button" className="plain link" onClick={press}>
+      {children}
+    </button>
+  );
+}
+
+export function Alert({ children }: { children: ReactNode }): ReactNode {
+  return (
+    <p className="warning" role="alert">
+      {children}
+    </p>
+  );
+}
+
+/** Decimals after the second are small, so that "22.4999934" is read at a glance. */
+export function Money({ amount }: { amount: string }): ReactNode {
+  const end = amount.indexOf(".") + 3;
+  return (
+    <span className="money" translate="no">
+      {amount.slice(0, end)}
+      {amount.length > end && <small>{amount.slice(end)}</small>}
+    </span>
+  );
+}
+
+/** Text that somebody else may have written. It cannot turn the direction of the text around it. */
+export const Note = ({ text }: { text: string }): ReactNode => <bdi translate="no">{text}</bdi>;
+
+export const Code = ({ text }: { text: string }): ReactNode => <code translate="no">{text}</code>;
+
+/** Keeps a phone's keyboard from changing or learning what is typed. */
+export const verbatim = { autoCapitalize: "none", autoComplete: "off", autoCorrect: "off", spellCheck: false } as const;
+
+export function Field({ label, ...input }: { label: string } & InputHTMLAttributes<HTMLInputElement>): ReactNode {
+  return (
+    <label>
+      {label}
+      <input autoComplete="off" {...input} />
+    </label>
+  );
+}
+
+export const Password = (): ReactNode => <Field label="Password" name="password" type="password" autoComplete="current-password" required />;
+
+/** Gives the text of a form's field. */
+export type Typed = (name: string) => string;
+
+interface FormProps {
+  action: string;
+  look?: "primary" | "secondary" | "danger";
+  submit: (typed: Typed) => Promise<unknown>;
+  children?: ReactNode;
+}
+
+/** Fields and their button. It is sent once at a time, and shows why it was refused. */
+export function Form({ action, look = "primary", submit, children }: FormProps): ReactNode {
+  const [error, setError] = useState("");
+  const [isBusy, setBusy] = useState(false);
+  const send = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    if (isBusy) return;
+    const data = new FormData(event.currentTarget);
+    setBusy(true);
+    setError("");
+    submit((name) => (data.get(name) as string | null) ?? "")
+      .catch((refused: unknown) => setError(errorText(refused)))
+      .finally(() => setBusy(false));
+  };
+  return (
+    <form onSubmit={send}>
+      {children}
+      {error && <Alert>{error}</Alert>}
+      <button className={look} aria-disabled={isBusy}>
+        {isBusy ? "One moment …" : action}
+      </button>
+    </form>
+  );
+}
+
+/** A text with a button that copies it. Without TLS a page has no navigator.clipboard, but it can copy what is selected. */
+export function Copyable({ label, text }: { label: string; text: string }): ReactNode {
+  const field = useRef<HTMLInputElement>(null);
+  const [outcome, setOutcome] = useState("");
+  const copy = async (): Promise<void> => {
+    field.current?.focus();
+    field.current?.setSelectionRange(0, text.length);
+    const isCopied = document.execCommand("copy") || (await Promise.resolve().then(() => navigator.clipboard.writeText(text)).then(() => true, () => false));
+    setOutcome(isCopied ? "Copied." : "It is selected; copy it with the browser's menu.");
+  };
+  return (
+    <div className="copyable">
+      <label>
+        {label}
+        <input ref={field} value={text} readOnly />
+      </label>
+      <button type="button" aria-label={`Copy the ${label.toLowerCase()}`} onClick={() => void copy()}>
+        Copy
+      </button>
+      <p className="soft small" role="status">
+        {outcome}
+      </p>
+    </div>
+  );
+}
+
+/** Says who must be trusted for this page. */
+export function Trust(): ReactNode {
+  return (
+    <p className="soft small">
+      This page comes from <Code text={location.host} />. Whoever runs that server sees your addresses, and could change the page to take your money.
+      {!isSecureContext && " The connection has no TLS, so others on this network could, too."} Keep only pocket money here.
+    </p>
+  );
+}

@@ -1,0 +1,122 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the page, its worker and the module (src/web/module/wallet.hpp) send each other. Amounts are text in BZT, such as "2.50".
+import type { Failure } from "../protocol";
+
+/** A payment in the history. */
+export interface Entry {
+  id: string;
+  isOutgoing: boolean;
+  isReward: boolean;
+  status: "confirmed" | "waiting" | "lost" | "abandoned";
+  /** A server has it in its mempool, or has proved it. */
+  isDelivered: boolean;
+  /** Without the fee. */
+  amount: string;
+  /** Empty unless this wallet pays it. */
+  fee: string;
+  /** Of the payee; empty if the wallet pays only itself. */
+  address: string;
+  note: string;
+  /** Seconds since 1970. */
+  time: number;
+  confirmations: number;
+  height: number | null;
+}
+
+export interface View {
+  /** Of the network. */
+  name: string;
+  state: "up_to_date" | "unsure" | "catching_up" | "scanning";
+  problems: { kind: string; text: string }[];
+  /** Heights. The wallet has checked the headers from `start` to `checked`, and has its payments up to `scanned`. */
+  progress: { start: number; checked: number; scanned: number; target: number };
+  /** The last two are empty if they are 0. */
+  balance: { own: string; incoming: string; immature: string };
+  servers: { url: string; isLevel: boolean }[];
+  /** The newest entries, as many as were asked for. */
+  history: Entry[];
+  hasOlder: boolean;
+}
+
+/** What a link asks for, or what the payer has typed. What is missing is empty. */
+export interface Payee {
+  address: string;
+  amount: string;
+  note: string;
+}
+
+/** The same order is paid once. To pay the same again takes another round. */
+export type Order = Payee & { round: number };
+
+export interface Quote {
+  amount: string;
+  fee: string;
+  total: string;
+  feeRate: number;
+  isOwn: boolean;
+  /** The history has a payment of this amount to this address. */
+  isRepeat: boolean;
+}
+
+export interface Paid {
+  paid: Entry;
+  isNew: boolean;
+  nextRound: number;
+}
+
+export interface Words {
+  words: string;
+  hasPassphrase: boolean;
+}
+
+/** The page's own address as a link. */
+export interface Opened extends Payee {
+  server: string;
+  /** The fingerprint of the network, and its name. */
+  network: string;
+  name: string;
+}
+
+type Nothing = Record<string, never>;
+
+/** What the page may ask its worker: the request and the answer of each. */
+export interface Requests {
+  open: [{ link: string }, Opened];
+  create: [{ password: string }, Words];
+  restore: [{ words: string; passphrase: string; password: string }, null];
+  words: [{ password: string }, Words];
+  confirmWords: [Nothing, null];
+  unlock: [{ password: string }, null];
+  remove: [Nothing, null];
+  addServer: [{ link: string }, null];
+  removeServer: [{ url: string }, null];
+  invite: [{ server: string }, string];
+  receive: [{ server: string; amount: string; note: string }, Payee & { link: string }];
+  payee: [{ text: string }, Payee];
+  quote: [Order, Quote | Paid];
+  pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
+  giveUp: [{ id: string }, null];
+  showEntries: [{ entries: number }, null];
+  /** The page has become visible or hidden, or is online again. */
+  wake: [{ isVisible: boolean }, null];
+}
+export type Name = keyof Requests;
+export type RequestOf<Each extends Name> = Requests[Each][0];
+export type AnswerOf<Each extends Name> = Requests[Each][1];
+
+/** How many entries of the history are shown at first, and are added on request. */
+export const entriesStep = 30;
+
+/** All that the page shows of a wallet. */
+export type Standing =
+  | { kind: "none" }
+  | { kind: "damaged"; failure: Failure }
+  | { kind: "stopped"; failure: Failure }
+  | { kind: "open"; view: View; areWordsWritten: boolean; storageFailure: Failure | null };
+
+export interface ToWorker {
+  number: number;
+  name: Name;
+  request: object;
+}
+export type FromWorker = { standing: Standing } | { number: number; answer: unknown } | { number: number; failure: Failure };

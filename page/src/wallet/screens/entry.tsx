@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// A payment of the history, which opens to what this phone has checked.
+import type { ReactNode } from "react";
+import { Code, counted, Form, Money, Note } from "../parts";
+import type { Entry, View } from "../protocol";
+import { ask } from "../wallet";
+
+function timeText(seconds: number): string {
+  const [time, now] = [new Date(1000 * seconds), new Date()];
+  const clock = time.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" });
+  if (time.toDateString() === now.toDateString()) return `today ${clock}`;
+  return `${time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" })} ${clock}`;
+}
+
+function statusText({ status, isDelivered, time, confirmations }: Entry): string {
+  if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}`;
+  if (status === "waiting") return isDelivered ? "not in a block yet" : "no server has it yet";
+  return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
+}
+
+function titleOf({ note, isReward, isOutgoing, address }: Entry): ReactNode {
+  if (note) return <Note text={note} />;
+  if (isOutgoing) return address ? "Paid" : "Paid to yourself";
+  return isReward ? "New money" : "Received";
+}
+
+function Checks({ height, view }: { height: number; view: View }): ReactNode {
+  const { start, checked } = view.progress;
+  const level = view.servers.filter(({ isLevel }) => isLevel).length;
+  const headers = start === 0 ? `all ${counted(checked, "header")}` : `${counted(checked - start, "header")} since block ${start.toLocaleString("en")}`;
+  return (
+    <>
+      <p>This phone has checked:</p>
+      <ul className="checks">
+        <li>the payment is in block {height.toLocaleString("en")}</li>
+        <li>the work of {headers}</li>
+        {level > 1 && <li>{level} servers report the same chain</li>}
+      </ul>
+      {level < 2 && <p>{level === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
+    </>
+  );
+}
+
+function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered } }: { entry: Entry }): ReactNode {
+  if (status === "lost") return <p>Its block has left the chain, or another payment has spent its coins.</p>;
+  if (status === "abandoned") return <p>A server that has got it could still have it confirmed. If you pay the same again, only one of the two can count.</p>;
+  if (isDelivered) return <p>That it is on its way is only the server's word. It counts when this phone has seen it in a block.</p>;
+  if (!isOutgoing) return <p>It counts when this phone has seen it in a block of the chain.</p>;
+  return (
+    <Form action="Give it up" look="secondary" submit={() => ask("giveUp", { id })}>
+      <p>The wallet offers it to its servers for two weeks, whenever this page is open. Giving it up frees its money.</p>
+    </Form>
+  );
+}
+
+export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; isOpen?: boolean }): ReactNode {
+  const { status, isOutgoing, amount, fee, address, height, id } = entry;
+  return (
+    <details className={`card entry ${status}`} open={isOpen}>
+      <summary>
+        <strong>{titleOf(entry)}</strong>
+        <span className="amount">
+          {isOutgoing ? "−" : "+"}
+          <Money amount={amount} />
+        </span>
+        <span className="soft small">{statusText(entry)}</span>
+      </summary>
+      <div className="soft small">
+        {status === "confirmed" && height !== null ? <Checks height={height} view={view} /> : <Unconfirmed entry={entry} />}
+        {fee && <p>Fee: {fee} BZT</p>}
+        {address && (
+          <p>
+            {isOutgoing ? "To" : "To your address"} <Code text={address} />
+          </p>
+        )}
+        <p>
+          Payment <Code text={id} />
+        </p>
+      </div>
+    </details>
+  );
+}

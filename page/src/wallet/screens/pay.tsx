@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// Paying: the order, then payee, amount and fee, then the password.
+import { useEffect, useState, type ReactNode } from "react";
+import { go, home, replace, screenOf } from "../navigation";
+import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
+import type { Order, Paid, Payee, Quote, View } from "../protocol";
+import { ask } from "../wallet";
+import { EntryCard } from "./entry";
+import { Problems } from "./state";
+import { Forgotten } from "./words";
+
+export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
+  const [{ amount, note }, setTyped] = useState({ amount: payee?.amount ?? "", note: payee?.note ?? "" });
+  // Text that is no link yet is refused when the form is sent.
+  const fillFrom = (text: string): void =>
+    void ask("payee", { text }).then(
+      (read) => setTyped((typed) => ({ amount: read.amount || typed.amount, note: read.note || typed.note })),
+      () => undefined,
+    );
+  const next = async (typed: Typed): Promise<void> => {
+    const read = await ask("payee", { text: typed("to") });
+    const wanted = { address: read.address, amount: typed("amount") || read.amount, note: typed("note") || read.note };
+    await ask("quote", { ...wanted, round: 0 });
+    replace({ name: "pay", payee: wanted });
+    go(screenOf(wanted));
+  };
+  return (
+    <Page title="Pay">
+      {!payee && <p>Scan the payee's code with this phone's camera, or paste a link or an address here.</p>}
+      <Problems view={view} />
+      <Form action="Continue" submit={next}>
+        <Field label="Link or address" name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
+        <Field label="Amount in BZT" name="amount" inputMode="decimal" value={amount} onChange={({ target }) => setTyped({ amount: target.value, note })} />
+        <Field label="Note (optional)" name="note" value={note} onChange={({ target }) => setTyped({ amount, note: target.value })} />
+        <p className="soft small">
+          You have <Money amount={view.balance.own} /> BZT. You will see the fee before you pay.
+        </p>
+      </Form>
+    </Page>
+  );
+}
+
+function Bill({ order: { address, amount, note }, quote }: { order: Order; quote: Quote | null }): ReactNode {
+  return (
+    <dl className="card bill">
+      <dt>Amount</dt>
+      <dd className="lead">
+        {quote ? <Money amount={quote.amount} /> : amount} <span className="unit">BZT</span>
+      </dd>
+      <dt>To{quote?.isOwn && " yourself"}</dt>
+      <dd>
+        <Code text={address} />
+      </dd>
+      {note && (
+        <>
+          <dt>Note, which proves nothing of the payee</dt>
+          <dd>
+            <Note text={note} />
+          </dd>
+        </>
+      )}
+      {quote && (
+        <>
+          <dt>Fee</dt>
+          <dd>
+            {quote.fee} BZT, so {quote.total} BZT in all
+          </dd>
+        </>
+      )}
+    </dl>
+  );
+}
+
+function Done({ order, outcome: { paid, isNew, nextRound }, view }: { order: Order; outcome: Paid; view: View }): ReactNode {
+  const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
+  const title = entry.status === "waiting" && !entry.isDelivered ? "Signed" : "Paid";
+  const hasFailed = entry.status === "lost" || entry.status === "abandoned";
+  return (
+    <Page title={hasFailed ? "Not paid" : isNew ? title : `Already ${title.toLowerCase()}`}>
+      {!isNew && !hasFailed && <p>This wallet has made this payment before, and has not made it again.</p>}
+      <Problems view={view} />
+      <EntryCard entry={entry} view={view} isOpen />
+      <button type="button" className="primary" onClick={() => replace(home)}>
+        Done
+      </button>
+      {!isNew && <Link press={() => go({ name: "confirm", order: { ...order, round: nextRound } })}>Pay the same once more</Link>}
+    </Page>
+  );
+}
+
+/**
+ * Gives the quote of an order, or why there is none; null at first. A fee that is shown stays until `renew`, but the news that
+ * another tab has paid replaces it.
+ */
+function useQuote(order: Order, view: View): { quote: Quote | Paid | string | null; renew: () => void } {
+  const [quote, setQuote] = useState<Quote | Paid | string | null>(null);
+  const news = [view.state, view.balance.own, view.history[0]?.id, view.history[0]?.status].join();
+  const request = (isWanted: boolean): void =>
+    void ask("quote", order)
+      .catch(errorText)
+      .then((next) => setQuote((shown) => (isWanted || shown === null || typeof shown === "string" || (typeof next !== "string" && "paid" in next) ? next : shown)));
+  // eslint-disable-next-line react-hooks/exhaustive-deps -- each order has a component of its own
+  useEffect(() => request(false), [news]);
+  return { quote, renew: () => request(true) };
+}
+
+export function Confirm({ order, view }: { order: Order; view: View }): ReactNode {
+  const { quote, renew } = useQuote(order, view);
+  const [outcome, setOutcome] = useState<Paid | null>(null);
+  const [isPaying, setPaying] = useState(false);
+  const known = typeof quote === "string" ? null : quote;
+  if (outcome) return <Done order={order} outcome={outcome} view={view} />;
+  if (known && "paid" in known) return isPaying ? null : <Done order={order} outcome={known} view={view} />;
+  const pay = async ({ fee, feeRate }: Quote, password: string): Promise<void> => {
+    setPaying(true);
+    try {
+      setOutcome(await ask("pay", { ...order, fee, feeRate, password }));
+    } catch (error) {
+      renew();
+      throw error;
+    } finally {
+      setPaying(false);
+    }
+  };
+  return (
+    <Page title="Check this payment">
+      <Bill order={order} quote={known} />
+      <Problems view={view} />
+      {known?.isRepeat && <p className="warning">You have paid this amount to this address before.</p>}
+      {quote === null && <p className="soft">The wallet asks for the fee …</p>}
+      {typeof quote === "string" && <Alert>{quote}</Alert>}
+      {known && (
+        <>
+          <Form action={`Pay ${known.amount} BZT`} submit={(typed) => pay(known, typed("password"))}>
+            <Password />
+          </Form>
+          <p className="soft small">A payment cannot be taken back.</p>
+          <Forgotten />
+        </>
+      )}
+    </Page>
+  );
+}

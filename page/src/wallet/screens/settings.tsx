@@ -1,0 +1,88 @@
+// SPDX-License-Identifier: Apache-2.0
+// Servers, the invitation, and removing the wallet.
+import { useEffect, useState, type ReactNode } from "react";
+import { QrCode } from "../../qr_code";
+import { go, home, replace } from "../navigation";
+import { Alert, Code, Copyable, errorText, Field, Form, Page, Trust, verbatim } from "../parts";
+import type { View } from "../protocol";
+import { ask } from "../wallet";
+import { Problems } from "./state";
+
+function Servers({ view }: { view: View }): ReactNode {
+  return (
+    <>
+      <h2>Servers</h2>
+      <p className="soft small">Each server learns your addresses. It cannot invent a confirmed payment without mining, but it can leave one out; a second server shows that.</p>
+      <Problems view={view} />
+      <ul className="stack">
+        {view.servers.map(({ url, isLevel }) => (
+          <li key={url} className="card server">
+            <p>
+              <Code text={url} />
+              <span className="soft small">{isLevel ? "✓ has this wallet's chain" : "has not shown this wallet's chain"}</span>
+            </p>
+            <Form action="Remove" look="secondary" submit={() => ask("removeServer", { url })} />
+          </li>
+        ))}
+      </ul>
+      <Form key={view.servers.length} action="Add the server" look="secondary" submit={(typed) => ask("addServer", { link: typed("link") })}>
+        <Field label="Invitation or URL of another server" name="link" inputMode="url" required {...verbatim} />
+      </Form>
+    </>
+  );
+}
+
+export function Settings({ view }: { view: View }): ReactNode {
+  return (
+    <Page title="Settings">
+      <button type="button" onClick={() => go({ name: "invite" })}>
+        Invite a friend
+      </button>
+      <button type="button" onClick={() => go({ name: "words" })}>
+        Show my words
+      </button>
+      <Servers view={view} />
+      <h2>This browser</h2>
+      <Trust />
+      <p className="soft small">The browser may delete the wallet, for example after a week without a visit. Only your words bring the money back.</p>
+      <button type="button" className="danger" onClick={() => go({ name: "remove" })}>
+        Remove this wallet
+      </button>
+    </Page>
+  );
+}
+
+export function Invite({ server, name }: { server: string; name: string }): ReactNode {
+  const [link, setLink] = useState("");
+  const [error, setError] = useState("");
+  useEffect(() => void ask("invite", { server }).then(setLink, (refused: unknown) => setError(errorText(refused))), [server]);
+  return (
+    <Page title="Invite a friend">
+      <p>Whoever scans this can make a wallet in {name}.</p>
+      {error && <Alert>{error}</Alert>}
+      {link && (
+        <>
+          <section className="card code">
+            <QrCode text={link} name="the invitation below" />
+          </section>
+          <Copyable label="Invitation" text={link} />
+        </>
+      )}
+    </Page>
+  );
+}
+
+/** With `why`, removing is all that the owner can do. */
+export function Remove({ why }: { why?: string }): ReactNode {
+  return (
+    <Page title="Remove this wallet" corner={why ? null : undefined}>
+      {why && <Alert>{why}</Alert>}
+      <p>This deletes the keys and the notes from this browser. Without your words, the money is then lost for ever.</p>
+      <Form action="Remove it" look="danger" submit={() => ask("remove", {}).then(() => replace(home))}>
+        <label className="choice">
+          <input type="checkbox" required /> I have my words, or I give up this money
+        </label>
+      </Form>
+    </Page>
+  );
+}

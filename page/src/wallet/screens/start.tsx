@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// The screens of a browser that has no wallet yet.
+import type { ReactNode } from "react";
+import { go, leave } from "../navigation";
+import { Copyable, Field, Form, Link, Money, Note, Page, refusal, Trust, verbatim, type Typed } from "../parts";
+import type { Opened, Words } from "../protocol";
+import { ask, askToKeepStorage } from "../wallet";
+
+export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
+  const { name, address, amount, note } = opened;
+  return (
+    <Page title={name || "Bezant"} corner={null}>
+      <h2 className="lead">A wallet on this phone</h2>
+      <p>Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.</p>
+      {address && (
+        <section className="card">
+          <p>
+            This link asks you to pay {amount ? <><Money amount={amount} /> BZT</> : "somebody"}
+            {note && <> for “<Note text={note} />”</>}. You need a wallet first, and will see the payment again before it is made.
+          </p>
+          <details>
+            <summary>My wallet is elsewhere</summary>
+            <p className="soft small">Each browser and each server has its own. Copy the link, and paste it into Pay there.</p>
+            <Copyable label="Link" text={link} />
+          </details>
+        </section>
+      )}
+      <button type="button" className="primary" onClick={() => go({ name: "create" })}>
+        Create a wallet
+      </button>
+      <button type="button" onClick={() => go({ name: "restore" })}>
+        Restore from words
+      </button>
+      <Trust />
+    </Page>
+  );
+}
+
+function NewPassword(): ReactNode {
+  return (
+    <>
+      <Field label="New password" name="password" type="password" autoComplete="new-password" required />
+      <Field label="The password again" name="again" type="password" autoComplete="new-password" required />
+    </>
+  );
+}
+
+function newPassword(typed: Typed): string {
+  if (typed("password") !== typed("again")) throw refusal("the two passwords differ", "type them again");
+  return typed("password");
+}
+
+export function Create({ made }: { made: (words: Words) => void }): ReactNode {
+  const create = async (typed: Typed): Promise<void> => {
+    made(await ask("create", { password: newPassword(typed) }));
+    askToKeepStorage();
+    leave("create");
+  };
+  return (
+    <Page title="Choose a password">
+      <p>It encrypts your keys on this phone. You type it for each payment.</p>
+      <Form action="Create the wallet" submit={create}>
+        <NewPassword />
+      </Form>
+    </Page>
+  );
+}
+
+export function Restore({ hasWallet }: { hasWallet: boolean }): ReactNode {
+  const restore = async (typed: Typed): Promise<void> => {
+    await ask("restore", { words: typed("words"), passphrase: typed("passphrase"), password: newPassword(typed) });
+    askToKeepStorage();
+    leave("restore");
+  };
+  return (
+    <Page title="Restore">
+      <p>{hasWallet ? "This wallet's words let you choose a new password. Its notes stay." : "The words bring back your money and its history, but not your notes."}</p>
+      <Form action="Restore the wallet" submit={restore}>
+        <label>
+          Your words, in their order
+          <textarea name="words" rows={4} required {...verbatim} />
+        </label>
+        <details>
+          <summary>My words have a passphrase</summary>
+          <Field label="Passphrase, as in the terminal" name="passphrase" {...verbatim} />
+        </details>
+        <NewPassword />
+      </Form>
+      {hasWallet ? <Link press={() => go({ name: "remove" })}>I have lost the words, too</Link> : <Trust />}
+    </Page>
+  );
+}

@@ -1,0 +1,94 @@
+// SPDX-License-Identifier: Apache-2.0
+// The words from which a wallet's keys come.
+import { useState, type ReactNode } from "react";
+import { go } from "../navigation";
+import { Field, Form, Link, Page, Password, refusal, verbatim, type Typed } from "../parts";
+import type { Words } from "../protocol";
+import { ask } from "../wallet";
+
+export const Forgotten = (): ReactNode => <Link press={() => go({ name: "restore" })}>I forgot my password</Link>;
+
+function WordList({ words: { words, hasPassphrase } }: { words: Words }): ReactNode {
+  return (
+    <>
+      <p>Write them on paper, in this order. The browser may delete this wallet at any time, and then only these words bring your money back.</p>
+      <ol className="card words" translate="no">
+        {words.split(" ").map((word, index) => (
+          <li key={index}>{word}</li>
+        ))}
+      </ol>
+      <p className="soft small">Whoever reads them can take your money.{hasPassphrase && " They work only with your passphrase."}</p>
+    </>
+  );
+}
+
+function OpenWords({ opened }: { opened: (words: Words) => void }): ReactNode {
+  return (
+    <Form action="Show the words" submit={(typed) => ask("words", { password: typed("password") }).then(opened)}>
+      <Password />
+    </Form>
+  );
+}
+
+/** Asks for one word of each half. */
+function Check({ words, back }: { words: string[]; back: () => void }): ReactNode {
+  const half = words.length / 2;
+  const [places] = useState(() => [0, half].map((first) => first + Math.floor(Math.random() * half)));
+  const check = async (typed: Typed): Promise<void> => {
+    const wrong = places.find((place) => typed(`${place}`).trim().toLowerCase() !== words[place]);
+    if (wrong !== undefined) throw refusal(`word ${wrong + 1} is another one`, "look at the words again");
+    await ask("confirmWords", {});
+  };
+  return (
+    <Page title="Check your paper" corner={null}>
+      <p>Type these two words from your paper.</p>
+      <Form action="Open the wallet" submit={check}>
+        {places.map((place) => (
+          <Field key={place} label={`Word ${place + 1}`} name={`${place}`} required {...verbatim} />
+        ))}
+      </Form>
+      <Link press={back}>Show the words again</Link>
+    </Page>
+  );
+}
+
+/** Stands before all other screens until the words are written down. After a reload it needs the password. */
+export function WriteWords({ words, opened }: { words: Words | null; opened: (words: Words) => void }): ReactNode {
+  const [isChecking, setChecking] = useState(false);
+  if (words && isChecking) return <Check words={words.words.split(" ")} back={() => setChecking(false)} />;
+  return (
+    <Page title="Your twelve words" corner={null}>
+      {words ? (
+        <>
+          <WordList words={words} />
+          <button type="button" className="primary" onClick={() => setChecking(true)}>
+            I have written them down
+          </button>
+        </>
+      ) : (
+        <>
+          <p>You have not finished writing down your words.</p>
+          <OpenWords opened={opened} />
+          <Link press={() => go({ name: "remove" })}>Start anew</Link>
+        </>
+      )}
+    </Page>
+  );
+}
+
+export function ShowWords(): ReactNode {
+  const [words, setWords] = useState<Words | null>(null);
+  return (
+    <Page title="Your words">
+      {words ? (
+        <WordList words={words} />
+      ) : (
+        <>
+          <p>Make sure that nobody sees your screen.</p>
+          <OpenWords opened={setWords} />
+          <Forgotten />
+        </>
+      )}
+    </Page>
+  );
+}

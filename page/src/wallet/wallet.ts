@@ -1,0 +1,57 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page's end of the line to the wallet's worker.
+import { useSyncExternalStore } from "react";
+import { ProgramError } from "../channel/channel";
+import type { AnswerOf, FromWorker, Name, RequestOf, Standing } from "./protocol";
+
+const worker = new Worker("worker.js");
+const pending = new Map<number, { resolve: (answer: never) => void; reject: (error: ProgramError) => void }>();
+const listeners = new Set<() => void>();
+let requests = 0;
+let standing: Standing | null = null;
+
+function take(message: FromWorker): void {
+  if ("standing" in message) {
+    standing = message.standing;
+    for (const listener of listeners) listener();
+    return;
+  }
+  const asked = pending.get(message.number);
+  pending.delete(message.number);
+  if ("failure" in message) asked?.reject(new ProgramError(message.failure));
+  else asked?.resolve(message.answer as never);
+}
+
+worker.onmessage = ({ data }: MessageEvent<FromWorker>) => take(data);
+worker.onerror = () => {
+  const advice = "reload the page; it needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode";
+  take({ standing: { kind: "stopped", failure: { what: "the wallet does not start in this browser", advice } } });
+};
+
+/** Rejects with a ProgramError. What the request has changed is shown before it resolves. */
+export function ask<Each extends Name>(name: Each, request: RequestOf<Each>): Promise<AnswerOf<Each>> {
+  const number = (requests += 1);
+  worker.postMessage({ number, name, request });
+  return new Promise((resolve, reject) => pending.set(number, { resolve, reject }));
+}
+
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
+}
+
+/** Null until the worker has looked for a wallet. */
+export const useStanding = (): Standing | null => useSyncExternalStore(subscribe, () => standing);
+
+/** Lets the wallet ask its servers anew after a sleep, or on another network. */
+export function wakeWithPage(): void {
+  const wake = (): void => void ask("wake", { isVisible: !document.hidden });
+  document.addEventListener("visibilitychange", wake);
+  addEventListener("online", wake);
+  if (document.hidden) wake();
+}
+
+/** Asks the browser not to delete the wallet when space is short. Only a page with TLS can ask, and the browser may refuse. */
+export function askToKeepStorage(): void {
+  if ("storage" in navigator && "persist" in navigator.storage) navigator.storage.persist().catch(() => undefined);
+}

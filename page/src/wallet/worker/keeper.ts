@@ -1,0 +1,203 @@
+// SPDX-License-Identifier: Apache-2.0
+// Drives the module's light wallet, and keeps it in step with the stored record, which several tabs share.
+//
+// What the owner does is stored under a new revision before any request is sent, and only if no other tab has done so in between.
+// Otherwise the tab forgets what it has made, loads the record, and tries again. What a tab learns from servers is stored under
+// the same revision, and the last writer wins: it can be learnt again, so tabs need not contend for each block.
+import { ProgramError } from "../../channel/channel";
+import type { Failure } from "../../protocol";
+import { entriesStep, type Standing, type View } from "../protocol";
+import { fromHex, randomHex, toHex, type Module, type Outgoing, type Turn } from "./module";
+import { post } from "./post";
+import { allRecords, swapRecord, type WalletRecord } from "./records";
+
+/** The view changes with the time, too. */
+const idleMilliseconds = 20_000;
+
+export class Keeper {
+  entries = entriesStep;
+  record: WalletRecord | undefined;
+  private readonly module: Module;
+  private readonly place: Pick<WalletRecord, "network" | "page">;
+  private readonly tell: (standing: Standing) => void;
+  private readonly tabs = new BroadcastChannel("bezant-wallet");
+  /** The open requests, by URL. */
+  private readonly open = new Map<string, { isWaiting: boolean; control: AbortController }>();
+  private queue: Promise<unknown> = Promise.resolve();
+  private timer: ReturnType<typeof setTimeout> | undefined;
+  private damage: Failure | null = null;
+  private storageFailure: Failure | null = null;
+  private isVisible = true;
+  private isSettled = true;
+  private readonly waiters: (() => void)[] = [];
+
+  constructor(module: Module, network: string, page: string, tell: (standing: Standing) => void) {
+    this.module = module;
+    this.place = { network, page };
+    this.tell = tell;
+    this.tabs.onmessage = () => void this.step(() => this.followRecord().catch((error: unknown) => this.noteStorage(error)));
+  }
+
+  /** Runs work on the module after all earlier work, and then lets the wallet take its turn. */
+  step<Value>(work: () => Value | Promise<Value>): Promise<Value> {
+    const done = this.queue.then(async () => {
+      try {
+        return await work();
+      } finally {
+        await this.takeTurn();
+      }
+    });
+    this.queue = done.catch((error: unknown) => {
+      if (!(error instanceof ProgramError)) throw error;
+    });
+    return done;
+  }
+
+  /**
+   * Does what the owner asks for, and stores the outcome. With `needsServer` it first waits until the servers were heard.
+   * `changes` are members of the record, or null to remove it.
+   */
+  async act<Value>(work: () => Value, { needsServer = false, changes = {} }: { needsServer?: boolean; changes?: Partial<WalletRecord> | null } = {}): Promise<Value> {
+    for (;;) {
+      if (needsServer) await this.settled();
+      const outcome = await this.step(async () => {
+        if (await this.followRecord()) return null;
+        const value = work();
+        return (await this.storeAction(changes)) ? { value } : null;
+      });
+      if (outcome) return outcome.value;
+    }
+  }
+
+  /** Waits until each server has told all that it knows, or has failed. One that is up to date is enough. */
+  async settled(): Promise<void> {
+    await this.queue;
+    if (!this.isSettled) await new Promise<void>((done) => this.waiters.push(done));
+  }
+
+  /** Throws unless a wallet is open. */
+  expectWallet(): void {
+    if (!this.record || this.damage) throw new ProgramError({ what: "the wallet is no longer in this browser", advice: "restore it from its words" });
+  }
+
+  /** Asks the module about the open wallet. */
+  ask<Answer>(name: string, request: object): Answer {
+    this.expectWallet();
+    return this.module.ask<Answer>(name, request);
+  }
+
+  /** A hidden tab waits for no news, because all tabs share the six connections that a browser opens to a server. */
+  async wake(isVisible: boolean): Promise<void> {
+    this.isVisible = isVisible;
+    this.cancel((isWaiting) => isVisible || isWaiting);
+    if (!isVisible) return;
+    await this.followRecord().catch((error: unknown) => this.noteStorage(error));
+    if (this.record && !this.damage) this.module.ask("wake");
+  }
+
+  /** Loads the stored record if it has another revision. Returns whether it has. */
+  async followRecord(): Promise<boolean> {
+    const stored = (await allRecords()).find(({ network }) => network === this.place.network);
+    if (stored?.revision === this.record?.revision) return false;
+    this.load(stored);
+    return true;
+  }
+
+  private load(record: WalletRecord | undefined): void {
+    this.cancel(() => true);
+    this.record = record;
+    this.damage = null;
+    try {
+      this.module.ask("load", record && { file: toHex(record.file), memory: toHex(record.memory) });
+    } catch (error) {
+      if (!(error instanceof ProgramError)) throw error;
+      this.damage = error.failure;
+    }
+  }
+
+  private saved(): WalletRecord {
+    const { file, memory } = this.module.ask<{ file: string; memory: string }>("save");
+    const before = this.record ?? { ...this.place, revision: "", madeAt: Date.now(), areWordsWritten: false };
+    return { ...before, file: fromHex(file), memory: fromHex(memory) };
+  }
+
+  /** If it cannot store, it takes the action back, so that nothing of it is ever sent. */
+  private async storeAction(changes: Partial<WalletRecord> | null): Promise<boolean> {
+    const next = changes && { ...this.saved(), ...changes, revision: randomHex(16) };
+    let isStored = false;
+    try {
+      isStored = await swapRecord(this.place.network, this.record?.revision, next);
+    } finally {
+      if (!isStored) this.load(this.record);
+    }
+    if (!isStored) return false;
+    if (next) this.record = next;
+    else this.load(undefined);
+    this.storageFailure = null;
+    this.tabs.postMessage(null);
+    return true;
+  }
+
+  /** Returns false if it had to load another tab's record. A failure only delays the next start, which learns the news again. */
+  private async storeNews(): Promise<boolean> {
+    const next = this.saved();
+    try {
+      if (!(await swapRecord(next.network, next.revision, next))) return !(await this.followRecord());
+      this.record = next;
+      this.storageFailure = null;
+    } catch (error) {
+      this.noteStorage(error);
+    }
+    return true;
+  }
+
+  private noteStorage(error: unknown): void {
+    if (!(error instanceof ProgramError)) throw error;
+    this.storageFailure = error.failure;
+  }
+
+  private async takeTurn(): Promise<void> {
+    clearTimeout(this.timer);
+    if (!this.record || this.damage) {
+      this.noteSettled(true);
+      return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
+    }
+    const { areWordsWritten } = this.record;
+    const turn = this.module.ask<Turn>("turn");
+    if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
+    for (const request of turn.requests) this.send(request);
+    this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
+    const view = this.module.ask<View>("view", { entries: this.entries });
+    this.noteSettled(turn.isSettled || view.state === "up_to_date");
+    this.tell({ kind: "open", view, areWordsWritten, storageFailure: this.storageFailure });
+  }
+
+  private noteSettled(isSettled: boolean): void {
+    this.isSettled = isSettled;
+    if (isSettled) for (const done of this.waiters.splice(0)) done();
+  }
+
+  private send(request: Outgoing): void {
+    const { url, number, isWaiting } = request;
+    this.cancel((_, other) => other === url);
+    if (isWaiting && !this.isVisible) return;
+    const sent = { isWaiting, control: new AbortController() };
+    this.open.set(url, sent);
+    void post(request, sent.control).then((reply) =>
+      this.step(() => {
+        if (this.open.get(url) !== sent) return;
+        this.open.delete(url);
+        if (typeof reply === "string") this.module.ask("failed", { number, why: reply });
+        else this.module.takeReply(number, reply);
+      }),
+    );
+  }
+
+  private cancel(isMeant: (isWaiting: boolean, url: string) => boolean): void {
+    for (const [url, { isWaiting, control }] of this.open) {
+      if (!isMeant(isWaiting, url)) continue;
+      this.open.delete(url);
+      control.abort();
+    }
+  }
+}

@@ -1,0 +1,65 @@
+// SPDX-License-Identifier: Apache-2.0
+// The wallet's WebAssembly module, which has all cryptography and all knowledge of the ledger.
+import { ProgramError } from "../../channel/channel";
+import type { Failure } from "../../protocol";
+import { Simulator } from "../../worker/simulator";
+
+/** A request to a server. */
+export interface Outgoing {
+  number: number;
+  url: string;
+  /** In hexadecimal. */
+  body: string;
+  /** The server may hold it until there is news. */
+  isWaiting: boolean;
+}
+
+export interface Turn {
+  requests: Outgoing[];
+  isChanged: boolean;
+  /** Each server has told all that it knows, or has failed. */
+  isSettled: boolean;
+  /** Milliseconds since 1970. */
+  nextAt: number | null;
+}
+
+const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
+export const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => digits[byte]).join("");
+export const fromHex = (text: string): Uint8Array<ArrayBuffer> =>
+  Uint8Array.from({ length: text.length / 2 }, (_, index) => parseInt(text.slice(2 * index, 2 * index + 2), 16));
+export const randomHex = (bytes: number): string => toHex(crypto.getRandomValues(new Uint8Array(bytes)));
+
+export class Module {
+  private readonly instance: Simulator;
+
+  private constructor(instance: Simulator) {
+    this.instance = instance;
+  }
+
+  static async start(): Promise<Module> {
+    const response = await fetch("wallet.wasm").catch(() => null);
+    if (!response?.ok) throw new ProgramError({ what: "the wallet has not loaded", advice: "check your network, and reload the page" });
+    return new Module(await Simulator.start(await WebAssembly.compile(await response.arrayBuffer())));
+  }
+
+  /** Throws a ProgramError if the module refuses, and another error if it has stopped. */
+  ask<Answer>(name: string, request: object = {}): Answer {
+    return this.answer(`/${name}?now=${Date.now()}`, JSON.stringify(request)) as Answer;
+  }
+
+  takeReply(number: number, reply: Uint8Array): void {
+    this.answer(`/answered?now=${Date.now()}&number=${number}`, reply);
+  }
+
+  private answer(target: string, body: string | Uint8Array): unknown {
+    let reply;
+    try {
+      reply = this.instance.answer(target, body);
+    } catch (error) {
+      throw new Error(String(error).replace(/.*The simulation (stopped: )?/, ""));
+    }
+    const answer: unknown = JSON.parse(new TextDecoder().decode(reply.body));
+    if (reply.status !== 200) throw new ProgramError(answer as Failure, reply.status);
+    return answer;
+  }
+}

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the browser keeps of a wallet: one record in IndexedDB for each network (docs/phone.md, "What is stored").
+import { ProgramError } from "../../channel/channel";
+
+export interface WalletRecord {
+  /** The fingerprint of the network, which is the record's key. */
+  network: string;
+  /** Drawn anew whenever the owner changes something. News from servers do not change it. */
+  revision: string;
+  /** The URL of the page that made the wallet, and when, in milliseconds since 1970. */
+  page: string;
+  madeAt: number;
+  areWordsWritten: boolean;
+  /** The wallet file and the light wallet file of docs/formats.md. */
+  file: Uint8Array;
+  memory: Uint8Array;
+}
+
+const database = { name: "bezant-wallet", version: 1, store: "wallets" };
+
+function storageError(error: unknown): ProgramError {
+  const name = error instanceof Error ? error.name : "";
+  if (name === "VersionError") return new ProgramError({ what: "a later version of this page has stored the wallet", advice: "ask for an update of the server" });
+  if (name === "QuotaExceededError") return new ProgramError({ what: "the browser's storage is full, so the wallet cannot save or pay", advice: "free some space" });
+  return new ProgramError({ what: "the browser refuses storage, so the wallet cannot save or pay", advice: "allow this site to store data, and use no private tab" });
+}
+
+function connect(): Promise<IDBDatabase> {
+  return new Promise((resolve, reject) => {
+    const opening = indexedDB.open(database.name, database.version);
+    opening.onupgradeneeded = () => opening.result.createObjectStore(database.store, { keyPath: "network" });
+    opening.onsuccess = () => resolve(opening.result);
+    opening.onerror = () => reject(opening.error ?? new Error());
+  });
+}
+
+/**
+ * Reads all records, lets `change` write, and gives what it has read once all is on the disk. Each transaction has a connection of
+ * its own, so it does not matter that a browser closes those of a sleeping page.
+ */
+async function transact(mode: IDBTransactionMode, change?: (records: WalletRecord[], store: IDBObjectStore) => void): Promise<WalletRecord[]> {
+  let connection: IDBDatabase | undefined;
+  try {
+    connection = await connect();
+    const transaction = connection.transaction(database.store, mode, { durability: "strict" });
+    const store = transaction.objectStore(database.store);
+    const reading = store.getAll() as IDBRequest<WalletRecord[]>;
+    reading.onsuccess = () => change?.(reading.result, store);
+    return await new Promise((resolve, reject) => {
+      transaction.oncomplete = () => resolve(reading.result);
+      transaction.onabort = () => reject(transaction.error ?? new Error());
+    });
+  } catch (error) {
+    throw storageError(error);
+  } finally {
+    connection?.close();
+  }
+}
+
+export const allRecords = (): Promise<WalletRecord[]> => transact("readonly");
+
+/** Replaces or removes the record of a network if it has this revision; undefined expects no record. Returns whether it had. */
+export async function swapRecord(network: string, revision: string | undefined, next: WalletRecord | null): Promise<boolean> {
+  const isExpected = (records: WalletRecord[]): boolean => records.find((each) => each.network === network)?.revision === revision;
+  return isExpected(
+    await transact("readwrite", (records, store) => {
+      if (!isExpected(records)) return;
+      if (next) store.put(next);
+      else store.delete(network);
+    }),
+  );
+}

@@ -1,0 +1,82 @@
+// SPDX-License-Identifier: Apache-2.0
+// Finds the wallet that the page's address means, and answers the page's requests about it.
+import { ProgramError } from "../../channel/channel";
+import type { AnswerOf, Name, Opened, Payee, RequestOf, Standing } from "../protocol";
+import { Keeper } from "./keeper";
+import { randomHex, toHex, type Module } from "./module";
+import { post } from "./post";
+import { allRecords } from "./records";
+
+/** A link, and the request with which a wallet asks its server for the network. */
+interface Link extends Payee {
+  server: string;
+  network: string;
+  url: string;
+  body: string;
+}
+
+export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
+
+/** Gives what the module needs to join the network of a link. */
+async function askForNetwork(text: string, link: Link): Promise<{ link: string; reply: string }> {
+  const reply = await post(link);
+  if (typeof reply !== "string") return { link: text, reply: toHex(reply) };
+  throw new ProgramError({ what: `${link.server} does not answer (${reply})`, advice: "check the connection, and try again" });
+}
+
+/** Gives the network of the wallet that is stored for a link. Without a network in the link, it is the newest of this page. */
+async function storedNetwork({ network, server }: Link): Promise<string | undefined> {
+  const records = (await allRecords()).sort((one, other) => other.madeAt - one.madeAt);
+  return records.find((record) => (network ? record.network === network : record.page === server))?.network;
+}
+
+function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object>): Answers {
+  const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
+  const reading = <Answer>(name: Name) => (request: object) => keeper.step(() => keeper.ask<Answer>(name, request));
+  const acting = <Answer>(name: Name, needsServer = false) => (request: object) => keeper.act(() => keeper.ask<Answer>(name, request), { needsServer });
+  return {
+    async create(request) {
+      const network = await joining();
+      return keeper.act(() => {
+        if (keeper.record) throw new ProgramError({ what: "another tab has made a wallet", advice: "use that one" });
+        return module.ask("create", { ...request, ...network, ...lock(), entropy: randomHex(16) });
+      });
+    },
+    async restore(request) {
+      const network = keeper.record ? {} : await joining();
+      return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
+    },
+    async quote(order) {
+      await keeper.settled();
+      return keeper.step(() => keeper.ask("quote", order));
+    },
+    confirmWords: () => keeper.act(() => (keeper.expectWallet(), null), { changes: { areWordsWritten: true } }),
+    remove: () => keeper.act(() => null, { changes: null }),
+    showEntries: ({ entries }) => keeper.step(() => ((keeper.entries = entries), null)),
+    wake: ({ isVisible }) => keeper.step(() => keeper.wake(isVisible).then(() => null)),
+    words: reading("words"),
+    invite: reading("invite"),
+    payee: reading("payee"),
+    unlock: acting("unlock"),
+    addServer: acting("addServer"),
+    removeServer: acting("removeServer"),
+    receive: acting("receive"),
+    pay: acting("pay", true),
+    giveUp: acting("giveUp", true),
+  };
+}
+
+/** A stored wallet opens without its server. The name of the network is then empty, and the view has it. */
+export async function openSession(module: Module, text: string, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
+  const link = module.ask<Link>("link", { link: text });
+  const stored = await storedNetwork(link);
+  const { network, name } = stored ? { network: stored, name: "" } : module.ask<{ network: string; name: string }>("network", await askForNetwork(text, link));
+  const keeper = new Keeper(module, network, link.server, tell);
+  await keeper.step(() => keeper.followRecord());
+  const joining = async (): Promise<object> => {
+    const asked = await askForNetwork(text, link);
+    if (module.ask<{ network: string }>("network", asked).network === network) return asked;
+    throw new ProgramError({ what: `${link.server} now serves another network`, advice: "ask for its invitation" });
+  };
+  return { opened: { ...link, network, name }, answers: answersOf(module, keeper, joining) };
+}

@@ -1,0 +1,31 @@
+// SPDX-License-Identifier: Apache-2.0
+// The script of the wallet's worker. The module runs here, so that a password or a long chain does not freeze the page.
+import { ProgramError } from "../../channel/channel";
+import type { FromWorker, RequestOf, ToWorker } from "../protocol";
+import { Module } from "./module";
+import { openSession, type Answers } from "./session";
+
+const send = (message: FromWorker): void => postMessage(message);
+let answers: Answers | undefined;
+
+/** After a bug the module's memory cannot be trusted, so nothing more is stored or sent. */
+function stop(error: unknown): void {
+  const failure = { what: `the wallet has stopped (${String(error)})`, advice: "reload the page; if that does not help, report this as a bug in Bezant" };
+  send({ standing: { kind: "stopped", failure } });
+  close();
+}
+
+async function answer({ name, request }: ToWorker): Promise<unknown> {
+  if (name !== "open") return answers?.[name](request as never);
+  const session = await openSession(await Module.start(), (request as RequestOf<"open">).link, (standing) => send({ standing }));
+  answers = session.answers;
+  return session.opened;
+}
+
+onmessage = ({ data }: MessageEvent<ToWorker>) => {
+  answer(data).then(
+    (value) => send({ number: data.number, answer: value }),
+    (error: unknown) => (error instanceof ProgramError ? send({ number: data.number, failure: error.failure }) : stop(error)),
+  );
+};
+addEventListener("unhandledrejection", ({ reason }) => stop(reason));

@@ -1,0 +1,118 @@
+// SPDX-License-Identifier: Apache-2.0
+// Hands each request of page/src/wallet/worker to its function, and drives the light wallet.
+#include "web/module/wallet.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "class/items.hpp"
+#include "web/module/module.hpp"
+#include "web/target.hpp"
+
+namespace bezant::web::wallet {
+
+OpenWallet& Call::wallet() const {
+    CHECK(open, "the page opens a wallet before it asks about one");
+    return *open;
+}
+
+namespace {
+
+/// Returns what the driver must do next. A wallet that has heard all locks itself.
+Answer take_turn(const Call& call) {
+    light::LightWallet& light = call.light();
+    json::array requests;
+    for (const light::Outgoing& request : light.requests(call.now)) {
+        requests.push_back({{"number", request.number},
+                            {"url", request.server + std::string{light::request_path}},
+                            {"body", to_hex(request.body)},
+                            {"isWaiting", request.is_waiting}});
+    }
+    if (light.is_settled()) light.lock();
+    const auto next = light.next_request_at();
+    return json::value{{"requests", std::move(requests)},
+                       {"isChanged", light.take_changed()},
+                       {"isSettled", light.is_settled()},
+                       {"nextAt", next ? json::value(next->microseconds / 1'000) : json::value()}};
+}
+
+Answer note_failure(const Call& call) {
+    call.light().failed(number_in(call.request, "number").value_or(0), call.text("why"), call.now);
+    return {};
+}
+
+Answer wake(const Call& call) {
+    call.light().wake();
+    return {};
+}
+
+Answer add_server(const Call& call) {
+    const auto link = light::link_from_text(call.text("link"));
+    if (!link) return unexpected{link.error()};
+    if (const auto added = call.light().add_server(*link); !added) return unexpected{added.error()};
+    return {};
+}
+
+Answer remove_server(const Call& call) {
+    call.light().remove_server(call.text("url"));
+    return {};
+}
+
+Answer invite(const Call& call) {
+    return json::value(to_text(call.light().invitation(call.text("server"))));
+}
+
+struct Route {
+    std::string_view path;
+    Answer (*answer)(const Call&);
+};
+constexpr auto routes = std::to_array<Route>({
+    {"/link", read_link},
+    {"/network", read_network},
+    {"/create", create},
+    {"/restore", restore},
+    {"/load", load},
+    {"/save", save},
+    {"/unlock", unlock},
+    {"/words", show_words},
+    {"/turn", take_turn},
+    {"/failed", note_failure},
+    {"/wake", wake},
+    {"/view", view},
+    {"/addServer", add_server},
+    {"/removeServer", remove_server},
+    {"/invite", invite},
+    {"/receive", receive},
+    {"/payee", read_payee},
+    {"/quote", quote},
+    {"/pay", pay},
+    {"/giveUp", give_up},
+});
+
+}  // namespace
+
+}  // namespace bezant::web::wallet
+
+namespace bezant::web {
+
+// Each target has the parameter `now`, in milliseconds since 1970. The body of "/answered" is a
+// server's reply; the others are JSON.
+Reply module_reply(std::string_view target, std::string_view body) {
+    static std::optional<wallet::OpenWallet> open;
+    const std::string_view path = path_of(target);
+    const auto now = static_cast<std::int64_t>(number_of(target, "now"));
+    const json::value request = path == "/answered" ? json::value() : json_or_null(body);
+    const wallet::Call call{.open = open, .request = request, .now = Time{} + milliseconds(now)};
+    if (path == "/answered") {
+        call.light().answered(number_of(target, "number"), as_bytes(body), call.now);
+        return {.body = "null"};
+    }
+    const auto route = std::ranges::find(wallet::routes, path, &wallet::Route::path);
+    CHECK(route != wallet::routes.end(), "the page makes only known requests");
+    const wallet::Answer answer = route->answer(call);
+    return answer ? Reply{.body = json_text(*answer)} : failure_reply(400, answer.error());
+}
+
+bool advance_module() { return false; }
+
+}  // namespace bezant::web

@@ -1,0 +1,67 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "core/keys/wallet_file.hpp"
+#include "core/light/light_wallet.hpp"
+#include "core/text/json.hpp"
+
+namespace bezant::web::wallet {
+
+// The module of the wallet on a phone. page/src/wallet/protocol.ts has its requests and answers.
+// Amounts travel as text, because a number of JavaScript cannot hold them all.
+
+/// A wallet file and the light wallet of its keys.
+struct OpenWallet {
+    OpenWallet(keys::WalletFile opened, light::Memory memory, keys::Keyring keyring)
+        : file(std::move(opened)), light(std::move(memory), std::move(keyring)) {}
+
+    keys::WalletFile file;  ///< its keys may be older than those of `light`
+    light::LightWallet light;
+};
+
+/// One request of the page.
+struct Call {
+    std::optional<OpenWallet>& open;
+    const json::value& request;
+    Time now;
+
+    /// A wallet must be open.
+    [[nodiscard]] OpenWallet& wallet() const;
+    [[nodiscard]] light::LightWallet& light() const { return wallet().light; }
+    [[nodiscard]] const Parameters& parameters() const { return light().memory().parameters; }
+    [[nodiscard]] std::string text(std::string_view name) const { return text_in(request, name); }
+};
+using Answer = Result<json::value>;
+
+// Making a wallet, and using its password (wallet_keys.cpp).
+
+[[nodiscard]] Answer read_link(const Call& call);
+[[nodiscard]] Answer read_network(const Call& call);
+[[nodiscard]] Answer create(const Call& call);
+/// Opens the wallet of some words, unlocked. If theirs is open already, only its password changes.
+[[nodiscard]] Answer restore(const Call& call);
+[[nodiscard]] Answer load(const Call& call);
+[[nodiscard]] Answer save(const Call& call);
+[[nodiscard]] Answer unlock(const Call& call);
+[[nodiscard]] Answer show_words(const Call& call);
+
+// Receiving and paying (wallet_paying.cpp).
+
+[[nodiscard]] Answer receive(const Call& call);
+[[nodiscard]] Answer read_payee(const Call& call);
+[[nodiscard]] Answer quote(const Call& call);
+[[nodiscard]] Answer pay(const Call& call);
+[[nodiscard]] Answer give_up(const Call& call);
+
+// What the page shows (wallet_view.cpp).
+
+[[nodiscard]] Answer view(const Call& call);
+/// Returns an `Entry` of the history. The payment must concern the wallet.
+[[nodiscard]] json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment);
+
+}  // namespace bezant::web::wallet

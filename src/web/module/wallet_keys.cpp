@@ -1,0 +1,168 @@
+// SPDX-License-Identifier: Apache-2.0
+// How the wallet on a phone is made, restored, stored and unlocked.
+#include "class/items.hpp"
+#include "core/crypto/mnemonic.hpp"
+#include "web/module/wallet.hpp"
+
+namespace bezant::web::wallet {
+
+namespace {
+
+/// Three passes over 64 MiB, as in the second choice of RFC 9106, section 4, but with one lane.
+/// A browser on a phone may refuse the 256 MiB of seal_cost_default.
+constexpr SealCost phone_seal_cost{3, 65'536};
+
+/// Returns bytes that the page has drawn at random.
+template <class Fixed>
+Fixed drawn(const Call& call, std::string_view name) {
+    const auto bytes = fixed_from_hex<Fixed>(call.text(name));
+    CHECK(bytes, "the page draws the random bytes of a request");
+    return *bytes;
+}
+
+Bytes hex_member(const Call& call, std::string_view name) {
+    return bytes_in(member_of(call.request, name));
+}
+
+Result<light::Network> network_of(const Call& call) {
+    const auto link = light::link_from_text(call.text("link"));
+    if (!link) return unexpected{link.error()};
+    return light::network_in_reply(*link, hex_member(call, "reply"));
+}
+
+Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
+                                     const keys::Keyring& keyring,
+                                     const keys::WalletSecret& secret) {
+    if (call.text("password").empty())
+        return unexpected{input_error("the password is empty", "choose one")};
+    const SealLock lock{.cost = phone_seal_cost,
+                        .salt = drawn<SealSalt>(call, "salt"),
+                        .nonce = drawn<SealNonce>(call, "nonce")};
+    auto file = keys::make_wallet_file(genesis, keyring, secret, call.text("password"), lock);
+    if (!file) return unexpected{environment_error(std::string{to_text(file.error())})};
+    return *std::move(file);
+}
+
+/// Opens the unlocked wallet of a secret on the network of the request's link.
+Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge age) {
+    const auto network = network_of(call);
+    if (!network) return unexpected{network.error()};
+    keys::Keyring keyring{{.coin_type = keys::coin_type_of(network->parameters.address_prefix)}};
+    CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
+    auto file = sealed_file(call, network->parameters.genesis_hash, keyring, secret);
+    if (!file) return unexpected{file.error()};
+    light::Memory memory = light::new_memory(*network, keyring, age);
+    memory.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
+    call.open.emplace(*std::move(file), std::move(memory), std::move(keyring));
+    return {};
+}
+
+/// Keeps the notes and the idempotency keys, which the words alone do not restore.
+Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
+    if (!call.light().unlock(secret.seed())) {
+        return unexpected{input_error("these are the words of another wallet",
+                                      "to use that one here, first remove this wallet")};
+    }
+    auto file = sealed_file(call, call.wallet().file.genesis, call.light().keyring(), secret);
+    if (!file) return unexpected{file.error()};
+    call.wallet().file = *std::move(file);
+    return {};
+}
+
+Error damaged_record() {
+    return input_error("the wallet in this browser is damaged, or of a later version",
+                       "remove it, and restore it from its words");
+}
+
+Result<keys::WalletSecret> opened_secret(const Call& call) {
+    auto secret = keys::open_secret(call.wallet().file, call.text("password"));
+    if (secret) return *std::move(secret);
+    if (secret.error() == keys::SecretError::wrong_password_or_altered)
+        return unexpected{input_error("the password is wrong", "try again")};
+    return unexpected{environment_error(std::string{to_text(secret.error())})};
+}
+
+json::value words_of(const keys::WalletSecret& secret) {
+    return {{"words", as_text(mnemonic_phrase(secret.entropy))},
+            {"hasPassphrase", !secret.passphrase.empty()}};
+}
+
+}  // namespace
+
+Answer read_link(const Call& call) {
+    const auto link = light::link_from_text(call.text("link"));
+    if (!link) return unexpected{link.error()};
+    return json::value{{"server", link->server},
+                       {"network", link->network},
+                       {"address", link->address},
+                       {"amount", link->amount ? to_text(*link->amount) : ""},
+                       {"note", link->note},
+                       {"url", link->server + std::string{light::request_path}},
+                       {"body", to_hex(light::network_request(*link))}};
+}
+
+Answer read_network(const Call& call) {
+    const auto network = network_of(call);
+    if (!network) return unexpected{network.error()};
+    return json::value{{"name", network->parameters.name},
+                       {"network", light::fingerprint_of(network->parameters.genesis_hash)}};
+}
+
+Answer create(const Call& call) {
+    using Entropy = FixedBytes<struct EntropyTag, 16>;
+    const keys::WalletSecret secret{.entropy = secret_copy(drawn<Entropy>(call, "entropy").view()),
+                                    .passphrase = {}};
+    if (auto joined = join(call, secret, light::KeyAge::fresh); !joined) return joined;
+    call.light().lock();
+    return words_of(secret);
+}
+
+Answer restore(const Call& call) {
+    auto entropy = mnemonic_entropy(call.text("words"));
+    if (!entropy) return unexpected{input_error(entropy.error().text)};
+    const std::string passphrase = call.text("passphrase");
+    if (passphrase.size() > keys::passphrase_bytes_max || !is_mnemonic_passphrase(passphrase)) {
+        return unexpected{input_error("no wallet has this passphrase",
+                                      "it has at most 128 characters, all of ASCII")};
+    }
+    const keys::WalletSecret secret{.entropy = *std::move(entropy),
+                                    .passphrase = secret_copy(as_bytes(passphrase))};
+    return call.open ? replace_password(call, secret) : join(call, secret, light::KeyAge::used);
+}
+
+// Without a file it only closes the wallet that is open.
+Answer load(const Call& call) {
+    call.open.reset();
+    if (member_of(call.request, "file").is_null()) return {};
+    auto file = keys::wallet_file_from_bytes(hex_member(call, "file"));
+    auto memory = light::memory_from_bytes(hex_member(call, "memory"));
+    if (!file || !memory || !file->secret || file->genesis != memory->parameters.genesis_hash)
+        return unexpected{damaged_record()};
+    const std::vector<PublicKey>& receiving = file->keys.front().keys;
+    if (receiving.empty() || public_key_hash(receiving.front()) != memory->first_owner)
+        return unexpected{damaged_record()};
+    call.open.emplace(*file, *std::move(memory), file->keyring());
+    return {};
+}
+
+Answer save(const Call& call) {
+    keys::WalletFile& file = call.wallet().file;
+    file.keys = call.light().keyring().keys();
+    return json::value{{"file", to_hex(encoded(file))},
+                       {"memory", to_hex(encoded(call.light().memory()))}};
+}
+
+Answer unlock(const Call& call) {
+    const auto secret = opened_secret(call);
+    if (!secret) return unexpected{secret.error()};
+    if (!call.light().unlock(secret->seed())) return unexpected{damaged_record()};
+    return {};
+}
+
+Answer show_words(const Call& call) {
+    const auto secret = opened_secret(call);
+    if (!secret) return unexpected{secret.error()};
+    return words_of(*secret);
+}
+
+}  // namespace bezant::web::wallet

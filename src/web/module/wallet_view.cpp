@@ -1,0 +1,104 @@
+// SPDX-License-Identifier: Apache-2.0
+// What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
+#include <algorithm>
+
+#include "class/items.hpp"
+#include "core/ledger/address.hpp"
+#include "web/module/wallet.hpp"
+
+namespace bezant::web::wallet {
+
+namespace {
+
+std::string text_unless_zero(Amount amount) { return amount == Amount{} ? "" : to_text(amount); }
+
+/// Returns the first payee of an outgoing payment, or else the wallet's first address that it pays.
+std::string paid_address(const light::LightWallet& light, const PaymentFacts& payment,
+                         bool is_outgoing) {
+    const std::vector<Output>& outputs = payment.transaction.outputs;
+    const auto paid = std::ranges::find_if(outputs, [&](const Output& output) {
+        return is_ours(output, light.keyring()) != is_outgoing;
+    });
+    if (paid == outputs.end()) return {};
+    return address_of(paid->owner, light.memory().parameters.address_prefix);
+}
+
+/// The change of own payments counts: it comes from confirmed coins, and can be spent.
+json::value balance_json(const WalletBalance& balance) {
+    Amount own = balance.spendable;
+    add(own, balance.waiting_change);
+    return {{"own", to_text(own)},
+            {"incoming", text_unless_zero(balance.waiting_incoming)},
+            {"immature", text_unless_zero(balance.immature)}};
+}
+
+json::array servers_json(const light::LightWallet& light, Time now) {
+    const std::vector<std::string> level = light.level_servers(now);
+    json::array servers;
+    for (const light::KnownServer& server : light.memory().servers)
+        servers.push_back(
+            {{"url", server.url}, {"isLevel", std::ranges::count(level, server.url) > 0}});
+    return servers;
+}
+
+json::array problems_json(const light::LightWallet& light, Time now) {
+    json::array problems;
+    for (const light::Problem& problem : light.problems(now))
+        problems.push_back({{"kind", to_text(problem.kind)}, {"text", problem.text}});
+    return problems;
+}
+
+json::array history_json(const light::LightWallet& light, std::uint64_t count) {
+    json::array history;
+    light.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
+        history.push_back(entry_of(light, *payment));
+        return history.size() < count;
+    });
+    return history;
+}
+
+}  // namespace
+
+json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment) {
+    const auto item = light.books().item_of(&payment);
+    CHECK(item, "the payments of a history concern the wallet");
+    const WalletPayment& meaning = item->payment;
+    const bool is_outgoing = meaning.sent > meaning.received;
+    const Amount amount = is_outgoing ? Amount{meaning.sent.value - meaning.received.value}
+                                      : Amount{meaning.received.value - meaning.sent.value};
+    return {{"id", to_hex_reversed(payment.id.view())},
+            {"isOutgoing", is_outgoing},
+            {"isReward", meaning.kind == PaymentKind::coinbase},
+            {"status", to_text(item->status)},
+            {"isDelivered", light.is_delivered(payment.id)},
+            {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
+            {"fee", text_unless_zero(meaning.fee)},
+            {"address", paid_address(light, payment, is_outgoing)},
+            {"note", light.note_of(payment)},
+            {"time", item->time},
+            {"confirmations", item->confirmations},
+            {"height", item->block ? json::value(item->block->height.value) : json::value()}};
+}
+
+Answer view(const Call& call) {
+    const light::LightWallet& light = call.light();
+    const light::Progress progress = light.progress();
+    const std::uint64_t entries = number_in(call.request, "entries").value_or(0);
+    json::array history = history_json(light, entries + 1);
+    const bool has_older = history.size() > entries;
+    if (has_older) history.pop_back();
+    return json::value{{"name", call.parameters().name},
+                       {"state", to_text(light.state(call.now))},
+                       {"problems", problems_json(light, call.now)},
+                       {"progress",
+                        {{"start", light.memory().chain.start().value},
+                         {"checked", progress.checked.value},
+                         {"scanned", progress.scanned.value},
+                         {"target", progress.target.value}}},
+                       {"balance", balance_json(light.books().balance())},
+                       {"servers", servers_json(light, call.now)},
+                       {"history", std::move(history)},
+                       {"hasOlder", has_older}};
+}
+
+}  // namespace bezant::web::wallet
