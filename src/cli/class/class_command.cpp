@@ -1,7 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // `bezant class`: the teacher's program.
 #include <fmt/format.h>
-#include <sys/resource.h>
 
 #include <CLI/CLI.hpp>
 #include <boost/asio/co_spawn.hpp>
@@ -21,6 +20,7 @@
 #include "system/http/as_result.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/http/http_server.hpp"
+#include "system/http/listen.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -42,15 +42,6 @@ struct ClassOptions {
     std::string rooms;
     RoomLimits limits;
 };
-
-/// Some systems allow only 256 open files unless a program asks for more.
-void allow_many_connections() {
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
-    files.rlim_cur =
-        std::max(files.rlim_cur, std::min<rlim_t>(files.rlim_max, 2 * phone_connections_max));
-    setrlimit(RLIMIT_NOFILE, &files);
-}
 
 void print_invitation(const ClassOptions& options, ClassServer& server,
                       const NetworkAddress& listening, const std::vector<std::string>& addresses) {
@@ -74,7 +65,7 @@ void print_invitation(const ClassOptions& options, ClassServer& server,
 Result<std::unique_ptr<system::HttpServer>> listen_for_class(
     boost::asio::io_context& loop, std::unique_ptr<system::HttpService> service,
     const NetworkAddress& address) {
-    allow_many_connections();
+    system::allow_open_files(2 * phone_connections_max);  // some systems begin with 256
     auto server = system::HttpServer::start(loop, std::move(service),
                                             {.addresses = {address},
                                              .allow_remote = true,

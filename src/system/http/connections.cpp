@@ -20,12 +20,26 @@ void say_farewell(Connections::Stream& connection, std::string_view bytes) {
 }  // namespace
 
 Connections::Entry* Connections::find(const Stream& connection) {
-    const auto found = std::ranges::find(all_, &connection, &Entry::stream);
-    return found == all_.end() ? nullptr : &*found;
+    // A connection that is in use is near the end.
+    const auto found = std::ranges::find(all_.rbegin(), all_.rend(), &connection, &Entry::stream);
+    return found == all_.rend() ? nullptr : &*found;
 }
 
 void Connections::remove(Stream& connection) {
+    set_held_bytes(connection, 0);
     std::erase_if(all_, [&](const Entry& entry) { return entry.stream == &connection; });
+}
+
+void Connections::note_request(Stream& connection) {
+    const auto found = std::ranges::find(all_, &connection, &Entry::stream);
+    if (found != all_.end()) std::rotate(found, found + 1, all_.end());
+}
+
+void Connections::set_held_bytes(Stream& connection, std::size_t bytes) {
+    Entry* const entry = find(connection);
+    if (entry == nullptr) return;
+    held_bytes_ = held_bytes_ - entry->held_bytes + bytes;
+    entry->held_bytes = bytes;
 }
 
 void Connections::set_authorized(Stream& connection) {
@@ -36,9 +50,12 @@ void Connections::set_farewell(Stream& connection, std::string_view bytes) {
     if (Entry* const entry = find(connection)) entry->farewell = bytes;
 }
 
-bool Connections::evict_unauthorized() {
-    const auto found = std::ranges::find(all_, false, &Entry::is_authorized);
+bool Connections::evict_unauthorized(std::size_t held_bytes_min) {
+    const auto found = std::ranges::find_if(all_, [&](const Entry& entry) {
+        return !entry.is_authorized && entry.held_bytes >= held_bytes_min;
+    });
     if (found == all_.end()) return false;
+    held_bytes_ -= found->held_bytes;
     found->stream->close();
     all_.erase(found);
     return true;

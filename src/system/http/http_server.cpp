@@ -29,6 +29,8 @@ using Tcp = asio::ip::tcp;
 /// Buffer for what a client sends ahead of its answers: the head of the next request, and pipelined
 /// requests. More stays in the socket.
 constexpr std::size_t read_ahead_bytes = 65'536;
+/// Most requests fit into so many bytes, and so take one call of the system.
+constexpr std::size_t first_read_bytes = 4'096;
 
 /// After the last answer, the server goes on reading for this long and ignores what it reads. If it
 /// closed the socket at once, the system could discard the answer before the client has read it.
@@ -53,7 +55,9 @@ RequestHead head_of(const http::request_header<>& head) {
         .host = field_of(head, http::field::host),
         .origin = field_of(head, http::field::origin),
         .authorization = field_of(head, http::field::authorization),
-        .is_http_1_0 = head.version() == 10};
+        .is_http_1_0 = head.version() == 10,
+        .if_none_match = field_of(head, http::field::if_none_match),
+        .takes_gzip = accepts_gzip(head[http::field::accept_encoding])};
 }
 
 /// The form in which a request must be answered.
@@ -88,7 +92,8 @@ Message message_of(HttpResponse response, const AnswerForm& form) {
     message.set(http::field::date, http_date());
     message.set(http::field::cache_control, "no-store");
     message.set("X-Content-Type-Options", "nosniff");
-    if (response.status != 204) message.set(http::field::content_type, response.content_type);
+    const bool has_content = response.status != 204 && response.status != 304;
+    if (has_content) message.set(http::field::content_type, response.content_type);
     if (!response.allow.empty()) message.set(http::field::allow, response.allow);
     if (response.asks_for_authorization)
         message.set(http::field::www_authenticate, "Basic realm=\"bezant\"");
@@ -102,7 +107,7 @@ Message message_of(HttpResponse response, const AnswerForm& form) {
             message.body() = unpacked(message.body());
         }
     }
-    if (response.status != 204) message.prepare_payload();
+    if (has_content) message.prepare_payload();
     return message;
 }
 
@@ -157,6 +162,7 @@ class HttpServer::State::Session {
 public:
     Session(State& server, Tcp::socket socket) : server_(server), stream_(std::move(socket)) {
         server_.connections.add(stream_);
+        buffer_.reserve(first_read_bytes);
     }
     Session(const Session&) = delete;
     Session& operator=(const Session&) = delete;
@@ -197,6 +203,7 @@ private:
             co_await answer_unreadable(error);
             co_return false;
         }
+        server_.connections.note_request(stream_);
         AnswerForm form{.version = parser.get().version(),
                         .has_body = !is_head(parser.get()),
                         .takes_gzip = accepts_gzip(parser.get()[http::field::accept_encoding])};
@@ -222,11 +229,46 @@ private:
             co_return false;
         }
         form.keep_alive = parser.keep_alive();
-        const RequestHead head = head_of(parser.get());
-        HttpResponse response = co_await server_.service->answer(head, parser.get().body());
-        if (server_.stopped) co_return false;
-        const bool sent = co_await send(std::move(response), form);
+        const bool sent = co_await answer(parser, form);
         co_return sent&& form.keep_alive;
+    }
+
+    /// Returns false if the answer could not be sent.
+    asio::awaitable<bool> answer(const Parser& parser, AnswerForm form) {
+        const RequestHead head = head_of(parser.get());
+        auto watched = watch_for_hang_up(head);
+        HttpResponse response = co_await server_.service->answer(head, parser.get().body());
+        beast::error_code ignored;
+        if (watched) stream_.socket().cancel(ignored);
+        watched.reset();
+        if (server_.stopped) co_return false;
+        hold(parser.get().body().size() + response.body.size());
+        const bool sent = co_await send(std::move(response), form);
+        hold(0);
+        co_return sent;
+    }
+
+    /// Tells the service of a hang-up as long as the result exists. The socket must be cancelled
+    /// before that ends, because it is the buffer.
+    std::shared_ptr<char> watch_for_hang_up(const RequestHead& head) {
+        if (!server_.options.reports_hang_ups) return nullptr;
+        auto byte = std::make_shared<char>();
+        stream_.socket().async_receive(
+            asio::buffer(byte.get(), 1), Tcp::socket::message_peek,
+            [this, &head, watched = std::weak_ptr{byte}](const beast::error_code&, std::size_t) {
+                if (!watched.expired() && !server_.stopped) server_.service->hung_up(head);
+            });
+        return byte;
+    }
+
+    /// Notes the memory of this connection's bodies, and keeps that of all within its limit.
+    void hold(std::size_t bytes) {
+        const HttpServerOptions& limits = server_.options;
+        Connections& all = server_.connections;
+        all.set_held_bytes(stream_, bytes);
+        while (all.held_bytes() > limits.held_bytes_max) {
+            if (!all.evict_unauthorized(limits.held_bytes_max / limits.connections_max)) return;
+        }
     }
 
     [[nodiscard]] Host client() const {
@@ -285,6 +327,8 @@ private:
     /// does not arrive or is too long.
     asio::awaitable<bool> read_body(Parser& parser) {
         stream_.expires_after(wait_of(server_.options.body_wait_max));
+        hold(parser.chunked() ? server_.options.body_bytes_max
+                              : parser.content_length().value_or(0));
         if (parser.get().version() >= 11 &&
             beast::iequals(parser.get()[http::field::expect], "100-continue")) {
             const bool sent = co_await send_continue();

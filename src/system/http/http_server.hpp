@@ -22,13 +22,17 @@ struct HttpServerOptions {
     /// encrypted.
     bool allow_remote = false;
 
-    /// Maximum number of connections. A new one beyond it replaces the oldest that is not
-    /// authorized. If there is none, the new one gets status 503 and is closed.
+    /// Maximum number of connections. A new one beyond it replaces the one that is not authorized
+    /// and whose last request is oldest. If there is none, the new one gets status 503 and is
+    /// closed.
     std::size_t connections_max = 64;
     /// Maximum size of a request's target and headers together; beyond it, the answer is 431.
     std::size_t head_bytes_max = 16'384;
     /// Maximum size of a request's body; beyond it, the answer is 413.
     std::size_t body_bytes_max = 1'048'576;
+    /// Maximum size of all bodies that are being received, answered or sent. Beyond it, those
+    /// connections are closed that hold more than an equal share, in the same order.
+    std::size_t held_bytes_max = SIZE_MAX;
     /// Maximum time from the start of a connection, or from the last answer on it, until the head
     /// of the next request has arrived.
     Duration head_wait_max = seconds(30);
@@ -38,6 +42,8 @@ struct HttpServerOptions {
     Duration answer_wait_max = seconds(60);
     /// Is told of a wrong password, at most once a minute, with the number of all so far.
     std::function<void(const Host&, std::uint64_t)> guessed{};
+    /// Whether `HttpService::hung_up` is called.
+    bool reports_hang_ups = false;
 };
 
 /// Answers HTTP requests on an event loop.

@@ -26,6 +26,8 @@ struct RequestHead {
     std::optional<std::string_view> origin{};
     std::optional<std::string_view> authorization{};
     bool is_http_1_0 = false;  ///< such a request needs no `Host` header (RFC 9112, section 3.2)
+    std::optional<std::string_view> if_none_match{};
+    bool takes_gzip = false;  ///< if not, the server unpacks an answer that is packed
 };
 
 struct HttpResponse {
@@ -65,6 +67,10 @@ public:
     /// until the answer is there.
     [[nodiscard]] virtual boost::asio::awaitable<HttpResponse> answer(const RequestHead& head,
                                                                       std::string_view body) = 0;
+
+    /// With `HttpServerOptions::reports_hang_ups`: the connection has ended, or its client has sent
+    /// more, while `answer` waits with this head.
+    virtual void hung_up(const RequestHead& /*head*/) {}
 
     /// Whether this request, which `refuse` has let pass, makes the connection a WebSocket.
     [[nodiscard]] virtual bool is_upgrade(const UpgradeRequest& /*request*/) const { return false; }

@@ -1,6 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "system/http/listen.hpp"
 
+#include <sys/resource.h>
+
+#include <algorithm>
 #include <boost/asio/ip/v6_only.hpp>
 
 #include "system/http/endpoint.hpp"
@@ -35,6 +38,15 @@ Result<std::unique_ptr<tcp::acceptor>> listen_in_clear(boost::asio::io_context& 
     auto acceptor = open_acceptor(loop.get_executor(), address, DualStack::system_default);
     if (!acceptor) return unexpected{std::move(acceptor.error())};
     return std::make_unique<tcp::acceptor>(*std::move(acceptor));
+}
+
+std::size_t allow_open_files(std::size_t wanted) {
+    rlimit files{};
+    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return 0;
+    const rlim_t before = files.rlim_cur;
+    files.rlim_cur = std::max(before, std::min<rlim_t>(files.rlim_max, wanted));
+    return std::min<rlim_t>(setrlimit(RLIMIT_NOFILE, &files) == 0 ? files.rlim_cur : before,
+                            wanted);
 }
 
 bool has_ipv6() {
