@@ -361,6 +361,28 @@ void Database::scan_back(Family family, ByteView prefix, ByteView end,
     if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
 }
 
+// One cursor serves all ranges. Its bound keeps it from stepping over the deleted keys behind one.
+std::vector<Bytes> Database::first_keys(Family family, std::span<const Range> ranges) const {
+    std::vector<Bytes> keys(ranges.size());
+    if (ranges.empty() || handle_->of(family) == nullptr) return keys;
+    rocksdb::ReadOptions options = handle_->reading();
+    options.prefix_same_as_start = true;
+    rocksdb::Slice end = slice(ranges.front().end);
+    options.iterate_upper_bound = &end;
+    const std::unique_ptr<rocksdb::Iterator> cursor{
+        handle_->database->NewIterator(options, handle_->of(family))};
+    for (std::size_t i = 0; i < ranges.size(); ++i) {
+        end = slice(ranges[i].end);
+        cursor->Seek(slice(ranges[i].first));
+        const rocksdb::Status status = handle_->checked(cursor->status());
+        if (!status.ok()) end_program(handle_->options, handle_->error_of(status));
+        if (!cursor->Valid()) continue;
+        const ByteView key = view(cursor->key());
+        keys[i].assign(key.begin(), key.end());
+    }
+    return keys;
+}
+
 Result<void> Database::copy_to(const std::string& folder, std::span<const Family> left_out) const {
     rocksdb::Checkpoint* made = nullptr;
     rocksdb::Status status = rocksdb::Checkpoint::Create(handle_->database.get(), &made);

@@ -8,6 +8,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "core/base/bytes.hpp"
 #include "core/base/result.hpp"
@@ -101,6 +102,14 @@ public:
     /// address.
     void scan_back(Family family, ByteView prefix, ByteView end,
                    const std::function<bool(ByteView key, ByteView value)>& visit) const;
+    /// The keys from `first` up to, but not including, `end`.
+    struct Range {
+        Bytes first;
+        Bytes end;
+    };
+    /// Returns the first key of each range; an empty one if it has none. In `address_index` the
+    /// keys of a range must begin with the same address.
+    [[nodiscard]] std::vector<Bytes> first_keys(Family family, std::span<const Range> ranges) const;
 
     /// Reads every record of every family and the tables' indices. Returns an error for the first
     /// that cannot be read.

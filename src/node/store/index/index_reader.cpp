@@ -72,6 +72,20 @@ std::vector<HistoryLine> IndexReader::history(
     return lines;
 }
 
+std::vector<std::optional<TransactionLocation>> IndexReader::next_entries(
+    std::span<const PublicKeyHash> owners, const TransactionLocation& from) const {
+    std::vector<Database::Range> ranges;
+    ranges.reserve(owners.size());
+    for (const PublicKeyHash& owner : owners)
+        ranges.push_back({.first = history_key(owner, from), .end = end_of(history_prefix(owner))});
+    const std::vector<Bytes> keys = database_.first_keys(Family::address_index, ranges);
+    std::vector<std::optional<TransactionLocation>> locations(keys.size());
+    for (std::size_t i = 0; i < keys.size(); ++i) {
+        if (!keys[i].empty()) locations[i] = intact(database_, location_from_key(keys[i]));
+    }
+    return locations;
+}
+
 std::vector<SpentCoin> IndexReader::coins(
     const PublicKeyHash& owner, std::size_t count,
     const std::optional<std::pair<Height, OutPoint>>& after) const {

@@ -43,6 +43,9 @@ public:
     [[nodiscard]] std::vector<HistoryLine> history(
         const PublicKeyHash& owner, std::size_t count,
         const std::optional<TransactionLocation>& before = {}) const;
+    /// Returns for each address the location of its first entry at or after `from`, if it has one.
+    [[nodiscard]] std::vector<std::optional<TransactionLocation>> next_entries(
+        std::span<const PublicKeyHash> owners, const TransactionLocation& from) const;
 
     /// Returns up to `count` unspent coins, those of the highest block first. With `after`, only
     /// coins that follow this one in that order; its height is that of the block that created it.

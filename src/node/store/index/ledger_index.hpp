@@ -35,6 +35,8 @@ public:
     [[nodiscard]] std::optional<Height> height() const;
 
     [[nodiscard]] IndexReader reader() const { return IndexReader{ledger_.database()}; }
+    /// The store whose blocks the locations refer to.
+    [[nodiscard]] const StoredLedger& ledger() const { return ledger_; }
 
     void disconnect(const ChainStep& step, Database::Batch& batch) override;
     void connect(const ChainStep& step, Database::Batch& batch) override;
