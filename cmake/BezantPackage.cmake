@@ -18,6 +18,9 @@ set(headers CLI boost/version.hpp expat.h fmt openssl rocksdb sodium.h spdlog sq
 if(mimalloc_FOUND)
   list(APPEND headers mimalloc.h)
 endif()
+if(qrcodegencpp_FOUND)
+  list(APPEND headers qrcodegen)
+endif()
 list(TRANSFORM headers PREPEND /usr/include/)
 foreach(name vector stddef.h)  # the standard library and the compiler
   find_file(path_of_${name} ${name} PATHS ${CMAKE_CXX_IMPLICIT_INCLUDE_DIRECTORIES} NO_DEFAULT_PATH NO_CACHE)

@@ -23,7 +23,7 @@ bezant_take_functions_of_layers(bezant_simulate_view)
 if(BEZANT_NODES)
   bezant_sources(sources ${cli} common simulate site view up/fleet up/live)
   list(REMOVE_ITEM sources ${cli}/simulate_main.cpp ${cli}/without_view.cpp)
-  set(node_layers bezant_live bezant_fidelity)
+  set(node_layers bezant_live bezant_serving bezant_fidelity bezant_qr_codes)
 else()
   file(GLOB sources CONFIGURE_DEPENDS ${cli}/main.cpp ${cli}/sweep/*.cpp ${cli}/class/*.cpp ${cli}/class/rooms/*.cpp
        ${cli}/lab/*.cpp ${cli}/man/*.cpp)

@@ -115,7 +115,8 @@ class Sources(Installation):
         named = set(re.search(r"apt-get satisfy '(.*)'", last_line)[1].split(", "))
         libraries = {name for name in portable.ask_tools("packages_of run").split() if name.startswith("lib")}
         self.assertIn("libsodium-dev", named)
-        self.assertLessEqual(libraries - named, {"librocksdb-dev", "libspdlog-dev", "libmimalloc-dev"}, "only the program's")
+        of_program = {"librocksdb-dev", "libspdlog-dev", "libmimalloc-dev", "libqrcodegencpp-dev"}
+        self.assertLessEqual(libraries - named, of_program)
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@
 #include "cli/node/miner_key_warning.hpp"
 #include "cli/node/node_options.hpp"
 #include "cli/node/service_manager.hpp"
+#include "cli/node/wallet_serving.hpp"
 #include "node/log.hpp"
 #include "node/node.hpp"
 #include "node/rpc/client/address_file.hpp"
@@ -180,18 +181,36 @@ Result<ChosenNetwork> apply_settings(CLI::App& app, NodeFlags& flags) {
     return network_named(flags.network);
 }
 
+/// What the flags say of the node's servers.
+struct ServerOptions {
+    std::optional<rpc::HttpServerOptions> rpc;
+    rpc::AccessRules access;
+    std::optional<stratum::StratumServerOptions> stratum;
+    std::optional<serving::WalletServerOptions> wallets;
+};
+
+Result<ServerOptions> server_options(const NodeFlags& flags, const ChosenNetwork& network) {
+    const auto rpc = rpc_options(flags, network);
+    if (!rpc) return unexpected{rpc.error()};
+    const auto users = rpc_users(flags);
+    if (!users) return unexpected{users.error()};
+    const auto stratum = stratum_options(flags, network);
+    if (!stratum) return unexpected{stratum.error()};
+    const auto wallets = wallet_server_options(flags);
+    if (!wallets) return unexpected{wallets.error()};
+    return ServerOptions{
+        *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, *stratum, *wallets};
+}
+
 ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
     const auto network = apply_settings(app, flags);
     if (!network) return print_failure(network.error());
     auto options = node_options(flags, *network);
     if (!options) return print_failure(options.error());
-    auto rpc = rpc_options(flags, *network);
-    if (!rpc) return print_failure(rpc.error());
-    const auto users = rpc_users(flags);
-    if (!users) return print_failure(users.error());
-    const auto stratum = stratum_options(flags, *network);
-    if (!stratum) return print_failure(stratum.error());
+    auto servers = server_options(flags, *network);
+    if (!servers) return print_failure(servers.error());
+    auto& rpc = servers->rpc;
     if (auto added = add_wallet(flags, *options); !added) return print_failure(added.error());
     const auto log = node::Log::open(log_level(flags), log_file(flags));
     if (!log) return print_failure(log.error());
@@ -210,13 +229,15 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
         (*log)->of(node::LogCategory::chain).warn(weakness_of_asert);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
-    const bool mines = options->mining_threads != 0 || stratum->has_value();
+    const bool mines = options->mining_threads != 0 || servers->stratum.has_value();
     if (mines && !options->participant.payout) miner_key_warning.warn_of_missing_payout();
-    const auto stratum_server = start_stratum(loop, **node, *stratum, **log);
+    const auto stratum_server = start_stratum(loop, **node, servers->stratum, **log);
     if (!stratum_server) return print_failure(stratum_server.error());
-    if (*rpc && *stratum_server) (*rpc)->workers = &(*stratum_server)->workers();
-    const auto service = start_rpc(
-        loop, **node, *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, **log);
+    if (rpc && *stratum_server) rpc->workers = &(*stratum_server)->workers();
+    const auto wallet_server = start_wallet_server(loop, **node, servers->wallets, **log);
+    if (!wallet_server) return print_failure(wallet_server.error());
+    if (rpc) rpc->wallets = wallet_server->get();
+    const auto service = start_rpc(loop, **node, rpc, servers->access, **log);
     if (!service) return print_failure(service.error());
     if (*service) address_file = std::make_unique<rpc::AddressFile>(std::move((*service)->address));
     stop_on_signal(stop_signals, **node);

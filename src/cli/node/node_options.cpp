@@ -262,6 +262,16 @@ void add_stratum_flags(CLI::App& app, NodeFlags& flags) {
         ->check(allow_number(1e-10, 1e18));
 }
 
+void add_serving_flags(CLI::App& app, NodeFlags& flags) {
+    const auto option = option_adder(app, "Light wallets");
+    option("--serve-wallets", flags.serve_wallets, "ADDRESS",
+           "Serve wallets of phones and terminals at this address, such as 0.0.0.0:7434, and print "
+           "their invitation. Needs --index. Nothing is encrypted");
+    option("--wallets-url", flags.wallets_url, "URL",
+           "Invite wallets to this URL, at which a proxy passes their requests on (default: the "
+           "address of --serve-wallets)");
+}
+
 void add_log_flags(CLI::App& app, NodeFlags& flags) {
     constexpr const char* group = "Log, record and process";
     const auto option = option_adder(app, group);
@@ -382,6 +392,7 @@ void add_node_flags(CLI::App& app, NodeFlags& flags) {
     add_mining_flags(app, flags);
     add_rpc_flags(app, flags);
     add_stratum_flags(app, flags);
+    add_serving_flags(app, flags);
     add_log_flags(app, flags);
 }
 

@@ -47,6 +47,8 @@ struct NodeFlags {
     std::vector<std::string> stratum_listen;
     bool stratum_allow_remote = false;
     double stratum_difficulty = 0;
+    std::string serve_wallets;
+    std::string wallets_url;
     std::string log_level = "info";
     std::string log_file;
     std::string record_file;

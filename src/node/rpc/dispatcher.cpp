@@ -172,8 +172,8 @@ Dispatcher::Task<Answer> Dispatcher::run(const Method& method, const json::value
     const auto arguments = bind_arguments(method.parameters, named ? *named : given);
     if (!arguments) co_return unexpected{arguments.error()};
     afterwards.warning = arguments->warning();
-    const Call call{node_,   *arguments, statistics_, afterwards,
-                    mining_, watch_,     workers_,    is_version_1};
+    const Call call{node_,  *arguments, statistics_,  afterwards, mining_,
+                    watch_, workers_,   is_version_1, wallets_};
     if (const auto* at_once = std::get_if<SyncFunction>(&method.run)) co_return (*at_once)(call);
     co_return co_await std::get<AsyncFunction>(method.run)(call);
 }

@@ -18,11 +18,16 @@ namespace bezant::rpc {
 /// reading it.
 class Dispatcher {
 public:
-    /// `statistics` and `workers` must outlive the dispatcher. So must the node, unless `close` is
-    /// called before the node is destroyed.
+    /// `statistics`, `workers` and `wallets` must outlive the dispatcher. So must the node, unless
+    /// `close` is called before the node is destroyed.
     Dispatcher(node::RunningNode& node, Statistics& statistics,
-               const stratum::WorkerBook* workers = nullptr)
-        : node_(node), statistics_(statistics), workers_(workers), mining_(node), watch_(node) {}
+               const stratum::WorkerBook* workers = nullptr, const ServedWallets* wallets = nullptr)
+        : node_(node),
+          statistics_(statistics),
+          workers_(workers),
+          wallets_(wallets),
+          mining_(node),
+          watch_(node) {}
 
     struct Reply {
         std::optional<std::string> text;  ///< JSON; nothing if the request had only notifications
@@ -59,6 +64,7 @@ private:
     node::RunningNode& node_;
     Statistics& statistics_;
     const stratum::WorkerBook* workers_;
+    const ServedWallets* wallets_;
     WorkSources mining_;
     TipWatch watch_;
 };

@@ -12,6 +12,7 @@
 #include "core/text/json.hpp"
 #include "node/rpc/parameter.hpp"
 #include "node/rpc/rpc_error.hpp"
+#include "node/rpc/served_wallets.hpp"
 #include "node/rpc/statistics.hpp"
 #include "node/rpc/template_source.hpp"
 #include "node/rpc/tip_watch.hpp"
@@ -46,6 +47,7 @@ struct Call {
     const stratum::WorkerBook* workers;  ///< of the Stratum server; null if there is none
     /// The call has the form of JSON-RPC 1, which programs written for bitcoind use.
     bool is_version_1 = false;
+    const ServedWallets* wallets = nullptr;  ///< null if the node serves none
 };
 
 using Answer = Result<json::value, RpcError>;

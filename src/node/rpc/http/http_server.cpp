@@ -10,9 +10,10 @@ Result<std::unique_ptr<system::HttpServer>> serve_node(boost::asio::io_context& 
                                                        const AccessRules& access,
                                                        const HttpServerOptions& options) {
     CHECK(!access.cookie.empty(), "a server has a cookie");
-    return system::HttpServer::start(
-        loop, std::make_unique<HttpService>(node, access, options.workers, options.events),
-        options);
+    return system::HttpServer::start(loop,
+                                     std::make_unique<HttpService>(node, access, options.workers,
+                                                                   options.events, options.wallets),
+                                     options);
 }
 
 }  // namespace bezant::rpc

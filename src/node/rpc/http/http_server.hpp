@@ -19,6 +19,8 @@ struct HttpServerOptions : system::HttpServerOptions {
     EventLimits events;
     /// The workers of the Stratum server; null if there is none. They must outlive the server.
     const stratum::WorkerBook* workers = nullptr;
+    /// The server of light wallets; null if there is none. It must outlive this server.
+    const ServedWallets* wallets = nullptr;
 };
 
 /// Starts to answer HTTP requests to a node, on the event loop of the node's thread. The node must

@@ -76,14 +76,16 @@ bool is_read_only(std::string_view target) {
 }  // namespace
 
 HttpService::HttpService(node::RunningNode& node, const AccessRules& access,
-                         const stratum::WorkerBook* workers, const EventLimits& events)
+                         const stratum::WorkerBook* workers, const EventLimits& events,
+                         const ServedWallets* wallets)
     : node_(node),
       hosts_(access.hosts),
       authorization_(system::basic_authorization(access.cookie)),
       users_(access.users),
       workers_(workers),
+      wallets_(wallets),
       event_limits_(events),
-      dispatcher_(node, statistics_, workers),
+      dispatcher_(node, statistics_, workers, wallets),
       feed_(std::make_shared<EventFeed>(node)),
       traffic_(node, statistics_) {}
 
@@ -170,7 +172,7 @@ HttpResponse HttpService::read(std::string_view target) const {
     }
     if (target == "/metrics")
         return {.content_type = "text/plain; version=0.0.4; charset=utf-8",
-                .body = metrics_text(node_, statistics_, workers_)};
+                .body = metrics_text(node_, statistics_, workers_, wallets_)};
     auto found = answer_rest(node_, target);
     if (!found) return refusal(found.error());
     return {.content_type = found->content_type, .body = std::move(found->body)};

@@ -43,10 +43,11 @@ struct EventLimits {
 /// Decides what each HTTP request to a node is answered.
 class HttpService final : public system::HttpService {
 public:
-    /// `workers` must outlive the service. So must the node, unless `close` is called before the
-    /// node is destroyed.
+    /// `workers` and `wallets` must outlive the service. So must the node, unless `close` is called
+    /// before the node is destroyed.
     HttpService(node::RunningNode& node, const AccessRules& access,
-                const stratum::WorkerBook* workers = nullptr, const EventLimits& events = {});
+                const stratum::WorkerBook* workers = nullptr, const EventLimits& events = {},
+                const ServedWallets* wallets = nullptr);
 
     [[nodiscard]] std::optional<HttpResponse> refuse(const RequestHead& head) const override;
 
@@ -77,6 +78,7 @@ private:
     std::string authorization_;
     std::vector<RpcUser> users_;
     const stratum::WorkerBook* workers_;
+    const ServedWallets* wallets_;
     EventLimits event_limits_;
     Statistics statistics_;
     Dispatcher dispatcher_;

@@ -107,10 +107,19 @@ void add_workers(Page& page, const stratum::WorkerBook& book, Time now) {
                     fmt::format(R"({{worker="{}"}})", name));
 }
 
+void add_served_wallets(Page& page, const ServedWallets::Counts& counts) {
+    page.gauge("light_connections", "Connections of light wallets.", counts.connections);
+    page.gauge("light_waiting", "Light wallets that wait for news.", counts.waiting);
+    page.begin("light_requests_total", "counter",
+               "Turns that light wallets asked for, by outcome.");
+    page.sample(counts.answered, R"({outcome="answered"})");
+    page.sample(counts.busy, R"({outcome="busy"})");
+}
+
 }  // namespace
 
 std::string metrics_text(node::RunningNode& node, const Statistics& statistics,
-                         const stratum::WorkerBook* workers) {
+                         const stratum::WorkerBook* workers, const ServedWallets* wallets) {
     Page page;
     add_chain(page, node);
     add_state(page, node.status().state);
@@ -118,6 +127,7 @@ std::string metrics_text(node::RunningNode& node, const Statistics& statistics,
     add_work(page, node);
     add_calls(page, statistics);
     if (workers != nullptr) add_workers(page, *workers, node.now());
+    if (wallets != nullptr) add_served_wallets(page, wallets->counts());
     return std::move(page).text();
 }
 

@@ -32,6 +32,15 @@ Answer get_rpc_info(const Call& call) {
     return json::object{{"calls", std::move(calls)}};
 }
 
+Answer get_invitation(const Call& call) {
+    if (call.wallets == nullptr)
+        return fail(ErrorCode::miscellaneous,
+                    "this node serves no wallets: start it with --index --serve-wallets ADDRESS");
+    const std::vector<std::string> links = call.wallets->invitations();
+    return json::object{{"invitation", links.front()},
+                        {"others", json::array(links.begin() + 1, links.end())}};
+}
+
 Answer discover(const Call& call) { return open_rpc_document(call.node.about().version); }
 
 }  // namespace
@@ -72,6 +81,15 @@ std::vector<Method> control_methods() {
          {},
          "",
          get_rpc_info},
+        {"getinvitation",
+         group,
+         "Returns a link that invites light wallets to this node, with a recent checkpoint",
+         {},
+         "An object: `invitation`, and `others`, a list of the same link with this machine's other "
+         "addresses.",
+         {{ErrorCode::miscellaneous, "the node was started without `--serve-wallets`"}},
+         "",
+         get_invitation},
         {"rpc.discover",
          group,
          "Describes all methods in a form for programs",

@@ -1,0 +1,44 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/node/qr_code.hpp"
+
+#include <fmt/format.h>
+
+#ifdef BEZANT_QR_CODES
+#include <array>
+#include <qrcodegen.hpp>
+#endif
+
+namespace bezant::cli {
+
+#ifdef BEZANT_QR_CODES
+
+std::string qr_code_text(const std::string& link, const report::TextStyle& style) {
+    constexpr int margin = 4;  // of light modules, which scanners need
+    const auto code = qrcodegen::QrCode::encodeText(link.c_str(), qrcodegen::QrCode::Ecc::LOW);
+    const int end = code.getSize() + margin;
+    if (!style.unicode || static_cast<int>(style.columns) < end + margin)
+        return fmt::format("Its QR code needs a terminal with UTF-8 and {} columns.\n",
+                           end + margin);
+    // A character has two modules, and is inked where they are light. Colours 231 and 16 are white
+    // and black in every theme.
+    constexpr std::array<std::string_view, 4> by_dark_halves{"█", "▄", "▀", " "};
+    std::string text;
+    for (int y = -margin; y < end; y += 2) {
+        if (style.colour) text += "\x1b[38;5;231;48;5;16m";
+        for (int x = -margin; x < end; ++x)
+            text += by_dark_halves.at((code.getModule(x, y) ? 1U : 0U) +
+                                      (code.getModule(x, y + 1) ? 2U : 0U));
+        text += style.colour ? "\x1b[0m\n" : "\n";
+    }
+    return text;
+}
+
+#else
+
+std::string qr_code_text(const std::string& /*link*/, const report::TextStyle& /*style*/) {
+    return "This program was built without qrcodegen, so it draws no QR code.\n";
+}
+
+#endif
+
+}  // namespace bezant::cli

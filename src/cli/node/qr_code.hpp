@@ -1,0 +1,15 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+
+#include "study/report/text_style.hpp"
+
+namespace bezant::cli {
+
+/// Returns lines that show a link as a QR code in a terminal, or one line that says why there is
+/// none. With colour the code is black on white, whatever the terminal's background. Without, it
+/// suits a dark one.
+[[nodiscard]] std::string qr_code_text(const std::string& link, const report::TextStyle& style);
+
+}  // namespace bezant::cli

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/node/wallet_serving.hpp"
+
+#include <fmt/format.h>
+#include <spdlog/logger.h>
+#include <unistd.h>
+
+#include <cstdio>
+
+#include "cli/class/own_addresses.hpp"
+#include "cli/common/terminal.hpp"
+#include "cli/node/qr_code.hpp"
+#include "cli/node/wallet_page.hpp"
+#include "cli/view/flag_address.hpp"
+#include "core/light/link.hpp"
+#include "system/http/listen.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+/// Returns how many files the node may have open at once without its wallets.
+std::size_t files_of_node(const NodeFlags& flags) {
+    constexpr std::size_t others = 64;  // logs, the store's writes, listening sockets, dials
+    const std::size_t handshakes =
+        std::max(node::InboundLimits{}.handshakes_max, flags.inbound_per_group + 4);
+    const bool has_stratum = flags.stratum || !flags.stratum_listen.empty();
+    return static_cast<std::size_t>(store::DatabaseOptions{}.open_files_max) + flags.inbound +
+           handshakes + flags.outbound + flags.connect.size() +
+           system::HttpServerOptions{}.connections_max + (has_stratum ? stratum::clients_max : 0) +
+           others;
+}
+
+Result<std::size_t> room_for_wallets(const NodeFlags& flags) {
+    constexpr std::size_t connections_min = 16;
+    const std::size_t own = files_of_node(flags);
+    const std::size_t allowed = system::allow_open_files(own + serving::connections_max);
+    if (allowed >= own + connections_min) return allowed - own;
+    return unexpected{environment_error(
+        fmt::format("--serve-wallets: this process may open {} files, and the node needs {} of "
+                    "them for its store and peers",
+                    allowed, own),
+        fmt::format("allow {} files, with 'ulimit -n' or LimitNOFILE",
+                    own + serving::connections_max))};
+}
+
+Result<std::string> public_url(const std::string& text) {
+    const auto link = light::link_from_text(text);
+    if (link && !link->server.empty() && text.contains("://") &&
+        text.find_first_of("#?") == std::string::npos)
+        return link->server;
+    return unexpected{usage_error(fmt::format("--wallets-url: {} is not the URL of a server", text),
+                                  "write it as https://pay.example.org")};
+}
+
+std::vector<std::string> own_urls(const NetworkAddress& listening) {
+    std::vector<std::string> urls = web_addresses(listening);
+    if (urls.empty()) urls = web_addresses({ipv4_host(127, 0, 0, 1), listening.port});
+    for (std::string& url : urls) url.pop_back();
+    return urls;
+}
+
+/// A node goes on even if nobody reads its output.
+void print_wallet_invitation(const std::vector<std::string>& links) {
+    std::string text = fmt::format("Invitation for wallets: {}\n", links.front());
+    if (isatty(STDOUT_FILENO) == 1)
+        text += qr_code_text(links.front(), output_style(Colour::automatic));
+    for (std::size_t i = 1; i < links.size(); ++i)
+        text += fmt::format("On another network of this machine: {}\n", links[i]);
+    (void)std::fputs(text.c_str(), stdout);
+    (void)std::fflush(stdout);
+}
+
+}  // namespace
+
+Result<std::optional<serving::WalletServerOptions>> wallet_server_options(const NodeFlags& flags) {
+    if (flags.serve_wallets.empty()) {
+        if (flags.wallets_url.empty()) return std::nullopt;
+        return unexpected{usage_error("--wallets-url: this node serves no wallets",
+                                      "add --serve-wallets with the address that the proxy calls")};
+    }
+    if (!flags.index) {
+        return unexpected{usage_error("--serve-wallets needs the index of addresses",
+                                      "add --index, or index = true in the configuration")};
+    }
+    const auto address = flag_address("--serve-wallets", flags.serve_wallets);
+    if (!address) return unexpected{address.error()};
+    serving::WalletServerOptions options{.address = *address, .urls = own_urls};
+    if (!flags.wallets_url.empty()) {
+        const auto url = public_url(flags.wallets_url);
+        if (!url) return unexpected{url.error()};
+        options.urls = [url = *url](const NetworkAddress&) { return std::vector{url}; };
+    }
+    const auto room = room_for_wallets(flags);
+    if (!room) return unexpected{room.error()};
+    options.connections_max = *room;
+    return options;
+}
+
+Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
+    boost::asio::io_context& loop, node::RunningNode& node,
+    std::optional<serving::WalletServerOptions> options, const node::Log& log) {
+    if (!options) return nullptr;
+    spdlog::logger& lines = log.of(node::LogCategory::wallet);
+    if (auto files = read_wallet_page()) {
+        options->files = *std::move(files);
+    } else {
+        lines.warn("only wallets in a terminal are served, and none in a browser: {}; {}",
+                   files.error().what, files.error().advice);
+    }
+    if (options->connections_max < serving::connections_max) {
+        lines.warn(
+            "the limit of open files leaves room for {} wallets at once; for {}, raise it by {}",
+            options->connections_max, serving::connections_max,
+            serving::connections_max - options->connections_max);
+    }
+    auto server = serving::WalletServer::start(loop, node, *options);
+    if (!server) {
+        return unexpected{
+            environment_error(server.error().what, "choose another address with --serve-wallets")};
+    }
+    const std::vector<std::string> links = (*server)->invitations();
+    lines.info("serving wallets at {}; invitation: {}", to_text((*server)->address()),
+               links.front());
+    print_wallet_invitation(links);
+    return *std::move(server);
+}
+
+}  // namespace bezant::cli

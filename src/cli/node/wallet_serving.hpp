@@ -1,0 +1,22 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <memory>
+#include <optional>
+
+#include "cli/node/node_options.hpp"
+#include "node/serving/wallet_server.hpp"
+
+namespace bezant::cli {
+
+/// The options of the server for light wallets; nothing without --serve-wallets. It raises the
+/// limit of open files, and leaves the wallets only those that the rest of the node does not need.
+[[nodiscard]] Result<std::optional<serving::WalletServerOptions>> wallet_server_options(
+    const NodeFlags& flags);
+
+/// Starts the server, and prints and logs its invitation. Null without options.
+[[nodiscard]] Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
+    boost::asio::io_context& loop, node::RunningNode& node,
+    std::optional<serving::WalletServerOptions> options, const node::Log& log);
+
+}  // namespace bezant::cli

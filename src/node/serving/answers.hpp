@@ -1,0 +1,53 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <optional>
+
+#include "core/light/messages.hpp"
+#include "node/running_node.hpp"
+#include "node/serving/payment_prover.hpp"
+#include "node/serving/pool_index.hpp"
+
+namespace bezant::serving {
+
+/// Answers the questions of light wallets from a node's best chain, index and mempool, at once.
+class Answers {
+public:
+    /// The node must keep an index. Both must exist whenever something is asked.
+    Answers(node::RunningNode& node, PoolIndex& pool_index);
+
+    /// Ignores `GetStatus::seen`.
+    [[nodiscard]] light::Reply answer(const light::Request& request);
+    /// Whether the node is fetching many blocks, so that its answers would be old.
+    [[nodiscard]] bool is_catching_up() const { return participant_.is_catching_up(); }
+
+    /// Returns the checkpoint `light::checkpoint_depth` below the tip, or that of genesis.
+    [[nodiscard]] light::Checkpoint recent_checkpoint() const;
+
+private:
+    [[nodiscard]] light::Reply reply_to(const light::GetNetwork& question) const;
+    [[nodiscard]] light::Reply reply_to(const light::GetStatus& question);
+    [[nodiscard]] light::Reply reply_to(const light::GetHeaders& question) const;
+    [[nodiscard]] light::Reply reply_to(const light::GetPayments& question);
+    [[nodiscard]] light::Reply reply_to(const light::Submit& question);
+
+    [[nodiscard]] bool is_on_chain(const light::BlockName& block) const;
+    [[nodiscard]] light::Checkpoint checkpoint_at(Height height) const;
+    [[nodiscard]] std::uint64_t fee_rate();
+
+    struct Estimate {
+        BlockIndex tip;
+        Time at;
+        std::uint64_t rate = 0;
+    };
+
+    node::RunningNode& node_;
+    // Asking the node for these writes to its disk, which would slow down its initial download.
+    const Participant& participant_;
+    const Archive& archive_;
+    PoolIndex& pool_index_;
+    PaymentProver prover_;
+    std::optional<Estimate> estimate_;
+};
+
+}  // namespace bezant::serving

@@ -1,0 +1,78 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <set>
+#include <span>
+#include <utility>
+#include <vector>
+
+#include "node/lifetime.hpp"
+#include "node/running_node.hpp"
+#include "node/serving/pause.hpp"
+#include "node/serving/pool_index.hpp"
+
+namespace bezant::serving {
+
+/// Listens to a node, keeps the index of its mempool, and wakes the requests whose status may have
+/// changed. A new payment costs a look-up for each of its owners, however many requests wait.
+class NewsWatch final : public node::NodeListener {
+public:
+    class Waiter;
+
+    /// The node must outlive the watch, or its `close`.
+    NewsWatch(const boost::asio::any_io_executor& executor, node::RunningNode& node);
+    ~NewsWatch() override { close(); }
+    void close();
+
+    [[nodiscard]] PoolIndex& pool_index() { return index_; }
+
+    /// Whether a request with so many owners may wait now.
+    [[nodiscard]] bool has_room(std::size_t owners) const;
+    [[nodiscard]] std::size_t waiting() const { return waiters_.size(); }
+
+    void noticed(const Notice& notice, Time now) override;
+    void peer_connected(const node::PeerReport& /*peer*/) override {}
+    void peer_gone(const node::PeerReport& /*peer*/) override {}
+
+private:
+    /// The first bytes of an owner, and who waits for it. Equal bytes cost only a needless turn.
+    using Interest = std::pair<std::size_t, Waiter*>;
+
+    void note_payment(TransactionIndex payment);
+    void look_for_evictions_later();
+
+    node::RunningNode* node_;  ///< null once it is closed
+    const Mempool& pool_;
+    PoolIndex index_;
+    std::set<Waiter*> waiters_;
+    std::set<Interest> interests_;
+    boost::asio::steady_timer timer_;
+    node::Lifetime lifetime_;
+};
+
+/// Learns of news from when it is made: a new tip, a new payment of its owners, or that one of the
+/// `told` payments has left the mempool.
+class NewsWatch::Waiter {
+public:
+    Waiter(NewsWatch& watch, std::span<const PublicKeyHash> owners,
+           std::vector<TransactionId> told);
+    Waiter(const Waiter&) = delete;
+    Waiter& operator=(const Waiter&) = delete;
+    ~Waiter();
+
+    /// Waits until there is news, at most until `end`.
+    [[nodiscard]] node::Task<> wait(Pause& pause, Clock::time_point end);
+
+private:
+    friend class NewsWatch;
+
+    void wake();
+
+    NewsWatch& watch_;
+    std::vector<TransactionId> told_;
+    std::vector<std::set<Interest>::iterator> places_;
+    Pause* pause_ = nullptr;  ///< while it waits
+    bool has_news_ = false;
+};
+
+}  // namespace bezant::serving

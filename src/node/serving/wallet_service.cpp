@@ -1,0 +1,171 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/serving/wallet_service.hpp"
+
+namespace bezant::serving {
+
+namespace {
+
+/// Each kind of question has a line, and one more is for files and all that is malformed.
+constexpr std::size_t other_line = std::variant_size_v<light::Question>;
+
+/// A request for news leaves time for its last turn.
+constexpr Duration news_wait_max = light::wait_max - turn_wait_max;
+constexpr Duration index_poll_interval = milliseconds(100);
+
+/// Estimates the time in which the thread reads a request and writes its answer.
+Duration transfer_time(std::size_t bytes) {
+    constexpr std::size_t bytes_per_microsecond = 500;
+    return microseconds(60 + static_cast<std::int64_t>(bytes / bytes_per_microsecond));
+}
+
+std::string_view path_in(const system::RequestHead& head) {
+    return head.target.substr(0, head.target.find('?'));
+}
+
+std::string body_of(const light::Reply& reply) {
+    const Bytes bytes = encoded(reply);
+    return {bytes.begin(), bytes.end()};
+}
+
+light::Refusal refusal_of(const DecodeError& error) {
+    // A transaction has a version, too, but not in the first byte.
+    const bool is_version = error.reason == DecodeReason::bad_version && error.offset == 0;
+    return {is_version ? light::Refusal::Why::unknown_version : light::Refusal::Why::malformed};
+}
+
+}  // namespace
+
+/// A request that can be abandoned as long as this object exists.
+class WalletService::Visit {
+public:
+    Visit(WalletService& service, const system::RequestHead& head)
+        : service_(service), head_(head), pause_(service.executor_) {
+        service_.visits_.emplace(&head_, &pause_);
+    }
+    Visit(const Visit&) = delete;
+    Visit& operator=(const Visit&) = delete;
+    ~Visit() { service_.visits_.erase(&head_); }
+
+    [[nodiscard]] Pause& pause() { return pause_; }
+
+private:
+    WalletService& service_;
+    const system::RequestHead& head_;
+    Pause pause_;
+};
+
+/// The outcome of a turn: a reply, or what to wait for before the next turn.
+struct WalletService::Draft {
+    std::optional<std::string> reply{};
+    const light::GetStatus* awaits_news = nullptr;  ///< null: it waits for the index
+    std::vector<TransactionId> told{};
+};
+
+WalletService::WalletService(const boost::asio::any_io_executor& executor, node::RunningNode& node,
+                             const WalletFiles& files)
+    : executor_(executor),
+      news_(executor, node),
+      answers_(node, news_.pool_index()),
+      site_(files),
+      share_(executor, other_line + 1) {}
+
+std::optional<system::HttpResponse> WalletService::refuse(const system::RequestHead& head) const {
+    const std::string_view allowed = path_in(head) == light::request_path ? "POST" : "GET";
+    if (head.method == allowed) return std::nullopt;
+    return system::HttpResponse{
+        .status = 405,
+        .body = "this port serves only wallets: POST /light, or GET their page\n",
+        .allow = allowed};
+}
+
+node::Task<system::HttpResponse> WalletService::answer(const system::RequestHead& head,
+                                                       std::string_view body) {
+    Visit visit{*this, head};
+    if (head.method == "GET") co_return co_await answer_file(head, visit.pause());
+    system::HttpResponse response{.content_type = "application/octet-stream",
+                                  .more_headers = {{"Access-Control-Allow-Origin", "*"}}};
+    response.body = co_await answer_request(body, visit.pause());
+    co_return response;
+}
+
+node::Task<bool> WalletService::take_turn(std::size_t line, const ThreadShare::Job& job,
+                                          Pause& pause) {
+    const bool is_done = co_await share_.run(line, job, pause);
+    if (!pause.is_abandoned()) ++(is_done ? counts_.answered : counts_.busy);
+    co_return is_done;
+}
+
+node::Task<system::HttpResponse> WalletService::answer_file(const system::RequestHead& head,
+                                                            Pause& pause) {
+    system::HttpResponse response{.status = 503, .body = "this node is busy: try again later\n"};
+    const ThreadShare::Job job = [&] {
+        response = site_.answer(path_in(head), head);
+        return transfer_time(response.body.size());
+    };
+    co_await take_turn(other_line, job, pause);
+    co_return response;
+}
+
+node::Task<std::string> WalletService::answer_request(std::string_view body, Pause& pause) {
+    const auto asked_at = Clock::now();
+    const auto request = light::request_from_bytes(as_bytes(body));
+    Draft draft;
+    std::optional<NewsWatch::Waiter> waiter;
+    const ThreadShare::Job job = [&] {
+        waiter.reset();
+        draft =
+            request ? draft_for(*request, asked_at) : Draft{body_of(refusal_of(request.error()))};
+        if (draft.awaits_news != nullptr)
+            waiter.emplace(news_, draft.awaits_news->owners, std::move(draft.told));
+        return transfer_time(body.size() + (draft.reply ? draft.reply->size() : 0));
+    };
+    while (true) {
+        const bool is_done =
+            co_await take_turn(request ? request->question.index() : other_line, job, pause);
+        if (!is_done) co_return body_of(light::Refusal{light::Refusal::Why::busy});
+        if (draft.reply) co_return *std::move(draft.reply);
+        if (waiter) {
+            co_await waiter->wait(pause, asked_at + node::real(news_wait_max));
+        } else {
+            co_await pause.until(Clock::now() + node::real(index_poll_interval));
+        }
+    }
+}
+
+WalletService::Draft WalletService::draft_for(const light::Request& request,
+                                              Clock::time_point asked_at) {
+    const light::Reply reply = answers_.answer(request);
+    const Duration waited = node::passed(Clock::now() - asked_at);
+    const auto* refusal = std::get_if<light::Refusal>(&reply);
+    if (refusal != nullptr && refusal->why == light::Refusal::Why::not_ready &&
+        !answers_.is_catching_up() && waited < index_wait_max)
+        return {};
+    const auto* question = std::get_if<light::GetStatus>(&request.question);
+    const auto* status = std::get_if<light::Status>(&reply);
+    if (question == nullptr || status == nullptr || !question->seen ||
+        question->seen->tip != status->tip.hash || waited >= news_wait_max ||
+        !news_.has_room(question->owners.size()))
+        return {.reply = body_of(reply)};
+    std::vector<TransactionId> told;
+    told.reserve(status->waiting.size());
+    for (const Transaction& payment : status->waiting) told.push_back(transaction_id(payment));
+    if (light::digest_of(told) != question->seen->waiting) return {.reply = body_of(reply)};
+    return {.awaits_news = question, .told = std::move(told)};
+}
+
+void WalletService::hung_up(const system::RequestHead& head) {
+    if (const auto found = visits_.find(&head); found != visits_.end()) found->second->abandon();
+}
+
+void WalletService::close() {
+    news_.close();
+    for (const auto& [head, pause] : visits_) pause->abandon();
+}
+
+rpc::ServedWallets::Counts WalletService::counts() const {
+    rpc::ServedWallets::Counts counts = counts_;
+    counts.waiting = news_.waiting();
+    return counts;
+}
+
+}  // namespace bezant::serving

@@ -1,0 +1,54 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <map>
+#include <string>
+
+#include "node/rpc/served_wallets.hpp"
+#include "node/serving/answers.hpp"
+#include "node/serving/news_watch.hpp"
+#include "node/serving/thread_share.hpp"
+#include "node/serving/wallet_site.hpp"
+
+namespace bezant::serving {
+
+/// Decides what each HTTP request at the port for wallets is answered, and when. All work for a
+/// request, whatever it asks, takes a turn of the wallets' share of the thread.
+class WalletService final : public system::HttpService {
+public:
+    /// The node must keep an index, and outlive the service or its `close`.
+    WalletService(const boost::asio::any_io_executor& executor, node::RunningNode& node,
+                  const WalletFiles& files);
+
+    [[nodiscard]] std::optional<system::HttpResponse> refuse(
+        const system::RequestHead& head) const override;
+    [[nodiscard]] node::Task<system::HttpResponse> answer(const system::RequestHead& head,
+                                                          std::string_view body) override;
+    void hung_up(const system::RequestHead& head) override;
+    void close() override;
+
+    [[nodiscard]] const Answers& answers() const { return answers_; }
+    /// Returns all counts but that of the connections.
+    [[nodiscard]] rpc::ServedWallets::Counts counts() const;
+
+private:
+    class Visit;
+    struct Draft;
+
+    [[nodiscard]] node::Task<bool> take_turn(std::size_t line, const ThreadShare::Job& job,
+                                             Pause& pause);
+    [[nodiscard]] node::Task<system::HttpResponse> answer_file(const system::RequestHead& head,
+                                                               Pause& pause);
+    [[nodiscard]] node::Task<std::string> answer_request(std::string_view body, Pause& pause);
+    [[nodiscard]] Draft draft_for(const light::Request& request, Clock::time_point asked_at);
+
+    boost::asio::any_io_executor executor_;
+    NewsWatch news_;
+    Answers answers_;
+    WalletSite site_;
+    ThreadShare share_;
+    std::map<const system::RequestHead*, Pause*> visits_;
+    rpc::ServedWallets::Counts counts_;
+};
+
+}  // namespace bezant::serving

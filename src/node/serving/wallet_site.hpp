@@ -1,0 +1,30 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string_view>
+
+#include "node/serving/wallet_files.hpp"
+#include "system/http/http_service.hpp"
+
+namespace bezant::serving {
+
+/// Answers requests for the files of the phone's wallet. A browser keeps them, and asks each time
+/// whether they are still the same, so it never mixes those of two versions.
+class WalletSite {
+public:
+    explicit WalletSite(const WalletFiles& files);
+
+    /// Returns the file at this path, or status 404. It is unpacked here if the client needs that.
+    [[nodiscard]] system::HttpResponse answer(std::string_view path,
+                                              const system::RequestHead& head) const;
+
+private:
+    struct File {
+        std::string packed;
+        std::string tag;  ///< names the content, in quotes (RFC 9110, section 8.8.3)
+    };
+
+    std::map<std::string, File, std::less<>> files_;
+};
+
+}  // namespace bezant::serving
