@@ -60,7 +60,7 @@ file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/core/crypto
 bezant_compile_alone(${kernels})
 set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
 
-foreach(layer ledger keys participant store node stratum)
+foreach(layer ledger keys participant store node stratum rpc)
   set(also_of_${layer} bezant_test_support)
 endforeach()
 # A participant with an archive of its own is tested on a store as it will be deployed.

@@ -15,6 +15,7 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> block_statistics_methods();
 [[nodiscard]] std::vector<Method> transaction_methods();
 [[nodiscard]] std::vector<Method> raw_payment_methods();
+[[nodiscard]] std::vector<Method> proof_methods();
 [[nodiscard]] std::vector<Method> index_methods();
 [[nodiscard]] std::vector<Method> pool_methods();
 [[nodiscard]] std::vector<Method> fee_methods();
@@ -45,6 +46,7 @@ inline constexpr std::array method_files{chain_methods,
                                          block_statistics_methods,
                                          transaction_methods,
                                          raw_payment_methods,
+                                         proof_methods,
                                          index_methods,
                                          pool_methods,
                                          fee_methods,

@@ -91,6 +91,19 @@ protected:
     IndexOf index{node};
 };
 
+TEST_F(IndexMethods, ASpentPaymentIsProvedOnceTheIndexIsComplete) {
+    node.extend({node.payment(coin_of(payments[1], 0, bob), bob)}, Amount{1'000});
+    index.follow();
+    const std::string asked = "[" + arguments(id(1)) + "]";
+    EXPECT_EQ(caller.error("gettxoutproof", asked), -1);
+    EXPECT_EQ(caller.error("gettxoutproof", "[" + arguments(id(0)) + "]"), 0) << "it is unspent";
+    index.scan();
+    const json::value proof = caller.result("gettxoutproof", asked);
+    EXPECT_EQ(caller.result("verifytxoutproof", arguments(proof.as_string())).at(0).as_string(),
+              id(1));
+    EXPECT_EQ(caller.error("gettxoutproof", "[" + arguments(block_of(0)) + "]"), -5);
+}
+
 TEST_F(IndexMethods, InfoShowsTheProgress) {
     json::object info = caller.object("getindexinfo");
     ASSERT_EQ(info.size(), 2U);
