@@ -11,7 +11,7 @@ import subprocess
 import unittest
 from decimal import Decimal
 
-from support.ledger_reader import double_sha256, read_ledger, sha256, shown
+from support.ledger_reader import double_sha256, merkle_root, read_ledger, sha256, shown
 from support.nodes import Node
 from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, SOURCE, USAGE, ProgramTest, bezant
 
@@ -56,6 +56,33 @@ class ShowTest(ProgramTest):
                 found = self.show(shown(double_sha256(transaction.data)))
                 self.assertEqual((found["txid"], found["height"]), (transaction.id, height))
         self.assert_refused(USAGE, "needs a block or a payment", "show", "run", "Alice", "--bytes")
+
+    def check_path(self, block, position):
+        """Each sibling is the root of the transactions that it is said to cover, and the drawing shows the same."""
+        leaves = [double_sha256(each.data) for each in block.transactions]
+        name = block.transactions[position].id
+        path = self.show(name)["merkle_path"]
+        self.assertEqual((path["position"], path["count"], path["leaf"]), (position, len(leaves), shown(leaves[position])))
+        node, rows = leaves[position], [(path["leaf"], "this payment" if position else "this reward")]
+        for step in path["steps"]:
+            covered = [int(number) for number in re.findall(r"\d+", step["covers"].replace("reward", "0"))]
+            sibling = merkle_root(leaves[covered[0]:covered[-1] + 1])
+            self.assertEqual((step["sibling"], step["side"]), (shown(sibling), "left" if covered[0] < position else "right"))
+            node = double_sha256(sibling + node if step["side"] == "left" else node + sibling)
+            self.assertEqual(step["parent"], shown(node))
+            rows.insert(0 if step["side"] == "left" else len(rows), (step["sibling"], step["covers"]))
+            rows.insert(0, (step["parent"], "merkle root" if step is path["steps"][-1] else ""))
+        self.assertEqual(node, block.header[36:68])
+        drawing = self.run_good("show", self.path, name).partition("Its path to the merkle root")[2]
+        self.assertLessEqual(max(map(len, drawing.splitlines())), 80)
+        self.assertEqual(re.findall(r"(\w{12})… *(.*)", drawing), [(digits[:12], what) for digits, what in rows if path["steps"]])
+
+    def test_each_path_leads_to_the_merkle_root(self):
+        self.simulate("--rounds", 2, "--participants", 30)
+        self.assertGreater(max(len(block.transactions) for block in self.chain), 4)
+        for block in self.chain:
+            for position in range(len(block.transactions)):
+                self.check_path(block, position)
 
     @unittest.skipUnless(os.path.exists("/dev/full"), "needs a device that is always full")
     def test_output_to_a_full_disk_is_an_error(self):

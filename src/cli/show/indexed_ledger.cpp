@@ -67,4 +67,11 @@ report::ShownBlock IndexedLedger::shown_block(Height height) const {
     return shown;
 }
 
+report::ShownPath IndexedLedger::shown_path(Place place) const {
+    std::vector<FullTransactionId> leaves;
+    for (const Transaction& each : blocks()[place.height.value].transactions)
+        leaves.push_back(full_transaction_id(each));
+    return report::shown_path(leaves, place.position);
+}
+
 }  // namespace bezant::show

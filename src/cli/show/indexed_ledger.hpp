@@ -8,6 +8,7 @@
 
 #include "cli/verify/checked_ledger.hpp"
 #include "study/report/blocks/block_text.hpp"
+#include "study/report/blocks/shown_path.hpp"
 
 namespace bezant::show {
 
@@ -51,6 +52,7 @@ public:
     [[nodiscard]] std::vector<SpentCoin> spent_by(Place place) const;
     [[nodiscard]] report::SpendingTransaction spending(Place place) const;
     [[nodiscard]] report::ShownBlock shown_block(Height height) const;
+    [[nodiscard]] report::ShownPath shown_path(Place place) const;
 
 private:
     void add_block(Height height);

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "cli/show/balance.hpp"
+#include "cli/show/path_text.hpp"
 #include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
@@ -75,6 +76,7 @@ public:
         const BlockHeader& header = ledger_.blocks()[place.height.value].header;
         fields_.digits("block", to_hex_reversed(block_hash(header).view()));
         print_depth(place.height);
+        print_path(out_, style_, ledger_.shown_path(place));
     }
 
     void operator()(const Holder& holder) const {
