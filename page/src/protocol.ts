@@ -367,6 +367,16 @@ export interface Attempt {
   meetsTarget: boolean;
 }
 
+/** A payment's way up the merkle tree. `leaf` is its full hash, and the `parent` of the last step is the root. */
+export interface MerklePath {
+  position: number;
+  /** Of the block's transactions, with the reward. */
+  count: number;
+  leaf: string;
+  /** `side` is that of the sibling, and `covers` says what is below it: "payments 4 to 7". */
+  steps: { sibling: string; side: "left" | "right"; covers: string; parent: string }[];
+}
+
 /** POST api/NAME calculates with Bezant's own code. Each request also has the member `run`, which need not be over. */
 export interface Calculations {
   /** SHA-256 of a text in UTF-8, of at most 100,000 bytes. */
@@ -378,6 +388,7 @@ export interface Calculations {
   };
   sign: { request: HandPayment & { signer: ParticipantNumber }; answer: Signed };
   verify: { request: HandPayment & { signature: string }; answer: Signed };
+  path: { request: { block: BlockNumber; payment: PaymentNumber }; answer: MerklePath };
   /** Only in a run that is over. */
   alter: { request: Omit<Alteration, "run">; answer: Altered };
 }

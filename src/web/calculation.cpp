@@ -9,6 +9,7 @@
 #include "core/crypto/hash.hpp"
 #include "core/ledger/codec.hpp"
 #include "sim/workload/keys.hpp"
+#include "study/report/blocks/shown_path.hpp"
 #include "web/json_reader.hpp"
 
 namespace bezant::web {
@@ -119,6 +120,28 @@ Result<json::object> verify_by_hand(const sim::ObservedWorld& world, const json:
     const auto payment = payment_of(reader, world);
     if (!payment) return unexpected(payment.error());
     return checked(*payment, signature.value_or(Signature{}));
+}
+
+Result<json::object> path_by_hand(const Archive& archive, std::span<const BlockIndex> blocks,
+                                  std::span<const TransactionIndex> payments,
+                                  const json::value& request) {
+    JsonReader reader{request, "the request"};
+    const auto block = static_cast<std::size_t>(reader.whole_number("block", blocks.size() - 1));
+    const auto payment = static_cast<std::size_t>(reader.whole_number("payment", UINT32_MAX));
+    if (!reader.outcome()) return unexpected(reader.outcome().error());
+    if (!archive.has_body(blocks[block]) || !archive.is_loaded(blocks[block]))
+        return unexpected(input_error("the run has not kept this block", "choose a later one"));
+    const auto body = archive.body(blocks[block]);
+    const auto found =
+        payment < payments.size() ? std::ranges::find(body, payments[payment]) : body.end();
+    if (found == body.end()) {
+        return unexpected(
+            input_error("the block has no such payment", "choose one of its payments"));
+    }
+    std::vector<FullTransactionId> leaves;
+    for (const TransactionIndex each : body) leaves.push_back(archive.transactions()[each].full_id);
+    return report::path_in_json(
+        report::shown_path(leaves, static_cast<std::uint32_t>(found - body.begin())));
 }
 
 std::string target_text(CompactTarget target) {

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -24,6 +25,11 @@ namespace bezant::web {
 /// Makes such a payment, and checks a signature of it with the payer's public key.
 [[nodiscard]] Result<json::object> verify_by_hand(const sim::ObservedWorld& world,
                                                   const json::value& request);
+/// Returns a payment's path to the merkle root of a block. The lists give the page's numbers.
+[[nodiscard]] Result<json::object> path_by_hand(const Archive& archive,
+                                                std::span<const BlockIndex> blocks,
+                                                std::span<const TransactionIndex> payments,
+                                                const json::value& request);
 
 /// Returns a target as a hash is shown, so that the two can be compared digit by digit. It is empty
 /// for a malformed target.

@@ -37,6 +37,10 @@ std::optional<Result<json::object>> calculation(const SimulatedRun& run, std::st
     if (path == "/api/attempts") return attempts_by_hand(json_or_null(body));
     if (path == "/api/sign") return sign_by_hand(run.world(), json_or_null(body));
     if (path == "/api/verify") return verify_by_hand(run.world(), json_or_null(body));
+    if (path == "/api/path") {
+        return path_by_hand(run.world().archive(), run.recorder().blocks(),
+                            run.recorder().payments(), json_or_null(body));
+    }
     return std::nullopt;
 }
 

@@ -4,6 +4,7 @@ import { amountText } from "../moment";
 import { FollowButton } from "../network/following";
 import type { PaymentNumber } from "../protocol";
 import { counted } from "../texts";
+import { PathToRoot } from "./merkle_path";
 import { listed, partsOf, payerAndPayee, shortened, totalOf, withShortHashes } from "./owners";
 import { ruleOf } from "./rules";
 import { blockWith, paymentState, paymentTitle } from "./sentences";
@@ -61,6 +62,9 @@ export function PaymentDetails(props: Props): ReactNode {
             <code title={payment.id}>{shortened(payment.id)}</code>
           </dd>
         </dl>
+        {inBlock !== undefined && start.kind === "simulation" && (
+          <PathToRoot run={run} block={inBlock} blockName={names[inBlock]} payment={number} />
+        )}
         {inBlock !== undefined && <Refusal {...props} />}
         <SpreadList {...props} what={what} />
       </section>

@@ -134,6 +134,9 @@ TEST_F(Host, RefusesCalculationsThatMakeNoSense) {
     EXPECT_THAT(
         refusal_of("/api/verify", {{"payer", 0}, {"payee", 1}, {"amount", 1}, {"signature", "ab"}}),
         HasSubstr("128"));
+    EXPECT_THAT(refusal_of("/api/path", {{"block", 1}, {"payment", 0}}), HasSubstr("'block'"));
+    EXPECT_THAT(refusal_of("/api/path", {{"block", 0}, {"payment", 0}}),
+                HasSubstr("no such payment"));
 }
 
 TEST_F(Host, SweepsSeedsAndCountsThoseThatBreakOff) {
