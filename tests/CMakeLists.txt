@@ -60,7 +60,7 @@ file(GLOB kernels CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/unit/core/crypto
 bezant_compile_alone(${kernels})
 set_source_files_properties(${kernels} PROPERTIES COMPILE_OPTIONS "-O1;-Wno-psabi")
 
-foreach(layer ledger keys participant store node stratum rpc)
+foreach(layer ledger keys light participant store node stratum rpc)
   set(also_of_${layer} bezant_test_support)
 endforeach()
 # A participant with an archive of its own is tested on a store as it will be deployed.
@@ -68,13 +68,14 @@ list(APPEND also_of_participant bezant_node)
 # Signatures of a simulated world are verified by workers.
 set(also_of_system bezant_sim bezant_http)
 
-foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/mempool core/participant sim
-               study/statistics study/report study/fidelity study/sweep class system node/store node/stratum node/rpc cli/view
-               cli/up/fleet cli/up/live)
+foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/light core/mempool
+               core/participant sim study/statistics study/report study/fidelity study/sweep class system node/store
+               node/stratum node/rpc cli/view cli/up/fleet cli/up/live)
   bezant_unit_tests(${folder})
 endforeach()
 bezant_unit_tests(web)
-bezant_unit_tests(node store stratum rpc)
+bezant_unit_tests(node/serving)
+bezant_unit_tests(node store stratum rpc serving)
 
 # The program's allocator, which sanitizers replace.
 if(NOT BEZANT_SANITIZE)

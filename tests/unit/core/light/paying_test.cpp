@@ -1,0 +1,143 @@
+// SPDX-License-Identifier: Apache-2.0
+// How a light wallet pays. The driver checks that each payment is stored before it is sent.
+#include "core/keys/signing.hpp"
+#include "tests/unit/core/light/light_world.hpp"
+
+namespace bezant::light {
+namespace {
+
+struct Paying : testing::Test {
+    Paying() {
+        world.join(KeyAge::used);
+        world.settle();
+    }
+
+    Receipt pay(Amount amount, const std::string& key = {}) {
+        const Receipt receipt = world.wallet->pay(order_of(amount, key), world.now).value();
+        world.turn();
+        return receipt;
+    }
+    void refuse_payments() {
+        world.hosts.at(ada).lie = [this](const Question& asked, Reply& reply) {
+            if (!std::holds_alternative<Submit>(asked)) return;
+            refused = std::exchange(world.node().mempool, {});
+            reply = Refusal{Refusal::Why::payment, "fee_too_low"};
+        };
+    }
+
+    LightWorld world{local_network(9, std::vector<Output>(6, {bezants(10), mine_at(0)}))};
+    std::vector<Transaction> refused;
+};
+
+TEST_F(Paying, ItPaysTheFeeThatItQuoted) {
+    const auto plan = world.wallet->quote(order_of(bezants(25)), world.now);
+    const Receipt receipt = pay(bezants(25));
+    EXPECT_EQ(receipt.fee, plan.value().fee);
+    EXPECT_FALSE(world.wallet->is_delivered(receipt.payment));
+    world.settle();
+    EXPECT_TRUE(world.wallet->is_delivered(receipt.payment));
+    EXPECT_FALSE(world.wallet->give_up(receipt.payment, world.now));
+    world.expect_recount();
+}
+
+TEST_F(Paying, AKeyPaysOnceThroughARestartAtAnyStep) {
+    for (std::uint64_t steps = 0; steps < 6; ++steps) {
+        const SendOrder order = order_of(bezants(1), "order " + std::to_string(steps));
+        const Receipt receipt = pay(bezants(1), order.idempotency_key);
+        for (std::uint64_t i = 0; i < steps; ++i) world.step();
+        world.restart();
+        EXPECT_EQ(world.wallet->pay(order, world.now).value(), receipt);
+        world.settle();
+        EXPECT_EQ(world.wallet->pay(order, world.now).value(), receipt);
+        EXPECT_EQ(world.node().mempool.size(), steps + 1);
+    }
+    EXPECT_EQ(world.wallet->pay(order_of(bezants(2), "order 0"), world.now).error(),
+              SendError::key_of_another);
+}
+
+TEST_F(Paying, ItDoesNotPayBeforeAServerIsLevel) {
+    world.restart();
+    EXPECT_EQ(world.wallet->pay(order_of(bezants(1)), world.now).error(), SendError::scanning);
+    EXPECT_FALSE(world.wallet->fee_rate(world.now));
+}
+
+TEST_F(Paying, PaymentsAreOfferedAgainAfterAReorganisationParentsFirst) {
+    const Receipt parent = pay(bezants(55));
+    world.settle();
+    const Receipt child = pay(bezants(2));
+    world.settle();
+    world.node().mine();
+    world.run_for(seconds(3));
+    ASSERT_EQ(world.status_of(child.payment), PaymentStatus::confirmed);
+    world.node().cut(0);
+    world.node().mine_to(2);
+    world.run_for(seconds(3));
+    ASSERT_EQ(world.node().mempool.size(), 2U);
+    EXPECT_EQ(transaction_id(world.node().mempool[0]), parent.payment);
+    world.expect_recount();
+}
+
+TEST_F(Paying, ARepeatedPaymentExcludesTheOneThatWasGivenUp) {
+    for (const std::string key : {"", "rent"}) {
+        refuse_payments();
+        const Receipt first = pay(bezants(3), key);
+        world.settle();
+        EXPECT_EQ(world.problems(), Names{"refuses_payment " + ada});
+        ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
+        EXPECT_EQ(world.problems(), Names{});
+        world.hosts.at(ada).lie = {};
+        world.turn();
+        world.restart();
+        world.settle();
+        EXPECT_TRUE(world.node().mempool.empty());
+
+        EXPECT_NE(pay(bezants(3), key).payment, first.payment);
+        world.settle();
+        const Request old{world.node().parameters.genesis_hash, Submit{refused.at(0)}};
+        EXPECT_TRUE(std::holds_alternative<Refusal>(world.node().answer(old)));
+        world.node().mine_to(world.node().height() + 100);
+        world.run_for(seconds(3));
+    }
+}
+
+TEST_F(Paying, ARefusedPaymentIsOfferedOnceABlockAndForTwoWeeks) {
+    refuse_payments();
+    pay(bezants(3));
+    world.settle();
+    refused.clear();
+    world.run_for(seconds(100));
+    EXPECT_TRUE(refused.empty());
+    world.node().mine();
+    world.run_for(seconds(3));
+    EXPECT_FALSE(std::exchange(refused, {}).empty());
+    world.now = world.now + offer_time_max;
+    world.restart();
+    world.settle();
+    EXPECT_TRUE(refused.empty());
+    EXPECT_EQ(world.problems(), Names{"expired"});
+}
+
+TEST_F(Paying, APaymentThatWasSignedElsewhereIsCheckedAndOffered) {
+    const auto prepared = world.wallet->prepare(order_of(bezants(3)), world.now).value();
+    EXPECT_FALSE(world.wallet->submit(prepared.transaction, world.now));
+    const Transaction payment =
+        keys::sign(prepared, keys::keyring_of(1), world.node().parameters.genesis_hash)
+            ->transaction;
+    ASSERT_TRUE(world.wallet->submit(payment, world.now));
+    ASSERT_TRUE(world.wallet->give_up(transaction_id(payment), world.now));
+    ASSERT_TRUE(world.wallet->submit(payment, world.now));
+    world.settle();
+    EXPECT_EQ(world.node().mempool, std::vector{payment});
+}
+
+TEST_F(Paying, AddressesStayWithinTheGapLimit) {
+    EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
+    EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
+    for (std::uint32_t i = 2; i <= small_gap; ++i)
+        EXPECT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
+    EXPECT_EQ(world.wallet->address_for("b").value(), mine_at(1));
+    EXPECT_FALSE(world.wallet->address_for("two\nlines"));
+}
+
+}  // namespace
+}  // namespace bezant::light
