@@ -16,20 +16,6 @@ namespace {
 /// Far above the longest pause that a fault causes.
 constexpr Duration answer_time_max = seconds(900);
 
-/// Returns all that arrives before the connection ends.
-std::optional<std::string> converse(Socket& socket, std::string_view request) {
-    const Time limit = now() + answer_time_max;
-    std::string reply;
-    std::array<char, 16'384> room;
-    for (;;) {
-        if (!request.empty()) request.remove_prefix(socket.send(request).value_or(0));
-        const auto count = socket.receive(room);
-        if (count ? *count == 0 : count.error() != EAGAIN) return reply;
-        if (count) reply.append(room.data(), *count);
-        if (!count && !wait_on(&socket, limit)) return std::nullopt;
-    }
-}
-
 Answer answer_in(std::string_view reply) {
     const std::size_t head_end = reply.find("\r\n\r\n");
     if (head_end == std::string_view::npos) return {};
@@ -42,16 +28,38 @@ Answer answer_in(std::string_view reply) {
 
 }  // namespace
 
+std::string wallet_server_at(std::uint32_t address) {
+    return fmt::format("{}.{}.{}.{}:{}", address >> 24U, address >> 16U & 255U,
+                       address >> 8U & 255U, address & 255U, wallet_port);
+}
+
+std::optional<std::string> converse(Socket& socket, std::string_view request, Duration time_max,
+                                    const std::function<bool()>& is_wanted) {
+    const Time limit = now() + time_max;
+    std::string reply;
+    std::array<char, 16'384> room;
+    while (is_wanted()) {
+        if (!request.empty()) request.remove_prefix(socket.send(request).value_or(0));
+        const auto count = socket.receive(room);
+        if (count ? *count == 0 : count.error() != EAGAIN) return reply;
+        if (count) reply.append(room.data(), *count);
+        if (!count && !wait_on(&socket, limit)) return std::nullopt;
+    }
+    return std::nullopt;
+}
+
 Answer call_node(Host& host, std::string_view cookie, std::string_view method,
                  json::value arguments) {
     const std::string body = json_text(json::object{
         {"jsonrpc", "2.0"}, {"id", 1}, {"method", method}, {"params", std::move(arguments)}});
     const auto socket = std::make_shared<Socket>(host);
     socket->connect({loopback, call_port});
-    const auto reply = converse(
-        *socket, fmt::format("POST / HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic {}\r\n"
+    const auto reply =
+        converse(*socket,
+                 fmt::format("POST / HTTP/1.1\r\nHost: localhost\r\nAuthorization: Basic {}\r\n"
                              "Connection: close\r\nContent-Length: {}\r\n\r\n{}",
-                             base64(cookie), body.size(), body));
+                             base64(cookie), body.size(), body),
+                 answer_time_max, [] { return true; });
     socket->close(false);
     if (!reply) broken(Promise::running, fmt::format("{} is not answered", method));
     Answer answer = answer_in(*reply);

@@ -13,6 +13,18 @@ namespace bezant::torture {
 
 inline constexpr std::uint16_t peer_port = 7'333;
 inline constexpr std::uint16_t call_port = 7'332;
+inline constexpr std::uint16_t wallet_port = 7'434;
+
+class Socket;
+
+/// Returns host and port of the server for wallets at this address.
+[[nodiscard]] std::string wallet_server_at(std::uint32_t address);
+
+/// Sends a request, and returns all that arrives before the connection ends. Returns nothing if the
+/// time is up, or if the socket is woken and the reply is no longer wanted.
+[[nodiscard]] std::optional<std::string> converse(Socket& socket, std::string_view request,
+                                                  Duration time_max,
+                                                  const std::function<bool()>& is_wanted);
 
 /// The answer to a call of JSON-RPC.
 struct Answer {

@@ -47,6 +47,7 @@ std::optional<Recount> Ledger::recount(Node& node, const std::string& tip) {
     Recount recount;
     for (const Block* block : std::views::reverse(chain)) {
         if (block != chain.back()) ++recount.height;
+        recount.blocks.push_back(block);
         for (const Transaction& transaction : block->transactions) add(recount, transaction);
     }
     return recount;

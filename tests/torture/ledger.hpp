@@ -5,6 +5,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "core/base/hex.hpp"
 #include "core/ledger/block.hpp"
@@ -22,7 +23,8 @@ struct Recount {
     };
 
     std::uint32_t height = 0;
-    std::map<OutPoint, Coin> coins;  ///< unspent
+    std::vector<const Block*> blocks;  ///< by height
+    std::map<OutPoint, Coin> coins;    ///< unspent
     std::map<OutPoint, Output> outputs;
     std::set<OutPoint> spent_alone;               ///< by payments with one input
     std::multimap<PublicKeyHash, OutPoint> paid;  ///< all outputs, by owner

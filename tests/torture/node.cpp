@@ -111,6 +111,9 @@ std::vector<std::string> Node::words_of_member() {
         "--network",   world_.network,           "--data", disk.folder() / "data",
         "--hash-rate", fmt::to_string(hash_rate)};
     if (plan.wallet) all.insert(all.end(), {"--wallet", disk.folder() / "wallet/my.bzw"});
+    is_indexing_ = plan.serves_wallets;
+    if (is_indexing_)
+        all.insert(all.end(), {"--index", "--serve-wallets", wallet_server_at(plan.address)});
     if (plan.has_small_pool) all.insert(all.end(), {"--pool-size", "1"});
     return all;
 }
@@ -129,8 +132,10 @@ std::vector<std::string> Node::words() {
     if (plan.wallet) add({"--wallet", disk.folder() / "wallet/my.bzw"});
     if (plan.finds_peers) add({"--advertise", address_of_node(number_)});
     // An index that was off for a while must catch up, perhaps from another branch.
-    is_indexing_ = plan.has_index && (world_.is_healed || luck().chance(4, 5));
+    is_indexing_ = plan.has_index && (world_.is_healed || plan.keeps_index || luck().chance(4, 5));
     if (is_indexing_) add({"--index"});
+    if (is_indexing_ && plan.serves_wallets)
+        add({"--serve-wallets", wallet_server_at(plan.address)});
     if (plan.has_mining_thread && !world_.is_healed) add({"--mine", "1", "--hash-rate", "0.15"});
     return all;
 }

@@ -40,12 +40,18 @@ enum class Counted : std::uint8_t {
     restored_wallet,
     old_backup,
     weeks_away,
+    phone_sleep,
+    phone_restart,
+    phone_restore,
+    lost_server,
 
     block,
     payment,
     invoice,
     deposit,
     deep_reorganisation,
+    light_order,
+    light_recount,
     recount,
 };
 inline constexpr std::size_t fault_kinds = static_cast<std::size_t>(Counted::block);
@@ -79,11 +85,17 @@ inline constexpr auto counted_names =
                                      "wallets restored from words",
                                      "backups put back",
                                      "owners away for weeks",
+                                     "light wallets that sleep",
+                                     "light wallets that restart",
+                                     "light wallets restored from words",
+                                     "light wallets that lose servers",
                                      "blocks",
                                      "payments",
                                      "paid invoices",
                                      "deposits",
                                      "reorganisations deeper than maturity",
+                                     "paid orders of light wallets",
+                                     "checks of a light wallet against a recount",
                                      "checks of a node against a recount"});
 static_assert(counted_names.size() == static_cast<std::size_t>(Counted::recount) + 1);
 

@@ -39,12 +39,6 @@ Payers::Payers(World& world, Shops& shops)
     world.repeat(world.plan.payment_gap, [this] { pay_raw(); });
 }
 
-PublicKeyHash Payers::draw_stranger() {
-    PublicKeyHash owner;
-    for (Byte& byte : owner.bytes) byte = static_cast<Byte>(luck().next());
-    return owner;
-}
-
 PublicKeyHash Payers::draw_payee() {
     const auto shop = luck().chance(2, 3) ? shops_.new_address() : std::nullopt;
     return shop ? *shop : draw_stranger();
@@ -138,8 +132,10 @@ void Payers::pay_raw() {
     const auto spend = [&] {
         const Amount amount = draw_amount(10'000, 1'000'000);
         const Amount change{coin.coin.amount.value - amount.value - draw_amount(500, 20'000).value};
-        return test::make_payment({&coin, 1}, {{amount, draw_payee()}, {change, outsider().owner}},
-                                  world_.plan.parameters);
+        const auto phone = world_.address_of_phone();
+        return test::make_payment(
+            {&coin, 1}, {{amount, phone ? *phone : draw_payee()}, {change, outsider().owner}},
+            world_.plan.parameters);
     };
     if (luck().chance(1, 3)) submit(world_.any_node(), spend());
     Node& node = world_.any_node();

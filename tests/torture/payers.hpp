@@ -35,7 +35,6 @@ private:
     };
 
     [[nodiscard]] PublicKeyHash draw_payee();
-    [[nodiscard]] static PublicKeyHash draw_stranger();
     void use_wallet(Node& node);
     Invoice& draw_invoice(Node& payer);
     static Answer pay(Invoice& invoice);

@@ -15,15 +15,17 @@ namespace bezant::torture {
 namespace {
 
 constexpr std::size_t nodes_max = 5;
+constexpr std::size_t phones_max = 3;
 
 struct Keys {
     keys::WalletSecret secret;
     keys::Keyring keyring{{.coin_type = keys::coin_type_of("tbzt"), .account = 0}};
 };
 
+/// The keys of phones follow those of the nodes.
 const Keys& keys_of(std::size_t node) {
-    static const std::array<Keys, nodes_max> all = [] {
-        std::array<Keys, nodes_max> made;
+    static const std::array<Keys, nodes_max + phones_max> all = [] {
+        std::array<Keys, nodes_max + phones_max> made;
         for (std::size_t i = 0; i < made.size(); ++i) {
             made[i].secret.entropy.assign(16, static_cast<Byte>(i));
             CHECK(made[i].keyring.unlock(made[i].secret.seed()), "a new keyring takes any seed");
@@ -135,6 +137,12 @@ const test::Person& outsider() {
 
 void prepare_keys() { (void)keys_of(0); }
 
+PublicKeyHash draw_stranger() {
+    PublicKeyHash owner;
+    for (Byte& byte : owner.bytes) byte = static_cast<Byte>(luck().next());
+    return owner;
+}
+
 std::int64_t draw_size(Random& random, std::int64_t low, std::int64_t high) {
     const auto bits = [](std::int64_t value) {
         return static_cast<std::int64_t>(std::bit_width(static_cast<std::uint64_t>(value)));
@@ -197,6 +205,23 @@ Plan draw_term(Random random, const std::filesystem::path& file) {
     plan.block_gap = seconds(10 * interval);
     plan.payment_gap = seconds(100 + 30 * interval);
     return plan;
+}
+
+// One server is sure to be there in the end. In a term it is the miner, which can be dialled.
+void draw_phones(Plan& plan, Random random) {
+    if (!random.chance(1, 3)) return;
+    const std::size_t steady = plan.is_term ? 1 : random.index_below(plan.nodes.size());
+    for (std::size_t i = 0, count = 1 + random.index_below(phones_max); i < count; ++i) {
+        const Keys& keys = keys_of(nodes_max + i);
+        PhonePlan& phone = plan.phones.emplace_back(&keys.secret, &keys.keyring);
+        for (std::size_t number = 0; number < plan.nodes.size(); ++number) {
+            NodePlan& node = plan.nodes[number];
+            if (number != steady && (node.is_behind_nat || random.chance(1, 2))) continue;
+            node.serves_wallets = node.has_index = true;
+            node.keeps_index = number == steady;
+            phone.servers.push_back(number);
+        }
+    }
 }
 
 }  // namespace bezant::torture

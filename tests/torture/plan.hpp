@@ -39,6 +39,15 @@ struct NodePlan {
     bool finds_peers = false;
     bool has_index = false;
     bool has_mining_thread = false;
+    bool serves_wallets = false;  ///< in those of its lives in which it has its index
+    bool keeps_index = false;     ///< in all its lives
+};
+
+/// A light wallet.
+struct PhonePlan {
+    const keys::WalletSecret* secret = nullptr;
+    const keys::Keyring* keyring = nullptr;  ///< as the words give it
+    std::vector<std::size_t> servers{};      ///< numbers of nodes
 };
 
 /// What a seed draws before the run begins.
@@ -47,6 +56,7 @@ struct Plan {
     double hash_rate = 0;  ///< that the network of a term expects
     Parameters parameters;
     std::vector<NodePlan> nodes;
+    std::vector<PhonePlan> phones;
     std::vector<test::Spend> loose_coins;  ///< of the outsider, who has no wallet
     std::vector<test::Spend> coins_to_fill_pools;
     std::optional<test::Spend> coin_of_customer;  ///< of the shopkeeper
@@ -64,7 +74,11 @@ void prepare_keys();
 [[nodiscard]] Plan draw_plan(Random random);
 /// Draws the plan of a term, and lets `bezant network create` write its file.
 [[nodiscard]] Plan draw_term(Random random, const std::filesystem::path& file);
+/// Lets some nodes of one plan in three serve light wallets.
+void draw_phones(Plan& plan, Random random);
 
+/// Draws an owner whose key nobody has.
+[[nodiscard]] PublicKeyHash draw_stranger();
 /// Draws a number from `low` to `high`, small ones as often as large ones by their digits.
 [[nodiscard]] std::int64_t draw_size(Random& random, std::int64_t low, std::int64_t high);
 

@@ -9,6 +9,7 @@
 #include "tests/torture/audit.hpp"
 #include "tests/torture/faults.hpp"
 #include "tests/torture/payers.hpp"
+#include "tests/torture/phone_owners.hpp"
 #include "tests/torture/shop.hpp"
 #include "tests/torture/shopkeeper.hpp"
 #include "tests/torture/term.hpp"
@@ -56,7 +57,8 @@ std::optional<std::string> disagreement(Node& node, const Answer& tip) {
 }
 
 /// Only one node mines, so every payment must reach it.
-void await_agreement(World& world, Shops& shops, Payers& payers, Time healed_at) {
+void await_agreement(World& world, Shops& shops, Payers& payers, PhoneOwners& phones,
+                     Time healed_at) {
     Node& miner = world.any_node();
     for (Duration gap = seconds(2);; gap = std::min(gap + seconds(1), seconds(20))) {
         // If all stores were lost, wallets wait until the chain is as long as it was.
@@ -67,6 +69,7 @@ void await_agreement(World& world, Shops& shops, Payers& payers, Time healed_at)
         std::optional<std::string> why;
         for (Node& node : world.nodes)
             if (auto own = disagreement(node, tip)) why = std::move(own);
+        if (auto own = phones.disagreement(tip); own && !why) why = std::move(own);
         if (!why && !shops.poll_all()) why = "listsinceblock gets an error";
         if (!why) break;
         if (now() - healed_at > agreement_time_max) broken(Promise::agreement, *why);
@@ -98,7 +101,8 @@ std::string World::address_of(const PublicKeyHash& owner) const {
 
 void World::mine(Node& node, std::uint64_t blocks) {
     const NodePlan& paid = any_node().plan;
-    const PublicKeyHash owner = paid.wallet ? paid.wallet->first_owner : outsider().owner;
+    const PublicKeyHash owner =
+        address_of_phone().value_or(paid.wallet ? paid.wallet->first_owner : outsider().owner);
     node.call("generatetoaddress", json::array{blocks, address_of(owner)});
 }
 
@@ -110,6 +114,7 @@ void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& fol
     World& world = *new World{is_term ? draw_term(random.stream("plan"), folder / "club.toml")
                                       : draw_plan(random.stream("plan")),
                               folder, is_verbose, outcome};
+    draw_phones(world.plan, random.stream("phones"));
     const Parameters& rules = world.plan.parameters;
     say("all",
         fmt::format("seed {}: {} nodes, {}, blocks of at most {} bytes, rewards mature "
@@ -127,16 +132,18 @@ void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& fol
     Shops shops{world};
     Payers payers{world, shops};
     Audit audit{world};
+    PhoneOwners& phones = *new PhoneOwners{world};
     std::optional<Shopkeeper> keeper;
     is_term ? live_term(world, keeper.emplace(world)) : mine_during_faults(world);
     const Time healed_at = now();
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)
         while (world.users[i]->is_alive()) wait_on(world.users[i]);
-    await_agreement(world, shops, payers, healed_at);
+    await_agreement(world, shops, payers, phones, healed_at);
     const Recount recount = audit.check_all();
     shops.check(recount);
     payers.check(recount);
+    phones.check(recount);
     if (keeper) keeper->check(recount);
     world.any_node().retire();
     for (Node& node : world.nodes) node.check_memory();

@@ -20,6 +20,8 @@ struct World {
     std::deque<Node> nodes{};
     Ledger ledger{};
     std::function<void(World&, Node&)> disturb_start{};
+    /// Returns an address of a light wallet for some of the payments, and else nothing.
+    std::function<std::optional<PublicKeyHash>()> address_of_phone = [] { return std::nullopt; };
     bool is_healed = false;
     Time next_meeting{};  ///< of a term; users do nothing before it
     std::vector<const Thread*> users{};

@@ -1,0 +1,136 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "tests/torture/phone_audit.hpp"
+
+#include <fmt/format.h>
+
+namespace bezant::torture {
+
+namespace {
+
+std::string place_line(const TransactionId& id, const BlockHash& block, std::size_t height,
+                       std::size_t position) {
+    return fmt::format("{} as transaction {} of block {} at height {}", hash_text(id), position,
+                       hash_text(block), height);
+}
+
+std::string amounts_line(const TransactionId& id, Amount received, Amount sent) {
+    return fmt::format("{} with {} units received and {} sent", hash_text(id), received.value,
+                       sent.value);
+}
+
+std::string coin_line(const OutPoint& coin, Amount amount, std::uint32_t confirmations) {
+    return fmt::format("the coin {}:{} of {} units with {} confirmations",
+                       hash_text(coin.transaction), coin.index, amount.value, confirmations);
+}
+
+void expect_among(const std::set<std::string>& lines, const std::set<std::string>& all,
+                  std::string_view complaint) {
+    for (const std::string& line : lines)
+        if (!all.contains(line)) broken(Promise::wallet, fmt::format("{} {}", complaint, line));
+}
+
+}  // namespace
+
+PhoneAudit::PhoneAudit(World& world) : world_(world) {
+    start_thread([this] { keep_comparing(); });
+}
+
+PhoneAudit::Statement PhoneAudit::said_by(light::LightWallet& wallet, bool is_complete) {
+    const WalletBooks& books = wallet.books();
+    Statement said;
+    std::set<std::string> money;
+    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        const HistoryItem item = books.item_of(payment).value();
+        if (item.status != PaymentStatus::confirmed) return true;
+        const Sighting& seen = item.block.value();
+        said.places.insert(place_line(payment->id, seen.block, seen.height.value, seen.position));
+        money.insert(amounts_line(payment->id, item.payment.received, item.payment.sent));
+        return true;
+    });
+    if (!is_complete) return said;
+    for (const UnspentCoin& coin : books.unspent()) {
+        if (coin.confirmations > 0)
+            money.insert(coin_line(coin.outpoint, coin.output.amount, coin.confirmations));
+    }
+    said.money = std::move(money);
+    return said;
+}
+
+PhoneAudit::Statement PhoneAudit::counted_for(const Phone& phone, const Recount& recount) {
+    Statement counted;
+    std::set<std::string> money;
+    const auto own = [&](const Output& coin) {
+        return phone.plan.keyring->path_of(coin.owner) ? coin.amount.value : 0;
+    };
+    for (std::size_t height = 0; height < recount.blocks.size(); ++height) {
+        const Block& block = *recount.blocks[height];
+        for (std::size_t position = 0; position < block.transactions.size(); ++position) {
+            const Transaction& payment = block.transactions[position];
+            Amount received;
+            Amount sent;
+            for (const Output& output : payment.outputs) received.value += own(output);
+            for (const Input& input : payment.inputs)
+                sent.value += position == 0 ? 0 : own(recount.outputs.at(input.previous));
+            if (received == Amount{} && sent == Amount{}) continue;
+            const TransactionId id = transaction_id(payment);
+            counted.places.insert(place_line(id, block_hash(block.header), height, position));
+            money.insert(amounts_line(id, received, sent));
+        }
+    }
+    for (const auto& [at, coin] : recount.coins) {
+        if (own(coin.output) != 0)
+            money.insert(coin_line(at, coin.output.amount, recount.height - coin.height + 1));
+    }
+    counted.money = std::move(money);
+    return counted;
+}
+
+void PhoneAudit::compare(const Phone& phone, const Statement& said, const Recount& recount) {
+    const Statement counted = counted_for(phone, recount);
+    const std::string who = fmt::format("{} at height {}", phone.name, recount.height);
+    expect_among(said.places, counted.places, who + " invents");
+    if (!said.money) return;
+    expect_among(counted.places, said.places, who + " lacks");
+    expect_among(*said.money, counted.money.value(), who + " invents");
+    expect_among(counted.money.value(), *said.money, who + " lacks");
+    world_.count(Counted::light_recount);
+}
+
+void PhoneAudit::note(Phone& phone) {
+    light::LightWallet* const wallet = phone.wallet();
+    if (wallet == nullptr) return;
+    const light::Progress progress = wallet->progress();
+    const auto problems = wallet->problems(now());
+    for (const light::Problem& problem : problems) {
+        if (is_lie(problem.kind))
+            broken(Promise::blame, fmt::format("{} says: {}", phone.name, problem.text));
+    }
+    const bool is_complete = wallet->state(now()) == WalletState::up_to_date &&
+                             wallet->is_settled() && progress.scanned == progress.checked;
+    Statement said = said_by(*wallet, is_complete);
+    Statement& last = (is_complete ? last_full_ : last_)[phone.name];
+    if (std::exchange(last, said) == said) return;
+    const std::string tip = hash_text(wallet->memory().chain.tip().name().hash);
+    open_.push_back({&phone, tip, std::move(said)});
+    wake(&open_);
+}
+
+// A chain that no node can give any more, after a crash or a lost store, is not compared.
+void PhoneAudit::keep_comparing() {
+    for (;; open_.pop_front()) {
+        while (open_.empty()) wait_on(&open_);
+        const Claim& claim = open_.front();
+        for (Node& node : world_.nodes) {
+            const auto recount = world_.ledger.recount(node, claim.tip);
+            if (!recount) continue;
+            compare(*claim.phone, claim.statement, *recount);
+            break;
+        }
+    }
+}
+
+void PhoneAudit::check(Phone& phone, const Recount& recount) {
+    compare(phone, said_by(*phone.wallet(), true), recount);
+}
+
+}  // namespace bezant::torture
