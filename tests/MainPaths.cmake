@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
-# The tests main.NAME of a plain ./check: the main path of each command, and of page, site, class and Python. Each is a file of
-# Scripts.cmake, or some of its cases. levels_test.py fails if a command has none.
+# The tests main.NAME of a plain ./check: the main path of each command, and of page, site, class, phone and Python. Each is a file
+# of Scripts.cmake, or some of its cases. levels_test.py fails if a command has none.
 
 # bezant_main_path(NAME FILE [case...]): cases of tests/functional/FILE_test.py.
 function(bezant_main_path name file)
@@ -30,5 +30,6 @@ bezant_script_test(main.python ${package_python} run_test WORKING_DIRECTORY ${he
 bezant_script_test(main.page ${page}/run ${page}/browser/run.test.ts ${in_steps})
 bezant_script_test(main.site env BEZANT_SITE=1 ${page}/run ${page}/browser/actions.test.ts "a payment is made" ${in_steps})
 bezant_script_test(main.class ${page}/run ${page}/class/doors.test.ts "joins, pays, mines and cheats" ${in_steps})
-set_tests_properties(main.site main.class PROPERTIES FAIL_REGULAR_EXPRESSION "# pass 0")  # no case has that name
-set_tests_properties(main.page main.site main.class PROPERTIES PROCESSORS 2)
+bezant_script_test(main.phone ${page}/run ${page}/wallet/club.test.ts "with Chromium" ${in_steps})
+set_tests_properties(main.site main.class main.phone PROPERTIES FAIL_REGULAR_EXPRESSION "# pass 0")  # no case has that name
+set_tests_properties(main.page main.site main.class main.phone PROPERTIES PROCESSORS 2)

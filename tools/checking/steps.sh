@@ -122,6 +122,10 @@ step_site() {
     export BEZANT=$root/build/release/bezant
     (cd page && npm run --silent measure && npm run --silent measure:class) | tee -a "$log"
 }
+step_phone() {
+    install_npm_packages page && build release "bezant site" && run_tests release || return
+    (cd page && BEZANT=$root/build/release/bezant npm run --silent measure:wallet) | tee -a "$log"
+}
 step_package() { build release "bezant site" && run_tests release -j 1 --timeout 3600; }
 step_readme() { build release "all site" && run_tests release --timeout 3600; }
 step_thread() {

@@ -6,7 +6,11 @@ import type { Failure } from "../protocol";
 import { go, home } from "./navigation";
 
 /** Makes a sentence of the module's words, which have no capital and no full stop. */
-export const sentence = (text: string): string => `${/^https?:/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;
+export function sentence(text: string): string {
+  const begun = /^https?:/.test(text) ? text : text.charAt(0).toUpperCase() + text.slice(1);
+  return text.endsWith("?") ? begun : `${begun}.`;
+}
+
 export const failureText = ({ what, advice }: Failure): string => sentence(advice ? `${what}; ${advice}` : what);
 export const errorText = (error: unknown): string => (error instanceof ProgramError ? failureText(error.failure) : String(error));
 export const refusal = (what: string, advice: string): ProgramError => new ProgramError({ what, advice });
@@ -96,18 +100,21 @@ interface FormProps {
 export function Form({ action, look = "primary", submit, children }: FormProps): ReactNode {
   const [error, setError] = useState("");
   const [isBusy, setBusy] = useState(false);
+  // A second tap may come before the state has changed.
+  const isSent = useRef(false);
+  const mark = (isOn: boolean): void => setBusy((isSent.current = isOn));
   const send = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    if (isBusy) return;
+    if (isSent.current) return;
     const data = new FormData(event.currentTarget);
-    setBusy(true);
+    mark(true);
     setError("");
     submit((name) => (data.get(name) as string | null) ?? "")
       .catch((refused: unknown) => setError(errorText(refused)))
-      .finally(() => setBusy(false));
+      .finally(() => mark(false));
   };
   return (
-    <form onSubmit={send}>
+    <form onSubmit={send} onInput={() => setError("")}>
       {children}
       {error && <Alert>{error}</Alert>}
       <button className={look} aria-disabled={isBusy}>

@@ -9,6 +9,7 @@ import { createInterface, type Interface } from "node:readline";
 import type { Duplex } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import { scratchFolder } from "../browser/program";
+import type { OtherHost } from "../class/other_host";
 import { forwardUpgrade } from "../upgrade";
 
 /** The browser uses no service of the user's desktop, and starts none that would outlive it. */
@@ -25,8 +26,8 @@ async function listen(server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** WebKitWebDriver cannot choose a port and tell it. */
-async function freePort(): Promise<number> {
+/** For programs that cannot choose a port and tell it, such as WebKitWebDriver. */
+export async function freePort(): Promise<number> {
   const server = createServer();
   const port = await listen(server);
   await once(server.close(), "close");
@@ -96,12 +97,12 @@ export class WebKit {
     this.proxy = loopbackProxy(this.requests);
   }
 
-  /** The variable WEBKIT_DRIVER may name the program WebKitWebDriver. */
-  static async start(): Promise<WebKit> {
+  /** The variable WEBKIT_DRIVER may name the program WebKitWebDriver. On another host it reaches only this one, and notes no requests. */
+  static async start(other: OtherHost | null = null): Promise<WebKit> {
     const webkit = new WebKit();
     try {
-      await webkit.startDriver(await webkit.startDisplay());
-      await webkit.connect();
+      await webkit.startDriver(await webkit.startDisplay(), other);
+      await webkit.connect(other === null);
       return webkit;
     } catch (error) {
       await webkit.end();
@@ -153,18 +154,20 @@ export class WebKit {
     return `:${number}`;
   }
 
-  private async startDriver(display: string): Promise<void> {
+  private async startDriver(display: string, other: OtherHost | null): Promise<void> {
     const port = await freePort();
     const env = { ...noDesktop, PATH: process.env.PATH, HOME: scratchFolder(), DISPLAY: display, LANG: "C.UTF-8" };
-    const driver = launch(process.env.WEBKIT_DRIVER ?? "WebKitWebDriver", ["--host=127.0.0.1", `--port=${port}`], env);
+    const host = other?.phones ?? "127.0.0.1";
+    const words = [process.env.WEBKIT_DRIVER ?? "WebKitWebDriver", `--host=${host}`, `--port=${port}`];
+    const [program, ...flags] = other ? ["ip", "netns", "exec", other.name, ...words] : words;
+    const driver = launch(program, flags, env);
     this.children.push(driver);
-    this.address = `http://127.0.0.1:${port}`;
+    this.address = `http://${host}:${port}`;
     while (!(await this.send("status").catch(() => false))) await Promise.race([sleep(20), driver.failure]);
   }
 
-  private async connect(): Promise<void> {
-    const proxy = `--proxy=http://127.0.0.1:${await listen(this.proxy)}`;
-    const args = ["--automation", proxy];
+  private async connect(hasProxy: boolean): Promise<void> {
+    const args = ["--automation", ...(hasProxy ? [`--proxy=http://127.0.0.1:${await listen(this.proxy)}`] : [])];
     const alwaysMatch = { timeouts: { script: 240_000 }, "webkitgtk:browserOptions": { args } };
     const { sessionId } = await this.send<{ sessionId: string }>("session", { capabilities: { alwaysMatch } });
     this.address += `/session/${sessionId}`;

@@ -54,6 +54,8 @@ std::uint64_t round_of(const Call& call) { return number_in(call.request, "round
 Error error_of(SendError error) {
     if (error == SendError::scanning)
         return environment_error("the wallet is not up to date", "try again when it is");
+    if (error == SendError::insufficient_funds)
+        return input_error("this wallet has too little money for the amount and its fee");
     if (error == SendError::change_not_held) {
         return input_error("the money is change of a payment that no server holds",
                            "wait until that is confirmed, or give it up");

@@ -16,7 +16,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
         <section className="card">
           <p>
             This link asks you to pay {amount ? <><Money amount={amount} /> BZT</> : "somebody"}
-            {note && <> for “<Note text={note} />”</>}. You need a wallet first, and will see the payment again before it is made.
+            {note && <> for <Note text={`“${note}”`} /></>}. You need a wallet first, and will see the payment again before it is made.
           </p>
           <details>
             <summary>My wallet is elsewhere</summary>

@@ -57,22 +57,27 @@ export class Keeper {
    * Does what the owner asks for, and stores the outcome. With `needsServer` it first waits until the servers were heard.
    * `changes` are members of the record, or null to remove it.
    */
-  async act<Value>(work: () => Value, { needsServer = false, changes = {} }: { needsServer?: boolean; changes?: Partial<WalletRecord> | null } = {}): Promise<Value> {
-    for (;;) {
-      if (needsServer) await this.settled();
-      const outcome = await this.step(async () => {
-        if (await this.followRecord()) return null;
-        const value = work();
-        return (await this.storeAction(changes)) ? { value } : null;
-      });
-      if (outcome) return outcome.value;
-    }
+  act<Value>(work: () => Value, { needsServer = false, changes = {} }: { needsServer?: boolean; changes?: Partial<WalletRecord> | null } = {}): Promise<Value> {
+    return this.repeat(needsServer, async () => {
+      if (await this.followRecord()) return null;
+      const value = work();
+      return (await this.storeAction(changes)) ? { value } : null;
+    });
   }
 
-  /** Waits until each server has told all that it knows, or has failed. One that is up to date is enough. */
-  async settled(): Promise<void> {
-    await this.queue;
-    if (!this.isSettled) await new Promise<void>((done) => this.waiters.push(done));
+  /** Answers a question when the servers were heard. */
+  askSettled<Answer>(name: string, request: object): Promise<Answer> {
+    return this.repeat(true, () => Promise.resolve({ value: this.ask<Answer>(name, request) }));
+  }
+
+  /** Tries until there is a value. The servers were heard if one is up to date, or each has told all that it knows or has failed. */
+  private async repeat<Value>(needsServer: boolean, attempt: () => Promise<{ value: Value } | null>): Promise<Value> {
+    const mustWait = (): boolean => needsServer && !this.isSettled;
+    for (;;) {
+      if (mustWait()) await new Promise<void>((done) => this.waiters.push(done));
+      const outcome = await this.step(() => (mustWait() ? null : attempt()));
+      if (outcome) return outcome.value;
+    }
   }
 
   /** Throws unless a wallet is open. */

@@ -46,10 +46,7 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
       const network = keeper.record ? {} : await joining();
       return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
     },
-    async quote(order) {
-      await keeper.settled();
-      return keeper.step(() => keeper.ask("quote", order));
-    },
+    quote: (order) => keeper.askSettled("quote", order),
     confirmWords: () => keeper.act(() => (keeper.expectWallet(), null), { changes: { areWordsWritten: true } }),
     remove: () => keeper.act(() => null, { changes: null }),
     showEntries: ({ entries }) => keeper.step(() => ((keeper.entries = entries), null)),

@@ -1,0 +1,76 @@
+// SPDX-License-Identifier: Apache-2.0
+// The founder of a network, who uses the terminal: the commands of docs/phone.md.
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { createInterface } from "node:readline";
+import { promisify } from "node:util";
+import { programPath, scratchFolder } from "../browser/program";
+import { freePort } from "../site/webkit";
+
+const password = ["--password-file", "password"];
+const hashRate = ["--hash-rate", "1000"];
+
+export class Founder {
+  readonly folder = scratchFolder();
+  /** The URL of the node's server of wallets, and the link that the node has printed. */
+  server = "";
+  invitation = "";
+  end = (): Promise<unknown> => Promise.resolve();
+  private readonly place = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
+
+  constructor() {
+    writeFileSync(join(this.folder, "password"), "the founder's password\n");
+  }
+
+  /** Makes a network with a block every second, and starts its node, which serves wallets at this address of this host. */
+  static async start(host: string): Promise<Founder> {
+    const founder = new Founder();
+    await founder.run(["network", "create", "chess-club.toml", "--owner", "ada.bzw=1000", "--block-seconds", "1", ...hashRate, ...password]);
+    await founder.serve(host, "--wallet", "ada.bzw", "--mine", "1", ...hashRate);
+    return founder;
+  }
+
+  async serve(host: string, ...flags: string[]): Promise<void> {
+    const address = `${host}:${await freePort()}`;
+    const ports = ["--no-listen", "--rpc-listen", "127.0.0.1:0"];
+    const words = [resolve(programPath()), "node", ...flags, "--index", "--serve-wallets", address, ...ports];
+    const node = spawn("setpriv", ["--pdeathsig", "TERM", ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
+    let log = "";
+    node.stderr.on("data", (text: Buffer) => (log += text.toString()));
+    const ended = once(node, "close");
+    this.end = () => (node.kill(), ended);
+    this.server = `http://${address}`;
+    this.invitation = await new Promise((found, failed) => {
+      createInterface({ input: node.stdout }).on("line", (line) => /http:\S+#network=\S+/.exec(line)?.forEach((link) => found(link)));
+      void ended.then(() => failed(new Error(`the node has ended\n${log}`)));
+    });
+  }
+
+  /** Runs `bezant`, and gives what it prints. Rejects if it fails. */
+  async run(words: string[], input = ""): Promise<string> {
+    const running = promisify(execFile)(resolve(programPath()), words, this.place);
+    running.child.stdin?.end(input);
+    return (await running).stdout;
+  }
+
+  /** Pays a link that has an amount, or an address and an amount. */
+  async pay(...payee: string[]): Promise<void> {
+    await this.run(["wallet", "send", ...payee, ...password]);
+  }
+
+  /** Gives a new address of a wallet file. */
+  async address(file = "ada.bzw"): Promise<string> {
+    const [address] = /\w+1\w{59}/.exec(await this.run(["wallet", "address", file])) ?? [];
+    assert.ok(address);
+    return address;
+  }
+
+  /** Restores words in the terminal, and gives what `wallet balance` prints. */
+  async balanceOfWords(words: string): Promise<string> {
+    await this.run(["wallet", "restore", "mia.bzw", "--server", this.invitation, ...password], `${words}\n`);
+    return this.run(["wallet", "balance", "--wallet", "mia.bzw"]);
+  }
+}

@@ -1,0 +1,162 @@
+// SPDX-License-Identifier: Apache-2.0
+// A member's phone, in Chromium or WebKitGTK. PICTURES names a folder for a screenshot of each screen.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import type { BrowserContext, Page } from "playwright-core";
+import { scratchFolder } from "../browser/program";
+import { eventually } from "../browser/visit";
+import type { Browser } from "../site/browsers";
+
+type Tab = Pick<Browser, "open" | "evaluate" | "screenshot" | "errors">;
+
+export const password = "a phone's pässword";
+export const phoneSize = { viewport: { width: 375, height: 667 }, deviceScaleFactor: 2 };
+const photos = scratchFolder();
+
+/** Runs in the page. */
+function typeInto(label: string, text: string): void {
+  const field = Array.from(document.querySelectorAll("label")).find((each) => each.textContent.startsWith(label))?.control;
+  if (!(field instanceof HTMLInputElement || field instanceof HTMLTextAreaElement)) throw new Error(`no field "${label}" in: ${document.body.innerText}`);
+  field.focus();
+  field.select();
+  document.execCommand("insertText", false, text);
+}
+
+/** Runs in the page. */
+function tap(name: string, times: number): void {
+  const target = Array.from(document.querySelectorAll<HTMLElement>("button, a, summary, label")).find((each) => each.textContent.trim().startsWith(name));
+  if (!target) throw new Error(`no button "${name}" in: ${document.body.innerText}`);
+  for (let time = 0; time < times; time += 1) target.click();
+}
+
+/** Runs in the page. */
+async function deleteStorage(): Promise<void> {
+  localStorage.clear();
+  sessionStorage.clear();
+  for (const { name = "" } of await indexedDB.databases()) await new Promise((done) => (indexedDB.deleteDatabase(name).onsuccess = done));
+}
+
+export class Phone {
+  readonly tab: Tab;
+  /** Is called with the name of each screen that a test names. */
+  inspect: (screen: string) => Promise<void>;
+  words = "";
+
+  constructor(tab: Tab, name: string) {
+    this.tab = tab;
+    const folder = process.env.PICTURES;
+    this.inspect = (screen) => (folder ? tab.screenshot(join(folder, `${name}-${screen}.png`)) : Promise.resolve());
+  }
+
+  /** Opens a link in a new page, as the camera does. */
+  async open(link: string): Promise<void> {
+    await this.tab.open("about:blank");
+    await this.tab.open(link);
+  }
+
+  readonly text = (): Promise<string> => this.tab.evaluate(() => document.body.innerText);
+  readonly type = (label: string, text: string): Promise<void> => eventually(() => this.tab.evaluate(typeInto, label, text));
+  readonly press = (name: string, times = 1): Promise<void> => eventually(() => this.tab.evaluate(tap, name, times));
+  readonly clearStorage = (): Promise<void> => this.tab.evaluate(deleteStorage);
+
+  /** Waits for a text, and gives its groups. */
+  async sees(pattern: RegExp, screen?: string): Promise<string[]> {
+    const found = await eventually(async () => {
+      const text = await this.text();
+      return pattern.exec(text) ?? assert.fail(`no ${pattern} in: ${text}`);
+    });
+    if (screen) await this.inspect(screen);
+    return found.slice(1);
+  }
+
+  async seesBalance(amount: string, screen?: string): Promise<void> {
+    await this.sees(new RegExp(`✓ up to date\\s+${amount.replace(".", "\\.")} BZT`), screen);
+  }
+
+  async choosePassword(button: string, chosen = password): Promise<void> {
+    await this.type("New password", chosen);
+    await this.type("The password again", chosen);
+    await this.press(button);
+  }
+
+  async writeWords(): Promise<void> {
+    await this.sees(/on paper/, "words");
+    const words = await this.tab.evaluate(() => Array.from(document.querySelectorAll("ol li"), (item) => item.textContent));
+    this.words = words.join(" ");
+    await this.press("I have written");
+    for (const place of await this.sees(/Word (\d+)\s+Word (\d+)/, "check")) await this.type(`Word ${place}`, words[Number(place) - 1]);
+    await this.press("Open the wallet");
+  }
+
+  /** Makes a wallet by an invitation or a request to pay. */
+  async join(link: string): Promise<void> {
+    await this.open(link);
+    await this.sees(/A wallet on this phone/, "welcome");
+    await this.press("Create a wallet");
+    await this.sees(/Choose a password/, "password");
+    await this.choosePassword("Create the wallet");
+    await this.writeWords();
+  }
+
+  async restore(words: string, chosen = password): Promise<void> {
+    await this.type("Your words", words);
+    await this.inspect("restore");
+    await this.choosePassword("Restore the wallet", chosen);
+  }
+
+  /** Gives what a camera reads from the QR code on the screen. */
+  async scan(): Promise<string> {
+    const photo = join(photos, "photo.png");
+    await this.tab.evaluate(() => document.querySelector(".qr")?.scrollIntoView({ block: "center" }));
+    await this.tab.screenshot(photo);
+    return execFileSync("zbarimg", ["--quiet", "--raw", "--nodbus", "-Sdisable", "-Sqrcode.enable", photo], { encoding: "utf8" }).trim();
+  }
+
+  /** Goes from home to a request for money, and gives the link in its QR code. */
+  async request(amount: string, note: string): Promise<string> {
+    await this.press("Receive");
+    await this.type("Amount", amount);
+    await this.type("Note", note);
+    await this.inspect("receive");
+    await this.press("Show the code");
+    await this.sees(/Let the payer scan/, "request");
+    return eventually(() => this.scan());
+  }
+
+  /** Types the password below a payment's fee, and gives that fee. */
+  async readFee(typed = password): Promise<string> {
+    const [fee] = await this.sees(/Fee\s+([\d.]+) BZT/, "confirm");
+    await this.type("Password", typed);
+    return fee;
+  }
+}
+
+/** A tab of Chromium. The tabs of one context are those of one phone. */
+export class ChromiumPhone extends Phone {
+  readonly page: Page;
+
+  private constructor(page: Page, name: string) {
+    const errors: string[] = [];
+    page.on("pageerror", (error) => errors.push(String(error)));
+    page.on("console", (message) => message.type() === "error" && !message.text().includes("Failed to load resource") && errors.push(message.text()));
+    const tab: Tab = {
+      errors,
+      open: async (link) => void (await page.goto(link)),
+      evaluate: (steps, ...values) => page.evaluate(`(${steps.toString()})(...${JSON.stringify(values)})`),
+      screenshot: async (path) => void (await page.screenshot({ path, fullPage: true })),
+    };
+    super(tab, name);
+    this.page = page;
+  }
+
+  static async inTab(context: BrowserContext, name: string): Promise<ChromiumPhone> {
+    return new ChromiumPhone(await context.newPage(), name);
+  }
+}
+
+/** Gives an amount less others, as the wallet writes it. */
+export function less(amount: string, ...others: string[]): string {
+  const units = others.reduce((rest, other) => rest - Math.round(1e8 * Number(other)), Math.round(1e8 * Number(amount)));
+  return (units / 1e8).toFixed(8).replace(/0{1,6}$/, "");
+}
