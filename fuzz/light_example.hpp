@@ -1,0 +1,35 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/light/light_wallet.hpp"
+#include "tests/unit/core/keys/wallets.hpp"
+#include "tests/unit/core/light/plain_node.hpp"
+
+namespace bezant::light {
+
+/// Returns the unlocked keys of the wallet that is fuzzed.
+inline const keys::Keyring& example_keys() {
+    static const keys::Keyring keyring = keys::keyring_of(1, 3);
+    return keyring;
+}
+
+/// Asks all that a user can see, and tries to pay.
+inline void look_and_pay(LightWallet& wallet, Time now, bool pays) {
+    CHECK(wallet.state(now) != WalletState::unsure || !wallet.problems(now).empty(),
+          "a wallet says why it is unsure");
+    (void)wallet.progress();
+    (void)wallet.invitation("http://ada");
+    (void)wallet.books().balance();
+    (void)wallet.books().unspent();
+    wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
+        return wallet.books().item_of(payment).has_value();
+    });
+    if (!pays) return;
+    (void)wallet.address_for("tea");
+    (void)wallet.pay({.outputs = {{bezants(1), PlainNode::patron().owner}},
+                      .fee = {.units_per_byte = wallet.fee_rate(now).value_or(1)},
+                      .idempotency_key = "rent"},
+                     now);
+}
+
+}  // namespace bezant::light
