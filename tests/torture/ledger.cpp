@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "tests/torture/ledger.hpp"
 
-#include <ranges>
+#include <algorithm>
 
 #include "core/ledger/codec.hpp"
 #include "tests/torture/node.hpp"
@@ -29,8 +29,8 @@ void add(Recount& recount, const Transaction& transaction) {
 
 }  // namespace
 
-std::optional<Recount> Ledger::recount(Node& node, const std::string& tip) {
-    std::vector<const Block*> chain;
+std::optional<Chain> Ledger::chain(Node& node, const std::string& tip) {
+    Chain chain;
     for (std::string hash = tip; hash != hash_text(BlockHash{});) {
         if (!blocks_.contains(hash)) {
             const Answer bytes = node.call("getblock", json::array{hash, 0});
@@ -44,10 +44,17 @@ std::optional<Recount> Ledger::recount(Node& node, const std::string& tip) {
         chain.push_back(&blocks_.at(hash));
         hash = hash_text(chain.back()->header.previous);
     }
+    std::ranges::reverse(chain);
+    return chain;
+}
+
+std::optional<Recount> Ledger::recount(Node& node, const std::string& tip) {
+    const auto blocks = chain(node, tip);
+    if (!blocks) return std::nullopt;
     Recount recount;
-    for (const Block* block : std::views::reverse(chain)) {
-        if (block != chain.back()) ++recount.height;
-        recount.blocks.push_back(block);
+    recount.blocks = *blocks;
+    for (const Block* block : *blocks) {
+        if (block != blocks->front()) ++recount.height;
         for (const Transaction& transaction : block->transactions) add(recount, transaction);
     }
     return recount;

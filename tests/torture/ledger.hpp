@@ -14,6 +14,9 @@ namespace bezant::torture {
 
 class Node;
 
+/// Blocks by height.
+using Chain = std::vector<const Block*>;
+
 /// What follows from the blocks of one chain, by the plainest count.
 struct Recount {
     struct Coin {
@@ -23,8 +26,8 @@ struct Recount {
     };
 
     std::uint32_t height = 0;
-    std::vector<const Block*> blocks;  ///< by height
-    std::map<OutPoint, Coin> coins;    ///< unspent
+    Chain blocks;
+    std::map<OutPoint, Coin> coins;  ///< unspent
     std::map<OutPoint, Output> outputs;
     std::set<OutPoint> spent_alone;               ///< by payments with one input
     std::multimap<PublicKeyHash, OutPoint> paid;  ///< all outputs, by owner
@@ -35,6 +38,7 @@ struct Recount {
 class Ledger {
 public:
     /// Asks the node for the blocks that it lacks. Returns nothing if the node does not give them.
+    [[nodiscard]] std::optional<Chain> chain(Node& node, const std::string& tip);
     [[nodiscard]] std::optional<Recount> recount(Node& node, const std::string& tip);
 
 private:

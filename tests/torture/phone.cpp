@@ -46,7 +46,8 @@ Phone::Phone(World& world, std::size_t number, std::function<void(Phone&)> on_ch
 }
 
 void Phone::drive() {
-    std::vector<light::Outgoing> requests = wallet_->requests(now());
+    std::vector<light::Outgoing> requests;
+    if (!is_asleep()) requests = wallet_->requests(now());
     if (wallet_->take_changed()) {
         memory_ = encoded(wallet_->memory());
         keys_ = wallet_->keyring().keys();
@@ -65,7 +66,7 @@ void Phone::keep_driving() {
     for (;;) {
         if (is_asleep()) {
             cancel_requests();
-            while (is_asleep()) sleep_for(wakes_at() - now());
+            while (is_asleep()) wait_on(this, wakes_at());
             if (wallet_) wallet_->wake();
         }
         if (!wallet_) {
@@ -73,7 +74,7 @@ void Phone::keep_driving() {
             continue;
         }
         drive();
-        while (wallet() != nullptr && wait_on(this, wallet_->next_request_at())) {
+        while (wallet_ && !is_asleep() && wait_on(this, wallet_->next_request_at())) {
         }
     }
 }

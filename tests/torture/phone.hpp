@@ -16,12 +16,13 @@ public:
     /// Begins to join the network. `on_change` is called whenever the wallet has been driven.
     Phone(World& world, std::size_t number, std::function<void(Phone&)> on_change);
 
-    /// Returns null while the phone sleeps, or has not joined. Who changes the wallet must call
-    /// `drive` or `restart` before he waits.
-    [[nodiscard]] light::LightWallet* wallet() { return is_asleep() ? nullptr : wallet_.get(); }
-    /// Stores what has changed, and sends the wallet's requests.
+    /// Returns null until the phone has joined. A caller that changes the wallet must call `drive`
+    /// or `restart` before it waits.
+    [[nodiscard]] light::LightWallet* wallet() { return wallet_.get(); }
+    /// Stores what has changed, and sends the wallet's requests unless the phone sleeps.
     void drive();
 
+    /// Cancels the open requests. A time in the past wakes the phone.
     void sleep_until(Time end);
     /// Forgets all that is not stored. The wallet is locked afterwards.
     void restart();

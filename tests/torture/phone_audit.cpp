@@ -18,7 +18,7 @@ std::string amounts_line(const TransactionId& id, Amount received, Amount sent) 
                        sent.value);
 }
 
-std::string coin_line(const OutPoint& coin, Amount amount, std::uint32_t confirmations) {
+std::string coin_line(const OutPoint& coin, Amount amount, std::size_t confirmations) {
     return fmt::format("the coin {}:{} of {} units with {} confirmations",
                        hash_text(coin.transaction), coin.index, amount.value, confirmations);
 }
@@ -56,38 +56,38 @@ PhoneAudit::Statement PhoneAudit::said_by(light::LightWallet& wallet, bool is_co
     return said;
 }
 
-PhoneAudit::Statement PhoneAudit::counted_for(const Phone& phone, const Recount& recount) {
+// It runs for nearly every tip, so it counts only this wallet's coins, unlike a Recount.
+PhoneAudit::Statement PhoneAudit::counted_for(const Phone& phone, const Chain& chain) {
     Statement counted;
     std::set<std::string> money;
-    const auto own = [&](const Output& coin) {
-        return phone.plan.keyring->path_of(coin.owner) ? coin.amount.value : 0;
-    };
-    for (std::size_t height = 0; height < recount.blocks.size(); ++height) {
-        const Block& block = *recount.blocks[height];
-        for (std::size_t position = 0; position < block.transactions.size(); ++position) {
-            const Transaction& payment = block.transactions[position];
-            Amount received;
-            Amount sent;
-            for (const Output& output : payment.outputs) received.value += own(output);
-            for (const Input& input : payment.inputs)
-                sent.value += position == 0 ? 0 : own(recount.outputs.at(input.previous));
-            if (received == Amount{} && sent == Amount{}) continue;
-            const TransactionId id = transaction_id(payment);
-            counted.places.insert(place_line(id, block_hash(block.header), height, position));
-            money.insert(amounts_line(id, received, sent));
+    std::map<OutPoint, std::pair<Amount, std::size_t>> coins;  // with their confirmations
+    const auto count = [&](std::size_t height, std::size_t position) {
+        const Transaction& payment = chain[height]->transactions[position];
+        Amount received;
+        Amount sent;
+        for (const Input& input : payment.inputs)
+            if (const auto coin = coins.extract(input.previous)) add(sent, coin.mapped().first);
+        for (std::uint32_t i = 0; i < payment.outputs.size(); ++i) {
+            const Output& output = payment.outputs[i];
+            if (!phone.plan.keyring->path_of(output.owner)) continue;
+            add(received, output.amount);
+            coins[{transaction_id(payment), i}] = {output.amount, chain.size() - height};
         }
-    }
-    for (const auto& [at, coin] : recount.coins) {
-        if (own(coin.output) != 0)
-            money.insert(coin_line(at, coin.output.amount, recount.height - coin.height + 1));
-    }
+        if (received == Amount{} && sent == Amount{}) return;
+        const TransactionId id = transaction_id(payment);
+        counted.places.insert(place_line(id, block_hash(chain[height]->header), height, position));
+        money.insert(amounts_line(id, received, sent));
+    };
+    for (std::size_t height = 0; height < chain.size(); ++height)
+        for (std::size_t i = 0; i < chain[height]->transactions.size(); ++i) count(height, i);
+    for (const auto& [at, coin] : coins) money.insert(coin_line(at, coin.first, coin.second));
     counted.money = std::move(money);
     return counted;
 }
 
-void PhoneAudit::compare(const Phone& phone, const Statement& said, const Recount& recount) {
-    const Statement counted = counted_for(phone, recount);
-    const std::string who = fmt::format("{} at height {}", phone.name, recount.height);
+void PhoneAudit::compare(const Phone& phone, const Statement& said, const Chain& chain) {
+    const Statement counted = counted_for(phone, chain);
+    const std::string who = fmt::format("{} at height {}", phone.name, chain.size() - 1);
     expect_among(said.places, counted.places, who + " invents");
     if (!said.money) return;
     expect_among(counted.places, said.places, who + " lacks");
@@ -121,16 +121,16 @@ void PhoneAudit::keep_comparing() {
         while (open_.empty()) wait_on(&open_);
         const Claim& claim = open_.front();
         for (Node& node : world_.nodes) {
-            const auto recount = world_.ledger.recount(node, claim.tip);
-            if (!recount) continue;
-            compare(*claim.phone, claim.statement, *recount);
+            const auto chain = world_.ledger.chain(node, claim.tip);
+            if (!chain) continue;
+            compare(*claim.phone, claim.statement, *chain);
             break;
         }
     }
 }
 
 void PhoneAudit::check(Phone& phone, const Recount& recount) {
-    compare(phone, said_by(*phone.wallet(), true), recount);
+    compare(phone, said_by(*phone.wallet(), true), recount.blocks);
 }
 
 }  // namespace bezant::torture

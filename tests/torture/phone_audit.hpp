@@ -34,8 +34,8 @@ private:
     };
 
     [[nodiscard]] static Statement said_by(light::LightWallet& wallet, bool is_complete);
-    [[nodiscard]] static Statement counted_for(const Phone& phone, const Recount& recount);
-    void compare(const Phone& phone, const Statement& said, const Recount& recount);
+    [[nodiscard]] static Statement counted_for(const Phone& phone, const Chain& chain);
+    void compare(const Phone& phone, const Statement& said, const Chain& chain);
     [[noreturn]] void keep_comparing();
 
     World& world_;

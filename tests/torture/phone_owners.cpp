@@ -29,6 +29,10 @@ PhoneOwners::PhoneOwners(World& world) : world_(world) {
     audit_.emplace(world);
     for (std::size_t i = 0; i < world.plan.phones.size(); ++i) {
         Phone& phone = phones_.emplace_back(world, i, [this](Phone& each) { audit_->note(each); });
+        if (world.plan.is_term) {
+            world.repeat(world.plan.payment_gap, [this, &phone] { take_out(phone); });
+            continue;
+        }
         world.repeat(world.plan.payment_gap, [this, &phone] { use(phone); });
         world.repeat(world.plan.payment_gap * 2, [this, &phone] { disturb(phone); });
     }
@@ -43,6 +47,16 @@ std::optional<PublicKeyHash> PhoneOwners::draw_address() {
     const auto owner = phone.wallet()->address_for(fmt::format("sale {}", ++addresses_));
     phone.drive();
     return owner ? std::optional{*owner} : std::nullopt;
+}
+
+void PhoneOwners::take_out(Phone& phone) {
+    phone.sleep_until({});
+    sleep_for(seconds(luck().between(1, 20)));
+    use(phone);
+    if (luck().chance(1, 2)) disturb(phone);
+    sleep_for(seconds(draw_size(luck(), 1, 120)));
+    world_.count(Counted::phone_sleep);
+    phone.sleep_until(now() + seconds(86'400));
 }
 
 void PhoneOwners::use(Phone& phone) {
@@ -116,11 +130,15 @@ void PhoneOwners::disturb(Phone& phone) {
     }
 }
 
+void PhoneOwners::wake_all() {
+    for (Phone& phone : phones_) phone.sleep_until({});
+}
+
 std::optional<std::string> PhoneOwners::disagreement(const Answer& tip) {
     std::optional<std::string> why;
     for (Phone& phone : phones_) {
         const light::LightWallet* const wallet = phone.wallet();
-        if (wallet == nullptr) return phone.name + " sleeps, or has not joined";
+        if (wallet == nullptr) return phone.name + " has not joined";
         phone.add_all_servers();
         const light::Progress progress = wallet->progress();
         if (!tip || hash_text(wallet->memory().chain.tip().name().hash) != tip.text() ||

@@ -11,6 +11,7 @@ class PhoneOwners {
 public:
     explicit PhoneOwners(World& world);
 
+    void wake_all();
     /// Says what keeps a wallet from being complete at this tip; nothing if all are.
     [[nodiscard]] std::optional<std::string> disagreement(const Answer& tip);
     /// Checks wallets and orders against the chain on which all agree.
@@ -26,6 +27,8 @@ private:
     };
 
     [[nodiscard]] std::optional<PublicKeyHash> draw_address();
+    /// In a term a phone sleeps, except for a few minutes in which its owner uses it.
+    void take_out(Phone& phone);
     void use(Phone& phone);
     void pay(Order& order);
     void disturb(Phone& phone);

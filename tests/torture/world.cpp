@@ -139,6 +139,7 @@ void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& fol
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)
         while (world.users[i]->is_alive()) wait_on(world.users[i]);
+    phones.wake_all();
     await_agreement(world, shops, payers, phones, healed_at);
     const Recount recount = audit.check_all();
     shops.check(recount);
