@@ -6,7 +6,7 @@ import { loadavg } from "node:os";
 import { openBrowser } from "../browser/visit";
 import { serveLongChain } from "./long_chain";
 import { ChromiumPhone, phoneSize } from "./phone";
-import { slowed } from "./slowing";
+import { pageSecondsOf, slowed } from "./slowing";
 
 const mostBytes = 700_000;
 const blocks = 500_000;
@@ -45,7 +45,9 @@ const browser = await openBrowser();
 try {
   const link = `${front.url}/`;
   const newPhone = async (): Promise<ChromiumPhone> => ChromiumPhone.inTab(await browser.newContext(phoneSize), "measure");
-  const [fresh, slept, slowings]: number[][] = [[], [], []];
+  const [fresh, freshWork, slept, sleptWork, slowings]: number[][] = [[], [], [], [], []];
+  const note = async (times: number[], works: number[], wait: () => Promise<number>): Promise<unknown> =>
+    works.push(await pageSecondsOf(browser, async () => times.push(await slowed(browser, factor, wait))));
   for (let visit = 0; visit < visits; visit += 1) {
     const [mia, ben] = [await newPhone(), await newPhone()];
     chain.tip = blocks - week;
@@ -53,8 +55,8 @@ try {
     await shows(ben, "The newest block is");
     await ben.tab.open("about:blank");
     chain.tip = blocks;
-    fresh.push(await slowed(browser, factor, () => joinAnew(mia, link)));
-    slept.push(await slowed(browser, factor, () => secondsOf(() => ben.tab.open(link).then(() => shows(ben, "✓ up to date")))));
+    await note(fresh, freshWork, () => joinAnew(mia, link));
+    await note(slept, sleptWork, () => secondsOf(() => ben.tab.open(link).then(() => shows(ben, "✓ up to date"))));
     const [worker] = ben.page.workers();
     slowings.push((await slowed(browser, factor, () => worker.evaluate(spin))) / (await worker.evaluate(spin)));
     for (const { page } of [mia, ben]) await page.context().close();
@@ -62,8 +64,8 @@ try {
   const bytes = [...front.fileBytes.values()].reduce((sum, size) => sum + size);
   console.log(`first load: ${Math.round(bytes / 1000)} kB compressed (at most ${mostBytes / 1000})`);
   console.log(`${blocks} headers from a stand-in server; the browser runs 1 part in ${factor}, which slows its worker ${median(slowings)} times; load ${loadavg()[0].toFixed(1)}`);
-  console.log(`a new wallet is ready in ${median(fresh)} s (at most 5)`);
-  console.log(`one that slept for ${week} blocks is ready in ${median(slept)} s (at most 3)`);
+  console.log(`a new wallet is ready in ${median(fresh)} s (at most 5), with ${median(freshWork)} s of processor time`);
+  console.log(`one that slept for ${week} blocks is ready in ${median(slept)} s (at most 3), with ${median(sleptWork)} s of processor time`);
   if (process.argv[2] === "restore") {
     const mia = await newPhone();
     await mia.open(link);

@@ -120,7 +120,7 @@ export class Phone {
     await this.type("Note", note);
     await this.inspect("receive");
     await this.press("Show the code");
-    await this.sees(/Let the payer scan/, "request");
+    await this.sees(/Scan to pay/, "request");
     return eventually(() => this.scan());
   }
 

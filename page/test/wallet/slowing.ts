@@ -14,10 +14,20 @@ const script = `
     process.kill(-group, "SIGCONT");
   }`;
 
+const processesOf = async (browser: Browser): Promise<{ type: string; id: number; cpuTime: number }[]> =>
+  (await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo")).processInfo;
+
+/** Gives the seconds of processor time that the browser's pages and their workers take for the work. Other load changes them little. */
+export async function pageSecondsOf(browser: Browser, work: () => Promise<unknown>): Promise<number> {
+  const before = new Map((await processesOf(browser)).map(({ id, cpuTime }) => [id, cpuTime]));
+  await work();
+  const pages = (await processesOf(browser)).filter(({ type }) => type === "renderer");
+  return pages.reduce((sum, { id, cpuTime }) => sum + cpuTime - (before.get(id) ?? 0), 0);
+}
+
 /** Lets the browser run only one part in `factor` of the time while the work lasts. Playwright gives it a process group of its own. */
 export async function slowed<Value>(browser: Browser, factor: number, work: () => Promise<Value>): Promise<Value> {
-  const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");
-  const group = processInfo.find(({ type }) => type === "browser")?.id;
+  const group = (await processesOf(browser)).find(({ type }) => type === "browser")?.id;
   if (!group) throw new Error("Chromium does not name its process");
   const ended = new Int32Array(new SharedArrayBuffer(4));
   const thread = new Worker(script, { eval: true, workerData: { group, factor, run: runMilliseconds, ended } });

@@ -26,7 +26,7 @@ export function Receive({ server }: { server: string }): ReactNode {
 export function Request({ request: { link, address, amount, note }, view }: { request: Payee & { link: string }; view: View }): ReactNode {
   const payments = view.history.filter((entry) => entry.address === address && !entry.isOutgoing);
   return (
-    <Page title="Let the payer scan this">
+    <Page title="Scan to pay">
       <div className="stack" aria-live="polite">
         {payments.map((entry) => (
           <EntryCard key={entry.id} entry={entry} view={view} />

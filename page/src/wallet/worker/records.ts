@@ -35,14 +35,14 @@ function connect(): Promise<IDBDatabase> {
 }
 
 /**
- * Reads all records, lets `change` write, and gives what it has read once all is on the disk. Each transaction has a connection of
+ * Reads all records, lets `change` write, and gives what it has read once all is committed. Each transaction has a connection of
  * its own, so it does not matter that a browser closes those of a sleeping page.
  */
-async function transact(mode: IDBTransactionMode, change?: (records: WalletRecord[], store: IDBObjectStore) => void): Promise<WalletRecord[]> {
+async function transact(durability: IDBTransactionDurability, change?: (records: WalletRecord[], store: IDBObjectStore) => void): Promise<WalletRecord[]> {
   let connection: IDBDatabase | undefined;
   try {
     connection = await connect();
-    const transaction = connection.transaction(database.store, mode, { durability: "strict" });
+    const transaction = connection.transaction(database.store, change ? "readwrite" : "readonly", { durability });
     const store = transaction.objectStore(database.store);
     const reading = store.getAll() as IDBRequest<WalletRecord[]>;
     reading.onsuccess = () => change?.(reading.result, store);
@@ -57,13 +57,16 @@ async function transact(mode: IDBTransactionMode, change?: (records: WalletRecor
   }
 }
 
-export const allRecords = (): Promise<WalletRecord[]> => transact("readonly");
+export const allRecords = (): Promise<WalletRecord[]> => transact("relaxed");
 
-/** Replaces or removes the record of a network if it has this revision; undefined expects no record. Returns whether it had. */
+/**
+ * Replaces or removes the record of a network if it has this revision; undefined expects no record. Returns whether it had. It
+ * waits for the disk unless the revision stays the same.
+ */
 export async function swapRecord(network: string, revision: string | undefined, next: WalletRecord | null): Promise<boolean> {
   const isExpected = (records: WalletRecord[]): boolean => records.find((each) => each.network === network)?.revision === revision;
   return isExpected(
-    await transact("readwrite", (records, store) => {
+    await transact(next?.revision === revision ? "relaxed" : "strict", (records, store) => {
       if (!isExpected(records)) return;
       if (next) store.put(next);
       else store.delete(network);
