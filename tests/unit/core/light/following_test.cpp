@@ -225,8 +225,32 @@ TEST(Following, AfterASleepItIsNotUpToDateUntilItHasAskedAgain) {
     }
 }
 
+TEST(Following, AReplyThatLayThereDuringASleepSaysNothingOfNow) {
+    LightWorld world;
+    world.join(KeyAge::used);
+    world.settle();
+    world.node().pay(mine_at(0), bezants(1));
+    world.step();  // the server answers the request that waits
+    world.node().mine_to(10);
+    world.now = world.now + seconds(3'600);
+    world.step();
+    EXPECT_EQ(world.balance().waiting_incoming, bezants(1));
+    EXPECT_EQ(world.state(), WalletState::catching_up);
+    world.settle();
+    world.expect_recount();
+}
+
+TEST(Following, AServerThatAnswersAtOnceIsAskedOnceASecond) {
+    LightWorld world;
+    world.hosts.at(ada).can_wait = false;
+    world.join(KeyAge::used);
+    world.run_for(seconds(20));
+    EXPECT_LE(world.request_count, 22U);
+}
+
 TEST(Following, AServerThatCannotHoldRequestsIsPolled) {
     LightWorld world;
+    world.hosts.at(ada).can_wait = false;
     world.hosts.at(ada).lie = [](const Question& asked, Reply& reply) {
         const auto* status = std::get_if<GetStatus>(&asked);
         if (status != nullptr && status->seen) reply = Refusal{Refusal::Why::busy};

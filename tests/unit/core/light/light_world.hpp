@@ -54,6 +54,7 @@ struct Host {
     std::function<void(const Question&, Reply&)> lie{};
     std::function<bool(const Question&)> ignores{};  ///< such a request runs into its timeout
     bool is_down = false;
+    bool can_wait = true;
 };
 
 /// A light wallet with the driver that light_wallet.hpp prescribes, its servers, and virtual time.
@@ -269,7 +270,7 @@ private:
         if (flight.reply || host.is_down) return now;
         if (host.ignores && host.ignores(flight.request.question))
             return flight.sent + wait_max + seconds(10);
-        return host.node.holds_back(flight.request) ? flight.sent + wait_max : now;
+        return host.can_wait && host.node.holds_back(flight.request) ? flight.sent + wait_max : now;
     }
 
     void move(std::list<Flight>::iterator flight) {

@@ -13,7 +13,8 @@ TEST(Link, AnyLinkIsReadAsItWasWritten) {
     for (std::uint64_t seed = 0; seed < test::seeds_to_try(300); ++seed) {
         Random random{seed};
         Link link{.server = random.pick(servers)};
-        if (random.chance(1, 2)) link = node.invitation(link.server, seed % 4);
+        if (random.chance(1, 2))
+            link = node.invitation(link.server, static_cast<std::uint32_t>(seed % 4));
         if (random.chance(1, 2)) link.address = "tbzt1qqq";
         if (random.chance(1, 2)) link.amount = Amount{1 + random.below(UINT64_MAX >> seed % 64)};
         for (std::uint64_t left = random.below(9); left > 0; --left)
