@@ -147,9 +147,15 @@ class FailingServerTest(LightWalletTest):
             self.assertIn("was paid before", self.mia(*order).stderr)
             self.assertEqual(len(self.mempool()), number)
 
-    def test_an_interrupted_restore_keeps_its_headers(self):
+    def test_an_interrupted_restore_shows_its_progress_and_keeps_its_headers(self):
         self.proxy.changes = {PAYMENTS: self.proxy.stay_silent}
-        command = self.begin("balance", "--server", self.proxy.url)
+        screen, terminal = os.openpty()
+        self.addCleanup(os.close, screen)
+        command = self.begin("balance", "--server", self.proxy.url, stderr=terminal)
+        os.close(terminal)
+        shown = b""
+        while b"\r\x1b[Klooking for payments after block 0 of 16" not in shown:
+            shown += os.read(screen, 4096)
         file, tip = self.folder / "mia.bzw.light", bytes.fromhex(self.ask(self.ada, "getbestblockhash"))[::-1]
         wait_until(lambda: file.exists() and tip in file.read_bytes(), "the headers are saved")
         self.assertIsNone(command.poll())

@@ -50,9 +50,9 @@ class LightWalletTest(WalletNodesTest):
         self.assertEqual(result.returncode, code, result.stdout + result.stderr)
         return result
 
-    def begin(self, *words):
+    def begin(self, *words, stderr=subprocess.PIPE):
         process = subprocess.Popen([os.environ["BEZANT"], "wallet", *map(str, words), "--wallet", "mia.bzw"], cwd=self.folder,
-                                   text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
+                                   text=True, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=stderr)
         self.addCleanup(process.communicate)
         self.addCleanup(process.kill)
         return process
