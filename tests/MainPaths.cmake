@@ -17,6 +17,7 @@ bezant_main_path(payment payment PaymentTest.test_a_person_can_pay_by_commands_a
 bezant_main_path(replay replay ReplayTest.test_a_replay_prints_a_summary_and_a_trace)
 bezant_main_path(rpc rpc)
 bezant_main_path(samples samples)
+bezant_main_path(serving light/server ServerTest.test_the_port_reaches_nothing_else)
 bezant_main_path(show show)
 bezant_main_path(simulate simulate SimulateTest.test_ten_agree_and_the_supply_balances)
 bezant_main_path(story visible_run)

@@ -181,7 +181,8 @@ std::string limits() {
            row("bytes of the answers to a batch", answer_bytes_max,
                "the remaining calls get error -1") +
            row("connections", server.connections_max,
-               "the oldest connection that has not shown the cookie is closed; if all have shown "
+               "of the connections that have not shown the cookie, the one with the oldest last "
+               "request is closed; if all have shown "
                "it, the new one gets status 503") +
            row("events queued for a client", events_waiting_max,
                fmt::format("if there are more for {} and the client does not read, it is "

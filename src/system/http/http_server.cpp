@@ -234,9 +234,9 @@ private:
     }
 
     /// Returns false if the answer could not be sent.
-    asio::awaitable<bool> answer(const Parser& parser, AnswerForm form) {
+    asio::awaitable<bool> answer(const Parser& parser, AnswerForm& form) {
         const RequestHead head = head_of(parser.get());
-        auto watched = watch_for_hang_up(head);
+        auto watched = watch_for_hang_up(head, form);
         HttpResponse response = co_await server_.service->answer(head, parser.get().body());
         beast::error_code ignored;
         if (watched) stream_.socket().cancel(ignored);
@@ -250,14 +250,16 @@ private:
 
     /// Tells the service of a hang-up as long as the result exists. The socket must be cancelled
     /// before that ends, because it is the buffer.
-    std::shared_ptr<char> watch_for_hang_up(const RequestHead& head) {
+    std::shared_ptr<char> watch_for_hang_up(const RequestHead& head, AnswerForm& form) {
         if (!server_.options.reports_hang_ups) return nullptr;
         auto byte = std::make_shared<char>();
-        stream_.socket().async_receive(
-            asio::buffer(byte.get(), 1), Tcp::socket::message_peek,
-            [this, &head, watched = std::weak_ptr{byte}](const beast::error_code&, std::size_t) {
-                if (!watched.expired() && !server_.stopped) server_.service->hung_up(head);
-            });
+        stream_.socket().async_receive(asio::buffer(byte.get(), 1), Tcp::socket::message_peek,
+                                       [this, &head, &form, watched = std::weak_ptr{byte}](
+                                           const beast::error_code&, std::size_t) {
+                                           if (watched.expired() || server_.stopped) return;
+                                           form.keep_alive = false;
+                                           server_.service->hung_up(head);
+                                       });
         return byte;
     }
 

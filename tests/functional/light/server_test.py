@@ -198,6 +198,16 @@ class ServerTest(WalletNodesTest):
         self.assertEqual(self.fetch("POST", "/light", self.news_request(), connection=waiting).body[:6], STATUS + bytes(4))
         wait_until(lambda: all(is_closed(each.sock) for each in (silent, in_head, in_body)), "they are closed", poll=0.2)
 
+    def test_pipelined_requests_do_not_get_around_the_share_of_the_thread(self):
+        self.serve()
+        body = self.news_request()
+        request = b"POST /light HTTP/1.1\r\nHost: x\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body)
+        with socket.create_connection(("127.0.0.1", self.port), PATIENCE_SECONDS) as connection:
+            connection.sendall(request)
+            wait_until(lambda: self.metric("waiting") == 1, "the request waits")
+            connection.sendall(request)
+            self.assertIn(b"connection: close", connection.recv(1000).lower())
+
     def test_large_requests_stop_waiting_when_many_owners_are_watched(self):
         self.serve()
         for count in range(25, 251, 25):
