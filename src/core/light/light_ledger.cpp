@@ -22,7 +22,10 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
       height_(memory.chain.tip().work < memory.least_work ? Height{0}
                                                           : memory.chain.firm_height()) {
     std::vector<std::pair<TransactionId, Sighting>> sightings;
-    for (auto [id, payment] : memory.payments) {
+    std::map<Place, const Transaction*> in_blocks;
+    std::vector<const Transaction*> taken;
+    for (const auto& [id, kept] : memory.payments) {
+        PaymentFacts payment = kept;
         // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
         if (!payment.sightings.empty() && !is_confirmed(payment) &&
             !payment.transaction.is_coinbase() && !may_be_valid(payment.transaction))
@@ -31,13 +34,17 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
             sightings.emplace_back(id, seen);
             // A block that does not count yet is as good as a mempool.
             if (seen.height > height_ && memory.chain.has({seen.height, seen.block}))
-                held_.insert(id);
+                in_blocks[{seen.height, seen.position}] = &kept.transaction;
         }
-        if (accepted.contains(id)) held_.insert(id);
+        if (accepted.contains(id)) taken.push_back(&kept.transaction);
         graph_.add(std::move(payment));
     }
     CHECK(graph_.add(sightings), "each sighting is of a payment");
-    add_waiting({waiting.begin(), waiting.end()}, now);
+    std::vector<const Transaction*> all;
+    for (const auto& [place, payment] : in_blocks) all.push_back(payment);
+    all.insert(all.end(), taken.begin(), taken.end());
+    all.insert(all.end(), waiting.begin(), waiting.end());
+    add_waiting(std::move(all), now);
     std::erase_if(held_, [&](const TransactionId& id) { return is_confirmed(*graph_.find(id)); });
     books_.emplace(graph_, keyring, *this);
     books_->update(is_behind || height_ < memory.chain.tip().height());
@@ -47,6 +54,8 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
 void LightLedger::add_waiting(std::vector<const Transaction*> waiting, Time now) {
     const auto add = [&](const Transaction* payment) {
         const TransactionId id = transaction_id(*payment);
+        if (holds(id)) return true;
+        if (!fits_held(*payment)) return false;
         if (graph_.find(id) == nullptr) {
             if (!may_be_valid(*payment)) return false;
             graph_.add(facts_of(*payment, {}, next(height_), now));
@@ -56,6 +65,16 @@ void LightLedger::add_waiting(std::vector<const Transaction*> waiting, Time now)
     };
     for (std::size_t pass = 0; pass < chain_max && std::erase_if(waiting, add) > 0; ++pass) {
     }
+}
+
+// The mempools of two servers may have rivals, of which only one can count.
+bool LightLedger::fits_held(const Transaction& payment) const {
+    return std::ranges::all_of(payment.inputs, [&](const Input& input) {
+        const PaymentFacts* parent = graph_.find(input.previous.transaction);
+        return (parent == nullptr || holds(parent->id) || is_confirmed(*parent)) &&
+               std::ranges::none_of(graph_.spenders(input.previous),
+                                    [&](const PaymentFacts* each) { return holds(each->id); });
+    });
 }
 
 // Nothing proves that a stranger's payment is valid. But no server may reserve the wallet's coins,
@@ -101,7 +120,9 @@ bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
     });
 }
 
-// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender.
+// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender. If
+// the wallet has spent from that spender, it assumes so: else it would take its own payment for
+// lost and make it again, though both could be confirmed.
 bool LightLedger::has_coin(const OutPoint& coin) const {
     const auto spenders = graph_.spenders(coin);
     if (std::ranges::any_of(spenders,
@@ -112,7 +133,9 @@ bool LightLedger::has_coin(const OutPoint& coin) const {
         const PaymentFacts* creator = graph_.find(coin.transaction);
         return creator != nullptr && is_confirmed(*creator);
     }
-    return std::ranges::any_of(spenders, [&](const PaymentFacts* each) { return holds(each->id); });
+    return std::ranges::any_of(spenders, [&](const PaymentFacts* each) {
+        return holds(each->id) || (!each->sightings.empty() && graph_.has_child(each->id));
+    });
 }
 
 std::set<const PaymentFacts*> LightLedger::held_ancestors(

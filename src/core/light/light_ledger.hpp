@@ -52,6 +52,7 @@ public:
 
 private:
     void add_waiting(std::vector<const Transaction*> waiting, Time now);
+    [[nodiscard]] bool fits_held(const Transaction& payment) const;
     [[nodiscard]] const Output* output_of(const OutPoint& coin) const;
     [[nodiscard]] bool is_confirmed(const PaymentFacts& payment) const;
     /// Returns these payments and their ancestors, as far as they are held.

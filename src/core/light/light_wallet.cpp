@@ -26,6 +26,7 @@ std::vector<Outgoing> LightWallet::requests(Time now) {
     std::vector<Outgoing> all;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         Session& session = sessions_[i];
+        watch_claim(server(i), now);
         // A longer rest means that the clock was set back.
         const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
         if (session.has_lied() || (session.open && !session.is_waiting())) continue;
@@ -114,7 +115,7 @@ std::optional<Time> LightWallet::next_request_at() const {
 
 bool LightWallet::is_settled() const {
     return std::ranges::all_of(sessions_, [](const Session& session) {
-        const bool is_retrying = session.failures > 0 && !session.status;
+        const bool is_retrying = session.failures > 0 && (!session.status || session.ahead_since);
         return !session.open || session.is_waiting() || is_retrying;
     });
 }
@@ -197,9 +198,13 @@ void LightWallet::learn(PaymentFacts facts) {
     }
 }
 
-// Each key that is marked may bring further keys, to which the same payment pays.
+// An overdue block must not move the gap limit. Each key that is marked may bring further keys, to
+// which the same payment pays.
 void LightWallet::mark_keys_of(const PaymentFacts& payment) {
-    if (payment.sightings.empty()) return;
+    const auto counts = [&](const Sighting& seen) {
+        return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
+    };
+    if (std::ranges::none_of(payment.sightings, counts)) return;
     for (std::size_t count = 0; count != keyring_.key_count();) {
         count = keyring_.key_count();
         for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);

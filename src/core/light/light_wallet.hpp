@@ -92,10 +92,12 @@ public:
     // Receiving and paying (light_wallet_paying.cpp).
 
     /// Returns an address for one payer, and keeps the note with it. It is the last one again if
-    /// that has the same note and is unpaid. At the gap limit it is the oldest unpaid one.
+    /// that has the same note and is unpaid. At the gap limit it is an unpaid one that was
+    /// handed out before, which then has both notes.
     [[nodiscard]] Result<PublicKeyHash> address_for(const std::string& note);
 
-    /// Returns the lowest fee rate that a level server advises; nothing if none is level.
+    /// Returns the highest fee rate that a level server advises, unless that is more than
+    /// `peers_factor_max` times the lowest; nothing if none is level.
     [[nodiscard]] std::optional<std::uint64_t> fee_rate(Time now) const;
     /// Returns the payment that was made for the order's idempotency key, unless that is lost or
     /// given up.
@@ -116,8 +118,9 @@ public:
     [[nodiscard]] Result<void> submit(const Transaction& payment, Time now);
     /// Whether a server has this payment in its mempool, or has proved it.
     [[nodiscard]] bool is_delivered(const TransactionId& payment) const;
-    /// Gives up an own payment that no server holds, and frees its coins. A server that has got it
-    /// could still have it confirmed; so paying the same again spends one of its coins.
+    /// Gives up an own payment that no server holds, or that a level one refuses, and frees its
+    /// coins. A server that has got it could still have it confirmed; so paying the same again
+    /// spends one of its coins.
     [[nodiscard]] Result<void> give_up(const TransactionId& payment, Time now);
 
 private:
@@ -144,6 +147,7 @@ private:
 
     // Questions (light_wallet_asking.cpp).
     [[nodiscard]] std::optional<Question> next_question(Server server, Time now);
+    void watch_claim(Server server, Time now);
     [[nodiscard]] std::optional<Question> closing_question(Server server, Time now);
     [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
     [[nodiscard]] std::optional<Question> headers_question(Session& session) const;
@@ -173,6 +177,11 @@ private:
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;
     [[nodiscard]] std::optional<Height> omission_of(const KnownServer& server) const;
     [[nodiscard]] std::vector<Problem> own_problems(Time now) const;
+    [[nodiscard]] bool is_refused(const Session& session, const TransactionId& payment,
+                                  Time now) const;
+    [[nodiscard]] keys::Keyring restorable_keys() const;
+    [[nodiscard]] Result<keys::UnsignedPayment, SendError> draw_up(const keys::CoinChoice& choice,
+                                                                   const SendOrder& order);
     void keep_own(const Transaction& payment, Time now);
     [[nodiscard]] Random random_for(const SendOrder& order) const;
 

@@ -7,6 +7,27 @@
 
 namespace bezant::light {
 
+namespace {
+
+/// A server has so long to deliver a chain with more work than that of a level server.
+constexpr Duration claim_time_max = seconds(30);
+
+}  // namespace
+
+// The wallet goes on asking it, because it may be an honest server on a slow link.
+void LightWallet::watch_claim(Server server, Time now) {
+    Session& session = server.session;
+    if (!session.status || session.status->work <= chain().tip().work ||
+        level_servers(now).empty()) {
+        session.ahead_since.reset();
+        return;
+    }
+    if (!session.ahead_since) session.ahead_since = now;
+    if (now - *session.ahead_since < claim_time_max || session.failures > 0) return;
+    session.problem = problem_of(ProblemKind::withholds, server.known.url);
+    session.failures = 1;
+}
+
 std::optional<Question> LightWallet::next_question(Server server, Time now) {
     Session& session = server.session;
     if (!session.status || session.is_status_old) return status_question(session, false);
@@ -114,7 +135,10 @@ std::optional<Question> LightWallet::offer(Session& session, Time now) const {
     std::set<TransactionId> held;
     for (const Transaction& payment : session.status->waiting) held.insert(transaction_id(payment));
     const WalletBooks& all = books();
-    for (const PaymentFacts* payment : all.with_ancestors(all.waiting())) {
+    std::vector<WalletBooks::Payment> own = all.waiting();
+    std::erase_if(own,
+                  [&](const PaymentFacts* each) { return !concerns({}, each->spent, keyring_); });
+    for (const PaymentFacts* payment : all.with_ancestors(std::move(own))) {
         const auto kept = memory_.payments.find(payment->id);
         const bool is_in_block = std::ranges::any_of(payment->sightings, [&](const Sighting& seen) {
             return chain().has({seen.height, seen.block});

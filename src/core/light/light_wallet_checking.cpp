@@ -118,6 +118,8 @@ LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& qu
         for (const TransactionId& id : session.accepted)
             session.leaving.emplace(id, memory_.payments.at(id).transaction);
     }
+    for (const Transaction& payment : status.waiting)
+        session.refused.erase(transaction_id(payment));
     session.claimed = std::max(session.claimed, status.work);
     session.shared = question.locator[status.shared];
     session.lacks_our_tip = status.shared > 0;
@@ -223,7 +225,9 @@ LightWallet::Verdict LightWallet::check_page(Server server) {
     server.known.keys = scan.keys;
     server.known.height = scan.last.height;
     server.session.scan.reset();
-    learn_genesis();  // it may pay keys that the scan has brought
+    // Earlier payments may count by now, or pay keys that the scan has brought.
+    for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
+    learn_genesis();
     change();
     return {};
 }

@@ -11,38 +11,76 @@ namespace {
 
 Hash256 key_of(const SendOrder& order) { return sha256(as_bytes(order.idempotency_key)); }
 
+/// Nodes relay no lower fee rate by default, so a lower advice does not bound the others.
+constexpr std::uint64_t usual_fee_rate_min = 2;
+
+/// Keeps the note of an address that another payer has got before, as far as there is room.
+void add_note(std::string& notes, const std::string& note) {
+    if (notes.contains(note)) return;
+    const std::string both = notes.empty() ? note : notes + " / " + note;
+    if (both.size() <= note_bytes_max) notes = both;
+}
+
 }  // namespace
+
+// A key stays marked as used when its block leaves the chain. A wallet from the words would not see
+// that, so new addresses and change count the gap limit from what the present chain shows.
+keys::Keyring LightWallet::restorable_keys() const {
+    std::set<std::pair<std::size_t, std::uint32_t>> paid;
+    for (const PaymentFacts& payment : books().graph().all()) {
+        if (books().on_chain(&payment) == nullptr) continue;
+        for (const Output& output : payment.transaction.outputs) {
+            if (const auto path = keyring_.path_of(output.owner))
+                paid.emplace(static_cast<std::size_t>(path->branch), path->index);
+        }
+    }
+    keys::AccountKeys all = keyring_.keys();
+    for (keys::BranchKeys& branch : all) branch.used = 0;
+    for (const auto& [branch, index] : paid) {
+        if (index < all.at(branch).used + keyring_.gap_limit()) all.at(branch).used = index + 1;
+    }
+    return keys::Keyring{keyring_.account(), keyring_.gap_limit(), std::move(all)};
+}
 
 Result<PublicKeyHash> LightWallet::address_for(const std::string& note) {
     if (auto plain = check_note(note); !plain) return unexpected{plain.error()};
-    constexpr keys::KeyBranch branch = keys::KeyBranch::receiving;
-    const auto owner_at = [&](std::uint32_t index) {
-        return public_key_hash(keyring_.public_key({branch, index}));
+    const keys::Keyring restorable = restorable_keys();
+    const keys::BranchKeys& known = restorable.keys().front();
+    const std::size_t end =
+        std::min<std::size_t>(known.keys.size(), known.used + restorable.gap_limit());
+    if (known.used == end)
+        return unexpected{input_error(problem_of(ProblemKind::lacks_keys, {}).text)};
+    const auto owner_at = [&](std::uint32_t index) { return public_key_hash(known.keys[index]); };
+    // The lowest comes first: unpaid, then the last one with this note, a new one, one without a
+    // note, and the oldest.
+    const auto rank_of = [&](std::uint32_t index) {
+        const auto kept = memory_.address_notes.find(owner_at(index));
+        const bool has_note = kept != memory_.address_notes.end();
+        return std::tuple{books().received_by(owner_at(index), 0, true) > Amount{},
+                          !(has_note && kept->second == note && index + 1 == known.issued),
+                          index < known.issued, has_note && kept->second != note, index};
     };
-    const auto is_unpaid = [&](std::uint32_t index) {
-        return books().received_by(owner_at(index), 0, true) == Amount{};
-    };
-    const keys::BranchKeys& known = keyring_.keys().front();
-    if (known.issued > known.used && is_unpaid(known.issued - 1)) {
-        const auto last = memory_.address_notes.find(owner_at(known.issued - 1));
-        if (last != memory_.address_notes.end() && last->second == note) return last->first;
-    }
-    auto path = keyring_.issue(branch);
-    while (path && !is_unpaid(path->index)) path = keyring_.issue(branch);
-    if (!path) path = keyring_.next_unused(branch);
-    if (!path) return unexpected{input_error(problem_of(ProblemKind::lacks_keys, {}).text)};
-    memory_.address_notes[owner_at(path->index)] = note;
+    auto best = rank_of(known.used);
+    for (std::uint32_t index = known.used + 1; index < end; ++index)
+        best = std::min(best, rank_of(index));
+    const std::uint32_t index = std::get<4>(best);
+    keyring_.note_issued(index + 1);
+    add_note(memory_.address_notes[owner_at(index)], note);
     change();
-    return owner_at(path->index);
+    return owner_at(index);
 }
 
+// With the lowest advice, one liar could have every payment refused.
 std::optional<std::uint64_t> LightWallet::fee_rate(Time now) const {
-    std::optional<std::uint64_t> lowest;
+    std::set<std::uint64_t> rates;
     for (const Session& session : sessions_) {
-        if (is_level(session, now))
-            lowest = std::min(lowest.value_or(UINT64_MAX), session.status->fee_rate);
+        if (is_level(session, now)) rates.insert(session.status->fee_rate);
     }
-    return lowest;
+    if (rates.empty()) return std::nullopt;
+    const std::uint64_t lowest = std::clamp<std::uint64_t>(*rates.begin(), usual_fee_rate_min,
+                                                           UINT64_MAX / peers_factor_max);
+    const auto above = rates.upper_bound(lowest * peers_factor_max);
+    return above == rates.begin() ? *above : *std::prev(above);
 }
 
 Result<std::optional<Receipt>, SendError> LightWallet::made_before(const SendOrder& order) const {
@@ -96,8 +134,7 @@ Result<Receipt, SendError> LightWallet::carry_out(const PaymentPlanner::Plan& pl
     if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
     if (level_servers(now).empty()) return unexpected{SendError::scanning};
     if (!plan) return unexpected{plan.error()};
-    Random random = random_for(order);
-    const auto payment = payment_of(*plan, order, books(), keyring_, random);
+    const auto payment = draw_up(*plan, order);
     if (!payment) return unexpected{payment.error()};
     const auto done = keys::sign(*payment, keyring_, memory_.parameters.genesis_hash);
     CHECK(done && done->is_complete(), "an unlocked wallet signs what it prepared");
@@ -131,8 +168,15 @@ void LightWallet::keep_own(const Transaction& payment, Time now) {
 Result<keys::UnsignedPayment, SendError> LightWallet::prepare(const SendOrder& order, Time now) {
     const auto plan = quote(order, now);
     if (!plan) return unexpected{plan.error()};
+    return draw_up(*plan, order);
+}
+
+Result<keys::UnsignedPayment, SendError> LightWallet::draw_up(const keys::CoinChoice& choice,
+                                                              const SendOrder& order) {
     Random random = random_for(order);
-    auto payment = payment_of(*plan, order, books(), keyring_, random);
+    keys::Keyring restorable = restorable_keys();
+    auto payment = payment_of(choice, order, books(), restorable, random);
+    CHECK(keyring_.merge(restorable.keys(), restorable.gap_limit()), "they are the same keys");
     change();  // the key for its change
     return payment;
 }
@@ -159,7 +203,8 @@ Result<void> LightWallet::give_up(const TransactionId& payment, Time now) {
         return unexpected{input_error("this wallet has made no payment of this id")};
     if (level_servers(now).empty())
         return unexpected{input_error(std::string{to_text(SendError::scanning)})};
-    if (is_delivered(payment))
+    const auto refuses = [&](const Session& each) { return is_refused(each, payment, now); };
+    if (is_delivered(payment) && std::ranges::none_of(sessions_, refuses))
         return unexpected{input_error("the payment is confirmed, or waits in a server's mempool",
                                       "it cannot be given up")};
     found->second.is_given_up = true;

@@ -19,6 +19,33 @@ std::string age_text(std::int64_t age) {
                          : std::to_string(age / 86'400) + " days";
 }
 
+/// What servers say of their mempools.
+struct Hearsay {
+    std::vector<const Transaction*> waiting;
+    std::set<TransactionId> accepted;
+};
+
+// One server alone cannot bring back a payment that was given up.
+Hearsay mempool_of(const std::vector<const Session*>& sessions, const Memory& memory) {
+    Hearsay all;
+    std::map<TransactionId, std::set<const Session*>> holders;
+    const auto counts = [&](const TransactionId& id, const Session* holder) {
+        const auto kept = memory.payments.find(id);
+        if (kept == memory.payments.end() || !kept->second.is_given_up) return true;
+        holders[id].insert(holder);
+        return holders[id].size() == sessions.size();
+    };
+    for (const Session* session : sessions) {
+        for (const Transaction& payment : session->status->waiting)
+            if (counts(transaction_id(payment), session)) all.waiting.push_back(&payment);
+        for (const auto& [id, payment] : session->leaving)
+            if (counts(id, session)) all.waiting.push_back(&payment);
+        for (const TransactionId& id : session->accepted)
+            if (counts(id, session)) all.accepted.insert(id);
+    }
+    return all;
+}
+
 }  // namespace
 
 bool LightWallet::is_level(const Session& session, Time now) const {
@@ -75,14 +102,22 @@ std::vector<Problem> LightWallet::problems(Time now) const {
             all.push_back(
                 problem_of(ProblemKind::leaves_out, server.url, std::to_string(height->value)));
         for (const auto& [id, rule] : sessions_[i].refused) {
-            const PaymentFacts* payment = books().graph().find(id);
-            if (!is_delivered(id) && books().status_of(payment) == PaymentStatus::waiting)
+            if (is_refused(sessions_[i], id, now))
                 all.push_back(problem_of(ProblemKind::refuses_payment, server.url, rule));
         }
     }
     if (state(now) > WalletState::unsure) return all;
     for (Problem& each : own_problems(now)) all.push_back(std::move(each));
     return all;
+}
+
+// Another server may only pretend to hold the payment.
+bool LightWallet::is_refused(const Session& session, const TransactionId& payment, Time now) const {
+    const PaymentFacts* facts = books().graph().find(payment);
+    return session.refused.contains(payment) &&
+           books().status_of(facts) == PaymentStatus::waiting &&
+           concerns({}, facts->spent, keyring_) &&
+           (is_level(session, now) || !is_delivered(payment));
 }
 
 std::optional<Problem> LightWallet::difference_of(std::size_t index, Time now) const {
@@ -165,18 +200,16 @@ Progress LightWallet::progress() const {
 
 WalletBooks& LightWallet::books() const {
     if (ledger_) return ledger_->books();
-    std::vector<const Transaction*> waiting;
-    std::set<TransactionId> accepted;
+    std::vector<const Session*> heard;
     bool is_behind = true;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         const Session& session = sessions_[i];
         // The mempool of a server with less work may have payments that the chain has overruled.
         if (!session.status || session.status->work < chain().tip().work) continue;
-        for (const Transaction& payment : session.status->waiting) waiting.push_back(&payment);
-        for (const auto& [id, payment] : session.leaving) waiting.push_back(&payment);
-        accepted.insert(session.accepted.begin(), session.accepted.end());
+        heard.push_back(&session);
         is_behind = is_behind && !is_scanned(memory_.servers[i]);
     }
+    const auto [waiting, accepted] = mempool_of(heard, memory_);
     ledger_ = std::make_unique<LightLedger>(memory_, keyring_, waiting, accepted, is_behind, now_);
     return ledger_->books();
 }

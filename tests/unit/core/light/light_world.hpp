@@ -55,6 +55,7 @@ struct Host {
     std::function<bool(const Question&)> ignores{};  ///< such a request runs into its timeout
     bool is_down = false;
     bool can_wait = true;
+    Duration delay{};  ///< of each reply
 };
 
 /// A light wallet with the driver that light_wallet.hpp prescribes, its servers, and virtual time.
@@ -270,7 +271,8 @@ private:
         if (flight.reply || host.is_down) return now;
         if (host.ignores && host.ignores(flight.request.question))
             return flight.sent + wait_max + seconds(10);
-        return host.can_wait && host.node.holds_back(flight.request) ? flight.sent + wait_max : now;
+        return host.can_wait && host.node.holds_back(flight.request) ? flight.sent + wait_max
+                                                                     : flight.sent + host.delay;
     }
 
     void move(std::list<Flight>::iterator flight) {

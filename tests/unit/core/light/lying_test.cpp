@@ -187,12 +187,13 @@ TEST_F(Lying, OverdueBlocksThatCostNothing) {
     world.join(KeyAge::used, 15, eve);
     world.settle();
     liar().node.gap = 400;
-    liar().node.pay(mine_at(0), bezants(99));
+    liar().node.pay(mine_at(small_gap), bezants(99));
     liar().node.mempool.push_back(forged_payment(world));
     liar().node.mine_to(22);
     world.set_clock_to(liar().node);
     world.settle();
     EXPECT_EQ(world.balance(), (WalletBalance{bezants(5), {}, {}, bezants(99)}));
+    EXPECT_EQ(world.wallet->keyring().keys().front().used, 1U);
     // The honest miners were slow, too.
     world.node().gap = 130;
     world.node().mine_to(26);
@@ -213,6 +214,22 @@ TEST_F(Lying, AnOverdueBlockCountsAfterAUsualOne) {
     world.run_for(seconds(3));
     world.expect_recount();
     EXPECT_EQ(world.state(), WalletState::up_to_date);
+    EXPECT_EQ(world.wallet->keyring().keys().front().used, 2U);
+}
+
+TEST_F(Lying, HeadersThatTrickleStopNoPaymentForLong) {
+    world.join(KeyAge::used);
+    world.settle();
+    liar().delay = seconds(20);
+    lie_in<Status>(liar(), [](Status& sent) {
+        sent.work = Uint256{1'000'000};
+        sent.tip.height = Height{500'000};
+    });
+    world.use(eve);
+    world.run_for(seconds(65));
+    EXPECT_EQ(world.state(), WalletState::up_to_date);
+    EXPECT_EQ(world.problems(), Names{"withholds " + eve});
+    EXPECT_TRUE(world.wallet->is_settled());
 }
 
 TEST_F(Lying, ABlockFromTheFuture) {

@@ -136,7 +136,92 @@ TEST_F(Paying, AddressesStayWithinTheGapLimit) {
     for (std::uint32_t i = 2; i <= small_gap; ++i)
         EXPECT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
     EXPECT_EQ(world.wallet->address_for("b").value(), mine_at(1));
+    EXPECT_EQ(world.wallet->memory().address_notes.at(mine_at(1)), "a / b");
+    world.node().pay(mine_at(1), bezants(1));
+    world.run_for(seconds(3));
+    EXPECT_EQ(world.wallet->address_for("c").value(), mine_at(2));
     EXPECT_FALSE(world.wallet->address_for("two\nlines"));
+}
+
+TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
+    const auto change_at = [&](std::uint32_t index) {
+        return keys::owner_at(world.wallet->keyring(), keys::change(index));
+    };
+    world.node().mempool = {world.node().gift(
+        {{bezants(1), mine_at(small_gap)}, {bezants(1), change_at(small_gap - 1)}})};
+    world.node().mine();
+    world.run_for(seconds(3));
+    world.node().cut(0);
+    world.node().mine_to(2);
+    world.run_for(seconds(3));
+    world.node().pay(world.wallet->address_for("").value(), bezants(4));
+    const Receipt receipt = pay(bezants(3));
+    world.settle();
+    world.node().mine();
+    world.join(KeyAge::used);
+    world.settle();
+    EXPECT_EQ(world.balance().spendable.value, bezants(61).value - receipt.fee.value);
+}
+
+TEST_F(Paying, AKeyIsNotPaidAgainBecauseAStrangersPaymentHasLeftTheChain) {
+    world.node().pay(mine_at(1), bezants(90));
+    world.node().mine();
+    world.run_for(seconds(3));
+    const Receipt first = pay(bezants(80), "rent");
+    world.settle();
+    // Only a payment of that one coin leaves the repetition no coin with which to exclude it.
+    ASSERT_EQ(world.node().mempool.at(0).inputs.size(), 1U);
+    refuse_payments();
+    world.node().cut(0);
+    world.node().pay(mine_at(2), bezants(1));  // only so that the next one spends another coin
+    world.node().mempool = {world.node().gift({{bezants(90), mine_at(2)}})};
+    world.node().mine_to(120);
+    world.run_for(seconds(3));
+    ASSERT_EQ(world.balance().spendable, bezants(150));
+    EXPECT_EQ(pay(bezants(80), "rent"), first);
+    ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
+    EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(80), "rent"), world.now)),
+              SendError::cannot_exclude);
+    EXPECT_EQ(world.problems(), Names{});
+}
+
+TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {
+    world.add_host(eve).lie = [](const Question&, Reply& reply) {
+        if (auto* status = std::get_if<Status>(&reply)) status->fee_rate = 0;
+    };
+    world.use(eve);
+    world.settle();
+    EXPECT_EQ(world.wallet->fee_rate(world.now), 2U);
+    refuse_payments();
+    const Receipt receipt = pay(bezants(3));
+    world.run_for(seconds(3));
+    EXPECT_EQ(world.problems(), Names{"refuses_payment " + ada});
+    ASSERT_TRUE(world.wallet->give_up(receipt.payment, world.now));
+    world.turn();
+    world.restart();
+    world.settle();
+    EXPECT_EQ(world.balance(), only_spendable(bezants(60)));
+
+    world.hosts.at(eve).lie = [](const Question&, Reply& reply) {
+        if (auto* status = std::get_if<Status>(&reply)) status->fee_rate = UINT64_MAX;
+    };
+    world.run_for(seconds(30));
+    EXPECT_EQ(world.wallet->fee_rate(world.now), 2U);
+}
+
+TEST_F(Paying, OfRivalsInTwoMempoolsOnlyOneCounts) {
+    world.add_host(eve);
+    for (const std::string& url : {ada, eve}) {
+        const auto draft =
+            world.wallet->prepare(order_of(bezants(url == ada ? 51 : 52)), world.now);
+        world.node(url).mempool = {
+            keys::sign(*draft, keys::keyring_of(1), world.node().parameters.genesis_hash)
+                ->transaction};
+    }
+    world.use(eve);
+    world.run_for(seconds(3));
+    EXPECT_GT(world.balance().waiting_change, bezants(7));
+    EXPECT_LT(world.balance().waiting_change, bezants(9));
 }
 
 }  // namespace
