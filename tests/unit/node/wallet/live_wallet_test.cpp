@@ -443,8 +443,11 @@ TEST_F(PlansWithSmallPayments, SpeedUpAPaymentWithTheFirstOfEqualCoins) {
     const test::Spend coin =
         test::coin_of(host.parameters().genesis.transactions.front(), 8, host.stranger());
     const Output half{Amount{bezants(1).value / 2 - 500}, WalletHost::address(1)};
-    const TransactionId id =
-        host.hand_in(test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters()));
+    const Transaction payment =
+        test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters());
+    announce(payment);
+    live->update(now);
+    const TransactionId id = transaction_id(payment);
     PaymentPlanner planner{live->books()};
     EXPECT_EQ(planner.bump(id, {50}, keyring).value().coins.front().coin, (OutPoint{id, 0}));
 }
