@@ -11,7 +11,7 @@
 
 namespace bezant::cli {
 
-// The file in which a light wallet keeps all but its keys (docs/formats-light.md).
+// The file in which a light wallet keeps all but its keys (docs/formats.md).
 
 /// Returns the name of that file: the wallet's, with `.light` added.
 [[nodiscard]] std::filesystem::path light_file_of(const std::filesystem::path& wallet);
