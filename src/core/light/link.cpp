@@ -25,9 +25,10 @@ bool is_plain(char character) {
 // A full stop is encoded, too: at the end of a link, chat programs would leave it out.
 std::string percent_encoded(std::string_view text) {
     std::string written;
-    for (const char& character : text)
-        written +=
-            is_plain(character) ? std::string{character} : "%" + to_hex(as_bytes({&character, 1}));
+    for (const char& character : text) {
+        written += is_plain(character) ? character : '%';
+        if (!is_plain(character)) written += to_hex(as_bytes({&character, 1}));
+    }
     return written;
 }
 
@@ -129,7 +130,7 @@ std::string to_text(const Link& link) {
     std::string fields;
     const auto add = [&](std::string_view name, const std::string& value) {
         if (!value.empty())
-            fields += (fields.empty() ? "#" : "&") + std::string{name} + "=" + value;
+            fields.append(fields.empty() ? "#" : "&").append(name).append("=").append(value);
     };
     add("network", link.network);
     if (link.block)

@@ -119,11 +119,11 @@ bool Examiner::learn() {
     if (const auto* connection = std::get_if<PeerConnects>(&event()))
         peers_.insert(connection->peer);
     if (const auto* paid = std::get_if<PaymentArrives>(&event()))
-        return arrived_.insert(encoded(paid->payment)).second;
+        return arrived_.insert(sha256(encoded(paid->payment))).second;
     const auto* arrived = std::get_if<BlockArrives>(&event());
     if (arrived == nullptr) return true;
     added_ = blocks_.add(arrived->block, time_);
-    return arrived_.insert(encoded(arrived->block)).second || !added_.empty();
+    return arrived_.insert(sha256(encoded(arrived->block))).second || !added_.empty();
 }
 
 std::string Examiner::lesson(std::string otherwise) const {

@@ -113,7 +113,7 @@ private:
     std::vector<const Valid*> added_;
     std::vector<Transaction> mempool_;  ///< each after those whose outputs it spends
     std::set<std::string> peers_;
-    std::set<Bytes> arrived_;  ///< the encodings of all payments and blocks
+    std::set<Hash256> arrived_;  ///< the hashes of all bytes of each payment and block
     const Step* step_ = nullptr;
     std::uint32_t time_;
     std::uint64_t number_ = 0;
