@@ -4,6 +4,7 @@
 #include "core/base/check.hpp"
 #include "node/rpc/inclusion_proof.hpp"
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const bezant::ByteView bytes{data, size};
     auto proof = bezant::rpc::inclusion_proof_from_bytes(bytes);

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <tuple>
+
 #include "core/light/light_wallet.hpp"
 #include "tests/unit/core/keys/wallets.hpp"
 #include "tests/unit/core/light/plain_node.hpp"
@@ -25,11 +27,11 @@ inline void look_and_pay(LightWallet& wallet, Time now, bool pays) {
         return wallet.books().item_of(payment).has_value();
     });
     if (!pays) return;
-    (void)wallet.address_for("tea");
-    (void)wallet.pay({.outputs = {{bezants(1), PlainNode::patron().owner}},
-                      .fee = {.units_per_byte = wallet.fee_rate(now).value_or(1)},
-                      .idempotency_key = "rent"},
-                     now);
+    std::ignore = wallet.address_for("tea");
+    std::ignore = wallet.pay({.outputs = {{bezants(1), PlainNode::patron().owner}},
+                              .fee = {.units_per_byte = wallet.fee_rate(now).value_or(1)},
+                              .idempotency_key = "rent"},
+                             now);
 }
 
 }  // namespace bezant::light

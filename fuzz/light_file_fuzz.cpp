@@ -3,9 +3,9 @@
 // with which a wallet starts, asks a server, pays, and writes a file that can be read.
 #include "fuzz/light_example.hpp"
 
-namespace {
+namespace bezant {
 
-using namespace bezant;
+namespace {
 
 void run_wallet(light::Memory memory) {
     const Time now = from_unix_seconds(memory.parameters.genesis.header.time);
@@ -23,6 +23,7 @@ void run_wallet(light::Memory memory) {
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     // Few inputs have the right checksum by chance, so each is also tried with it appended.
     for (const bool mend : {false, true}) {
@@ -40,3 +41,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     }
     return 0;
 }
+
+}  // namespace bezant

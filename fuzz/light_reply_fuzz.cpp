@@ -2,11 +2,15 @@
 // Checks that any bytes are either refused, with an offset inside them, or are the one encoding of
 // a reply to a light wallet. The rules must be able to work with any network and checkpoint in it.
 #include "core/base/check.hpp"
+
+#include <tuple>
 #include "core/light/header_chain.hpp"
 #include "core/light/link.hpp"
 
+namespace bezant {
+
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-    using namespace bezant;
     const ByteView bytes{data, size};
     const auto reply = light::reply_from_bytes(bytes);
     if (!reply) {
@@ -14,7 +18,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         return 0;
     }
     CHECK(std::ranges::equal(encoded(*reply), bytes), "a reply has one encoding");
-    (void)light::network_in_reply({.server = "http://ada"}, bytes);
+    std::ignore = light::network_in_reply({.server = "http://ada"}, bytes);
     const auto* network = std::get_if<light::Network>(&*reply);
     if (network == nullptr) return 0;
     Parameters rules = network->parameters;
@@ -24,7 +28,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         const ParentContext parent = chain.tip().recent.context();
         BlockHeader header{1, chain.tip().hash, {}, parent.time + gap, {}, 0};
         header.target = easiest_target(parent, header.time, rules);
-        (void)chain.add(header, from_unix_seconds(header.time), rules);
+        std::ignore = chain.add(header, from_unix_seconds(header.time), rules);
     }
     return 0;
 }
+
+}  // namespace bezant

@@ -4,6 +4,7 @@
 #include "core/base/check.hpp"
 #include "core/light/messages.hpp"
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const bezant::ByteView bytes{data, size};
     const auto request = bezant::light::request_from_bytes(bytes);

@@ -4,10 +4,9 @@
 // Each step of the input is a byte that chooses an action, and that action's bytes.
 #include "fuzz/light_example.hpp"
 
-namespace {
+namespace bezant::light {
 
-using namespace bezant;
-using namespace bezant::light;
+namespace {
 
 class Script {
 public:
@@ -94,7 +93,10 @@ private:
 
 }  // namespace
 
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     Script{{data, size}}.run();
     return 0;
 }
+
+}  // namespace bezant::light

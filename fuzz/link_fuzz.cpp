@@ -4,8 +4,10 @@
 #include "core/base/check.hpp"
 #include "core/light/link.hpp"
 
+namespace bezant::light {
+
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-    using namespace bezant::light;
     const auto link = link_from_text(std::string(data, data + size));
     if (!link) {
         CHECK(check_note(link.error().what), "an error has no control characters");
@@ -16,3 +18,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     CHECK(again && *again == *link, "a link is read as it is written");
     return 0;
 }
+
+}  // namespace bezant::light

@@ -4,8 +4,10 @@
 #include "core/base/check.hpp"
 #include "core/ledger/merkle_branch.hpp"
 
+namespace bezant {
+
+// NOLINTNEXTLINE(readability-identifier-naming): libFuzzer's name
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-    using namespace bezant;
     const ByteView bytes{data, size};
     const auto proof = whole(bytes, decode_merkle_proof);
     if (!proof) {
@@ -23,3 +25,5 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     CHECK(!proves(*proof, leaf, root), "a proof holds for no other leaf");
     return 0;
 }
+
+}  // namespace bezant

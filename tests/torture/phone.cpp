@@ -104,7 +104,7 @@ void Phone::join() {
                                   light::network_request(link), [] { return true; });
     const auto network = light::network_in_reply(link, reply.value_or(Bytes{}));
     if (!network) return sleep_for(seconds(3));
-    keys::Keyring keyring = *plan.keyring;
+    const keys::Keyring keyring = *plan.keyring;
     memory_ = encoded(light::new_memory(*network, keyring, key_age_));
     keys_ = keyring.keys();
     say(name, "joins by " + lane.url);

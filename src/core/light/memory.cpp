@@ -80,8 +80,8 @@ template <class Subject>
 void read_notes(Decoder& in, std::map<Subject, std::string>& notes) {
     for (std::size_t left = in.size("note count", Subject::size_bytes + 1); left > 0; --left) {
         const auto subject = in.fixed<Subject>("subject");
-        if (!check_note(notes[subject] = in.text(note_bytes_max, "note")))
-            in.fail(DecodeReason::bad_value, "note");
+        notes[subject] = in.text(note_bytes_max, "note");
+        if (!check_note(notes[subject])) in.fail(DecodeReason::bad_value, "note");
     }
 }
 
@@ -96,30 +96,30 @@ Memory new_memory(const Network& network, const keys::Keyring& keyring, KeyAge a
             .chain = HeaderChain{network.parameters, start}};
 }
 
-void encode(Encoder& file, const Memory& memory) {
+void encode(Encoder& out, const Memory& memory) {
     Bytes bytes;
-    Encoder out{bytes};
-    keys::begin_file(out, memory_magic, memory_version);
-    encode(out, memory.parameters);
-    out.fields(memory.first_owner, memory.born.value);
-    encode_work(out, memory.least_work);
+    Encoder body{bytes};
+    keys::begin_file(body, memory_magic, memory_version);
+    encode(body, memory.parameters);
+    body.fields(memory.first_owner, memory.born.value);
+    encode_work(body, memory.least_work);
     std::set<Height> heights;
     for (const auto& [id, payment] : memory.payments)
         for (const Sighting& seen : payment.sightings) heights.insert(seen.height);
     for (const KnownServer& server : memory.servers) heights.insert(server.height);
-    memory.chain.encode(out, heights);
-    out.size(memory.servers.size());
-    for (const KnownServer& server : memory.servers) write_server(out, server);
-    out.size(memory.payments.size());
-    for (const auto& [id, payment] : memory.payments) write_payment(out, payment);
-    out.size(memory.orders.size());
+    memory.chain.encode(body, heights);
+    body.size(memory.servers.size());
+    for (const KnownServer& server : memory.servers) write_server(body, server);
+    body.size(memory.payments.size());
+    for (const auto& [id, payment] : memory.payments) write_payment(body, payment);
+    body.size(memory.orders.size());
     for (const PaidOrder& each : memory.orders)
-        out.fields(each.key, each.order, each.receipt.payment, each.receipt.paid.value,
-                   each.receipt.fee.value);
-    write_notes(out, memory.payment_notes);
-    write_notes(out, memory.address_notes);
-    keys::end_file(out, bytes);
-    file.raw(bytes);
+        body.fields(each.key, each.order, each.receipt.payment, each.receipt.paid.value,
+                    each.receipt.fee.value);
+    write_notes(body, memory.payment_notes);
+    write_notes(body, memory.address_notes);
+    keys::end_file(body, bytes);
+    out.raw(bytes);
 }
 
 Result<Memory, DecodeError> memory_from_bytes(ByteView bytes) {

@@ -126,8 +126,8 @@ bool Examiner::learn() {
     return arrived_.insert(sha256(encoded(arrived->block))).second || !added_.empty();
 }
 
-std::string Examiner::lesson(std::string otherwise) const {
-    return step_->lesson.empty() ? std::move(otherwise) : step_->lesson;
+std::string Examiner::lesson(const std::string& otherwise) const {
+    return step_->lesson.empty() ? otherwise : step_->lesson;
 }
 
 unexpected<Mistake> Examiner::breach(std::string what, Reason reason) const {

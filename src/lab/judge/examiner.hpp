@@ -67,7 +67,7 @@ private:
     /// Lets the examiner know what the event tells the node. Returns whether that is news.
     bool learn();
     /// Returns the step's lesson, or `otherwise` if it has none.
-    [[nodiscard]] std::string lesson(std::string otherwise) const;
+    [[nodiscard]] std::string lesson(const std::string& otherwise) const;
     /// Returns the mistake of a node that has taken something which breaks a rule.
     [[nodiscard]] unexpected<Mistake> breach(std::string what, Reason reason) const;
     [[nodiscard]] Verdict check_value(const Compute& question, const json::value& value) const;

@@ -85,7 +85,7 @@ void Narrator::tell_arrival(const BlockArrives& event, std::uint32_t time) {
                     : sentence + " again, with the same header and other contents.");
     // A block's time is told only if it is unusual.
     if (std::abs(std::int64_t{block.header.time} - time) >
-        setting_.parameters.block_interval_seconds * 5)
+        std::int64_t{5} * setting_.parameters.block_interval_seconds)
         lines_.push_back(
             fmt::format("   time: {}, and the event's is {}", block.header.time, time));
     tell_contents(block);

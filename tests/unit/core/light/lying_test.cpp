@@ -7,7 +7,7 @@ namespace {
 
 /// Changes Eve's replies of one kind.
 template <class Kind, class Change>
-void lie_in(Host& host, Change change) {
+void lie_in(Host& host, const Change& change) {
     host.lie = [change](const Question&, Reply& reply) {
         if (auto* sent = std::get_if<Kind>(&reply)) change(*sent);
     };

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // A light wallet among honest servers, through all that a seed draws.
 #include "tests/seeds.hpp"
+
+#include <tuple>
 #include "tests/unit/core/light/light_world.hpp"
 
 namespace bezant::light {
@@ -101,7 +103,7 @@ private:
         const auto receipt =
             world_.wallet->pay(order_of(Amount{30'000'000 + key}, std::to_string(key)), world_.now);
         if (receipt && random_.chance(1, 4))
-            (void)world_.wallet->give_up(receipt->payment, world_.now);
+            std::ignore = world_.wallet->give_up(receipt->payment, world_.now);
     }
 
     void expect_each_key_paid_once() {
@@ -151,7 +153,7 @@ private:
             EXPECT_EQ(std::ranges::count(shown, id), 1);
     }
 
-    const std::vector<std::string> urls_{ada, "http://bob", "http://cy"};
+    std::vector<std::string> urls_{ada, "http://bob", "http://cy"};
     bool is_fresh_;
     LightWorld world_;
     Random& random_ = world_.random;

@@ -49,7 +49,7 @@ private:
 
 /// A whole node that serves wallets. Ada has 1,000 coins of 1 BZT in its genesis block.
 class ServedNode : public testing::Test {
-protected:
+public:
     ServedNode() {
         options.parameters =
             built_in_parameters("local", std::vector(1'000, Output{bezants(1), ada.owner})).value();

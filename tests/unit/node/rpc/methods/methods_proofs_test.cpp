@@ -13,7 +13,7 @@ namespace {
 
 /// A block has its reward and six payments to Bob.
 class ProofMethods : public testing::Test {
-protected:
+public:
     ProofMethods() {
         for (std::uint32_t coin = 0; coin < 6; ++coin)
             payments.push_back(node.payment(node.coin(coin), bob));
