@@ -74,23 +74,23 @@ void print_wallet_invitation(const std::vector<std::string>& links) {
 }  // namespace
 
 Result<std::optional<serving::WalletServerOptions>> wallet_server_options(const NodeFlags& flags) {
+    const auto url =
+        flags.wallets_url.empty() ? Result<std::string>{} : public_url(flags.wallets_url);
+    if (!url) return unexpected{url.error()};
     if (flags.serve_wallets.empty()) {
-        if (flags.wallets_url.empty()) return std::nullopt;
+        if (url->empty()) return std::nullopt;
         return unexpected{usage_error("--wallets-url: this node serves no wallets",
                                       "add --serve-wallets with the address that the proxy calls")};
     }
+    const auto address = flag_address("--serve-wallets", flags.serve_wallets);
+    if (!address) return unexpected{address.error()};
     if (!flags.index) {
         return unexpected{usage_error("--serve-wallets needs the index of addresses",
                                       "add --index, or index = true in the configuration")};
     }
-    const auto address = flag_address("--serve-wallets", flags.serve_wallets);
-    if (!address) return unexpected{address.error()};
     serving::WalletServerOptions options{.address = *address, .urls = own_urls};
-    if (!flags.wallets_url.empty()) {
-        const auto url = public_url(flags.wallets_url);
-        if (!url) return unexpected{url.error()};
-        options.urls = [url = *url](const NetworkAddress&) { return std::vector{url}; };
-    }
+    if (!url->empty())
+        options.urls = [text = *url](const NetworkAddress&) { return std::vector{text}; };
     const auto room = room_for_wallets(flags);
     if (!room) return unexpected{room.error()};
     options.connections_max = *room;

@@ -15,7 +15,8 @@ from support.wallet_nodes import STRANGER, WalletNodesTest, post  # noqa: E402
 UNKNOWN = "ab" * 32
 NO_WALLET, NOT_FOUND, WRONG_VALUE, NO_BYTES, LOCKED, WRONG_PASSWORD = -18, -5, -8, -22, -13, -14
 ARGUMENTS = {"address": STRANGER, "amount": 1, "amounts": {STRANGER: 1}, "blockhash": UNKNOWN, "comment": "c", "hexstring": "00",
-             "hexdata": "00", "label": "l", "nblocks": 1, "passphrase": "correct horse", "timeout": 60, "txid": UNKNOWN}
+             "hexdata": "00", "label": "l", "nblocks": 1, "passphrase": "correct horse", "timeout": 60, "txid": UNKNOWN,
+             "txids": [UNKNOWN]}
 
 
 def error_of(node, method, arguments):

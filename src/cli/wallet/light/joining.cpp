@@ -47,8 +47,14 @@ Result<light::Network> ask_for_network(std::span<const light::Link> links,
 
 }  // namespace
 
+ValueCheck allow_server() {
+    return allow("an invitation, or a URL such as http://ada:7434",
+                 [](const std::string& text) { return text.contains(':'); });
+}
+
 CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help) {
     return app.add_option("--server", servers, help)
+        ->check(allow_server())
         ->option_text("URL|INVITATION")
         ->allow_extra_args(false);
 }

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "cli/client/web_client.hpp"
+#include "cli/common/flag_values.hpp"
 #include "core/light/link.hpp"
 #include "core/light/memory.hpp"
 
@@ -17,6 +18,9 @@ namespace bezant::cli {
 /// For a server on which the wallet depends.
 inline constexpr WebClient::Patience patience_with_only_server{std::chrono::seconds{10},
                                                                std::chrono::seconds{60}};
+
+/// Refuses a word without scheme and port, which would otherwise be looked up as a host.
+[[nodiscard]] ValueCheck allow_server();
 
 CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, const char* help);
 

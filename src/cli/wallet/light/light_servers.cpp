@@ -65,6 +65,7 @@ Command add_wallet_servers(CLI::App& wallet) {
         ->required();
     add_server_flag(*app, flags->light.servers, "Add this server; may be repeated");
     app->add_option("--remove", flags->removed, "Remove this server; may be repeated")
+        ->check(allow_server())
         ->option_text("URL")
         ->allow_extra_args(false);
     app->footer(

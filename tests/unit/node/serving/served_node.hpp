@@ -83,12 +83,12 @@ public:
     }
 
     /// Mines the payments of the mempool.
-    void mine_block(const PublicKeyHash& paid = {}) {
+    void mine_block(const PublicKeyHash& paid = {}) const {
         Block block = node->participant().next_block(node->now(), {.paid = paid});
         mine(block.header);
         node->handle(BlockSubmitted{Boxed{std::move(block)}});
     }
-    void hand_in(const Transaction& payment) {
+    void hand_in(const Transaction& payment) const {
         node->handle(PaymentSubmitted{node->add_transaction(payment)});
         EXPECT_TRUE(pool().find(transaction_id(payment)));
     }
