@@ -2,6 +2,7 @@
 #include "lab/judge/narrator.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>

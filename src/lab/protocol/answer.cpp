@@ -2,6 +2,7 @@
 #include "lab/protocol/answer.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

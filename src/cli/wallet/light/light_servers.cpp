@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // `bezant wallet servers`.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <memory>
