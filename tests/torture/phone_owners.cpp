@@ -83,7 +83,7 @@ void PhoneOwners::pay(Order& order) {
         CHECK(wallet->unlock(phone.plan.secret->seed()), "these are its words");
     const auto earlier =
         order.payment ? std::optional{transaction_id(*order.payment)} : std::nullopt;
-    const bool is_alive = earlier && status_in(*wallet, *earlier) != PaymentStatus::lost;
+    const bool is_alive = earlier && status_in(*wallet, *earlier) < PaymentStatus::lost;
     order.order.fee.units_per_byte = wallet->fee_rate(now()).value_or(1);
     const auto receipt = wallet->pay(order.order, now());
     const std::string told =
@@ -134,6 +134,21 @@ void PhoneOwners::wake_all() {
     for (Phone& phone : phones_) phone.sleep_until({});
 }
 
+void PhoneOwners::follow_advice() {
+    for (Order& order : orders_) {
+        light::LightWallet* const wallet = order.payer.wallet();
+        if (wallet == nullptr || !order.payment || order.is_forgotten) continue;
+        const TransactionId id = transaction_id(*order.payment);
+        const auto problems = wallet->problems(now());
+        if (std::ranges::count(problems, light::ProblemKind::expired, &light::Problem::kind) > 0 &&
+            status_in(*wallet, id) == PaymentStatus::waiting && wallet->give_up(id, now())) {
+            say(order.payer.name, "gives up " + hash_text(id));
+            order.payer.drive();
+        }
+        if (status_in(*wallet, id) == PaymentStatus::abandoned) pay(order);
+    }
+}
+
 std::optional<std::string> PhoneOwners::disagreement(const Answer& tip) {
     std::optional<std::string> why;
     for (Phone& phone : phones_) {
@@ -158,7 +173,9 @@ void PhoneOwners::check(const Order& order, const Recount& recount) {
         broken(Promise::invoice, fmt::format("{} is paid {} times", about, times));
     world_.count(Counted::light_order, times);
     if (!order.payment || order.is_forgotten) return;
-    if (std::ranges::all_of(order.payment->inputs, [&](const Input& input) {
+    const bool is_given_up = status_in(*order.payer.wallet(), transaction_id(*order.payment)) ==
+                             PaymentStatus::abandoned;
+    if (!is_given_up && std::ranges::all_of(order.payment->inputs, [&](const Input& input) {
             return recount.coins.contains(input.previous);
         }))
         broken(Promise::invoice, about + " is not paid by its payment, although it could be");

@@ -12,6 +12,8 @@ public:
     explicit PhoneOwners(World& world);
 
     void wake_all();
+    /// Gives up the payments that a wallet no longer offers, and makes those orders again.
+    void follow_advice();
     /// Says what keeps a wallet from being complete at this tip; nothing if all are.
     [[nodiscard]] std::optional<std::string> disagreement(const Answer& tip);
     /// Checks wallets and orders against the chain on which all agree.

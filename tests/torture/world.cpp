@@ -66,6 +66,7 @@ void await_agreement(World& world, Shops& shops, Payers& payers, PhoneOwners& ph
         sleep_for(gap);
         const Answer tip = miner.call("getbestblockhash");
         for (Node& node : world.nodes) payers.follow_advice(node);
+        phones.follow_advice();
         std::optional<std::string> why;
         for (Node& node : world.nodes)
             if (auto own = disagreement(node, tip)) why = std::move(own);
