@@ -20,13 +20,13 @@ if(BEZANT_MIMALLOC AND NOT BEZANT_SANITIZE)
   endif()
 endif()
 
-# Draws the invitation of a node that serves wallets, if the system has it. The archive takes nothing from the system.
+# Draws the invitation of a node that serves wallets, if the system has it. The archive has its own (BezantPortable.cmake).
 add_library(bezant_qr_codes INTERFACE)
 if(BEZANT_NODES AND NOT BEZANT_PORTABLE)
   pkg_check_modules(qrcodegencpp QUIET IMPORTED_TARGET qrcodegencpp)
 endif()
-if(qrcodegencpp_FOUND)
-  target_link_libraries(bezant_qr_codes INTERFACE PkgConfig::qrcodegencpp)
+if(BEZANT_PORTABLE OR qrcodegencpp_FOUND)
+  target_link_libraries(bezant_qr_codes INTERFACE $<IF:$<BOOL:${BEZANT_PORTABLE}>,qrcodegen,PkgConfig::qrcodegencpp>)
   target_compile_definitions(bezant_qr_codes INTERFACE BEZANT_QR_CODES)
 elseif(BEZANT_NODES)
   message(STATUS "qrcodegen is not found: a node prints its invitation without a QR code")

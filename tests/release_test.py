@@ -212,6 +212,12 @@ class ReleaseTest(FolderTest):
             shutil.copy(SOURCE / "lab/solutions/node.py", node)
             self.assertIn("2 of 2 stages passed", run(*test, cwd=node))
 
+    def test_both_programs_draw_the_invitation_for_wallets(self):
+        case = (SOURCE / "tests/functional/light/server_test.py", "ServerTest.test_a_terminal_shows_a_code_in_black_on_white")
+        for program in self.programs:
+            result = attempt(sys.executable, *case, env=os.environ | {"BEZANT": str(program)})
+            self.assertEqual(result.stderr.splitlines()[-1], "OK", result.stderr)  # and not skipped
+
     def test_the_package_has_the_licence_of_every_library(self):
         # The kernel's headers only declare its calls.
         used = source_packages_of(system_files_of(BUILD, "bezant")) - {"linux"} | {"node-react"}
@@ -225,7 +231,7 @@ class ReleaseTest(FolderTest):
         bundled = {portable.PREFIX / "lib" / name for name in os.listdir(self.archive / "lib/bezant")}
         used = conda_packages_of(system_files_of(build, "bezant", portable.PREFIX) | bundled) - {"kernel-headers_linux-64"}
         self.assertLessEqual({"cli11", "rocksdb", "snappy"}, used)
-        used |= {"mimalloc", "node-react", "node-qrcode-generator"}
+        used |= {"mimalloc", "qr-code-generator", "node-react", "node-qrcode-generator"}
         self.assertEqual(used - libraries_in(self.archive / "share/bezant/licences.txt"), set())
 
     def test_the_site_has_the_licence_of_every_library(self):
