@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "cli/site/static_site.hpp"
+#include "system/http/page_file.hpp"
 
 namespace bezant::cli {
 
@@ -15,12 +16,6 @@ constexpr std::string_view class_content_policy =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; "
     "img-src 'self' data: blob:; connect-src 'self' ws: wss:; base-uri 'none'; "
     "form-action 'none'; frame-ancestors 'none'";
-
-std::string_view type_of_class_file(std::string_view name) {
-    if (name.ends_with(".html")) return "text/html; charset=utf-8";
-    if (name.ends_with(".css")) return "text/css; charset=utf-8";
-    return name.ends_with(".js") ? "text/javascript; charset=utf-8" : "application/wasm";
-}
 
 }  // namespace
 
@@ -42,7 +37,7 @@ std::optional<system::HttpResponse> ClassPages::file(std::string_view page,
         files_.find(path == "/" ? std::string{page} + ".html" : std::string{path.substr(1)});
     if (found == files_.end() || !found->first.starts_with(page)) return std::nullopt;
     return system::HttpResponse{
-        .content_type = type_of_class_file(found->first),
+        .content_type = system::content_type_of_file(found->first),
         .body = found->second,
         .more_headers = {{"Content-Encoding", "gzip"},
                          {"Content-Security-Policy", std::string{class_content_policy}},

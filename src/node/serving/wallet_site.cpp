@@ -1,12 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "node/serving/wallet_site.hpp"
 
-#include <array>
-#include <utility>
-
 #include "core/base/hex.hpp"
 #include "core/crypto/hash.hpp"
 #include "system/http/gzip.hpp"
+#include "system/http/page_file.hpp"
 
 namespace bezant::serving {
 
@@ -18,22 +16,6 @@ constexpr std::string_view wallet_content_policy =
     "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; "
     "img-src 'self' data: blob:; manifest-src 'self'; connect-src 'self' http: https:; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
-
-std::string_view type_of_wallet_file(std::string_view name) {
-    constexpr auto types = std::to_array<std::pair<std::string_view, std::string_view>>(
-        {{".html", "text/html; charset=utf-8"},
-         {".js", "text/javascript; charset=utf-8"},
-         {".css", "text/css; charset=utf-8"},
-         {".wasm", "application/wasm"},
-         {".svg", "image/svg+xml"},
-         {".png", "image/png"},
-         {".json", "application/json"},
-         {".webmanifest", "application/manifest+json"}});
-    for (const auto& [ending, type] : types) {
-        if (name.ends_with(ending)) return type;
-    }
-    return "application/octet-stream";
-}
 
 }  // namespace
 
@@ -58,7 +40,7 @@ system::HttpResponse WalletSite::answer(std::string_view path,
     if (found == files_.end()) return {.status = 404, .body = "this port serves only wallets\n"};
     const File& file = found->second;
     system::HttpResponse response{
-        .content_type = type_of_wallet_file(found->first),
+        .content_type = system::content_type_of_file(found->first),
         .more_headers = {{"ETag", "W/" + file.tag},  // weak, since packed and unpacked share it
                          {"Cache-Control", "no-cache"},
                          {"Vary", "Accept-Encoding"},

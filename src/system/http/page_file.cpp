@@ -2,7 +2,9 @@
 #include "system/http/page_file.hpp"
 
 #include <algorithm>
+#include <array>
 #include <string>
+#include <utility>
 
 #include "system/http/page_files.hpp"
 
@@ -16,6 +18,22 @@ constexpr std::string_view content_policy =
     "connect-src 'self'; base-uri 'none'; form-action 'none'";
 
 }  // namespace
+
+std::string_view content_type_of_file(std::string_view name) {
+    constexpr auto types = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{".html", "text/html; charset=utf-8"},
+         {".js", "text/javascript; charset=utf-8"},
+         {".css", "text/css; charset=utf-8"},
+         {".wasm", "application/wasm"},
+         {".svg", "image/svg+xml"},
+         {".png", "image/png"},
+         {".json", "application/json"},
+         {".webmanifest", "application/manifest+json"}});
+    for (const auto& [ending, type] : types) {
+        if (name.ends_with(ending)) return type;
+    }
+    return "application/octet-stream";
+}
 
 std::optional<HttpResponse> page_file(std::string_view path, Framing framing) {
     const auto files = page_files();

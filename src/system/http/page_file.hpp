@@ -15,6 +15,9 @@ enum class Framing : std::uint8_t {
     any,  ///< for notebooks, which may have any origin; only where the page controls nothing real
 };
 
+/// Returns the Content-Type of a page's file, by the end of its name.
+[[nodiscard]] std::string_view content_type_of_file(std::string_view name);
+
 /// Returns the answer to a request for the page's file at this path, if there is one. "/" is the
 /// page itself. Every server with the page uses it, so that all set the same limits on what the
 /// page may load.
