@@ -42,8 +42,17 @@ function(bezant_unit_tests folder)
                                               GTest::gtest GTest::gtest_main ${RAPIDCHECK_LIBRARY})
   bezant_take_functions_of_layers(test_${layer})
   add_dependencies(unit_tests test_${layer})
-  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_brief=1)
+  list(JOIN statistics_of_${layer} : statistics)
+  add_test(NAME unit.${layer} COMMAND test_${layer} --gtest_brief=1 --gtest_filter=-${statistics})
+  if(statistics)
+    add_test(NAME statistics.${layer} COMMAND test_${layer} --gtest_brief=1 --gtest_filter=${statistics})
+  endif()
 endfunction()
+
+# These cases compare long simulations with theory, which takes minutes. They are the tests statistics.NAME, and not in unit.NAME.
+set(statistics_of_fidelity Fidelity.*)
+set(statistics_of_sim BestStrategy.Is* BestStrategy.Earns* ExpectedStaleShare.Agrees* HonestEarnings.AreThose*
+                      RandomRegular.Favours* RelayedStrategies.Earn*)
 
 # What tests of several layers share beyond headers: the examples of the documents.
 file(GLOB support CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/support/*.cpp)
@@ -90,6 +99,7 @@ endif()
 # It replaces functions of glibc, as sanitizers do.
 if(NOT BEZANT_SANITIZE)
   add_subdirectory(torture)
+  set_target_properties(torture PROPERTIES EXCLUDE_FROM_ALL ${BEZANT_QUICK})  # only an optimised build runs it
 endif()
 
 # These go into the program under test, which may be built with sanitizers: they have none of their own.
@@ -113,4 +123,4 @@ endif()
 include(Scripts.cmake)
 include(MainPaths.cmake)
 # These take minutes: begun first, they have all the others beside them.
-set_tests_properties(functional.bench functional.hosts unit.fidelity unit.node unit.sim PROPERTIES COST 1000)
+set_tests_properties(functional.bench functional.hosts statistics.fidelity unit.node unit.sim PROPERTIES COST 1000)

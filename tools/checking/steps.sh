@@ -100,13 +100,14 @@ tidy() {
 step_tidy() { tidy && run_tests tidy; }
 # Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
 step_address() {
-    build asan "unit_tests bezant" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan -E '^unit\.fidelity$'
+    build asan "unit_tests bezant" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan
 }
 
 step_functional() { install_clients && build release "bezant test_libraries" && run_tests release && same_digest release check; }
 step_library() { build release bezant && run_tests release; }
 step_units() { build release all && run_tests release; }
 step_release() { install_clients && build release all && run_tests release; }
+step_statistics() { build check "test_fidelity test_sim" "${with_python[@]}" && run_tests check; }
 step_torture() {
     build release torture && logged build/release/tests/torture/torture --seconds 60 && tail -n 3 "$log" && run_tests release
 }

@@ -350,14 +350,16 @@ TEST(WalletLife, EqualsASlowRecountAfterEachStep) {
                        "lost to confirmed", "abandoned to waiting"},
             [&](const char* rarity) { return rarities.contains(rarity); });
     };
-    // With few seeds it goes on until the rare cases have happened, too.
-    for (std::uint64_t seed = 1; seed <= test::seeds_to_try(8) || (lacks_a_case() && seed <= 20);
+    // Unless it is told to try fewer seeds, it goes on until the rare cases have happened, too.
+    const std::uint64_t seeds = test::seeds_to_try(8);
+    const bool is_whole = seeds >= 8;
+    for (std::uint64_t seed = 1; seed <= seeds || (is_whole && lacks_a_case() && seed <= 20);
          ++seed) {
         SCOPED_TRACE(seed);
         WalletLife life{seed, {.ancestors_max = 8, .descendants_max = 8}, rarities};
         ASSERT_NO_FATAL_FAILURE(life.run(70));
     }
-    EXPECT_FALSE(lacks_a_case()) << testing::PrintToString(rarities);
+    EXPECT_FALSE(is_whole && lacks_a_case()) << testing::PrintToString(rarities);
 }
 
 TEST(WalletLife, EqualsASlowRecountThoughThePoolEvictsPayments) {
