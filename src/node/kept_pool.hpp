@@ -5,12 +5,10 @@
 #include <functional>
 #include <map>
 
+#include "core/books/node_policy.hpp"
 #include "node/driver/driver.hpp"
 
 namespace bezant::node {
-
-/// How long a payment stays in a node's pool: two weeks, as in Bitcoin Core (-mempoolexpiry).
-inline constexpr Duration pool_time_max = seconds(std::int64_t{14} * 24 * 3'600);
 
 /// Keeps a node's pool over restarts (docs/formats.md, "Pool file"), but no payment for longer than
 /// `pool_time_max`. Each call costs a pass over the pool.

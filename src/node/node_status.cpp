@@ -8,14 +8,11 @@
 #include <optional>
 
 #include "core/base/hex.hpp"
+#include "core/books/node_policy.hpp"
 #include "core/rules/header_rules.hpp"
 
 namespace bezant::node {
 namespace {
-
-/// A tip is old so many block intervals after the future limit. With steady mining, less than one
-/// block in three million takes so long.
-constexpr std::int64_t old_tip_intervals = 15;
 
 /// Returns "40 s", "3 min" or "23 h 59 min", without the sign.
 std::string span_text(std::int64_t signed_seconds) {
@@ -127,9 +124,7 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
                 is_mined};
     }
     const std::int64_t age = unix_seconds(now) - blocks[chain.tip()].header.time;
-    if (!is_mined ||
-        age <= rules.future_seconds_max + old_tip_intervals * rules.block_interval_seconds)
-        return {};
+    if (!is_mined || !is_old_tip(age, rules)) return {};
     return {old_tip, advice_on_old_tip(age, participant.is_mining(), rules), true};
 }
 

@@ -154,7 +154,7 @@ export function Copyable({ label, text }: { label: string; text: string }): Reac
 export function Trust(): ReactNode {
   return (
     <p className="soft small">
-      This page comes from <Code text={location.host} />. Whoever runs that server sees your addresses, and could change the page to take your money.
+      This page comes from <Code text={location.host} />. The owner of that server sees your addresses, and could change the page to take your money.
       {!isSecureContext && " The connection has no TLS, so others on this network could, too."} Keep only pocket money here.
     </p>
   );

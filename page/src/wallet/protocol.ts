@@ -10,6 +10,8 @@ export interface Entry {
   status: "confirmed" | "waiting" | "lost" | "abandoned";
   /** A server has it in its mempool, or has proved it. */
   isDelivered: boolean;
+  /** Also if it is delivered, and another server refuses it. */
+  canGiveUp: boolean;
   /** Without the fee. */
   amount: string;
   /** Empty unless this wallet pays it. */

@@ -42,7 +42,7 @@ void test("a member sees every screen", async (context) => {
     await mia.press("Create the wallet");
     await mia.sees(/The two passwords differ/, "password");
     await mia.choosePassword("Create the wallet");
-    const [words] = await mia.sees(/bring your money back\.\s+(.*)\s+Whoever/s);
+    const [words] = await mia.sees(/bring your money back\.\s+(.*)\s+Anyone/s);
     await mia.page.reload();
     await mia.sees(/You have not finished/, "unfinished");
     await mia.type("Password", password);

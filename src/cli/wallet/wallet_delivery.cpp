@@ -59,15 +59,20 @@ Result<void> submit_signed(const DeliveryFlags& flags) {
     return deliver(**driver, id, report);
 }
 
-// The servers are asked whether they have the payment, but are not offered it once more.
+// The servers are asked whether they have the payment, but are not offered it once more. If one
+// says that it has, the others are offered it, because that server may only pretend.
 Result<void> abandon_light(const DeliveryFlags& flags) {
     const auto opened = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::pay,
                                                 LightDriver::Offers::withhold);
     if (!opened) return unexpected{opened.error()};
     LightDriver& driver = **opened;
+    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
+    if (driver.wallet().is_delivered(id)) {
+        driver.wallet().wake();
+        if (auto synced = driver.sync(); !synced) return synced;
+    }
     driver.warn();
     if (auto level = driver.check_level("so the payment is kept"); !level) return level;
-    const auto id = fixed_from_hex_reversed<TransactionId>(flags.subject).value();
     if (auto given_up = driver.wallet().give_up(id, system::time_of_day()); !given_up)
         return given_up;
     return driver.save();
@@ -79,7 +84,8 @@ Result<void> abandon_payment(const DeliveryFlags& flags) {
                     : call_node(flags.location.node, "abandontransaction", flags.subject);
     if (!done) return done;
     fmt::print(
-        "the payment is given up. Whoever has it can still have it confirmed, so pay again only to "
+        "the payment is given up. Anyone who has it can still have it confirmed, so pay again only "
+        "to "
         "the same address, or with the same idempotency key\n");
     return {};
 }

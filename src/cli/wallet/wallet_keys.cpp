@@ -107,7 +107,9 @@ Result<void> hand_out(const std::string& path, const AddressFlags& flags) {
             "the wallet has not read the whole chain, so this address may have been used; 'bezant "
             "wallet balance' reads the rest");
     }
-    return flags.is_link ? print_payment_link(**driver, flags) : issue_address(path);
+    if (flags.is_link) return print_payment_link(**driver, flags);
+    if (wallet.has_new_address()) return issue_address(path);
+    return unexpected{input_error(std::string{to_text(keys::KeyringError::gap_limit)})};
 }
 
 struct ExportFlags {

@@ -45,6 +45,9 @@ public:
     /// Returns the payment and its descendants in the mempool.
     [[nodiscard]] virtual std::vector<TransactionId> descendants_of(
         const TransactionId& payment) const = 0;
+    /// A wallet that is full of waiting payments has no facts of further ones.
+    [[nodiscard]] virtual std::span<const Output> outputs_of(
+        const TransactionId& payment) const = 0;
 };
 
 }  // namespace bezant

@@ -260,9 +260,9 @@ Result<keys::SpentCoin, SendError> PaymentPlanner::coin_to_bump(
     const TransactionId& payment, const keys::Keyring& keyring) const {
     Result<keys::SpentCoin, SendError> best = unexpected{SendError::no_coin_to_bump};
     for (const TransactionId& id : pool_.descendants_of(payment)) {
-        const PaymentFacts* const facts = books_.graph().find(id);
-        for (std::uint32_t i = 0; facts != nullptr && i < facts->transaction.outputs.size(); ++i) {
-            const Output& output = facts->transaction.outputs[i];
+        const std::span<const Output> outputs = pool_.outputs_of(id);
+        for (std::uint32_t i = 0; i < outputs.size(); ++i) {
+            const Output& output = outputs[i];
             if (!is_ours(output, keyring) || books_.is_reserved({id, i}) ||
                 (best && best->output.amount >= output.amount))
                 continue;

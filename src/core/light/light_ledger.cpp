@@ -3,16 +3,10 @@
 
 #include <algorithm>
 
+#include "core/books/node_policy.hpp"
 #include "core/rules/transaction_format.hpp"
 
 namespace bezant::light {
-
-namespace {
-
-/// The limit of a node's mempool for ancestors and for descendants (docs/rules.md).
-constexpr std::size_t chain_max = 25;
-
-}  // namespace
 
 LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
                          std::span<const Transaction* const> waiting,
@@ -46,6 +40,7 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
     all.insert(all.end(), waiting.begin(), waiting.end());
     add_waiting(std::move(all), now);
     std::erase_if(held_, [&](const TransactionId& id) { return is_confirmed(*graph_.find(id)); });
+    note_needed();
     books_.emplace(graph_, keyring, *this);
     books_->update(is_behind || height_ < memory.chain.tip().height());
 }
@@ -63,17 +58,18 @@ void LightLedger::add_waiting(std::vector<const Transaction*> waiting, Time now)
         held_.insert(id);
         return true;
     };
-    for (std::size_t pass = 0; pass < chain_max && std::erase_if(waiting, add) > 0; ++pass) {
+    for (std::size_t pass = 0; pass < pool_chain_max && std::erase_if(waiting, add) > 0; ++pass) {
     }
 }
 
-// The mempools of two servers may have rivals, of which only one can count.
+// The mempools of two servers may have rivals, of each other or of a confirmed payment.
 bool LightLedger::fits_held(const Transaction& payment) const {
     return std::ranges::all_of(payment.inputs, [&](const Input& input) {
         const PaymentFacts* parent = graph_.find(input.previous.transaction);
         return (parent == nullptr || holds(parent->id) || is_confirmed(*parent)) &&
-               std::ranges::none_of(graph_.spenders(input.previous),
-                                    [&](const PaymentFacts* each) { return holds(each->id); });
+               std::ranges::none_of(graph_.spenders(input.previous), [&](const PaymentFacts* each) {
+                   return holds(each->id) || is_confirmed(*each);
+               });
     });
 }
 
@@ -120,9 +116,24 @@ bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
     });
 }
 
+void LightLedger::note_needed() {
+    std::vector<const PaymentFacts*> next;
+    for (const PaymentFacts& payment : graph_.all())
+        if (concerns({}, payment.spent, keyring_)) next.push_back(&payment);
+    while (!next.empty()) {
+        const PaymentFacts& payment = *next.back();
+        next.pop_back();
+        if (payment.is_given_up || is_confirmed(payment)) continue;
+        for (const Input& input : payment.transaction.inputs) {
+            const PaymentFacts* parent = graph_.find(input.previous.transaction);
+            if (parent != nullptr && needed_.insert(parent).second) next.push_back(parent);
+        }
+    }
+}
+
 // Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender. If
-// the wallet has spent from that spender, it assumes so: else it would take its own payment for
-// lost and make it again, though both could be confirmed.
+// the wallet has spent from that spender, it assumes so until the owner gives that up: else it
+// would take its own payment for lost and make it again, though both could be confirmed.
 bool LightLedger::has_coin(const OutPoint& coin) const {
     const auto spenders = graph_.spenders(coin);
     if (std::ranges::any_of(spenders,
@@ -134,7 +145,7 @@ bool LightLedger::has_coin(const OutPoint& coin) const {
         return creator != nullptr && is_confirmed(*creator);
     }
     return std::ranges::any_of(spenders, [&](const PaymentFacts* each) {
-        return holds(each->id) || (!each->sightings.empty() && graph_.has_child(each->id));
+        return holds(each->id) || (!each->sightings.empty() && needed_.contains(each));
     });
 }
 
@@ -155,11 +166,11 @@ bool LightLedger::allows_child_of(std::span<const TransactionId> parents) const 
     if (!std::ranges::all_of(parents, [&](const TransactionId& id) { return holds(id); }))
         return false;
     const auto ancestors = held_ancestors({parents.begin(), parents.end()});
-    return ancestors.size() < chain_max &&
+    return ancestors.size() < pool_chain_max &&
            std::ranges::all_of(
                ancestors,
                [&](const PaymentFacts* each) {
-                   return descendants_of(each->id).size() < chain_max;
+                   return descendants_of(each->id).size() < pool_chain_max;
                });
 }
 

@@ -49,9 +49,13 @@ public:
     [[nodiscard]] Ancestry ancestry_of(const TransactionId& payment) const override;
     [[nodiscard]] std::vector<TransactionId> descendants_of(
         const TransactionId& payment) const override;
+    [[nodiscard]] std::span<const Output> outputs_of(const TransactionId& payment) const override {
+        return graph_.find(payment)->transaction.outputs;
+    }
 
 private:
     void add_waiting(std::vector<const Transaction*> waiting, Time now);
+    void note_needed();
     [[nodiscard]] bool fits_held(const Transaction& payment) const;
     [[nodiscard]] const Output* output_of(const OutPoint& coin) const;
     [[nodiscard]] bool is_confirmed(const PaymentFacts& payment) const;
@@ -64,6 +68,8 @@ private:
     Height height_;  ///< of the last block that confirms payments
     PaymentGraph graph_;
     std::set<TransactionId> held_;
+    /// The ancestors of own payments that are neither confirmed nor given up.
+    std::set<const PaymentFacts*> needed_;
     std::optional<WalletBooks> books_;
 };
 

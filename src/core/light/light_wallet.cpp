@@ -115,7 +115,7 @@ std::optional<Time> LightWallet::next_request_at() const {
 
 bool LightWallet::is_settled() const {
     return std::ranges::all_of(sessions_, [](const Session& session) {
-        const bool is_retrying = session.failures > 0 && (!session.status || session.ahead_since);
+        const bool is_retrying = session.failures > 0 && (!session.status || session.is_ahead);
         return !session.open || session.is_waiting() || is_retrying;
     });
 }
@@ -127,6 +127,7 @@ void LightWallet::wake() {
             session.offered.erase(transaction_id(sent->payment));
         session.open.reset();
         session.resting_until = {};
+        session.is_ahead = false;
         session.is_status_old = true;
     }
 }
@@ -159,10 +160,10 @@ void LightWallet::remove_server(std::string_view url) {
     change();
 }
 
-// The work that it has seen is forgotten, too: a test network may have been started anew.
+// It keeps the work that it has seen, or else a server could now show it a cheaper chain.
 void LightWallet::rescan() {
+    memory_.least_work = std::max(memory_.least_work, chain().tip().work);
     memory_.chain = HeaderChain{memory_.parameters};
-    memory_.least_work = {};
     forget_above(Height{0});
     for (Session& session : sessions_) session = {};
 }

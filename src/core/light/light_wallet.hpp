@@ -95,6 +95,9 @@ public:
     /// that has the same note and is unpaid. At the gap limit it is an unpaid one that was
     /// handed out before, which then has both notes.
     [[nodiscard]] Result<PublicKeyHash> address_for(const std::string& note);
+    /// Whether a wallet from the words would find a payment to the first address that is neither
+    /// used nor handed out.
+    [[nodiscard]] bool has_new_address() const;
 
     /// Returns the highest fee rate that a level server advises, unless that is more than
     /// `peers_factor_max` times the lowest; nothing if none is level.
@@ -122,6 +125,7 @@ public:
     /// coins. A server that has got it could still have it confirmed; so paying the same again
     /// spends one of its coins.
     [[nodiscard]] Result<void> give_up(const TransactionId& payment, Time now);
+    [[nodiscard]] Result<void> check_giving_up(const TransactionId& payment, Time now) const;
 
 private:
     /// One server, as the wallet remembers it and as it knows it now.
@@ -193,8 +197,5 @@ private:
     bool has_changed_ = false;
     mutable std::unique_ptr<LightLedger> ledger_;  ///< null while it is out of date
 };
-
-/// A payment is offered for so long, as in a node's wallet.
-inline constexpr Duration offer_time_max = seconds(std::int64_t{14} * 86'400);
 
 }  // namespace bezant::light

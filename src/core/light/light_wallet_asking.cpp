@@ -3,6 +3,7 @@
 // its own payments, and at last waits for news.
 #include <algorithm>
 
+#include "core/books/node_policy.hpp"
 #include "core/light/light_wallet.hpp"
 
 namespace bezant::light {
@@ -11,19 +12,22 @@ namespace {
 
 /// A server has so long to deliver a chain with more work than that of a level server.
 constexpr Duration claim_time_max = seconds(30);
+/// It takes so many times as long until that time is forgotten.
+constexpr std::int64_t claim_forgetting_factor = 20;
 
 }  // namespace
 
-// The wallet goes on asking it, because it may be an honest server on a slow link.
+// The wallet goes on asking it, because it may be an honest server on a slow link. The times of its
+// claims add up, or else it could begin a new one after each block.
 void LightWallet::watch_claim(Server server, Time now) {
     Session& session = server.session;
-    if (!session.status || session.status->work <= chain().tip().work ||
-        level_servers(now).empty()) {
-        session.ahead_since.reset();
-        return;
-    }
-    if (!session.ahead_since) session.ahead_since = now;
-    if (now - *session.ahead_since < claim_time_max || session.failures > 0) return;
+    const Duration passed = std::max(Duration{}, now - std::exchange(session.watched_at, now));
+    const Duration added{session.is_ahead ? passed.microseconds
+                                          : -passed.microseconds / claim_forgetting_factor};
+    session.ahead_for = std::clamp(session.ahead_for + added, Duration{}, claim_time_max * 2);
+    session.is_ahead = session.status && session.status->work > chain().tip().work &&
+                       !is_level(session, now) && !level_servers(now).empty();
+    if (!session.is_ahead || session.ahead_for < claim_time_max || session.failures > 0) return;
     session.problem = problem_of(ProblemKind::withholds, server.known.url);
     session.failures = 1;
 }
@@ -145,7 +149,7 @@ std::optional<Question> LightWallet::offer(Session& session, Time now) const {
         });
         if (kept == memory_.payments.end() || is_in_block || held.contains(payment->id) ||
             payment->transaction.is_coinbase() || payment->is_given_up ||
-            (payment->sightings.empty() && now - payment->seen_at > offer_time_max))
+            (payment->sightings.empty() && now - payment->seen_at > pool_time_max))
             continue;
         if (session.offered.insert(payment->id).second) return Submit{kept->second.transaction};
     }

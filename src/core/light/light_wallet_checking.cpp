@@ -30,13 +30,18 @@ Result<void, Rejection> check_format(const Transaction& transaction, const Param
                : check_payment_format(transaction, rules, maximum_supply(rules));
 }
 
-/// No mempool has rivals, and the books take quadratic time for them.
+/// Notes the coins of a payment, and returns whether one was spent before. No mempool or chain has
+/// such rivals, and the books take more than quadratic time for them.
+bool is_rival(const Transaction& payment, std::set<OutPoint>& spent) {
+    return !payment.is_coinbase() && std::ranges::any_of(payment.inputs, [&](const Input& input) {
+        return !spent.insert(input.previous).second;
+    });
+}
+
 bool has_rivals(const std::vector<Transaction>& payments) {
-    std::set<OutPoint> coins;
+    std::set<OutPoint> spent;
     return std::ranges::any_of(payments, [&](const Transaction& payment) {
-        return std::ranges::any_of(payment.inputs, [&](const Input& input) {
-            return !coins.insert(input.previous).second;
-        });
+        return payment.is_coinbase() || is_rival(payment, spent);
     });
 }
 
@@ -194,6 +199,10 @@ LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments
         if (place < scan.next || !scan.seen.insert(facts.id).second ||
             !concerns(facts.transaction, facts.spent, keyring_))
             return blame(server.known, ProblemKind::malformed);
+        if (is_rival(payment.transaction, scan.spent)) {
+            return blame(server.known, ProblemKind::invalid_header,
+                         std::string{to_text(Reason::coin_already_spent)});
+        }
         scan.next = {place.height, place.position + 1};
         scan.page.push_back(std::move(payment));
     }
@@ -221,6 +230,7 @@ LightWallet::Verdict LightWallet::check_page(Server server) {
     scan.owners.resize(scan.owners.size() - std::min(scan.owners.size(), owners_max));
     scan.next = {scan.first, 0};
     scan.seen.clear();
+    scan.spent.clear();
     if (!scan.owners.empty()) return {};
     server.known.keys = scan.keys;
     server.known.height = scan.last.height;

@@ -70,6 +70,12 @@ Result<PublicKeyHash> LightWallet::address_for(const std::string& note) {
     return owner_at(index);
 }
 
+bool LightWallet::has_new_address() const {
+    const keys::BranchKeys& known = keyring_.keys().front();
+    return std::max(known.used, known.issued) <
+           restorable_keys().keys().front().used + keyring_.gap_limit();
+}
+
 // With the lowest advice, one liar could have every payment refused.
 std::optional<std::uint64_t> LightWallet::fee_rate(Time now) const {
     std::set<std::uint64_t> rates;
@@ -197,7 +203,7 @@ bool LightWallet::is_delivered(const TransactionId& payment) const {
     return facts != nullptr && (ledger_->holds(payment) || books().on_chain(facts) != nullptr);
 }
 
-Result<void> LightWallet::give_up(const TransactionId& payment, Time now) {
+Result<void> LightWallet::check_giving_up(const TransactionId& payment, Time now) const {
     const auto found = memory_.payments.find(payment);
     if (found == memory_.payments.end() || !concerns({}, found->second.spent, keyring_))
         return unexpected{input_error("this wallet has made no payment of this id")};
@@ -207,7 +213,20 @@ Result<void> LightWallet::give_up(const TransactionId& payment, Time now) {
     if (is_delivered(payment) && std::ranges::none_of(sessions_, refuses))
         return unexpected{input_error("the payment is confirmed, or waits in a server's mempool",
                                       "it cannot be given up")};
-    found->second.is_given_up = true;
+    return {};
+}
+
+// A stranger's payment that it spends from may count as lost from now on. The blocks that must
+// pass before it or a descendant is paid again (exclusion.hpp) are counted from here, too.
+Result<void> LightWallet::give_up(const TransactionId& payment, Time now) {
+    if (auto allowed = check_giving_up(payment, now); !allowed) return allowed;
+    for (const PaymentFacts* each : books().waiting()) {
+        const auto kept = memory_.payments.find(each->id);
+        if (kept != memory_.payments.end() &&
+            std::ranges::count(books().with_ancestors({each}), payment, &PaymentFacts::id) > 0)
+            kept->second.seen_height = next(chain().tip().height());
+    }
+    memory_.payments.at(payment).is_given_up = true;
     change();
     return {};
 }

@@ -2,6 +2,7 @@
 // What a light wallet knows, and what is wrong.
 #include <algorithm>
 
+#include "core/books/node_policy.hpp"
 #include "core/light/light_wallet.hpp"
 
 namespace bezant::light {
@@ -10,8 +11,6 @@ namespace {
 
 /// A server may be so many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
-/// A tip is old so many block intervals after the future limit, as for a node.
-constexpr std::int64_t old_tip_intervals = 15;
 
 std::string age_text(std::int64_t age) {
     if (age < 7'200) return std::to_string(std::max<std::int64_t>(2, age / 60)) + " minutes";
@@ -169,15 +168,14 @@ std::vector<Problem> LightWallet::own_problems(Time now) const {
     add(sessions_.empty(), ProblemKind::no_server);
     add(is_heard && tip.work < memory_.least_work, ProblemKind::weak_chain);
     // A network with a fixed target is for tests, which make blocks on demand.
-    add(is_heard && rules.schedule != TargetSchedule::fixed &&
-            age > rules.future_seconds_max + old_tip_intervals * rules.block_interval_seconds,
+    add(is_heard && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
         ProblemKind::old_tip, age_text(age));
     add(chain().firm_height() < tip.height(), ProblemKind::cheap_blocks);
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
     add(std::ranges::any_of(books().waiting(),
                             [&](const PaymentFacts* payment) {
                                 return payment->sightings.empty() && !is_delivered(payment->id) &&
-                                       now - payment->seen_at > offer_time_max;
+                                       now - payment->seen_at > pool_time_max;
                             }),
         ProblemKind::expired);
     return all;

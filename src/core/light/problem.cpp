@@ -47,7 +47,8 @@ constexpr auto wordings = std::to_array<Wording>({
      "you give it up"},
     {"no_server", "this wallet has no server; open an invitation"},
     {"weak_chain",
-     "the chain has too little work, less than the invitation names, so no payment "
+     "the chain has too little work, less than the invitation names or the wallet has seen, so no "
+     "payment "
      "counts as confirmed; use another server"},
     {"old_tip",
      "the newest block is % old: nobody mines, the server is cut off, or this device's "

@@ -24,6 +24,7 @@ struct Scan {
     std::deque<ProvenPayment> page{};   ///< received, and not yet checked
     bool is_last_page = false;          ///< for these owners
     std::set<TransactionId> seen{};     ///< for these owners
+    std::set<OutPoint> spent{};         ///< by those
 };
 
 /// What a light wallet knows of one server since its own start.
@@ -43,12 +44,14 @@ struct Session {
 
     std::optional<Open> open;
     Time resting_until;
-    std::optional<Problem> problem;   ///< a lie stays; all else goes once the server is level
-    std::uint32_t failures = 0;       ///< since it was last level
-    std::uint32_t stalls = 0;         ///< replies since then that brought the wallet no further
-    std::uint32_t broken_links = 0;   ///< old blocks in a row that did not lead to the chain
-    Uint256 claimed;                  ///< the most work that it has claimed
-    std::optional<Time> ahead_since;  ///< it has claimed more work than a level server has
+    std::optional<Problem> problem;  ///< a lie stays; all else goes once the server is level
+    std::uint32_t failures = 0;      ///< since it was last level
+    std::uint32_t stalls = 0;        ///< replies since then that brought the wallet no further
+    std::uint32_t broken_links = 0;  ///< old blocks in a row that did not lead to the chain
+    Uint256 claimed;                 ///< the most work that it has claimed
+    bool is_ahead = false;  ///< it claims more work than a level server has, and is not level
+    Duration ahead_for;     ///< of late
+    Time watched_at;        ///< the time of these two
 
     std::optional<Status> status;
     Time status_at;  ///< of its request, because a reply may have lain there during a sleep

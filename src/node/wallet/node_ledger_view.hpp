@@ -2,10 +2,14 @@
 #pragma once
 
 #include "core/books/ledger_view.hpp"
+#include "core/books/node_policy.hpp"
 #include "core/mempool/chain_limits.hpp"
 #include "node/driver/driver.hpp"
 
 namespace bezant::node {
+
+static_assert(MempoolLimits{}.ancestors_max == pool_chain_max &&
+              MempoolLimits{}.descendants_max == pool_chain_max);
 
 /// The stored chain and the mempool of a node.
 class NodeLedgerView final : public LedgerView {
@@ -54,6 +58,9 @@ public:
         for (const TransactionIndex each : pool().descendants(pool().find(payment).value()))
             ids.push_back(driver_.archive().transactions()[each].id);
         return ids;
+    }
+    [[nodiscard]] std::span<const Output> outputs_of(const TransactionId& payment) const override {
+        return driver_.archive().transactions()[pool().find(payment).value()].transaction.outputs;
     }
 
 private:

@@ -62,6 +62,7 @@ using Answer = Result<json::value>;
 
 [[nodiscard]] Answer view(const Call& call);
 /// Returns an `Entry` of the history. The payment must concern the wallet.
-[[nodiscard]] json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment);
+[[nodiscard]] json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment,
+                                   Time now);
 
 }  // namespace bezant::web::wallet

@@ -73,7 +73,9 @@ json::value paid_json(const Call& call, const Receipt& receipt, bool is_new) {
     while (receipt_of(call, *order_of(call, round))) ++round;
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
-    return {{"paid", entry_of(call.light(), *payment)}, {"isNew", is_new}, {"nextRound", round}};
+    return {{"paid", entry_of(call.light(), *payment, call.now)},
+            {"isNew", is_new},
+            {"nextRound", round}};
 }
 
 /// A restored wallet has no idempotency keys, and the same words may pay on another device.

@@ -48,10 +48,10 @@ json::array problems_json(const light::LightWallet& light, Time now) {
     return problems;
 }
 
-json::array history_json(const light::LightWallet& light, std::uint64_t count) {
+json::array history_json(const light::LightWallet& light, std::uint64_t count, Time now) {
     json::array history;
     light.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
-        history.push_back(entry_of(light, *payment));
+        history.push_back(entry_of(light, *payment, now));
         return history.size() < count;
     });
     return history;
@@ -59,7 +59,7 @@ json::array history_json(const light::LightWallet& light, std::uint64_t count) {
 
 }  // namespace
 
-json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment) {
+json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment, Time now) {
     const auto item = light.books().item_of(&payment);
     CHECK(item, "the payments of a history concern the wallet");
     const WalletPayment& meaning = item->payment;
@@ -71,6 +71,7 @@ json::value entry_of(const light::LightWallet& light, const PaymentFacts& paymen
             {"isReward", meaning.kind == PaymentKind::coinbase},
             {"status", to_text(item->status)},
             {"isDelivered", light.is_delivered(payment.id)},
+            {"canGiveUp", light.check_giving_up(payment.id, now).has_value()},
             {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
             {"fee", text_unless_zero(meaning.fee)},
             {"address", paid_address(light, payment, is_outgoing)},
@@ -84,7 +85,7 @@ Answer view(const Call& call) {
     const light::LightWallet& light = call.light();
     const light::Progress progress = light.progress();
     const std::uint64_t entries = number_in(call.request, "entries").value_or(0);
-    json::array history = history_json(light, entries + 1);
+    json::array history = history_json(light, entries + 1, call.now);
     const bool has_older = history.size() > entries;
     if (has_older) history.pop_back();
     return json::value{{"name", call.parameters().name},

@@ -12,12 +12,12 @@ from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.ledger_reader import HEADER_BYTES, double_sha256  # noqa: E402
-from support.light_wallets import PASSWORD, SERVING, LightWalletTest, amounts_in, invitation_of, url_of  # noqa: E402
+from support.light_wallets import PASSWORD, SERVING, LightWalletTest, amounts_in, invitation_of, payment_in, url_of  # noqa: E402
 from support.nodes import wait_until  # noqa: E402
-from support.program import CHECK_FAILED, ENVIRONMENT, GOOD  # noqa: E402
+from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT  # noqa: E402
 from support.wallet_nodes import STRANGER  # noqa: E402
-from support.wallet_proxy import (BUSY, HEADERS, NETWORK, NO_PAYMENTS, PAYMENTS, STATUS, SUBMIT, WalletProxy,  # noqa: E402
-                                  proven_payments, reply_of)
+from support.wallet_proxy import (BUSY, FEE_TOO_LOW, HEADERS, NETWORK, NO_PAYMENTS, PAYMENTS, STATUS, SUBMIT,  # noqa: E402
+                                  WalletProxy, proven_payments, reply_of)
 
 
 def units(amount):
@@ -77,10 +77,32 @@ class LyingServerTest(LightWalletTest):
         self.assertEqual(self.mia("servers", "--remove", omitting.url).stdout, f"{self.url}  ok\n")
         self.assertEqual(self.mia("balance").stderr, "")
 
+    def second_node(self, blocks):
+        """Returns a node with Ada's first blocks, which is not her peer."""
+        node = self.start("second", *SERVING)
+        for height in range(1, blocks + 1):
+            self.ask(node, "submitblock", self.ask(self.ada, "getblock", self.ask(self.ada, "getblockhash", height), 0))
+        return node
+
+    def test_a_payment_that_one_server_holds_and_another_refuses_can_be_given_up(self):
+        refusing = WalletProxy(self, url_of(self.second_node(16)), {SUBMIT: lambda _: FEE_TOO_LOW})
+        paid = self.mia("send", STRANGER, 1, "--server", refusing.url, "--server", self.url, *PASSWORD)
+        self.assertIn("refuses a payment (fee_too_low)", paid.stderr)
+        self.assertIn("is given up", self.mia("abandon", payment_in(paid)).stdout)
+        self.assertEqual(self.spendable(), 5)
+
+    def test_no_address_is_beyond_the_gap_limit_after_a_reorganisation(self):
+        self.mia("balance", "--server", self.url)
+        address = [self.mia("address").stdout.strip() for _ in range(20)][-1]
+        self.ask(self.ada, "generatetoaddress", 1, address)
+        self.mia("balance")
+        self.ask(self.ada, "invalidateblock", self.ask(self.ada, "getbestblockhash"))
+        self.ask(self.ada, "generatetoaddress", 2, STRANGER)
+        self.mia("balance")
+        self.assertIn("the gap limit is reached", self.mia("address", code=INPUT).stderr)
+
     def test_a_second_server_that_lags_is_named(self):
-        late = self.start("late", *SERVING)
-        for height in range(1, 11):
-            self.ask(late, "submitblock", self.ask(self.ada, "getblock", self.ask(self.ada, "getblockhash", height), 0))
+        late = self.second_node(10)
         both = self.mia("balance", "--server", url_of(late), "--server", self.url)
         self.assertEqual(amounts_in(both.stdout)[0], 5)
         self.assertIn(f"{url_of(late)} is 6 blocks behind", both.stderr)

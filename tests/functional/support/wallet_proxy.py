@@ -12,6 +12,7 @@ from support.nodes import PATIENCE_SECONDS
 NETWORK, STATUS, HEADERS, PAYMENTS, SUBMIT, REFUSAL = range(6)
 NO_PAYMENTS = bytes([1, PAYMENTS, 0, 1])
 BUSY = bytes([1, REFUSAL, 4, 0])
+FEE_TOO_LOW = bytes([1, REFUSAL, 6, 11]) + b"fee_too_low"
 
 
 def proven_payments(reply):

@@ -58,7 +58,7 @@ export function Invite({ server, name }: { server: string; name: string }): Reac
   useEffect(() => void ask("invite", { server }).then(setLink, (refused: unknown) => setError(errorText(refused))), [server]);
   return (
     <Page title="Invite a friend">
-      <p>Whoever scans this can make a wallet in {name}.</p>
+      <p>Anyone who scans this can make a wallet in {name}.</p>
       {error && <Alert>{error}</Alert>}
       {link && (
         <>

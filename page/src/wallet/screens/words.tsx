@@ -17,7 +17,7 @@ function WordList({ words: { words, hasPassphrase } }: { words: Words }): ReactN
           <li key={index}>{word}</li>
         ))}
       </ol>
-      <p className="soft small">Whoever reads them can take your money.{hasPassphrase && " They work only with your passphrase."}</p>
+      <p className="soft small">Anyone who reads them can take your money.{hasPassphrase && " They work only with your passphrase."}</p>
     </>
   );
 }

@@ -171,6 +171,27 @@ TEST_F(Lying, AValidChainWithLessWorkThanTheInvitation) {
     EXPECT_TRUE(world.problems().contains("weaker_chain " + eve));
 }
 
+TEST_F(Lying, ACheaperChainAfterARescan) {
+    world.join(KeyAge::used, 0, eve);
+    world.settle();
+    liar().node.cut(0);
+    liar().node.pay(mine_at(0), bezants(99));
+    liar().node.mine_to(14);
+    world.wallet->rescan();
+    expect_fault("weak_chain", false);
+}
+
+TEST_F(Lying, RivalsInABlockAreNotStored) {
+    world.join(KeyAge::used, 15, eve);
+    world.settle();
+    for (std::uint64_t units = 1; units <= 50; ++units)
+        liar().node.mempool.push_back(world.node().gift({{Amount{units}, mine_at(1)}}));
+    liar().node.mine();
+    world.run_for(seconds(5));
+    EXPECT_EQ(world.problems(), Names{"invalid_header " + eve});
+    EXPECT_EQ(world.wallet->memory().payments.size(), 1U);
+}
+
 TEST_F(Lying, AChainWithoutTheInvitationsBlock) {
     liar().node.cut(0);
     liar().node.pay(mine_at(0), bezants(99));
@@ -230,6 +251,30 @@ TEST_F(Lying, HeadersThatTrickleStopNoPaymentForLong) {
     EXPECT_EQ(world.state(), WalletState::up_to_date);
     EXPECT_EQ(world.problems(), Names{"withholds " + eve});
     EXPECT_TRUE(world.wallet->is_settled());
+}
+
+TEST_F(Lying, ANewClaimAfterEachBlockStopsFewPayments) {
+    world.join(KeyAge::used);
+    world.settle();
+    liar().delay = seconds(5);
+    liar().lie = [](const Question& asked, Reply& reply) {
+        const auto* question = std::get_if<GetStatus>(&asked);
+        if (question == nullptr || !question->seen) return;
+        auto& sent = std::get<Status>(reply);
+        sent.work = sent.work + Uint256{1};
+        sent.tip.height = Height{500'000};
+    };
+    world.use(eve);
+    int stopped = 0;
+    for (int second = 0; second < 600; ++second) {
+        if (second % 20 == 0) {
+            world.node().mine();
+            liar().node.hear(world.node());
+        }
+        world.run_for(seconds(1));
+        stopped += world.state() == WalletState::up_to_date ? 0 : 1;
+    }
+    EXPECT_LT(stopped, 100);
 }
 
 TEST_F(Lying, ABlockFromTheFuture) {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // How a light wallet pays. The driver checks that each payment is stored before it is sent.
+#include "core/books/exclusion.hpp"
+#include "core/books/node_policy.hpp"
 #include "core/keys/signing.hpp"
 #include "tests/unit/core/light/light_world.hpp"
 
@@ -110,7 +112,7 @@ TEST_F(Paying, ARefusedPaymentIsOfferedOnceABlockAndForTwoWeeks) {
     world.node().mine();
     world.run_for(seconds(3));
     EXPECT_FALSE(std::exchange(refused, {}).empty());
-    world.now = world.now + offer_time_max;
+    world.now = world.now + pool_time_max;
     world.restart();
     world.settle();
     EXPECT_TRUE(refused.empty());
@@ -133,6 +135,7 @@ TEST_F(Paying, APaymentThatWasSignedElsewhereIsCheckedAndOffered) {
 TEST_F(Paying, AddressesStayWithinTheGapLimit) {
     EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
     EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
+    EXPECT_TRUE(world.wallet->has_new_address());
     for (std::uint32_t i = 2; i <= small_gap; ++i)
         EXPECT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
     EXPECT_EQ(world.wallet->address_for("b").value(), mine_at(1));
@@ -154,6 +157,7 @@ TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
     world.node().cut(0);
     world.node().mine_to(2);
     world.run_for(seconds(3));
+    EXPECT_FALSE(world.wallet->has_new_address());
     world.node().pay(world.wallet->address_for("").value(), bezants(4));
     const Receipt receipt = pay(bezants(3));
     world.settle();
@@ -183,6 +187,34 @@ TEST_F(Paying, AKeyIsNotPaidAgainBecauseAStrangersPaymentHasLeftTheChain) {
     EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(80), "rent"), world.now)),
               SendError::cannot_exclude);
     EXPECT_EQ(world.problems(), Names{});
+    EXPECT_TRUE(world.wallet->books().waiting().empty());
+    world.hosts.at(ada).lie = {};
+    world.node().mine_to(120 + final_confirmations);
+    world.run_for(seconds(3));
+    EXPECT_NE(pay(bezants(80), "rent"), first);
+}
+
+TEST_F(Paying, ALostPaymentInAMempoolDisplacesNoValidOne) {
+    const auto signed_payment = [&](Amount amount) {
+        return keys::sign(world.wallet->prepare(order_of(amount), world.now).value(),
+                          keys::keyring_of(1), world.node().parameters.genesis_hash)
+            ->transaction;
+    };
+    const Transaction of_all_coins = signed_payment(bezants(55));
+    pay(bezants(3));
+    world.settle();
+    world.node().mine();
+    world.add_host(eve);
+    world.node().mempool = {of_all_coins};
+    world.hosts.at(ada).ignores = [](const Question& asked) {
+        return std::holds_alternative<Submit>(asked);
+    };
+    world.use(eve);
+    world.run_for(seconds(3));
+    const Receipt valid = pay(bezants(25));
+    world.run_for(seconds(3));
+    EXPECT_TRUE(world.wallet->is_delivered(valid.payment));
+    EXPECT_FALSE(world.wallet->is_delivered(transaction_id(of_all_coins)));
 }
 
 TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {

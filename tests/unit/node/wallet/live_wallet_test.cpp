@@ -443,11 +443,8 @@ TEST_F(PlansWithSmallPayments, SpeedUpAPaymentWithTheFirstOfEqualCoins) {
     const test::Spend coin =
         test::coin_of(host.parameters().genesis.transactions.front(), 8, host.stranger());
     const Output half{Amount{bezants(1).value / 2 - 500}, WalletHost::address(1)};
-    const Transaction payment =
-        test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters());
-    announce(payment);
-    live->update(now);
-    const TransactionId id = transaction_id(payment);
+    const TransactionId id =
+        host.hand_in(test::make_payment(std::span{&coin, 1}, {half, half}, host.parameters()));
     PaymentPlanner planner{live->books()};
     EXPECT_EQ(planner.bump(id, {50}, keyring).value().coins.front().coin, (OutPoint{id, 0}));
 }
