@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. It has no secret.
 import { useSyncExternalStore } from "react";
-import type { Order, Payee } from "./protocol";
+import type { Invoice, Order, Payee } from "./protocol";
 
 export type Screen =
   | { name: "home" | "create" | "restore" | "receive" | "settings" | "invite" | "words" | "remove" }
-  | { name: "request"; request: Payee & { link: string } }
+  | { name: "request"; request: Invoice }
   | { name: "pay"; payee?: Payee }
   | { name: "confirm"; order: Order };
 

@@ -47,6 +47,12 @@ export interface Payee {
   note: string;
 }
 
+export interface Invoice extends Payee {
+  link: string;
+  /** The address was also handed out with another note. */
+  isShared: boolean;
+}
+
 /** The same order is paid once. To pay the same again takes another round. */
 export type Order = Payee & { round: number };
 
@@ -93,7 +99,7 @@ export interface Requests {
   addServer: [{ link: string }, null];
   removeServer: [{ url: string }, null];
   invite: [{ server: string }, string];
-  receive: [{ server: string; amount: string; note: string }, Payee & { link: string }];
+  receive: [{ server: string; amount: string; note: string }, Invoice];
   payee: [{ text: string }, Payee];
   quote: [Order, Quote | Paid];
   pay: [Order & { fee: string; feeRate: number; password: string }, Paid];

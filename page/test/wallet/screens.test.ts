@@ -101,9 +101,11 @@ void test("a member sees every screen", async (context) => {
     const address = await founder.address();
     await mia.press("Pay");
     for (const [to, amount, text] of [
-      [address.slice(0, -1), "1", /This address cannot be paid/],
+      [address.slice(0, -1), "1", /The address is invalid/],
       [invitation, "1", /This names nobody to pay/],
       [address, "1.2.3", /write it as 2\.50 or 2,50/],
+      [address, "0.000001", /too small.*pay at least 0\.00000\d+ BZT/],
+      [address, "123.456789", /can pay at most 123\.45678\d+ BZT now/],
     ] as const) {
       await mia.type("Link or address", to);
       await mia.type("Amount", amount);

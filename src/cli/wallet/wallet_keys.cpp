@@ -80,6 +80,11 @@ Result<void> print_payment_link(LightDriver& driver, const AddressFlags& flags) 
     const auto owner = wallet.address_for(flags.note);
     if (!owner) return unexpected{owner.error()};
     if (auto saved = driver.save(); !saved) return saved;
+    if (wallet.is_shared(*owner, flags.note)) {
+        print_warning(
+            "the gap limit is reached, so an earlier unpaid request has this address, too; allow "
+            "more with 'bezant wallet gap-limit'");
+    }
     const light::Memory& memory = wallet.memory();
     light::Link link = wallet.invitation(memory.servers.empty() ? "" : memory.servers.front().url);
     link.address = address_of(*owner, memory.parameters.address_prefix);

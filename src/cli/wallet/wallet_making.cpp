@@ -126,14 +126,17 @@ Error bad_words(const MnemonicError& error, bool typed) {
 }
 
 /// Asks on standard input, which is a terminal.
-Result<std::uint32_t> ask_for_gap_limit() {
-    fmt::print(stderr, "Gap limit (Enter for {}): ", keys::gap_limit_default);
-    std::string answer;
-    std::getline(std::cin, answer);
-    if (answer.empty()) return keys::gap_limit_default;
-    const std::string refusal = allow_whole_number(1, keys::gap_limit_max)(answer);
-    if (!refusal.empty()) return unexpected{usage_error("gap limit: " + refusal)};
-    return static_cast<std::uint32_t>(std::stoul(answer));
+std::uint32_t ask_for_gap_limit() {
+    for (;;) {
+        fmt::print(stderr,
+                   "Gap limit, if you have raised it (Enter for {}): ", keys::gap_limit_default);
+        std::string answer;
+        std::getline(std::cin, answer);
+        if (answer.empty()) return keys::gap_limit_default;
+        const std::string refusal = allow_whole_number(1, keys::gap_limit_max)(answer);
+        if (refusal.empty()) return static_cast<std::uint32_t>(std::stoul(answer));
+        print_warning(refusal);
+    }
 }
 
 Result<void> restore(MakingFlags flags) {
@@ -147,11 +150,7 @@ Result<void> restore(MakingFlags flags) {
     if (!entropy) return unexpected{bad_words(entropy.error(), typed)};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
-    if (typed && !flags.gap_limit) {
-        const auto limit = ask_for_gap_limit();
-        if (!limit) return unexpected{limit.error()};
-        flags.gap_limit = *limit;
-    }
+    if (typed && !flags.gap_limit) flags.gap_limit = ask_for_gap_limit();
     const NewWallet wallet =
         wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, home->network);
     if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)

@@ -154,6 +154,9 @@ std::string_view to_text(SendError error) {
         case SendError::change_not_held:
             return "the money is change of a payment that is not in the node's mempool; wait until "
                    "that is confirmed, or do what 'bezant wallet balance' advises";
+        case SendError::dust:
+            return "the amount is too small: it is less than the fee for spending it, so nodes "
+                   "refuse it";
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
         case SendError::key_of_another:

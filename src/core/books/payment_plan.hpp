@@ -68,6 +68,7 @@ enum class SendError : std::uint8_t {
     cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two rivals
     may_be_paid,       ///< see NodeWallet::may_have_paid
     database_locked,
+    dust,  ///< only of a light wallet; a node asks its mempool
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 

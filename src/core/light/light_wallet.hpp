@@ -95,6 +95,8 @@ public:
     /// that has the same note and is unpaid. At the gap limit it is an unpaid one that was
     /// handed out before, which then has both notes.
     [[nodiscard]] Result<PublicKeyHash> address_for(const std::string& note);
+    /// Whether an address was also handed out with another note than this.
+    [[nodiscard]] bool is_shared(const PublicKeyHash& owner, const std::string& note) const;
     /// Whether a wallet from the words would find a payment to the first address that is neither
     /// used nor handed out.
     [[nodiscard]] bool has_new_address() const;

@@ -70,6 +70,11 @@ Result<PublicKeyHash> LightWallet::address_for(const std::string& note) {
     return owner_at(index);
 }
 
+bool LightWallet::is_shared(const PublicKeyHash& owner, const std::string& note) const {
+    const auto notes = memory_.address_notes.find(owner);
+    return notes != memory_.address_notes.end() && notes->second != note;
+}
+
 bool LightWallet::has_new_address() const {
     const keys::BranchKeys& known = keyring_.keys().front();
     return std::max(known.used, known.issued) <
@@ -124,7 +129,14 @@ PaymentPlanner::Plan LightWallet::quote(const SendOrder& order, Time now) const 
             of_key.insert(paid.receipt.payment);
     }
     const WalletState present = state(now);
-    return plan_order(order, books(), of_key, present, random_for(order));
+    auto plan = plan_order(order, books(), of_key, present, random_for(order));
+    // Servers would refuse it only after it was signed, and it would reserve its coins.
+    const auto is_dust = [&](const Output& output) {
+        return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
+               keys::dust_limit(order.fee.units_per_byte);
+    };
+    if (plan && std::ranges::any_of(order.outputs, is_dust)) return unexpected{SendError::dust};
+    return plan;
 }
 
 Result<Receipt, SendError> LightWallet::pay(const SendOrder& order, Time now) {

@@ -30,7 +30,7 @@ Result<Amount> typed_amount(const std::string& typed) {
 Result<PublicKeyHash> typed_owner(const Call& call, const std::string& address) {
     const auto owner = owner_of_address(address, call.parameters().address_prefix);
     if (owner) return *owner;
-    return unexpected{input_error("this address cannot be paid: " + owner.error().text)};
+    return unexpected{input_error(owner.error().text)};
 }
 
 /// The idempotency key is what the order says, so no tab has to tell it to another. Only an owner
@@ -51,11 +51,20 @@ Result<SendOrder> order_of(const Call& call, std::uint64_t round) {
 
 std::uint64_t round_of(const Call& call) { return number_in(call.request, "round").value_or(0); }
 
-Error error_of(SendError error) {
+Error error_of(SendError error, const Call& call, const SendOrder& order) {
     if (error == SendError::scanning)
         return environment_error("the wallet is not up to date", "try again when it is");
-    if (error == SendError::insufficient_funds)
-        return input_error("this wallet has too little money for the amount and its fee");
+    if (error == SendError::insufficient_funds) {
+        const Amount most = PaymentPlanner{call.light().books()}.payable(order);
+        return input_error(
+            "this wallet has too little money for the amount and its fee",
+            most == Amount{} ? "" : "it can pay at most " + to_text(most) + " BZT now");
+    }
+    if (error == SendError::dust) {
+        return input_error(
+            std::string{to_text(error)},
+            "pay at least " + to_text(keys::dust_limit(order.fee.units_per_byte)) + " BZT");
+    }
     if (error == SendError::change_not_held) {
         return input_error("the money is change of a payment that no server holds",
                            "wait until that is confirmed, or give it up");
@@ -107,7 +116,8 @@ Answer receive(const Call& call) {
     return json::value{{"link", to_text(link)},
                        {"address", link.address},
                        {"amount", link.amount ? to_text(*link.amount) : ""},
-                       {"note", link.note}};
+                       {"note", link.note},
+                       {"isShared", call.light().is_shared(*owner, link.note)}};
 }
 
 Answer read_payee(const Call& call) {
@@ -138,7 +148,7 @@ Answer quote(const Call& call) {
     const light::LightWallet& light = call.light();
     order->fee.units_per_byte = light.fee_rate(call.now).value_or(0);
     const auto plan = light.quote(*order, call.now);
-    if (!plan) return unexpected{error_of(plan.error())};
+    if (!plan) return unexpected{error_of(plan.error(), call, *order)};
     Amount total = plan->paid;
     add(total, plan->fee);
     return json::value{{"amount", to_text(plan->paid)},
@@ -159,7 +169,8 @@ Answer pay(const Call& call) {
     const auto receipt = call.light().pay(*order, call.now);
     call.light().lock();
     if (receipt) return paid_json(call, *receipt, true);
-    if (receipt.error() != SendError::fee_too_high) return unexpected{error_of(receipt.error())};
+    if (receipt.error() != SendError::fee_too_high)
+        return unexpected{error_of(receipt.error(), call, *order)};
     return unexpected{input_error("the fee has risen, so nothing was paid", "check the new fee")};
 }
 

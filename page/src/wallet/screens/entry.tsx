@@ -14,13 +14,13 @@ function timeText(seconds: number): string {
 
 function statusText({ status, isDelivered, time, confirmations }: Entry): string {
   if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}`;
-  if (status === "waiting") return isDelivered ? "not in a block yet" : "no server has it yet";
+  if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
   return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
 }
 
 function titleOf({ note, isReward, isOutgoing, address }: Entry): ReactNode {
   if (note) return <Note text={note} />;
-  if (isOutgoing) return address ? "Paid" : "Paid to yourself";
+  if (isOutgoing) return address ? "Payment" : "Payment to yourself";
   return isReward ? "New money" : "Received";
 }
 
@@ -48,7 +48,8 @@ function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canGiveUp }
   if (!isOutgoing) return <p>It counts when this phone has seen it in a block of the chain.</p>;
   return (
     <Form action="Give it up" look="secondary" submit={() => ask("giveUp", { id })}>
-      <p>The wallet offers it to its servers for two weeks, whenever this page is open. Giving it up frees its money.</p>
+      <p>The wallet offers it to its servers for two weeks, whenever this page is open. A server that does not answer may have it already.</p>
+      <p>Giving it up frees its money, but cannot stop a server that has it. So do not pay in another way instead.</p>
     </Form>
   );
 }

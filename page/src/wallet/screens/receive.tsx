@@ -4,7 +4,7 @@ import type { ReactNode } from "react";
 import { QrCode } from "../../qr_code";
 import { go } from "../navigation";
 import { Copyable, Field, Form, Money, Note, Page, type Typed } from "../parts";
-import type { Payee, View } from "../protocol";
+import type { Invoice, View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard } from "./entry";
 import { Problems } from "./state";
@@ -23,7 +23,7 @@ export function Receive({ server }: { server: string }): ReactNode {
   );
 }
 
-export function Request({ request: { link, address, amount, note }, view }: { request: Payee & { link: string }; view: View }): ReactNode {
+export function Request({ request: { link, address, amount, note, isShared }, view }: { request: Invoice; view: View }): ReactNode {
   const payments = view.history.filter((entry) => entry.address === address && !entry.isOutgoing);
   return (
     <Page title="Scan to pay">
@@ -33,6 +33,7 @@ export function Request({ request: { link, address, amount, note }, view }: { re
         ))}
       </div>
       <Problems view={view} />
+      {isShared && <p className="warning">Too many requests are unpaid, so an earlier one has this address, too. You will not see which of them was paid.</p>}
       <section className="card code">
         <QrCode text={link} name="the link below" />
         {amount && (

@@ -56,6 +56,10 @@ unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder
         error.advice = fmt::format("--fee-rate is {}, and --max-fee {} BZT",
                                    order.fee.units_per_byte, to_text(order.fee.fee_max));
     }
+    if (why == dust) {
+        error.advice =
+            fmt::format("pay at least {} BZT", to_text(keys::dust_limit(order.fee.units_per_byte)));
+    }
     const std::array too_much{insufficient_funds, chain_too_long, change_not_held, too_many_coins};
     if (!order.outputs.empty() && std::ranges::count(too_much, why) > 0) {
         error.advice = fmt::format("at most {} BZT can be paid now",

@@ -23,6 +23,7 @@ ErrorCode code_of(SendError error) {
             return ErrorCode::wallet_insufficient_funds;
         case chain_too_long:
         case change_not_held:
+        case dust:
             return ErrorCode::verify_rejected;
         case no_key_for_change:
             return ErrorCode::wallet_keypool_ran_out;

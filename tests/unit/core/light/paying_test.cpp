@@ -57,6 +57,14 @@ TEST_F(Paying, AKeyPaysOnceThroughARestartAtAnyStep) {
               SendError::key_of_another);
 }
 
+TEST_F(Paying, DustIsRefusedBeforeItReservesCoins) {
+    const Amount least = keys::dust_limit(2);
+    EXPECT_EQ(error_of(world.wallet->pay(order_of(Amount{least.value - 1}), world.now)),
+              SendError::dust);
+    EXPECT_EQ(world.balance(), only_spendable(bezants(60)));
+    EXPECT_EQ(pay(least).paid, least);
+}
+
 TEST_F(Paying, ItDoesNotPayBeforeAServerIsLevel) {
     world.restart();
     EXPECT_EQ(world.wallet->pay(order_of(bezants(1)), world.now).error(), SendError::scanning);
@@ -140,6 +148,8 @@ TEST_F(Paying, AddressesStayWithinTheGapLimit) {
         EXPECT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
     EXPECT_EQ(world.wallet->address_for("b").value(), mine_at(1));
     EXPECT_EQ(world.wallet->memory().address_notes.at(mine_at(1)), "a / b");
+    EXPECT_TRUE(world.wallet->is_shared(mine_at(1), "b"));
+    EXPECT_FALSE(world.wallet->is_shared(mine_at(2), "2"));
     world.node().pay(mine_at(1), bezants(1));
     world.run_for(seconds(3));
     EXPECT_EQ(world.wallet->address_for("c").value(), mine_at(2));
