@@ -13,13 +13,10 @@ foreach(name Boost::json fmt::fmt tomlplusplus::tomlplusplus)
 endforeach()
 add_library(fmt::fmt-header-only ALIAS fmt::fmt)  # spdlog looks for fmt, which accepts all of its targets or none
 
-# The mimalloc of conda-forge does not replace malloc, and conda-forge has no qrcodegen.
+# The mimalloc of conda-forge does not replace malloc.
 set(mimalloc ${PROJECT_BINARY_DIR}/libraries/mimalloc)
-set(qrcodegen ${PROJECT_BINARY_DIR}/libraries/qr-code-generator/cpp)
-execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${PROJECT_BINARY_DIR}/libraries mimalloc qr-code-generator
+execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tools/fetch_sources.sh ${PROJECT_BINARY_DIR}/libraries mimalloc
                 COMMAND_ERROR_IS_FATAL ANY)
-add_library(qrcodegen STATIC ${qrcodegen}/qrcodegen.cpp)
-target_include_directories(qrcodegen SYSTEM PUBLIC ${qrcodegen})
 add_library(mimalloc STATIC ${mimalloc}/src/static.c)
 target_include_directories(mimalloc SYSTEM PUBLIC ${mimalloc}/include)
 set_source_files_properties(
@@ -29,4 +26,4 @@ set_source_files_properties(
              COMPILE_OPTIONS "-fno-builtin-malloc;-ftls-model=initial-exec")
 
 # The sources are not ours, so they do not get our warnings.
-set_target_properties(portable_libraries mimalloc qrcodegen PROPERTIES COMPILE_OPTIONS "-w;-O2" POSITION_INDEPENDENT_CODE ON)
+set_target_properties(portable_libraries mimalloc PROPERTIES COMPILE_OPTIONS "-w;-O2" POSITION_INDEPENDENT_CODE ON)

@@ -20,13 +20,19 @@ if(BEZANT_MIMALLOC AND NOT BEZANT_SANITIZE)
   endif()
 endif()
 
-# Draws the invitation of a node that serves wallets, if the system has it. The archive has its own (BezantPortable.cmake).
+# Draws the invitation of a node that serves wallets, if the system has it. conda-forge has none, so the archive takes Debian's
+# static library, which asks nothing of a newer glibc.
 add_library(bezant_qr_codes INTERFACE)
-if(BEZANT_NODES AND NOT BEZANT_PORTABLE)
+if(BEZANT_PORTABLE)
+  set(qrcodegencpp_FOUND ON)
+  target_include_directories(bezant_qr_codes SYSTEM INTERFACE /usr/include/qrcodegen)
+  set(qr_library /usr/lib/x86_64-linux-gnu/libqrcodegencpp.a)
+elseif(BEZANT_NODES)
   pkg_check_modules(qrcodegencpp QUIET IMPORTED_TARGET qrcodegencpp)
+  set(qr_library PkgConfig::qrcodegencpp)
 endif()
-if(BEZANT_PORTABLE OR qrcodegencpp_FOUND)
-  target_link_libraries(bezant_qr_codes INTERFACE $<IF:$<BOOL:${BEZANT_PORTABLE}>,qrcodegen,PkgConfig::qrcodegencpp>)
+if(qrcodegencpp_FOUND)
+  target_link_libraries(bezant_qr_codes INTERFACE ${qr_library})
   target_compile_definitions(bezant_qr_codes INTERFACE BEZANT_QR_CODES)
 elseif(BEZANT_NODES)
   message(STATUS "qrcodegen is not found: a node prints its invitation without a QR code")
