@@ -93,13 +93,13 @@ class LyingServerTest(LightWalletTest):
 
     def test_no_address_is_beyond_the_gap_limit_after_a_reorganisation(self):
         self.mia("balance", "--server", self.url)
-        address = [self.mia("address").stdout.strip() for _ in range(20)][-1]
+        address = [self.run_good("wallet", "address", "mia.bzw").strip() for _ in range(20)][-1]
         self.ask(self.ada, "generatetoaddress", 1, address)
         self.mia("balance")
         self.ask(self.ada, "invalidateblock", self.ask(self.ada, "getbestblockhash"))
         self.ask(self.ada, "generatetoaddress", 2, STRANGER)
         self.mia("balance")
-        self.assertIn("the gap limit is reached", self.mia("address", code=INPUT).stderr)
+        self.assert_refused(INPUT, "the gap limit is reached", "wallet", "address", "mia.bzw")
 
     def test_a_second_server_that_lags_is_named(self):
         late = self.second_node(10)

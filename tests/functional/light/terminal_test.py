@@ -12,14 +12,10 @@ from decimal import Decimal
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from support.light_wallets import PASSWORD, SERVING, LightWalletTest, amounts_in, invitation_of, url_of  # noqa: E402
+from support.light_wallets import PASSWORD, SERVING, LightWalletTest, amounts_in, invitation_of, payment_in, url_of  # noqa: E402
 from support.nodes import Node, wait_until  # noqa: E402
 from support.program import CHECK_FAILED, ENVIRONMENT, GOOD, INPUT, USAGE, ProgramTest, bezant  # noqa: E402
 from support.wallet_nodes import STRANGER  # noqa: E402
-
-
-def payment_in(result):
-    return re.search(r"^payment ([0-9a-f]{64})$", result.stdout, re.MULTILINE).group(1)
 
 
 class ClubTest(ProgramTest):

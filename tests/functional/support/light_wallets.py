@@ -21,6 +21,10 @@ def url_of(node):
     return invitation_of(node).split("/#")[0]
 
 
+def payment_in(result):
+    return re.search(r"^payment ([0-9a-f]{64})$", result.stdout, re.MULTILINE).group(1)
+
+
 def amounts_in(printed):
     """Returns what can be spent, change, unconfirmed receipts and rewards."""
     return [Decimal(amount) for amount in re.findall(r"([\d.]+) +BZT", printed)]
