@@ -84,7 +84,10 @@ private:
                 gone_.insert(who);
             for (std::size_t who = 0; who < room_.size(); ++who)
                 room_.device(who).is_frozen = second_ < wakes_at_[who] || gone_.contains(who);
-            if (random_.chance(1, 6)) reload(anybody(), random_.chance(1, 2));
+            if (random_.chance(1, 6)) {
+                const std::size_t who = anybody();  // compilers differ in the order of arguments
+                reload(who, random_.chance(1, 2));
+            }
             if (room_.size() < students && random_.chance(1, 8))
                 room_.join("Late " + std::to_string(room_.size()));
             room_.run(seconds(1));
@@ -140,11 +143,12 @@ private:
             leader_ = anybody();
             if (!unanswered_[leader_].empty() || !pay(leader_)) continue;
             const OwnLedger& payer = *room_.phone(leader_).ledger();
-            const auto paid = payer.archive().transactions()[payer.payments().back()].full_id;
+            const TransactionIndex payment = payer.payments().back();
+            const auto paid = payer.archive().transactions()[payment].full_id;
             room_.run(seconds(random_.between(0, 6)));
             // The payment may have been lost in a reorganisation.
-            if (payer.confirmations(payer.payments().back()) == 0 &&
-                !payer.face().participant().mempool().contains(payer.payments().back()))
+            if (payer.confirmations(payment) == 0 &&
+                !payer.face().participant().mempool().contains(payment))
                 continue;
             if (!attempt(leader_, {{"kind", "lead"}})) continue;
             room_.run(room_.step_time);
