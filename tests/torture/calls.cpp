@@ -63,8 +63,9 @@ Answer call_node(Host& host, std::string_view cookie, std::string_view method,
     socket->close(false);
     if (!reply) broken(Promise::running, fmt::format("{} is not answered", method));
     Answer answer = answer_in(*reply);
-    // The text of an error may name a real folder.
-    trace().bytes(as_bytes(answer ? json_text(answer.value) : std::to_string(answer.error)));
+    // The text of an error or of a warning may name the real folder (main.cpp).
+    const std::string text = answer ? json_text(answer.value) : std::to_string(answer.error);
+    if (!text.contains("/bezant-torture-")) trace().bytes(as_bytes(text));
     if (answer.error < -32'000 || answer.error == -3 || answer.error == -8)
         broken(Promise::running,
                fmt::format("{} gets {}", body.substr(0, 400), json_text(answer.value)));

@@ -9,18 +9,18 @@ namespace bezant::serving {
 
 NewsWatch::Waiter::Waiter(NewsWatch& watch, std::span<const PublicKeyHash> owners,
                           std::vector<TransactionId> told)
-    : watch_(watch), told_(std::move(told)) {
-    watch_.waiters_.insert(this);
+    : watch_(watch), number_(watch.next_number_++), told_(std::move(told)) {
+    watch_.waiters_.emplace(number_, this);
     places_.reserve(owners.size());
     for (const PublicKeyHash& owner : owners) {
-        const auto [place, is_new] = watch_.interests_.emplace(DigestHasher{}(owner), this);
+        const auto [place, is_new] = watch_.interests_.emplace(DigestHasher{}(owner), number_);
         if (is_new) places_.push_back(place);
     }
 }
 
 NewsWatch::Waiter::~Waiter() {
     for (const auto& place : places_) watch_.interests_.erase(place);
-    watch_.waiters_.erase(this);
+    watch_.waiters_.erase(number_);
 }
 
 node::Task<> NewsWatch::Waiter::wait(Pause& pause, Clock::time_point end) {
@@ -62,15 +62,15 @@ void NewsWatch::noticed(const Notice& notice, Time /*now*/) {
     if (moved == nullptr) return;
     if (!moved->change.disconnected.empty()) index_.reset();
     for (const TransactionIndex payment : moved->pool.adopted) index_.add(payment);
-    for (Waiter* const waiter : waiters_) waiter->wake();
+    for (const auto& [number, waiter] : waiters_) waiter->wake();
 }
 
 void NewsWatch::note_payment(TransactionIndex payment) {
     for (const PublicKeyHash& owner : index_.add(payment)) {
         const std::size_t bytes = DigestHasher{}(owner);
-        for (auto each = interests_.lower_bound({bytes, nullptr});
+        for (auto each = interests_.lower_bound({bytes, 0});
              each != interests_.end() && each->first == bytes; ++each)
-            each->second->wake();
+            waiters_.at(each->second)->wake();
     }
 }
 
@@ -80,7 +80,7 @@ void NewsWatch::look_for_evictions_later() {
     timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive) return;
         const auto is_held = [this](const TransactionId& id) { return pool_.find(id).has_value(); };
-        for (Waiter* const waiter : waiters_) {
+        for (const auto& [number, waiter] : waiters_) {
             if (!std::ranges::all_of(waiter->told_, is_held)) waiter->wake();
         }
         look_for_evictions_later();

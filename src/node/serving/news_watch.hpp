@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <map>
 #include <set>
 #include <span>
 #include <utility>
@@ -36,7 +37,7 @@ public:
 
 private:
     /// The first bytes of an owner, and who waits for it. Equal bytes cost only a needless turn.
-    using Interest = std::pair<std::size_t, Waiter*>;
+    using Interest = std::pair<std::size_t, std::uint64_t>;
 
     void note_payment(TransactionIndex payment);
     void look_for_evictions_later();
@@ -44,7 +45,9 @@ private:
     node::RunningNode* node_;  ///< null once it is closed
     const Mempool& pool_;
     PoolIndex index_;
-    std::set<Waiter*> waiters_;
+    /// By their numbers, so that they wake in the order in which they came.
+    std::map<std::uint64_t, Waiter*> waiters_;
+    std::uint64_t next_number_ = 0;
     std::set<Interest> interests_;
     boost::asio::steady_timer timer_;
     node::Lifetime lifetime_;
@@ -69,6 +72,7 @@ private:
     void wake();
 
     NewsWatch& watch_;
+    std::uint64_t number_;
     std::vector<TransactionId> told_;
     std::vector<std::set<Interest>::iterator> places_;
     Pause* pause_ = nullptr;  ///< while it waits
