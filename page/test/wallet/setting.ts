@@ -22,12 +22,12 @@ export interface Setting {
 
 export async function setUp(context: TestContext): Promise<Setting> {
   const { browser, host } = await browserOnOtherHost();
+  context.after(() => browser.close()); // also if the node does not start; else the test would never end
   const founder = await Founder.start(host);
   const front = await Front.start(founder.server, host);
   const invitation = front.linkOf(founder.invitation);
   const phones: ChromiumPhone[] = [];
   context.after(async () => {
-    await browser.close();
     front.end();
     await founder.end();
     assert.deepEqual(phones.flatMap(({ tab }) => tab.errors), []);
