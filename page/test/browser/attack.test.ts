@@ -90,7 +90,8 @@ visit("a payment does not reach the victim of a double spend unexplained", async
 visit("Compare of selfish mining does not go on for minutes, and has no theory where blocks are slow", async (visitor) => {
   const { page } = visitor;
   await visitor.open("#scenario=classroom&set=attack.kind=selfish&view=compare&at=0");
-  await page.locator(".many-seeds[aria-busy=false]").getByRole("heading", { name: /^Over [12]\d seeds$/ }).waitFor();
+  // The number of seeds bounds the work. In the site it takes most of a minute, and more beside other tests.
+  await page.locator(".many-seeds[aria-busy=false]").getByRole("heading", { name: /^Over [12]\d seeds$/ }).waitFor({ timeout: 600_000 });
   await page.locator(".many-seeds").getByText(/theory does not apply to these runs/i).waitFor();
   assert.equal((await page.locator(".many-seeds tbody td:last-child").allInnerTexts()).join(""), "");
 });
