@@ -12,7 +12,7 @@ namespace {
 
 /// A server has so long to deliver a chain with more work than that of a level server.
 constexpr Duration claim_time_max = seconds(30);
-/// It takes so many times as long until that time is forgotten.
+/// A server's time ahead shrinks so many times more slowly than it grows.
 constexpr std::int64_t claim_forgetting_factor = 20;
 
 }  // namespace

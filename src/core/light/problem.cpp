@@ -48,8 +48,7 @@ constexpr auto wordings = std::to_array<Wording>({
     {"no_server", "this wallet has no server; open an invitation"},
     {"weak_chain",
      "the chain has too little work, less than the invitation names or the wallet has seen, so no "
-     "payment "
-     "counts as confirmed; use another server"},
+     "payment counts as confirmed; use another server"},
     {"old_tip",
      "the newest block is % old: nobody mines, the server is cut off, or this device's "
      "clock is wrong"},

@@ -24,7 +24,7 @@ struct Scan {
     std::deque<ProvenPayment> page{};   ///< received, and not yet checked
     bool is_last_page = false;          ///< for these owners
     std::set<TransactionId> seen{};     ///< for these owners
-    std::set<OutPoint> spent{};         ///< by those
+    std::set<OutPoint> spent{};         ///< the coins that the payments in `seen` spend
 };
 
 /// What a light wallet knows of one server since its own start.
@@ -50,8 +50,8 @@ struct Session {
     std::uint32_t broken_links = 0;  ///< old blocks in a row that did not lead to the chain
     Uint256 claimed;                 ///< the most work that it has claimed
     bool is_ahead = false;  ///< it claims more work than a level server has, and is not level
-    Duration ahead_for;     ///< of late
-    Time watched_at;        ///< the time of these two
+    Duration ahead_for;     ///< how long it has been ahead; shrinks while it is not
+    Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
 
     std::optional<Status> status;
     Time status_at;  ///< of its request, because a reply may have lain there during a sleep
