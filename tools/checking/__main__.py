@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Installs missing packages and checks the project. Stops at the first step that fails.
 
-  ./check            builds once, and runs all unit tests and the main path of everything else
+  ./check            builds once, and runs the quick unit tests and the main path of everything else
   ./check gate       what .ci/run does: also linters, sanitizer, and the steps whose paths the change touches
   ./check all        all steps that have a level; goes on with those that have not passed on these sources
   ./check STEP...    only these steps
