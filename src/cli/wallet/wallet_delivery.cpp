@@ -85,7 +85,7 @@ Result<void> abandon_payment(const DeliveryFlags& flags) {
     if (!done) return done;
     fmt::print(
         "the payment is given up. Anyone who has it can still have it confirmed, so pay again only "
-        "to the same address, or with the same idempotency key\n");
+        "the same amount to the same address, or with the same idempotency key\n");
     return {};
 }
 

@@ -155,8 +155,8 @@ std::string_view to_text(SendError error) {
             return "the money is change of a payment that is not in the node's mempool; wait until "
                    "that is confirmed, or do what 'bezant wallet balance' advises";
         case SendError::dust:
-            return "the amount is too small: it is less than the fee for spending it, so nodes "
-                   "refuse it";
+            return "the amount is too small: at this fee rate it costs more to spend than it is "
+                   "worth";
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
         case SendError::key_of_another:
@@ -176,8 +176,8 @@ std::string_view to_text(SendError error) {
                    "abandontransaction, and pay again with a higher fee";
         case SendError::cannot_exclude:
             return "this repeats a payment that was lost or given up but could still be confirmed, "
-                   "and none of its coins is free; try again after six more blocks, on a node that "
-                   "is up to date";
+                   "and none of its coins is free; after six more blocks, when the wallet is up "
+                   "to date, try again if the history does not show that payment as confirmed";
         case SendError::may_be_paid:
             return "this may have been paid already: the wallet was restored, or used elsewhere, "
                    "and has a payment of this amount to this payee whose idempotency key it does "

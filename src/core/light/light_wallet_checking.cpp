@@ -38,9 +38,10 @@ bool is_rival(const Transaction& payment, std::set<OutPoint>& spent) {
     });
 }
 
-bool has_rivals(const std::vector<Transaction>& payments) {
+/// Whether one mempool can hold these payments: none is a coinbase, or the rival of another.
+bool fit_one_mempool(const std::vector<Transaction>& payments) {
     std::set<OutPoint> spent;
-    return std::ranges::any_of(payments, [&](const Transaction& payment) {
+    return std::ranges::none_of(payments, [&](const Transaction& payment) {
         return payment.is_coinbase() || is_rival(payment, spent);
     });
 }
@@ -114,7 +115,7 @@ LightWallet::Verdict LightWallet::stall(Server server) {
 LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& question,
                                               Status status) {
     Session& session = server.session;
-    if (status.shared >= question.locator.size() || has_rivals(status.waiting))
+    if (status.shared >= question.locator.size() || !fit_one_mempool(status.waiting))
         return blame(server.known, ProblemKind::malformed);
     if (session.status && session.status->tip != status.tip) {
         session.offered.clear();

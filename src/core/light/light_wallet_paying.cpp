@@ -65,7 +65,9 @@ Result<PublicKeyHash> LightWallet::address_for(const std::string& note) {
         best = std::min(best, rank_of(index));
     const std::uint32_t index = std::get<4>(best);
     keyring_.note_issued(index + 1);
-    add_note(memory_.address_notes[owner_at(index)], note);
+    std::string& notes = memory_.address_notes[owner_at(index)];
+    if (index < known.issued && notes.empty() && !note.empty()) notes = "(no note)";
+    add_note(notes, note);
     change();
     return owner_at(index);
 }
@@ -128,8 +130,13 @@ PaymentPlanner::Plan LightWallet::quote(const SendOrder& order, Time now) const 
         if (!order.idempotency_key.empty() && paid.key == key_of(order))
             of_key.insert(paid.receipt.payment);
     }
-    const WalletState present = state(now);
-    auto plan = plan_order(order, books(), of_key, present, random_for(order));
+    // The owner was told that she may pay it again, but the servers hold it after all.
+    const auto has_come_back = [&](const PaymentFacts* payment) {
+        return payment->is_given_up && repeats(order, *payment);
+    };
+    if (std::ranges::any_of(books().waiting(), has_come_back))
+        return unexpected{SendError::cannot_exclude};
+    auto plan = plan_order(order, books(), of_key, state(now), random_for(order));
     // Servers would refuse it only after it was signed, and it would reserve its coins.
     const auto is_dust = [&](const Output& output) {
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
@@ -228,15 +235,23 @@ Result<void> LightWallet::check_giving_up(const TransactionId& payment, Time now
     return {};
 }
 
-// A stranger's payment that it spends from may count as lost from now on. The blocks that must
-// pass before it or a descendant is paid again (exclusion.hpp) are counted from here, too.
+// The payments that spend its change are given up with it. A stranger's payment that it spends from
+// may count as lost from now on. The blocks that must pass before it or a descendant is paid again
+// (exclusion.hpp) are counted from here, too.
 Result<void> LightWallet::give_up(const TransactionId& payment, Time now) {
     if (auto allowed = check_giving_up(payment, now); !allowed) return allowed;
-    for (const PaymentFacts* each : books().waiting()) {
+    std::set<TransactionId> with_descendants;
+    const auto descends = [&](const Input& input) {
+        return with_descendants.contains(input.previous.transaction);
+    };
+    for (const PaymentFacts* each : books().with_ancestors(books().waiting())) {
+        if (each->id != payment && std::ranges::none_of(each->transaction.inputs, descends))
+            continue;
+        with_descendants.insert(each->id);
         const auto kept = memory_.payments.find(each->id);
-        if (kept != memory_.payments.end() &&
-            std::ranges::count(books().with_ancestors({each}), payment, &PaymentFacts::id) > 0)
-            kept->second.seen_height = next(chain().tip().height());
+        if (kept == memory_.payments.end()) continue;
+        kept->second.seen_height = next(chain().tip().height());
+        if (concerns({}, kept->second.spent, keyring_)) kept->second.is_given_up = true;
     }
     memory_.payments.at(payment).is_given_up = true;
     change();

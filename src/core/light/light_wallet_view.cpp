@@ -24,7 +24,7 @@ struct Hearsay {
     std::set<TransactionId> accepted;
 };
 
-// One server alone cannot bring back a payment that was given up.
+// A payment that was given up comes back only if all servers hold it, also those that are silent.
 Hearsay mempool_of(const std::vector<const Session*>& sessions, const Memory& memory) {
     Hearsay all;
     std::map<TransactionId, std::set<const Session*>> holders;
@@ -32,7 +32,7 @@ Hearsay mempool_of(const std::vector<const Session*>& sessions, const Memory& me
         const auto kept = memory.payments.find(id);
         if (kept == memory.payments.end() || !kept->second.is_given_up) return true;
         holders[id].insert(holder);
-        return holders[id].size() == sessions.size();
+        return holders[id].size() == memory.servers.size();
     };
     for (const Session* session : sessions) {
         for (const Transaction& payment : session->status->waiting)

@@ -43,7 +43,14 @@ function Checks({ height, view }: { height: number; view: View }): ReactNode {
 
 function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canGiveUp } }: { entry: Entry }): ReactNode {
   if (status === "lost") return <p>Its block has left the chain, or another payment has spent its coins.</p>;
-  if (status === "abandoned") return <p>A server that has got it could still have it confirmed. If you pay the same again, only one of the two can count.</p>;
+  if (status === "abandoned") {
+    return (
+      <p>
+        A server that has got it could still have it confirmed. If you pay the same amount to the same address again, only one of the two can count, unless
+        this one spent money that the chain has taken back from you.
+      </p>
+    );
+  }
   if (isDelivered && !canGiveUp) return <p>That it is on its way is only the server's word. It counts when this phone has seen it in a block.</p>;
   if (!isOutgoing) return <p>It counts when this phone has seen it in a block of the chain.</p>;
   return (

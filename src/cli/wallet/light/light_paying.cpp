@@ -48,17 +48,21 @@ unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder
             return unexpected{level.error()};
     }
     Error error = input_error(std::string{to_text(why)});
-    constexpr std::string_view of_node = "the node's mempool";
-    if (const std::size_t at = error.what.find(of_node); at != std::string::npos)
-        error.what.replace(at, of_node.size(), "a server's mempool");
+    if (why == change_not_held) {
+        error.what =
+            "the money is change of a payment that is not in a server's mempool; wait until that "
+            "is confirmed, or do what 'bezant wallet balance' advises";
+    }
+    if (why == not_held)
+        error.what = "no payment with this id waits in a server's mempool, so none can be sped up";
     if (why == scanning) error.kind = ErrorKind::environment;
     if (why == fee_too_high) {
         error.advice = fmt::format("--fee-rate is {}, and --max-fee {} BZT",
                                    order.fee.units_per_byte, to_text(order.fee.fee_max));
     }
     if (why == dust) {
-        error.advice =
-            fmt::format("pay at least {} BZT", to_text(keys::dust_limit(order.fee.units_per_byte)));
+        error.advice = fmt::format("the payee must get at least {} BZT",
+                                   to_text(keys::dust_limit(order.fee.units_per_byte)));
     }
     const std::array too_much{insufficient_funds, chain_too_long, change_not_held, too_many_coins};
     if (!order.outputs.empty() && std::ranges::count(too_much, why) > 0) {

@@ -110,6 +110,33 @@ TEST_F(Paying, ARepeatedPaymentExcludesTheOneThatWasGivenUp) {
     }
 }
 
+TEST_F(Paying, APaymentThatWasGivenUpIsNotRepeatedWhileTheServerHoldsIt) {
+    refuse_payments();
+    const Receipt first = pay(bezants(3));
+    world.settle();
+    ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
+    world.hosts.at(ada).lie = {};
+    world.node().mempool = refused;
+    world.run_for(seconds(30));
+    ASSERT_EQ(world.wallet->books().waiting().size(), 1U);
+    EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(3)), world.now)),
+              SendError::cannot_exclude);
+}
+
+TEST_F(Paying, GivingUpAPaymentGivesUpThoseThatSpendItsChange) {
+    const Receipt parent = pay(bezants(55));
+    world.run_for(seconds(3));
+    const Receipt child = pay(bezants(1));
+    world.run_for(seconds(3));
+    world.node().mempool.clear();
+    refuse_payments();
+    world.node().mine();
+    world.run_for(seconds(30));
+    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
+    const WalletBooks& books = world.wallet->books();
+    EXPECT_EQ(books.status_of(books.graph().find(child.payment)), PaymentStatus::abandoned);
+}
+
 TEST_F(Paying, ARefusedPaymentIsOfferedOnceABlockAndForTwoWeeks) {
     refuse_payments();
     pay(bezants(3));
@@ -154,6 +181,14 @@ TEST_F(Paying, AddressesStayWithinTheGapLimit) {
     world.run_for(seconds(3));
     EXPECT_EQ(world.wallet->address_for("c").value(), mine_at(2));
     EXPECT_FALSE(world.wallet->address_for("two\nlines"));
+}
+
+TEST_F(Paying, AnAddressIsAlsoSharedWithARequestWithoutANote) {
+    ASSERT_EQ(world.wallet->address_for("").value(), mine_at(1));
+    for (std::uint32_t i = 2; i <= small_gap; ++i)
+        ASSERT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
+    ASSERT_EQ(world.wallet->address_for("Bob").value(), mine_at(1));
+    EXPECT_TRUE(world.wallet->is_shared(mine_at(1), "Bob"));
 }
 
 TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
@@ -243,6 +278,11 @@ TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {
     world.restart();
     world.settle();
     EXPECT_EQ(world.balance(), only_spendable(bezants(60)));
+    world.hosts.at(ada).is_down = true;
+    world.restart();
+    world.run_for(seconds(3));
+    EXPECT_EQ(world.balance(), only_spendable(bezants(60))) << "while the honest server is silent";
+    world.hosts.at(ada).is_down = false;
 
     world.hosts.at(eve).lie = [](const Question&, Reply& reply) {
         if (auto* status = std::get_if<Status>(&reply)) status->fee_rate = UINT64_MAX;
