@@ -21,7 +21,17 @@ async function secondsOf(work: () => Promise<unknown>): Promise<number> {
 }
 
 const median = (values: number[]): string => values.sort((one, other) => one - other)[values.length >> 1].toFixed(1);
-const shows = (phone: ChromiumPhone, text: string): Promise<void> => phone.page.getByText(text).waitFor({ timeout: 600_000 });
+
+/** Runs in the page. Playwright's own waiting looks only twice a second, which would count as the wallet's time. */
+function appearance(text: string): Promise<void> {
+  return new Promise((done) => {
+    const look = (): unknown => document.body.textContent.includes(text) && requestAnimationFrame(() => done());
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
+    look();
+  });
+}
+
+const shows = (phone: ChromiumPhone, text: string): Promise<void> => phone.tab.evaluate(appearance, text);
 
 /** Gives the seconds for which a member waits until a new wallet is up to date: for the page, the keys, and the home screen. */
 async function joinAnew(phone: ChromiumPhone, link: string): Promise<number> {
