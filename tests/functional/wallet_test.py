@@ -167,7 +167,8 @@ class WalletTest(ProgramTest):
         return bytes(int(bits[i:i + 8], 2) for i in range(0, 256, 8))
 
     def test_the_gap_limit_is_asked_for_and_can_be_raised(self):
-        code, printed = self.at_terminal([WORDS.strip().encode() + b"\n", b"21\n"], "restore", "my.bzw", "--network", "local",
+        code, printed = self.at_terminal([WORDS.strip().encode() + b"\n", b"twenty\n", b"21\n"],
+                                         "restore", "my.bzw", "--network", "local",
                                          "--password-file", "password")
         self.assertEqual(code, GOOD, printed)
         self.assertEqual(len({self.good("address", "my.bzw") for _ in range(21)}), 21)

@@ -84,6 +84,22 @@ void test("a member sees every screen", async (context) => {
     assert.equal(await mia.page.locator("img").count(), 0);
   });
 
+  await context.test("a request that shares its address with an unpaid one says so", async () => {
+    const gapLimit = 20;
+    const addresses = new Set<string>();
+    for (let count = 0; count <= gapLimit; count += 1) {
+      await mia.press("Receive");
+      await mia.type("Note", `Ticket ${count}`);
+      await mia.press("Show the code");
+      await mia.sees(/Scan to pay/, count === gapLimit ? "shared" : undefined);
+      const address = await mia.page.getByRole("textbox", { name: "Address" }).inputValue();
+      assert.equal((await mia.text()).includes("an earlier one has this address"), addresses.has(address));
+      addresses.add(address);
+      await mia.press("Close");
+    }
+    assert.equal(addresses.size, gapLimit);
+  });
+
   await context.test("a link that is damaged or of another network is explained", async () => {
     for (const [link, text] of [
       [await bill("amount=1&note=a%e2%80%aeb"), /The link is damaged at 'note'/],
