@@ -99,9 +99,9 @@ tidy() {
 }
 step_tidy() { tidy && run_tests tidy; }
 # Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
-sanitized() { build asan "$1" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan; }
-step_address() { sanitized unit_tests; }
-step_inputs() { sanitized bezant; }
+step_address() {
+    build asan "unit_tests bezant" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan
+}
 
 step_functional() { install_clients && build release "bezant test_libraries" && run_tests release && same_digest release check; }
 step_library() { build release bezant && run_tests release; }
