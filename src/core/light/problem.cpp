@@ -59,7 +59,7 @@ constexpr auto wordings = std::to_array<Wording>({
      "the wallet has used up its keys and may miss payments; unlock it with its password"},
     {"expired",
      "a payment has waited for two weeks, and is no longer offered; give it up, and pay "
-     "the same address again"},
+     "the same amount to the same address again"},
 });
 static_assert(wordings.size() == static_cast<std::size_t>(ProblemKind::expired) + 1);
 

@@ -45,7 +45,7 @@ std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
                     to_hex_reversed(payment.view()));
     if (obstacle.kind == Obstacle::Kind::expired)
         return "a payment has waited for two weeks, and is no longer submitted; " + give_up +
-               "; its payer can then pay the same address again";
+               "; its payer can then pay the same amount to the same address again";
     if (obstacle.kind == Obstacle::Kind::dust) {
         return fmt::format(
             "peers may refuse a payment with an output below {} BZT; if it is not confirmed, {}, "
@@ -54,7 +54,7 @@ std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
     }
     return fmt::format(
         "peers refuse a payment, because they demand {0} units a byte (is there a newer network "
-        "file?); {1}, and pay the same address again with a fee rate of {0}",
+        "file?); {1}, and pay the same amount to the same address again with a fee rate of {0}",
         obstacle.fee_rate, give_up);
 }
 
