@@ -4,6 +4,7 @@ import { useEffect, useRef, useState, type FormEvent, type InputHTMLAttributes, 
 import { ProgramError } from "../channel/channel";
 import type { Failure } from "../protocol";
 import { go, home } from "./navigation";
+import { useIsStalled } from "./wallet";
 
 /** Makes a sentence of the module's words, which have no capital and no full stop. */
 export function sentence(text: string): string {
@@ -19,6 +20,7 @@ export const counted = (count: number, noun: string): string => `${count.toLocal
 /** A screen. Its heading takes the focus, so that a screen reader tells of the change. */
 export function Page({ title, corner = <ToHome />, children }: { title: string; corner?: ReactNode; children: ReactNode }): ReactNode {
   const heading = useRef<HTMLHeadingElement>(null);
+  const isStalled = useIsStalled();
   useEffect(() => {
     heading.current?.focus();
     scrollTo(0, 0);
@@ -31,6 +33,11 @@ export function Page({ title, corner = <ToHome />, children }: { title: string; 
         </h1>
         {corner}
       </header>
+      {isStalled && (
+        <div className="stall">
+          <Alert>The wallet waits for the browser's storage, and hears no news meanwhile. Close the other tabs with this wallet, or restart the browser.</Alert>
+        </div>
+      )}
       {children}
     </main>
   );

@@ -127,4 +127,4 @@ export interface ToWorker {
   name: Name;
   request: object;
 }
-export type FromWorker = { standing: Standing } | { number: number; answer: unknown } | { number: number; failure: Failure };
+export type FromWorker = { standing: Standing } | { isStalled: boolean } | { number: number; answer: unknown } | { number: number; failure: Failure };

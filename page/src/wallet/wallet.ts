@@ -9,10 +9,12 @@ const pending = new Map<number, { resolve: (answer: never) => void; reject: (err
 const listeners = new Set<() => void>();
 let requests = 0;
 let standing: Standing | null = null;
+let isStalled = false;
 
 function take(message: FromWorker): void {
-  if ("standing" in message) {
-    standing = message.standing;
+  if (!("number" in message)) {
+    if ("standing" in message) standing = message.standing;
+    else isStalled = message.isStalled;
     for (const listener of listeners) listener();
     return;
   }
@@ -28,6 +30,13 @@ worker.onerror = () => {
   take({ standing: { kind: "stopped", failure: { what: "the wallet does not start in this browser", advice } } });
 };
 
+// WebKit freezes a page that is left, for its back/forward cache, even within a transaction of IndexedDB. That transaction would
+// block the wallet's next page. It ends with the worker, so a page that comes back from the cache must start anew.
+addEventListener("pagehide", () => {
+  worker.terminate();
+  addEventListener("pageshow", () => location.reload());
+});
+
 /** Rejects with a ProgramError. What the request has changed is shown before it resolves. */
 export function ask<Each extends Name>(name: Each, request: RequestOf<Each>): Promise<AnswerOf<Each>> {
   const number = (requests += 1);
@@ -42,6 +51,9 @@ function subscribe(listener: () => void): () => void {
 
 /** Null until the worker has looked for a wallet. */
 export const useStanding = (): Standing | null => useSyncExternalStore(subscribe, () => standing);
+
+/** Whether the worker has long been waiting for the browser's storage. */
+export const useIsStalled = (): boolean => useSyncExternalStore(subscribe, () => isStalled);
 
 /** Lets the wallet ask its servers anew after a sleep, or on another network. */
 export function wakeWithPage(): void {

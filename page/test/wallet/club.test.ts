@@ -3,9 +3,8 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { browserOnOtherHost, otherHost } from "../class/other_host";
-import { WebKit } from "../site/webkit";
 import { Founder } from "./founder";
-import { ChromiumPhone, less, Phone, phoneSize } from "./phone";
+import { ChromiumPhone, less, phoneSize, webKitPhone, type Phone } from "./phone";
 
 async function liveInClub(context: TestContext, mia: Phone, ben: Phone): Promise<void> {
   const founder = await Founder.start(otherHost()?.host ?? "127.0.0.1");
@@ -46,11 +45,5 @@ void test("two phones with Chromium join and pay, and the words bring the money 
 });
 
 void test("two phones with WebKitGTK do the same", async (context) => {
-  const phoneOf = async (name: string): Promise<Phone> => {
-    const webkit = await WebKit.start(otherHost());
-    context.after(webkit.end);
-    await webkit.resize(460, 820);
-    return new Phone(webkit, `webkit-${name}`);
-  };
-  await liveInClub(context, await phoneOf("mia"), await phoneOf("ben"));
+  await liveInClub(context, await webKitPhone(context, "mia"), await webKitPhone(context, "ben"));
 });

@@ -4,22 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { eventually } from "../browser/visit";
 import { honestly, silence } from "./front";
-import { less, type ChromiumPhone } from "./phone";
+import { holdStore, less, type ChromiumPhone } from "./phone";
 import { setUp } from "./setting";
-
-/** Runs in the page. Holds the lock of the wallet's store until `release` is called, so that the tabs meet there. */
-function holdStore(): Promise<void> {
-  return new Promise((held) => {
-    const opening = indexedDB.open("bezant-wallet");
-    opening.onsuccess = () => {
-      const store = opening.result.transaction("wallets", "readwrite").objectStore("wallets");
-      let isHeld = true;
-      Object.assign(window, { release: () => (isHeld = false) });
-      const spin = (): void => void (store.count().onsuccess = () => (held(), isHeld ? spin() : opening.result.close()));
-      spin();
-    };
-  });
-}
 
 /** Both tabs read the same revision, and sign, before either can store. */
 async function payAtOnce(tabs: ChromiumPhone[]): Promise<void> {

@@ -3,10 +3,13 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
+import type { TestContext } from "node:test";
 import type { BrowserContext, Page } from "playwright-core";
 import { scratchFolder } from "../browser/program";
 import { eventually } from "../browser/visit";
+import { otherHost } from "../class/other_host";
 import type { Browser } from "../site/browsers";
+import { WebKit } from "../site/webkit";
 
 type Tab = Pick<Browser, "open" | "evaluate" | "screenshot" | "errors">;
 
@@ -30,11 +33,33 @@ function tap(name: string, times: number): void {
   for (let time = 0; time < times; time += 1) target.click();
 }
 
-/** Runs in the page. */
-async function deleteStorage(): Promise<void> {
+/** Runs in the page. It deletes no database, because WebKit can let that wait for the connection of a worker that has ended. */
+async function emptyStorage(): Promise<void> {
   localStorage.clear();
   sessionStorage.clear();
-  for (const { name = "" } of await indexedDB.databases()) await new Promise((done) => (indexedDB.deleteDatabase(name).onsuccess = done));
+  const result = <Value>(request: IDBRequest<Value>): Promise<Value> => new Promise((done) => (request.onsuccess = () => done(request.result)));
+  for (const { name = "" } of await indexedDB.databases()) {
+    const database = await result(indexedDB.open(name));
+    const stores = Array.from(database.objectStoreNames);
+    const transaction = database.transaction(stores, "readwrite");
+    for (const store of stores) transaction.objectStore(store).clear();
+    await new Promise((done) => (transaction.oncomplete = done));
+    database.close();
+  }
+}
+
+/** Runs in the page. Holds the lock of the wallet's store until `release` is called. */
+export function holdStore(): Promise<void> {
+  return new Promise((held) => {
+    const opening = indexedDB.open("bezant-wallet");
+    opening.onsuccess = () => {
+      const store = opening.result.transaction("wallets", "readwrite").objectStore("wallets");
+      let isHeld = true;
+      Object.assign(window, { release: () => (isHeld = false) });
+      const spin = (): void => void (store.count().onsuccess = () => (held(), isHeld ? spin() : opening.result.close()));
+      spin();
+    };
+  });
 }
 
 export class Phone {
@@ -58,7 +83,10 @@ export class Phone {
   readonly text = (): Promise<string> => this.tab.evaluate(() => document.body.innerText);
   readonly type = (label: string, text: string): Promise<void> => eventually(() => this.tab.evaluate(typeInto, label, text));
   readonly press = (name: string, times = 1): Promise<void> => eventually(() => this.tab.evaluate(tap, name, times));
-  readonly clearStorage = (): Promise<void> => this.tab.evaluate(deleteStorage);
+
+  clearStorage(): Promise<void> {
+    return this.tab.evaluate(emptyStorage);
+  }
 
   /** Waits for a text, and gives its groups. */
   async sees(pattern: RegExp, screen?: string): Promise<string[]> {
@@ -153,6 +181,20 @@ export class ChromiumPhone extends Phone {
   static async inTab(context: BrowserContext, name: string): Promise<ChromiumPhone> {
     return new ChromiumPhone(await context.newPage(), name);
   }
+
+  /** As the browser's settings do. */
+  override async clearStorage(): Promise<void> {
+    const session = await this.page.context().newCDPSession(this.page);
+    await session.send("Storage.clearDataForOrigin", { origin: new URL(this.page.url()).origin, storageTypes: "all" });
+  }
+}
+
+/** Starts WebKitGTK on the other host, until the test ends. */
+export async function webKitPhone(context: TestContext, name: string): Promise<Phone> {
+  const webkit = await WebKit.start(otherHost());
+  context.after(webkit.end);
+  await webkit.resize(460, 820);
+  return new Phone(webkit, `webkit-${name}`);
 }
 
 /** Gives an amount less others, as the wallet writes it. */

@@ -16,7 +16,18 @@ export interface WalletRecord {
   memory: Uint8Array;
 }
 
+/** WebKit can keep the connection of a worker that has ended. A higher version would wait for it until the browser is restarted. */
 const database = { name: "bezant-wallet", version: 1, store: "wallets" };
+const stallMilliseconds = 5000;
+let tellStall: (isStalled: boolean) => void = () => undefined;
+
+/**
+ * Tells when a transaction has waited long, and when it ends. A tab that the phone has suspended can hold the store. The
+ * transaction is not given up, because it could still be committed.
+ */
+export function watchStalls(listener: typeof tellStall): void {
+  tellStall = listener;
+}
 
 function storageError(error: unknown): ProgramError {
   const name = error instanceof Error ? error.name : "";
@@ -40,6 +51,7 @@ function connect(): Promise<IDBDatabase> {
  */
 async function transact(durability: IDBTransactionDurability, change?: (records: WalletRecord[], store: IDBObjectStore) => void): Promise<WalletRecord[]> {
   let connection: IDBDatabase | undefined;
+  const timer = setTimeout(() => tellStall(true), stallMilliseconds);
   try {
     connection = await connect();
     const transaction = connection.transaction(database.store, change ? "readwrite" : "readonly", { durability });
@@ -54,6 +66,8 @@ async function transact(durability: IDBTransactionDurability, change?: (records:
     throw storageError(error);
   } finally {
     connection?.close();
+    clearTimeout(timer);
+    tellStall(false);
   }
 }
 

@@ -3,6 +3,7 @@
 import { ProgramError } from "../../channel/channel";
 import type { FromWorker, RequestOf, ToWorker } from "../protocol";
 import { Module } from "./module";
+import { watchStalls } from "./records";
 import { openSession, type Answers } from "./session";
 
 const send = (message: FromWorker): void => postMessage(message);
@@ -28,4 +29,5 @@ onmessage = ({ data }: MessageEvent<ToWorker>) => {
     (error: unknown) => (error instanceof ProgramError ? send({ number: data.number, failure: error.failure }) : stop(error)),
   );
 };
+watchStalls((isStalled) => send({ isStalled }));
 addEventListener("unhandledrejection", ({ reason }) => stop(reason));
