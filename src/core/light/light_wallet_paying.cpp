@@ -16,7 +16,7 @@ constexpr std::uint64_t usual_fee_rate_min = 2;
 
 /// Keeps the note of an address that another payer has got before, as far as there is room.
 void add_note(std::string& notes, const std::string& note) {
-    if (notes.contains(note)) return;
+    if (note.empty() || (" / " + notes + " / ").contains(" / " + note + " / ")) return;
     const std::string both = notes.empty() ? note : notes + " / " + note;
     if (both.size() <= note_bytes_max) notes = both;
 }
@@ -183,11 +183,14 @@ void LightWallet::keep_own(const Transaction& payment, Time now) {
     for (const PaymentFacts* ancestor : books().with_ancestors(std::move(parents)))
         kept.push_back(*ancestor);
     kept.push_back(facts_of(payment, {}, next(chain().tip().height()), now));
-    for (PaymentFacts& facts : kept) learn(std::move(facts));
-    // If it was given up or has expired, it begins anew.
-    PaymentFacts& own = memory_.payments.at(transaction_id(payment));
-    own.is_given_up = false;
-    own.seen_at = now;
+    for (PaymentFacts& facts : kept) {
+        const TransactionId id = facts.id;
+        learn(std::move(facts));
+        // What was given up begins anew, because the payment needs it.
+        PaymentFacts& known = memory_.payments.at(id);
+        if (std::exchange(known.is_given_up, false)) known.seen_at = now;
+    }
+    memory_.payments.at(transaction_id(payment)).seen_at = now;  // it may have expired
 }
 
 Result<keys::UnsignedPayment, SendError> LightWallet::prepare(const SendOrder& order, Time now) {

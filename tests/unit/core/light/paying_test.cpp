@@ -123,6 +123,24 @@ TEST_F(Paying, APaymentThatWasGivenUpIsNotRepeatedWhileTheServerHoldsIt) {
               SendError::cannot_exclude);
 }
 
+TEST_F(Paying, APaymentFromTheChangeOfOneThatHasComeBackIsNotLostWhileAServerIsSilent) {
+    refuse_payments();
+    const Receipt parent = pay(bezants(55));
+    world.settle();
+    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
+    world.hosts.at(ada).lie = {};
+    world.node().mempool = refused;
+    world.run_for(seconds(30));
+    const Receipt child = pay(bezants(1));
+    world.run_for(seconds(3));
+    world.hosts.at(ada).is_down = true;
+    world.restart();
+    world.run_for(seconds(3));
+    const WalletBooks& books = world.wallet->books();
+    for (const Receipt& each : {parent, child})
+        EXPECT_EQ(books.status_of(books.graph().find(each.payment)), PaymentStatus::waiting);
+}
+
 TEST_F(Paying, GivingUpAPaymentGivesUpThoseThatSpendItsChange) {
     const Receipt parent = pay(bezants(55));
     world.run_for(seconds(3));
@@ -189,6 +207,15 @@ TEST_F(Paying, AnAddressIsAlsoSharedWithARequestWithoutANote) {
         ASSERT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
     ASSERT_EQ(world.wallet->address_for("Bob").value(), mine_at(1));
     EXPECT_TRUE(world.wallet->is_shared(mine_at(1), "Bob"));
+}
+
+TEST_F(Paying, ANoteThatIsPartOfAnotherIsKeptForASharedAddress) {
+    ASSERT_EQ(world.wallet->address_for("Ticket 10").value(), mine_at(1));
+    for (std::uint32_t i = 2; i <= small_gap; ++i)
+        ASSERT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
+    for (const char* note : {"Ticket 1", "Ticket 1", "Ticket 10", ""})
+        ASSERT_EQ(world.wallet->address_for(note).value(), mine_at(1));
+    EXPECT_EQ(world.wallet->memory().address_notes.at(mine_at(1)), "Ticket 10 / Ticket 1");
 }
 
 TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
