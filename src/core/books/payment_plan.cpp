@@ -176,9 +176,8 @@ std::string_view to_text(SendError error) {
                    "abandontransaction, and pay again with a higher fee";
         case SendError::cannot_exclude:
             return "this repeats a payment that was lost or given up but could still be confirmed, "
-                   "and none of its coins is free; if the history shows that payment as waiting or "
-                   "confirmed, do not pay again; otherwise try again after six more blocks, when "
-                   "the wallet is up to date";
+                   "and none of its coins is free; after six more blocks, when the wallet is up "
+                   "to date, try again only if the history shows that payment as lost or given up";
         case SendError::may_be_paid:
             return "this may have been paid already: the wallet was restored, or used elsewhere, "
                    "and has a payment of this amount to this payee whose idempotency key it does "
