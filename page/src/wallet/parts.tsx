@@ -35,7 +35,10 @@ export function Page({ title, corner = <ToHome />, children }: { title: string; 
       </header>
       {isStalled && (
         <div className="stall">
-          <Alert>The wallet waits for the browser's storage, and hears no news meanwhile. Close the other tabs with this wallet, or restart the browser.</Alert>
+          <Alert>
+            The wallet waits for the browser's storage. Close the other tabs with this wallet, or restart the browser. A payment that you have begun may still
+            be made, so do not pay in another way.
+          </Alert>
         </div>
       )}
       {children}

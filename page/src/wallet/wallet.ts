@@ -11,12 +11,15 @@ let requests = 0;
 let standing: Standing | null = null;
 let isStalled = false;
 
+function notify(): void {
+  for (const listener of listeners) listener();
+}
+
 function take(message: FromWorker): void {
   if (!("number" in message)) {
     if ("standing" in message) standing = message.standing;
     else isStalled = message.isStalled;
-    for (const listener of listeners) listener();
-    return;
+    return notify();
   }
   const asked = pending.get(message.number);
   pending.delete(message.number);
@@ -34,6 +37,8 @@ worker.onerror = () => {
 // block the wallet's next page. It ends with the worker, so a page that comes back from the cache must start anew.
 addEventListener("pagehide", () => {
   worker.terminate();
+  standing = null;
+  notify();
   addEventListener("pageshow", () => location.reload());
 });
 
@@ -49,7 +54,7 @@ function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Null until the worker has looked for a wallet. */
+/** Null until the worker has looked for a wallet, and after the page was left. */
 export const useStanding = (): Standing | null => useSyncExternalStore(subscribe, () => standing);
 
 /** Whether the worker has long been waiting for the browser's storage. */

@@ -10,8 +10,13 @@ import { setUp } from "./setting";
 
 /** Runs in the page. Each event lets the wallet read its record, so it is within a transaction most of the time. */
 function keepStoreBusy(): void {
-  Object.assign(window, { isOldPage: true });
   for (let count = 0; count < 2000; count += 1) dispatchEvent(new Event("online"));
+}
+
+/** Runs in the page. Only a page that comes back from the cache sees `pageshow` again. */
+function noteComingBack(): void {
+  Object.assign(window, { isOldPage: true });
+  addEventListener("pageshow", () => sessionStorage.setItem("cached", document.body.innerText));
 }
 
 void test("in WebKitGTK a page that is left within a transaction does not block the next", async (context) => {
@@ -34,10 +39,12 @@ void test("in WebKitGTK a page that is left within a transaction does not block 
     await stores(`Round ${round}`);
   }
 
+  await mia.tab.evaluate(noteComingBack);
   await mia.tab.evaluate(keepStoreBusy);
   await mia.tab.open(`${founder.server}/?another`);
   await mia.tab.evaluate(() => void setTimeout(() => history.back()));
   await eventually(async () => assert.ok(await mia.tab.evaluate(() => location.search === "" && !("isOldPage" in window)), "Back loads the page again"));
+  assert.match(await mia.tab.evaluate(() => sessionStorage.getItem("cached") ?? "it was not cached"), /The wallet loads/);
   await stores("Back");
   assert.deepEqual(mia.tab.errors, []);
 });
@@ -53,7 +60,7 @@ void test("a wallet says that another tab holds the store, and goes on when that
   await holder.page.evaluate(holdStore);
   await mia.press("Pay 1.00");
   await late.open(`${front.url}/`);
-  await mia.sees(/waits for the browser's storage.*Close the other tabs/s, "paying");
+  await mia.sees(/waits for the browser's storage.*Close the other tabs.*may still be made/s, "paying");
   await late.sees(/waits for the browser's storage.*The wallet loads/s, "loading");
   assert.equal(front.submitted.size, 0);
 
