@@ -180,17 +180,21 @@ void LightWallet::keep_own(const Transaction& payment, Time now) {
             parents.push_back(parent);
     }
     std::vector<PaymentFacts> kept;
-    for (const PaymentFacts* ancestor : books().with_ancestors(std::move(parents)))
+    // These begin anew: an ancestor that was given up and has come back, because the payment needs
+    // it, and the payment itself, which may have been given up or have expired.
+    std::vector renewed{transaction_id(payment)};
+    for (const PaymentFacts* ancestor : books().with_ancestors(std::move(parents))) {
         kept.push_back(*ancestor);
-    kept.push_back(facts_of(payment, {}, next(chain().tip().height()), now));
-    for (PaymentFacts& facts : kept) {
-        const TransactionId id = facts.id;
-        learn(std::move(facts));
-        // What was given up begins anew, because the payment needs it.
-        PaymentFacts& known = memory_.payments.at(id);
-        if (std::exchange(known.is_given_up, false)) known.seen_at = now;
+        if (ancestor->is_given_up && books().status_of(ancestor) < PaymentStatus::lost)
+            renewed.push_back(ancestor->id);
     }
-    memory_.payments.at(transaction_id(payment)).seen_at = now;  // it may have expired
+    kept.push_back(facts_of(payment, {}, next(chain().tip().height()), now));
+    for (PaymentFacts& facts : kept) learn(std::move(facts));
+    for (const TransactionId& id : renewed) {
+        PaymentFacts& known = memory_.payments.at(id);
+        known.is_given_up = false;
+        known.seen_at = now;
+    }
 }
 
 Result<keys::UnsignedPayment, SendError> LightWallet::prepare(const SendOrder& order, Time now) {

@@ -141,6 +141,20 @@ TEST_F(Paying, APaymentFromTheChangeOfOneThatHasComeBackIsNotLostWhileAServerIsS
         EXPECT_EQ(books.status_of(books.graph().find(each.payment)), PaymentStatus::waiting);
 }
 
+TEST_F(Paying, ASubmittedChildDoesNotReviveAPaymentThatWasGivenUp) {
+    const Receipt parent = pay(bezants(55));
+    world.run_for(seconds(3));
+    const auto child = keys::sign(world.wallet->prepare(order_of(bezants(1)), world.now).value(),
+                                  keys::keyring_of(1), world.node().parameters.genesis_hash);
+    world.node().mempool.clear();
+    refuse_payments();
+    world.node().mine();
+    world.run_for(seconds(30));
+    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
+    ASSERT_TRUE(world.wallet->submit(child->transaction, world.now));
+    EXPECT_TRUE(world.wallet->books().waiting().empty());
+}
+
 TEST_F(Paying, GivingUpAPaymentGivesUpThoseThatSpendItsChange) {
     const Receipt parent = pay(bezants(55));
     world.run_for(seconds(3));
