@@ -85,7 +85,8 @@ Result<void> abandon_payment(const DeliveryFlags& flags) {
     if (!done) return done;
     fmt::print(
         "the payment is given up. Anyone who has it can still have it confirmed, so pay again only "
-        "the same amount to the same address, or with the same idempotency key\n");
+        "with the same idempotency key; or the same amount to the same address, while the history "
+        "shows it as given up\n");
     return {};
 }
 
