@@ -2,7 +2,7 @@
 // The wallet on a phone (docs/phone.md).
 import "../style.css";
 import "./wallet.css";
-import { useEffect, useRef, useState, type ReactNode } from "react";
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from "react";
 import { openRoot } from "../root";
 import { home, replace, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
@@ -59,7 +59,8 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
 /** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
 function useUpLink({ address, amount, note, network }: Opened, isReady: boolean): void {
   const isUsed = useRef(false);
-  useEffect(() => {
+  // A later effect would undo a tap on the screen that is shown until then.
+  useLayoutEffect(() => {
     if (!isReady || isUsed.current) return;
     isUsed.current = true;
     const plain = `#network=${network}`;

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { violationsIn } from "../axe";
+import { silence } from "./front";
 import { password, type ChromiumPhone } from "./phone";
 import { setUp } from "./setting";
 
@@ -175,4 +176,28 @@ void test("a member sees every screen", async (context) => {
     await mia.page.reload();
     await mia.sees(/A wallet on this phone/);
   });
+});
+
+/** Runs before the page. Taps the button in the moment in which it appears. */
+function tapReceiveAtOnce(): void {
+  const observer = new MutationObserver(() => {
+    const button = Array.from(document.querySelectorAll("button")).find((each) => each.textContent === "Receive");
+    if (button) observer.disconnect();
+    button?.click();
+  });
+  observer.observe(document, { childList: true, subtree: true });
+}
+
+void test("the first tap after an invitation is opened is not lost", async (context) => {
+  const { front, phone, invitation } = await setUp(context);
+  const mia = await phone("quick");
+  await mia.join(invitation);
+  await mia.seesBalance("0.00");
+  // React postpones its effects only after a slow render that no news have caused.
+  front.conduct = () => silence;
+  await (await mia.page.context().newCDPSession(mia.page)).send("Emulation.setCPUThrottlingRate", { rate: 20 });
+  await mia.page.addInitScript(tapReceiveAtOnce);
+  await mia.open(invitation);
+  await mia.press("Show the code");
+  await mia.sees(/Scan to pay/);
 });
