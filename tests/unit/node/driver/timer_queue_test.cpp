@@ -29,13 +29,14 @@ protected:
     bool sets_another_ = false;
 };
 
+// Each delay counts from its own call, so the order must not depend on a pause between the calls.
 TEST_F(TimerQueueTest, FiresInOrderOfTime) {
-    queue_.set(ping(PeerId{3}), milliseconds(30));
+    queue_.set(ping(PeerId{3}), seconds(3'600));
     queue_.set(ping(PeerId{1}), milliseconds(10));
     queue_.set(ping(PeerId{2}), milliseconds(20));
-    ASSERT_TRUE(wait_for(3));
-    EXPECT_EQ(fired_, (std::vector{ping(PeerId{1}), ping(PeerId{2}), ping(PeerId{3})}));
-    EXPECT_EQ(queue_.size(), 0U);
+    ASSERT_TRUE(wait_for(2));
+    EXPECT_EQ(fired_, (std::vector{ping(PeerId{1}), ping(PeerId{2})}));
+    EXPECT_EQ(queue_.size(), 1U);
 }
 
 TEST_F(TimerQueueTest, FiresAnOverdueTimerAtOnce) {
