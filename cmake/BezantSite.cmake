@@ -26,10 +26,23 @@ add_custom_command(
   COMMENT "Collecting the licences of the site"
   VERBATIM)
 
+set(modules ${module_folder}/bezant.wasm.gz ${module_folder}/phone.wasm.gz ${module_folder}/wallet.wasm.gz)
 add_custom_target(
-  site
-  DEPENDS ${module_folder}/licences.txt ${page_folder}/main.js ${page_folder}/main.css
+  site_modules
+  DEPENDS ${module_folder}/licences.txt
+  BYPRODUCTS ${modules}
   COMMAND ${CMAKE_COMMAND} --build ${module_folder}
+  COMMENT "Building the WebAssembly modules"
+  USES_TERMINAL VERBATIM)
+
+# The files are written only after a change, because a program that starts meanwhile reads them. It takes them only if
+# version.txt exists.
+file(GLOB site_pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/*.html)
+add_custom_command(
+  OUTPUT ${site_folder}/version.txt
+  DEPENDS site_modules bezant_simulate ${modules} ${module_folder}/licences.txt ${page_folder}/main.js ${page_folder}/main.css
+          ${page_sources} ${site_pages}
+  COMMAND ${CMAKE_COMMAND} -E rm -f ${site_folder}/version.txt
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}
   COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/worker/worker.ts --outdir=${site_folder}
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/site.html ${site_folder}/index.html
@@ -49,8 +62,9 @@ add_custom_target(
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet ${GZIP} --best --no-name --force wallet.html wallet.js wallet.css
           worker.js
   COMMAND bezant_simulate --version > ${site_folder}/version.txt
-  COMMENT "Building the simulator for browsers"
-  USES_TERMINAL VERBATIM)
+  COMMENT "Bundling the pages for browsers and phones"
+  VERBATIM)
+add_custom_target(site DEPENDS ${site_folder}/version.txt)
 
 set(installed_site ${CMAKE_INSTALL_DATADIR}/bezant/site)
 install(DIRECTORY ${site_folder}/ DESTINATION ${installed_site} OPTIONAL)

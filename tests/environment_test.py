@@ -267,6 +267,22 @@ class FirstRun(System):
     def test_a_system_without_clang_takes_its_own_compiler(self):
         self.assertEqual(self.preset_for("simulate"), "release")
 
+    def targets_for(self, words, status=127):
+        self.said = self.shell(f"{BASH} bin/bezant {words}", status)
+        return [call.split()[-1] for call in self.calls("ninja")]
+
+    def test_every_command_that_may_serve_a_page_builds_it(self):
+        for words in ("class", "site out", "node --index --serve-wallets 0.0.0.0:1", "node --serve-wallets=a:1", "node --config a"):
+            self.assertIn("site", self.targets_for(words), words)
+        for words in ("node --mine 1", "node --serve-wallets a:1 --help", "class -h", "wallet balance"):
+            self.assertEqual(self.targets_for(words), ["bezant"], words)
+
+    def test_a_node_starts_where_its_page_cannot_be_built(self):
+        (self.project / "tools/packages.txt").write_text("site unoffered\n")
+        self.assertEqual(self.targets_for("node --serve-wallets a:1"), ["bezant"])
+        self.assertRegex(self.said, "(?s)satisfy 'unoffered'.*starts without")
+        self.assertEqual(self.targets_for("class", status=4), [])
+
 
 class Lock(System):
     def start_long_build(self):

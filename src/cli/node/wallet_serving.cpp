@@ -60,11 +60,14 @@ std::vector<std::string> own_urls(const NetworkAddress& listening) {
     return urls;
 }
 
-/// A node goes on even if nobody reads its output.
-void print_wallet_invitation(const std::vector<std::string>& links) {
+/// The QR code is for phones, so it needs their page. A node goes on if nobody reads its output.
+void print_wallet_invitation(const std::vector<std::string>& links, bool has_page) {
     std::string text = fmt::format("Invitation for wallets: {}\n", links.front());
-    if (isatty(STDOUT_FILENO) == 1)
+    if (!has_page) {
+        text += "It works only in a terminal: this program lacks the page for phones.\n";
+    } else if (isatty(STDOUT_FILENO) == 1) {
         text += qr_code_text(links.front(), output_style(Colour::automatic));
+    }
     for (std::size_t i = 1; i < links.size(); ++i)
         text += fmt::format("On another network of this machine: {}\n", links[i]);
     (void)std::fputs(text.c_str(), stdout);
@@ -122,7 +125,7 @@ Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
     const std::vector<std::string> links = (*server)->invitations();
     lines.info("serving wallets at {}; invitation: {}", to_text((*server)->address()),
                links.front());
-    print_wallet_invitation(links);
+    print_wallet_invitation(links, !options->files.empty());
     return *std::move(server);
 }
 

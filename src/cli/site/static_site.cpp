@@ -37,7 +37,7 @@ Result<std::filesystem::path> folder_of_site() {
         if (version && *version == fmt::format("bezant {}\n", program_version())) return folder;
     }
     return unexpected(environment_error(
-        fmt::format("{} has no simulator for browsers of this version", installed.string()),
+        fmt::format("{} has no pages for browsers of this version", installed.string()),
         "use the package or the archive of a release, or build the target 'site' and install "
         "again"));
 }

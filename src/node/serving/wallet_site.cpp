@@ -17,6 +17,24 @@ constexpr std::string_view wallet_content_policy =
     "img-src 'self' data: blob:; manifest-src 'self'; connect-src 'self' http: https:; "
     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
+constexpr std::string_view missing_wallet_page = R"(<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>No wallet for phones here</title>
+<main style="font: 1rem/1.5 system-ui, sans-serif; max-width: 32rem; margin: auto; padding: 1rem">
+<h1 style="font-size: 1.5rem">No wallet for phones here</h1>
+<p>This Bezant node runs, but its program lacks the wallet's page. Tell the person who runs it.
+If you have a wallet on this phone, keep the browser's data: it opens again when the page is back.
+<p><b>In a terminal</b>, this link works now:
+<code>bezant wallet create mine.bzw --server 'LINK'</code>
+<p><b>If you run this node</b>, use a release of Bezant, or build the target <code>site</code> and
+install again. Then restart the node. Its links stay valid.
+</main>
+</html>
+)";
+
 }  // namespace
 
 WalletSite::WalletSite(const WalletFiles& files) {
@@ -29,10 +47,9 @@ WalletSite::WalletSite(const WalletFiles& files) {
 system::HttpResponse WalletSite::answer(std::string_view path,
                                         const system::RequestHead& head) const {
     if (files_.empty() && path == "/") {
-        return {.status = 404,
-                .body =
-                    "This node has no wallet for browsers. In a terminal, give its address to "
-                    "'bezant wallet' with --server.\n"};
+        return {.status = 503,
+                .content_type = system::content_type_of_file(wallet_page_name),
+                .body = std::string{missing_wallet_page}};
     }
     const auto found = path.starts_with('/')
                            ? files_.find(path == "/" ? wallet_page_name : path.substr(1))

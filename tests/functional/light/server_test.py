@@ -19,6 +19,7 @@ import sys
 import unittest
 from contextlib import closing
 from pathlib import Path
+from unittest import mock
 
 sys.path += map(str, list(Path(__file__).resolve().parents)[1:3])
 from support.nodes import PATIENCE_SECONDS, Node, wait_until  # noqa: E402
@@ -29,6 +30,14 @@ GET_NETWORK = b"\1" + bytes(32) + b"\0\0"
 NOTHING_WAITS = bytes.fromhex("e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855")  # SHA-256 of nothing
 NETWORK, STATUS, PAYMENTS, BUSY = b"\1\0", b"\1\1", b"\1\3", b"\1\5\4"
 OWNER_OF_STRANGER = bytes.fromhex("fec841c5729d1240ffda2746ee7a78c16ebe3db28d8b85cc7053f49fc796ae0d")
+
+
+def has_pages():
+    version = Path(os.environ["BEZANT"]).parent / "site_files/version.txt"
+    return version.exists() and version.read_text() == bezant("--version").stdout
+
+
+needs_pages = unittest.skipUnless(has_pages(), "the target `site` is not built")
 
 
 def files_at_most(soft, hard):
@@ -107,7 +116,7 @@ class ServerTest(WalletNodesTest):
         self.ask(self.node, "generatetoaddress", 103, STRANGER)
         self.assertIn("block=3.", self.ask(self.node, "getinvitation")["invitation"])
 
-    def test_a_terminal_shows_a_code_in_black_on_white(self):
+    def shown_in_a_terminal(self):
         screen, terminal = pty.openpty()
         self.addCleanup(os.close, screen)
         process = self.enterContext(subprocess.Popen(
@@ -122,6 +131,20 @@ class ServerTest(WalletNodesTest):
                 shown += os.read(screen, 65_536)
             except OSError:
                 break
+        return shown
+
+    def test_a_program_without_the_page_says_so_and_prints_no_code(self):
+        self.enterContext(mock.patch.dict(os.environ, BEZANT=shutil.copy(os.environ["BEZANT"], self.folder)))
+        self.assertRegex(self.shown_in_a_terminal().decode(), r"^Invitation for wallets: \S+\s+.* lacks the page for phones.\s+$")
+        self.serve()
+        page = self.fetch("GET", "/?from=camera")
+        self.assertEqual((page.status, page.headers.get_content_type()), (503, "text/html"))
+        self.assertRegex(page.body.decode(), r"(?s)No wallet for phones.*--server")
+        self.assertEqual(self.fetch("POST", "/light", GET_NETWORK).body[:2], NETWORK)
+
+    @needs_pages
+    def test_a_terminal_shows_a_code_in_black_on_white(self):
+        shown = self.shown_in_a_terminal()
         if b"without qrcodegen" in shown:
             self.skipTest("the program was built without qrcodegen")
         rows = re.findall("\x1b\\[38;5;231;48;5;16m(.*)\x1b", shown.decode())
@@ -141,12 +164,10 @@ class ServerTest(WalletNodesTest):
         self.assertEqual((answer.status, answer.body[:2], answer.headers["Access-Control-Allow-Origin"]), (200, b"\1\5", "*"))
         self.assertEqual(self.ask(self.node, "getblockcount"), 0)
 
+    @needs_pages
     def test_a_browser_keeps_the_page_until_it_changes(self):
         self.serve()
         plain = self.fetch("GET", "/?from=camera")
-        if "none in a browser" in self.node.log():
-            self.assertEqual((plain.status, b"--server" in plain.body), (404, True))
-            self.skipTest("the site is not built")
         self.assertIn("script-src 'self' 'wasm-unsafe-eval';", plain.headers["Content-Security-Policy"])
         self.assertIn("frame-ancestors 'none'", plain.headers["Content-Security-Policy"])
         self.assertEqual(plain.headers["Cache-Control"], "no-cache")
