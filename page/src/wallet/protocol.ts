@@ -112,6 +112,49 @@ export type Name = keyof Requests;
 export type RequestOf<Each extends Name> = Requests[Each][0];
 export type AnswerOf<Each extends Name> = Requests[Each][1];
 
+/** A request to a server. */
+export interface Outgoing {
+  number: number;
+  url: string;
+  /** In hexadecimal. */
+  body: string;
+  /** The server may hold it until there is news. */
+  isWaiting: boolean;
+}
+
+export interface Turn {
+  requests: Outgoing[];
+  isChanged: boolean;
+  /** Each server has told all that it knows, or has failed. */
+  isSettled: boolean;
+  /** Milliseconds since 1970. */
+  nextAt: number | null;
+}
+
+/** A link, and the request with which a wallet asks its server for the network. */
+export interface Link extends Payee {
+  server: string;
+  network: string;
+  url: string;
+  body: string;
+}
+
+/** The worker answers these requests itself, and passes the others on to the module. */
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries";
+
+/** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
+export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
+  link: Link;
+  network: Pick<Opened, "network" | "name">;
+  load: null;
+  /** In hexadecimal. */
+  save: { file: string; memory: string };
+  turn: Turn;
+  failed: null;
+  view: View;
+};
+export type ModuleName = keyof ModuleAnswers;
+
 /** How many entries of the history are shown at first, and are added on request. */
 export const entriesStep = 30;
 

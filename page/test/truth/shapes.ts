@@ -10,23 +10,23 @@ import { scratchFolder } from "../browser/program";
 function samplesOf(value: unknown): string {
   const shapeOf = (item: unknown): string =>
     JSON.stringify(item, (name, each: unknown) =>
-      name === "kind" || name === "fault" ? each : Array.isArray(each) ? each.slice(0, 1) as unknown : typeof each === "object" ? each : typeof each);
+      ["kind", "fault", "status"].includes(name) && typeof each === "string" ? each : Array.isArray(each) ? each.slice(0, 1) as unknown : typeof each === "object" ? each : typeof each);
   return JSON.stringify(value, (_, each: unknown) =>
     Array.isArray(each) && each.length > 4 ? Array.from(new Map(each.map((item: unknown) => [shapeOf(item), item])).values()) : each);
 }
 
 /**
  * Asserts that each answer has the members and kinds of its type, and no others. `answers` has them by the name of a type that
- * `module`, such as "src/protocol", exports.
+ * `module`, such as "src/protocol", exports, or of its member, as `Answers["view"]`.
  */
 export function assertTypes(module: string, answers: Record<string, unknown[]>): void {
-  const constants = Object.entries(answers).flatMap(([type, all]) => {
+  const constants = Object.entries(answers).flatMap(([type, all], number) => {
     assert.ok(all.length > 0, `there is no answer of type ${type}`);
-    return Array.from(new Set(all.map(samplesOf)), (sample, index) => `export const a${type}${index}: Plain<${type}> = ${sample};`);
+    return Array.from(new Set(all.map(samplesOf)), (sample, index) => `export const a${number}_${index}: Plain<types.${type}> = ${sample};`);
   });
   const file = join(scratchFolder(), "answers.ts");
   // Numbers of participants, blocks and payments are plain ones in JSON.
-  writeFileSync(file, `import type { ${Object.keys(answers).join(", ")} } from ${JSON.stringify(resolve(module))};
+  writeFileSync(file, `import type * as types from ${JSON.stringify(resolve(module))};
     type Plain<T> = T extends number ? number : T extends string ? T : T extends Iterable<infer Item> ? Plain<Item>[] : { [K in keyof T]: Plain<T[K]> };
     ${constants.join("\n")}`);
   const compiled = compiler.createProgram([file], { strict: true, types: [], lib: ["lib.es2022.d.ts"], skipLibCheck: true });

@@ -6,8 +6,8 @@
 // the same revision, and the last writer wins: it can be learnt again, so tabs need not contend for each block.
 import { ProgramError } from "../../channel/channel";
 import type { Failure } from "../../protocol";
-import { entriesStep, type Standing, type View } from "../protocol";
-import { fromHex, randomHex, toHex, type Module, type Outgoing, type Turn } from "./module";
+import { entriesStep, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
+import { fromHex, randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
 import { allRecords, swapRecord, type WalletRecord } from "./records";
 
@@ -66,8 +66,8 @@ export class Keeper {
   }
 
   /** Answers a question when the servers were heard. */
-  askSettled<Answer>(name: string, request: object): Promise<Answer> {
-    return this.repeat(true, () => Promise.resolve({ value: this.ask<Answer>(name, request) }));
+  askSettled<Each extends ModuleName>(name: Each, request: object): Promise<ModuleAnswers[Each]> {
+    return this.repeat(true, () => Promise.resolve({ value: this.ask(name, request) }));
   }
 
   /** Tries until there is a value. The servers were heard if one is up to date, or each has told all that it knows or has failed. */
@@ -86,9 +86,9 @@ export class Keeper {
   }
 
   /** Asks the module about the open wallet. */
-  ask<Answer>(name: string, request: object): Answer {
+  ask<Each extends ModuleName>(name: Each, request: object): ModuleAnswers[Each] {
     this.expectWallet();
-    return this.module.ask<Answer>(name, request);
+    return this.module.ask(name, request);
   }
 
   /** A hidden tab waits for no news, because all tabs share the six connections that a browser opens to a server. */
@@ -121,7 +121,7 @@ export class Keeper {
   }
 
   private saved(): WalletRecord {
-    const { file, memory } = this.module.ask<{ file: string; memory: string }>("save");
+    const { file, memory } = this.module.ask("save");
     const before = this.record ?? { ...this.place, revision: "", madeAt: Date.now(), areWordsWritten: false };
     return { ...before, file: fromHex(file), memory: fromHex(memory) };
   }
@@ -168,11 +168,11 @@ export class Keeper {
       return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
     }
     const { areWordsWritten } = this.record;
-    const turn = this.module.ask<Turn>("turn");
+    const turn = this.module.ask("turn");
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
-    const view = this.module.ask<View>("view", { entries: this.entries });
+    const view = this.module.ask("view", { entries: this.entries });
     this.noteSettled(turn.isSettled || view.state === "up_to_date");
     this.tell({ kind: "open", view, areWordsWritten, storageFailure: this.storageFailure });
   }

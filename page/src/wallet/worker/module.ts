@@ -3,25 +3,7 @@
 import { ProgramError } from "../../channel/channel";
 import type { Failure } from "../../protocol";
 import { Simulator } from "../../worker/simulator";
-
-/** A request to a server. */
-export interface Outgoing {
-  number: number;
-  url: string;
-  /** In hexadecimal. */
-  body: string;
-  /** The server may hold it until there is news. */
-  isWaiting: boolean;
-}
-
-export interface Turn {
-  requests: Outgoing[];
-  isChanged: boolean;
-  /** Each server has told all that it knows, or has failed. */
-  isSettled: boolean;
-  /** Milliseconds since 1970. */
-  nextAt: number | null;
-}
+import type { ModuleAnswers, ModuleName } from "../protocol";
 
 const digits = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, "0"));
 export const toHex = (bytes: Uint8Array): string => Array.from(bytes, (byte) => digits[byte]).join("");
@@ -43,8 +25,8 @@ export class Module {
   }
 
   /** Throws a ProgramError if the module refuses, and another error if it has stopped. */
-  ask<Answer>(name: string, request: object = {}): Answer {
-    return this.answer(`/${name}?now=${Date.now()}`, JSON.stringify(request)) as Answer;
+  ask<Each extends ModuleName>(name: Each, request: object = {}): ModuleAnswers[Each] {
+    return this.answer(`/${name}?now=${Date.now()}`, JSON.stringify(request)) as ModuleAnswers[Each];
   }
 
   takeReply(number: number, reply: Uint8Array): void {

@@ -1,19 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Finds the wallet that the page's address means, and answers the page's requests about it.
 import { ProgramError } from "../../channel/channel";
-import type { AnswerOf, Name, Opened, Payee, RequestOf, Standing } from "../protocol";
+import type { AnswerOf, Link, ModuleName, Name, Opened, RequestOf, Standing } from "../protocol";
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
 import { allRecords } from "./records";
-
-/** A link, and the request with which a wallet asks its server for the network. */
-interface Link extends Payee {
-  server: string;
-  network: string;
-  url: string;
-  body: string;
-}
 
 export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
 
@@ -32,8 +24,8 @@ async function storedNetwork({ network, server }: Link): Promise<string | undefi
 
 function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object>): Answers {
   const lock = (): object => ({ salt: randomHex(16), nonce: randomHex(24) });
-  const reading = <Answer>(name: Name) => (request: object) => keeper.step(() => keeper.ask<Answer>(name, request));
-  const acting = <Answer>(name: Name, needsServer = false) => (request: object) => keeper.act(() => keeper.ask<Answer>(name, request), { needsServer });
+  const reading = <Each extends ModuleName>(name: Each) => (request: object) => keeper.step(() => keeper.ask(name, request));
+  const acting = <Each extends ModuleName>(name: Each, needsServer = false) => (request: object) => keeper.act(() => keeper.ask(name, request), { needsServer });
   return {
     async create(request) {
       const network = await joining();
@@ -65,14 +57,14 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
 
 /** A stored wallet opens without its server. The name of the network is then empty, and the view has it. */
 export async function openSession(module: Module, text: string, tell: (standing: Standing) => void): Promise<{ opened: Opened; answers: Answers }> {
-  const link = module.ask<Link>("link", { link: text });
+  const link = module.ask("link", { link: text });
   const stored = await storedNetwork(link);
-  const { network, name } = stored ? { network: stored, name: "" } : module.ask<{ network: string; name: string }>("network", await askForNetwork(text, link));
+  const { network, name } = stored ? { network: stored, name: "" } : module.ask("network", await askForNetwork(text, link));
   const keeper = new Keeper(module, network, link.server, tell);
   await keeper.step(() => keeper.followRecord());
   const joining = async (): Promise<object> => {
     const asked = await askForNetwork(text, link);
-    if (module.ask<{ network: string }>("network", asked).network === network) return asked;
+    if (module.ask("network", asked).network === network) return asked;
     throw new ProgramError({ what: `${link.server} now serves another network`, advice: "ask for its invitation" });
   };
   return { opened: { ...link, network, name }, answers: answersOf(module, keeper, joining) };

@@ -1,0 +1,100 @@
+// SPDX-License-Identifier: Apache-2.0
+// The wallet's module gets each request of wallet/protocol.ts, without a browser. All answers must have its types.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { ProgramError } from "../../src/channel/channel";
+import type { Entry, ModuleName, Paid, View } from "../../src/wallet/protocol";
+import { Module, randomHex, toHex } from "../../src/wallet/worker/module";
+import { post } from "../../src/wallet/worker/post";
+import { eventually } from "../browser/visit";
+import "../browser_globals";
+import { assertTypes } from "../truth/shapes";
+import { Founder } from "./founder";
+
+/** The compiler demands a member for each request, state and status, and the test that each has occurred. */
+const answers: Record<ModuleName, unknown[]> = {
+  link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
+  view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], giveUp: [],
+};
+const conditions: Record<View["state"] | Entry["status"], true> = {
+  up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
+};
+const password = "a password";
+
+/** Passes the module's requests to its server until its view is as wanted. */
+function syncUntil(module: Module, isWanted: (view: View) => boolean): Promise<void> {
+  return eventually(async () => {
+    for (const request of module.ask("turn").requests) {
+      const reply = await post(request);
+      if (typeof reply === "string") module.ask("failed", { number: request.number, why: reply });
+      else module.takeReply(request.number, reply);
+    }
+    const view = module.ask("view", { entries: 30 });
+    assert.ok(isWanted(view), JSON.stringify(view));
+  });
+}
+
+function pay(module: Module, address: string, amount: string): Paid {
+  const order = { address, amount, note: "Tea", round: 0 };
+  const paid = module.ask("pay", { ...module.ask("quote", order), ...order, password });
+  assert.ok("paid" in module.ask("quote", order));
+  module.ask("view", { entries: 1 });
+  return paid;
+}
+
+void test("the wallet's module answers each request with the members and kinds of wallet/protocol.ts", async (context) => {
+  const founder = await Founder.start("127.0.0.1");
+  context.after(founder.end);
+  const { server, invitation: link } = founder;
+  const file = fetch(`${server}/wallet.wasm`);
+  context.mock.method(globalThis, "fetch", () => file, { times: 1 });
+  const module = await Module.start();
+  const asked = context.mock.method(module, "ask");
+  const syncUntilOneIs = (wanted: Entry["status"]): Promise<void> =>
+    syncUntil(module, ({ state, history }) => state === "up_to_date" && history.some(({ status }) => status === wanted));
+
+  const reply = await post(module.ask("link", { link }));
+  assert.ok(typeof reply !== "string");
+  const joining = { link, reply: toHex(reply), password, salt: randomHex(16), nonce: randomHex(24) };
+  module.ask("network", joining);
+  module.ask("create", { ...joining, entropy: randomHex(16) });
+  await syncUntil(module, ({ state }) => state === "up_to_date");
+  const invoice = module.ask("receive", { server, amount: "25", note: "Welcome" });
+  module.ask("payee", { text: invoice.link });
+  await founder.pay(invoice.link);
+  await syncUntilOneIs("confirmed");
+
+  // A payment that is never sent is given up in one copy of the wallet. In another it is lost, because a third spends its coin.
+  const [before, address] = [module.ask("save"), await founder.address()];
+  const { paid } = pay(module, address, "1");
+  const unsent = module.ask("save");
+  module.ask("giveUp", { id: paid.id });
+  await syncUntilOneIs("abandoned");
+  module.ask("load", before);
+  await syncUntilOneIs("confirmed");
+  pay(module, address, "2");
+  await syncUntil(module, ({ history }) => history.every(({ status }) => status === "confirmed"));
+  module.ask("load", unsent);
+  await syncUntilOneIs("lost");
+
+  const { words } = module.ask("words", { password });
+  module.ask("load");
+  module.ask("restore", { ...joining, words, passphrase: "" });
+  await syncUntilOneIs("confirmed");
+  module.ask("unlock", { password });
+  assert.throws(() => module.ask("unlock", { password: "wrong" }), ProgramError);
+  module.ask("addServer", { link: module.ask("invite", { server: `${server}/nowhere` }) });
+  module.ask("removeServer", { url: server });
+  module.ask("wake");
+  await syncUntil(module, ({ problems }) => problems.length > 0);
+
+  const failures: unknown[] = [];
+  for (const { arguments: [name], result, error } of asked.mock.calls) {
+    if (error instanceof ProgramError) failures.push(error.failure);
+    else answers[name].push(result);
+  }
+  const seen = (answers.view as View[]).flatMap(({ state, history }) => [state, ...history.map(({ status }) => status)]);
+  assert.deepEqual(new Set(seen), new Set(Object.keys(conditions)));
+  assertTypes("src/wallet/protocol", Object.fromEntries(Object.entries(answers).map(([name, all]) => [`ModuleAnswers["${name}"]`, all])));
+  assertTypes("src/protocol", { Failure: failures });
+});
