@@ -10,9 +10,10 @@ import signal
 import unittest
 from decimal import Decimal
 
+from support.light_wallets import PASSWORD, SERVING, payment_in, url_of
 from support.nodes import Node, wait_until
 from support.program import ENVIRONMENT, INPUT, SOURCE, ProgramTest, bezant
-from support.wallet_nodes import rpc_result
+from support.wallet_nodes import STRANGER, rpc_result
 
 SAMPLES = SOURCE / "tests/samples"
 # Members that depend on the time of the call.
@@ -204,6 +205,74 @@ class ClubOfBecb13a(ProgramTest):
             self.assertEqual(node.stop(), 0)
             self.assertNotRegex(node.log(), "warning +wallet")
         self.assertIn("intact", self.run_good("verify", self.data))
+
+
+class ClubOf28a4b0d(ProgramTest):
+    """A network with the schedule realtime, light files, both kinds of backup, and links."""
+
+    call, assert_contains = Samples.call, Samples.assert_contains
+
+    def setUp(self):
+        super().setUp()
+        shutil.copytree(SAMPLES / "28a4b0d", self.folder, dirs_exist_ok=True)
+        self.data = (self.folder / "node").rename(self.folder / "data")
+        for secret in self.data.glob("*.key"):
+            secret.chmod(0o600)
+        self.answers, self.links = (json.loads((self.folder / f"{name}.json").read_text()) for name in ("answers", "links"))
+
+    def start(self, *flags):
+        node = Node(self.folder, "--network", self.folder / "club.toml", *SERVING, *flags)
+        self.addCleanup(node.kill)
+        self.call("uptime")
+        return node
+
+    def wallet(self, *words):
+        """The exit code does not matter: the sample's server is gone, and its chain is old."""
+        return bezant("wallet", *words, folder=self.folder)
+
+    def assert_whole(self, released, now, key, comment):
+        """The history is as it was, and an idempotency key gives its old payment."""
+        expected = self.answers[f"wallet history --json {released}"]
+        paid = next(each for each in expected if each["comment"] == comment)
+        payee = paid["counterparts"][0]
+        again = self.wallet("send", payee["address"], payee["amount"], "--idempotency-key", key, *now, *PASSWORD)
+        self.assertEqual(payment_in(again), paid["txid"])
+        self.assert_contains(json.loads(self.wallet("history", "--json", *now).stdout), expected, released)
+
+    def assert_wallets_are_whole(self):
+        self.assert_whole("--wallet mia.bzw", ("--wallet", "mia.bzw"), "dues", "Mia's dues")
+        self.assert_whole("--wallet ada.bzw", ("--wallet", "ada.bzw"), "rent", "June")
+        self.start("--wallet", self.folder / "ada.bzw")
+        self.assert_whole("--data node", ("--data", self.data), "rent", "May")
+
+    def test_a_new_node_accepts_the_chain_with_the_same_work(self):
+        self.assertIn("intact", self.run_good("verify", self.data))
+        new = Node(self.folder / "new", "--network", self.folder / "club.toml", "--connect", self.start().address)
+        self.addCleanup(new.kill)
+        expected = self.answers["rpc --data node getblockchaininfo"]
+        new.wait_for_height(expected["blocks"])
+        self.data = new.folder / "data"
+        for name in "bestblockhash", "chainwork":
+            self.assertEqual(self.call("getblockchaininfo")[name], expected[name])
+
+    def test_wallets_keep_history_notes_and_keys(self):
+        self.assert_wallets_are_whole()
+
+    def test_backups_bring_them_back(self):
+        for file in self.folder.glob("*.bzw*"):
+            file.unlink()
+        for name in "ada", "mia":
+            self.run_good("wallet", "recover", f"{name}.bzw", f"{name}.backup")
+        self.assert_wallets_are_whole()
+
+    def test_the_invitation_joins_and_an_open_link_is_paid_with_its_note(self):
+        server = url_of(self.start("--wallet", self.folder / "ada.bzw"))
+        invitation = f"{server}/#{self.links['invitation'].partition('#')[2]}"
+        self.assertIn("on network club", self.run_good("wallet", "create", "cy.bzw", "--server", invitation, *PASSWORD))
+        self.run_good("wallet", "send", self.links["ofTerminal"], "--data", self.data, *PASSWORD)
+        self.call("generatetoaddress", 2, STRANGER)
+        newest = json.loads(self.wallet("history", "--json", "--wallet", "mia.bzw", "--server", invitation).stdout)[0]
+        self.assert_contains(newest, {"status": "confirmed", "addresses": [{"amount": 1.25, "label": "Grüße, 100 %"}]}, "newest")
 
 
 class SweepOfBecb13a(ProgramTest):

@@ -15,14 +15,14 @@ const patience = 60_000;
 export const isSite = process.env.BEZANT_SITE === "1";
 
 /** No other machine can be reached, not even by what the browser does of its own accord. */
-const offline = "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1";
+const offline = "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1";
 
-export const openBrowser = (): Promise<Browser> =>
+export const openBrowser = (hostRules = offline): Promise<Browser> =>
   chromium.launch({
     executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
     // Chromium has no sandbox for root.
     chromiumSandbox: process.getuid?.() !== 0,
-    args: [offline],
+    args: [`--host-resolver-rules=${hostRules}`],
   });
 
 /** Tries again until nothing is thrown, or the last error after a minute. */

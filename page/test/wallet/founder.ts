@@ -18,6 +18,8 @@ export class Founder {
   /** The URL of the node's server of wallets, and the link that the node has printed. */
   server = "";
   invitation = "";
+  /** The port for wallets; without one, each start takes a free one. */
+  port?: number;
   end = (): Promise<unknown> => Promise.resolve();
   private readonly place = { cwd: this.folder, env: { PATH: process.env.PATH, HOME: this.folder } };
 
@@ -34,7 +36,7 @@ export class Founder {
   }
 
   async serve(host: string, ...flags: string[]): Promise<void> {
-    const address = `${host}:${await freePort()}`;
+    const address = `${host}:${this.port ?? (await freePort())}`;
     const ports = ["--no-listen", "--rpc-listen", "127.0.0.1:0"];
     const words = [resolve(programPath()), "node", ...flags, "--index", "--serve-wallets", address, ...ports];
     const node = spawn("setpriv", ["--pdeathsig", "TERM", ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
