@@ -1,85 +1,111 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
-"""Follows README.md like a new user: pastes its commands in order into a new shell, in a new copy of the project.
-tests/documents.py explains how their output is compared.
+"""Follows README.md like new users. Each begins at another section, in a copy of the project in which nothing is built, and
+goes on to the page in a browser. They share only the compiler cache. tests/documents.py explains how output is compared.
 
-Two commands are replaced, because `./check all` runs this test: `./check` itself does nothing, and `ctest --preset release`
-runs only one test. `./run --view` would wait for a visitor, so it only builds.
+The commands take their usual ports, so no class and no node may run on this machine meanwhile.
 """
 import os
+import re
 import shutil
-import signal
 import subprocess
 import tempfile
-import threading
 import unittest
 from pathlib import Path
 
 from documents import Command, commands_of, first_mismatch
 from project_copy import ROOT, copy_project
-
-TIMEOUT_SECONDS = 1200
-INSTEAD = {"./check": "true", "./run --view": "./run --view --help",
-           "ctest --preset release": "ctest --preset release -R '^unit.base$'"}
+from terminal import Terminal
 
 
-class Shell:
-    """A bash with an environment of its own, except for the settings of the compiler cache."""
+def sections_of(name: str) -> dict[str, list[Command]]:
+    """The commands below each heading of a document."""
+    sections = re.split(r"^##? ", (ROOT / name).read_text(), flags=re.MULTILINE)[1:]
+    return {section.splitlines()[0]: commands_of(section, marks=("console", "sh")) for section in sections}
 
-    def __init__(self, folder: Path, home: Path) -> None:
-        environment = {"HOME": str(home), "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "COLUMNS": "100"}
-        environment |= {name: value for name, value in os.environ.items() if name.startswith("CCACHE_")}
+
+README = sections_of("README.md")
+RUN, RUN_WITH_VIEW, SET_PATH = README["Bezant"]
+PASSWORD = "correct horse"
+
+
+class NewUser(unittest.TestCase):
+    def setUp(self) -> None:
+        self.home = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.project = self.home / "bezant"
+        self.project.mkdir()
+        copy_project(self.project)
+        self.environment = {"HOME": str(self.home), "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "COLUMNS": "100",
+                            "TERM": "xterm", "LANG": "C.UTF-8"}
+        self.environment |= {name: value for name, value in os.environ.items() if name.startswith("CCACHE_")}
         if shutil.which("ccache"):
-            environment["CCACHE_DIR"] = subprocess.run(["ccache", "--get-config", "cache_dir"], check=True, text=True,
-                                                       stdout=subprocess.PIPE).stdout.strip()
-        self.pasted = home / "pasted"
-        self.process = subprocess.Popen(["bash"], cwd=folder, env=environment, text=True, start_new_session=True,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+            self.environment["CCACHE_DIR"] = subprocess.check_output(["ccache", "--get-config", "cache_dir"], text=True).strip()
 
-    def run(self, command: str) -> tuple[int, list[str]]:
-        """Runs a command, and returns its exit status and the lines that it printed."""
-        assert self.process.stdin and self.process.stdout
-        self.pasted.write_text(command + "\n")
-        self.process.stdin.write(f"source '{self.pasted}' </dev/null; echo \"\n== status $?\"\n")
-        self.process.stdin.flush()
-        timer = threading.Timer(TIMEOUT_SECONDS, self.end)
-        timer.start()
-        printed: list[str] = []
-        for line in self.process.stdout:
-            if line.startswith("== status "):
-                timer.cancel()
-                return int(line.split()[-1]), printed
-            printed.append(line.rstrip("\n"))
-        timer.cancel()
-        return -1, [*printed, f"the shell ended, or the command took more than {TIMEOUT_SECONDS} s"]
+    def start(self, command: str, environment: dict[str, str] | None = None) -> Terminal:
+        terminal = Terminal(f"{SET_PATH.text}\n{command}", self.project, environment or self.environment)
+        self.addCleanup(terminal.close)
+        return terminal
 
-    def end(self) -> None:
-        """Kills the shell and all processes that it started."""
-        try:
-            os.killpg(self.process.pid, signal.SIGKILL)
-        except ProcessLookupError:
-            pass
+    def paste(self, commands: list[Command]) -> None:
+        for command in commands:
+            terminal = self.start(command.text)
+            if missing := first_mismatch(command.shown, terminal.finish()):
+                raise terminal.failure(f"the README shows {missing!r}")
+
+    def visit(self, visitor: str, address: str) -> Terminal:
+        """Opens the address in a browser, which reaches this machine only by loopback."""
+        local = re.sub(r"^http://[^/]+:", "http://127.0.0.1:", address)
+        return self.start('"$TESTS/run" "$TESTS/browser/first_visit.ts"',
+                          {**os.environ, "TESTS": str(ROOT / "page/test"), "VISITOR": visitor, "ADDRESS": local})
 
 
-class Readme(unittest.TestCase):
-    def test_every_command_works_in_order(self) -> None:
-        with tempfile.TemporaryDirectory() as name:
-            project, home = Path(name, "bezant"), Path(name, "home")
-            project.mkdir()
-            home.mkdir()
-            copy_project(project)
-            shell = Shell(project, home)
-            self.addCleanup(shell.end)
-            for command in commands_of((ROOT / "README.md").read_text(), marks=("console", "sh")):
-                self.paste(shell, command)
+class Doors(NewUser):
+    def test_a_visitor_sees_ten_agree(self) -> None:
+        self.assertIn("10 of 10 agree", "\n".join(self.start(RUN.text).finish()))
+        self.visit("watcher", self.start(RUN_WITH_VIEW.text).wait_for(r"(http://\S+)\s")[1]).finish()
 
-    def paste(self, shell: Shell, command: Command) -> None:
-        """Runs a command and checks its output. The test stops at the first failure, because later commands depend on
-        it."""
-        status, printed = shell.run(INSTEAD.get(command.text.split("  #")[0].strip(), command.text))
-        place = f"README.md:{command.line}: {command.text}\nprinted:\n" + "\n".join(printed[-60:])
-        self.assertEqual(status, 0, place)
-        self.assertIsNone(first_mismatch(command.shown, printed), "not printed where it is shown: " + place)
+    def test_a_teacher_gets_site_and_lab(self) -> None:
+        self.paste(README["Teach and learn"])
+        self.visit("watcher", (self.project / "bezant.html").as_uri()).finish()
+
+    def test_a_student_joins_a_class(self) -> None:
+        teacher = self.start("bezant class")
+        self.visit("student", teacher.wait_for(r"Students open (\S+) and type the code (\w+)\W").expand(r"\1#\2")).finish()
+        self.visit("teacher", teacher.wait_for(r"shows the network at (\S+)\s")[1]).finish()
+
+    def test_a_researcher_gets_a_report(self) -> None:
+        self.paste(README["Do research"])
+        self.start("bezant sweep --show latency.sweep --report report.html").finish()
+        self.visit("researcher", (self.project / "report.html").as_uri()).finish()
+
+    def test_the_invitation_of_a_founder_leads_to_a_wallet(self) -> None:
+        self.paste(README["Run a network"])
+        create, node, send = (command.text for command in sections_of("docs/light.md")["Found a club"][:3])
+        creating = self.start(create)
+        creating.answer("New password: ", PASSWORD)
+        creating.answer("Repeat the new password: ", PASSWORD)
+        creating.finish()
+        invitation, below = self.start(node).wait_for(r"Invitation for wallets: (\S+)\n(.+)\n").groups()
+        self.assertIn("█", below)
+        member = self.visit("member", invitation)
+        sending = self.start(send.replace("ADDRESS", member.wait_for(r"to=(\w+)&")[1]))
+        sending.answer("Password: ", PASSWORD)
+        sending.finish()
+        member.finish()
+
+    def test_no_other_section_has_commands(self) -> None:
+        self.assertEqual([heading for heading, commands in README.items() if commands],
+                         ["Bezant", "Teach and learn", "Do research", "Run a network", "Test, install and contribute"])
+
+
+class Installation(NewUser):
+    def test_the_installed_program_has_its_pages(self) -> None:
+        """`./check all` runs this test, so it leaves `./check` out, and lets `ctest` run only one test."""
+        for command in README["Test, install and contribute"]:
+            if not command.text.startswith("./check"):
+                self.start(command.text + " -R '^unit.base$'" * command.text.startswith("ctest")).finish()
+        self.start("~/.local/bin/bezant site bezant.html").finish()
+        self.visit("watcher", (self.project / "bezant.html").as_uri()).finish()
 
 
 if __name__ == "__main__":

@@ -47,7 +47,7 @@ in_new_clone() {
     isolated in_debian "$2" "cd /bezant && $3"
 }
 
-try_debian12() { in_new_clone bookworm "$1/root" './run | grep "10 of 10 agree" && ./check && ./check readme'; }
+try_debian12() { in_new_clone bookworm "$1/root" './run | grep "10 of 10 agree" && ./check && ./check doors readme'; }
 try_debian13() { in_new_clone trixie "$1/root" "$first_steps"; }
 
 try_files() {
