@@ -18,7 +18,8 @@ bezant_main_path(payment payment PaymentTest.test_a_person_can_pay_by_commands_a
 bezant_main_path(replay replay ReplayTest.test_a_replay_prints_a_summary_and_a_trace)
 bezant_main_path(rpc rpc)
 bezant_main_path(samples samples)
-bezant_main_path(serving light/server ServerTest.test_the_port_reaches_nothing_else)
+bezant_main_path(serving light/server ServerTest.test_the_port_reaches_nothing_else
+                 ServerTest.test_a_terminal_shows_a_code_in_black_on_white ServerTest.test_a_browser_keeps_the_page_until_it_changes)
 bezant_main_path(show show)
 bezant_main_path(simulate simulate SimulateTest.test_ten_agree_and_the_supply_balances)
 bezant_main_path(story visible_run)
@@ -27,8 +28,11 @@ bezant_main_path(up up UpTest.test_ten_nodes_agree_in_every_round)
 bezant_main_path(verify verify)
 bezant_main_path(wallet wallet WalletTest.test_words_restore_what_was_created)
 
+bezant_script_test(main.run env BEZANT=$<TARGET_FILE:bezant_simulate> $<TARGET_FILE:${python}> ${here}/functional/simulate_test.py
+                   SimulateTest.test_ten_agree_and_the_supply_balances ${in_steps})
 bezant_script_test(main.links ${python} ${here}/docs_test.py Documents.test_links_lead_to_files_and_headings ${in_steps})
-bezant_script_test(main.python ${package_python} run_test WORKING_DIRECTORY ${here}/python ${in_steps})
+bezant_script_test(main.python ${package_python} run_test documents_test.Documents.test_the_code_of_the_readme_runs
+                   WORKING_DIRECTORY ${here}/python ${in_steps})
 bezant_script_test(main.page ${page}/run ${page}/browser/run.test.ts ${in_steps})
 bezant_script_test(main.site env BEZANT_SITE=1 ${page}/run ${page}/browser/actions.test.ts "a payment is made" ${in_steps})
 bezant_script_test(main.class ${page}/run ${page}/class/doors.test.ts "joins, pays, mines and cheats" ${in_steps})

@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs the machinery of ./check in a made-up project, whose steps only note that they ran."""
 import os
+import random
 import shutil
 import subprocess
 import sys
@@ -9,20 +10,21 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from checking import costs, results
+from checking import results
 
 TOOLS = Path(__file__).resolve().parent
 STEPS = """
-budgets = {check = 1000, gate = 2000, gate_limit = 4000}
+common_paths = ["tools/*"]
+budgets = {}
 [steps]
-first = {about = "", level = "check", budget = 1000}
-lint = {about = "", level = "gate", budget = 1000}
-huge = {about = "", level = "all", budget = 5000, paths = ["huge"]}
-page = {about = "", level = "all", budget = 1000, paths = ["page/*"]}
+first = {about = "", level = "check"}
+lint = {about = "", level = "gate"}
+huge = {about = "", level = "all", paths = ["huge"]}
+page = {about = "", level = "gate", paths = ["page/*"]}
 named = {about = ""}
 """
 # The variable DO_step holds more commands for a step.
-COMMANDS = 'cd ..; log=$2 junit=$3 needed=$4; echo "$1" >>build/ran; more=DO_$1; eval "${!more}"'
+COMMANDS = 'cd ..; log=$2 junit=$3; echo "$1" >>build/ran; more=DO_$1; eval "${!more}"'
 
 
 class Project(unittest.TestCase):
@@ -30,12 +32,10 @@ class Project(unittest.TestCase):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory()))
         shutil.copytree(TOOLS / "checking", self.root / "tools/checking")
         for name, text in {"tools/checking/steps.toml": STEPS, "tools/checking/steps.sh": COMMANDS, ".gitignore": "build",
-                           "page/src/main.ts": "", "build/g++": "#!/bin/sh\nexit 1"}.items():
+                           "page/src/main.ts": ""}.items():
             self.write(name, text)
-        (self.root / "build/g++").chmod(0o755)  # so this machine counts as that of the budgets
         self.git("init")
         self.commit(hour=0)
-        self.commit(hour=10)
 
     def write(self, name, text):
         (self.root / name).parent.mkdir(parents=True, exist_ok=True)
@@ -52,7 +52,7 @@ class Project(unittest.TestCase):
     def check(self, *words, status=0, **variables):
         """Returns the names of the steps that ran, and keeps the output in `said`."""
         self.write("build/ran", "")
-        variables |= {"PATH": f"{self.root}/build:{os.environ['PATH']}", "HOME": f"{self.root}/build"}
+        variables |= {"PATH": os.environ["PATH"], "HOME": f"{self.root}/build"}
         done = subprocess.run([sys.executable, "-B", "-m", "checking", *words], cwd=self.root / "tools", env=variables,
                               text=True, capture_output=True)
         self.said = done.stdout + done.stderr
@@ -96,63 +96,42 @@ class Levels(Project):
 
 
 class Gate(Project):
-    def test_adds_a_step_once_for_new_changed_and_removed_files_of_its_paths(self):
-        for change in ("touch page/new", "rm page/new; echo >page/src/main.ts", "git mv page/src/main.ts ."):
+    def test_runs_a_step_once_for_new_changed_and_removed_files_of_its_paths(self):
+        for change in ("true", "touch page/new", "rm page/new; echo >page/src/main.ts", "git mv page/src/main.ts .",
+                       "touch tools/a"):
             subprocess.run(change, shell=True, cwd=self.root, check=True)
             self.assertEqual([self.check("gate"), self.check("gate")], ["first lint page", "first lint"], change)
+        self.write("elsewhere", "")
+        self.assertEqual([self.check("gate"), self.check("gate", "--no-cache")], ["first lint", "first lint page"])
 
-    def test_sees_all_commits_of_a_change(self):
-        self.write("page/new", "")
-        self.commit(hour=15)
-        self.commit(hour=18)
-        self.assertIn("page", self.check("gate", "--no-cache"))
-        self.commit(hour=20)
-        self.assertNotIn("page", self.check("gate", "--no-cache"))
-        self.assertIn("page", self.check("gate", "--no-cache", BEZANT_BASE="HEAD~3"))
-        self.git("branch", "landed", "HEAD~3")
-        self.git("branch", "--set-upstream-to", "landed")
-        self.assertIn("page", self.check("gate", "--no-cache"))
+    def test_is_green_only_if_the_last_run_of_a_step_with_these_files_passed(self):
+        """Edits, commits at any time, failures and kills come in a drawn order."""
+        draw, passed = random.Random(68), set()
+        for _ in range(40):
+            text, word = draw.choice("abc"), draw.choice(("gate", "gate", "page"))
+            command, status = draw.choice((("true", 0), ("true", 0), ("false", 1), ("kill -KILL $PPID", -9)))
+            self.write("page/src/main.ts", text)
+            self.write("elsewhere", draw.choice("ab"))
+            for _ in range(draw.randrange(3)):
+                self.commit(hour=draw.randrange(24))
+            must_run = word == "page" or text not in passed
+            self.assertEqual("page" in self.check(word, status=status * must_run, DO_page=command), must_run)
+            if must_run:
+                (passed.discard if status else passed.add)(text)
 
-    def test_a_failed_step_does_not_drop_out_of_a_later_try(self):
-        self.write("page/new", "")
-        self.commit(hour=15)
-        self.check("gate", status=1, DO_page="false")
-        self.commit(hour=20)
+    def test_a_pass_without_a_package_is_not_remembered(self):
+        self.check("gate", DO_page="touch ${log%.log}.missing")
         self.assertEqual([self.check("gate"), self.check("gate")], ["first lint page", "first lint"])
 
-    def test_an_unknown_base_touches_everything(self):
-        self.assertIn("page", self.check("gate", BEZANT_BASE="0" * 40))
+    def test_names_the_steps_that_it_leaves_to_all(self):
+        self.assertNotIn("huge", self.check("gate"))
+        self.assertRegex(self.said, "left to ./check all.*: huge\n")
+        self.check("huge", "gate")
+        self.assertNotIn("left to", self.said)
 
-    def test_names_a_step_for_which_it_has_no_time(self):
-        self.write("huge", "")
-        self.assertEqual(self.check("gate"), "first lint")
-        self.assertRegex(self.said, r"NOT RUN.* ./check huge\n2 passed, 0 failed, 1 skipped\n$")
-
-
-class Costs(Project):
-    def test_a_warm_check_is_over_budget_by_what_it_was_spared_once(self):
-        self.write("build/cost", "0m0.000s 0m0.000s\n59m0.000s 1m0.000s\n")
-        needs = "echo $PWD/build/cost >>$needed"
-        self.check("gate", DO_first=needs, DO_lint=needs)
-        self.assertRegex(self.said, r"first +good +\S+ +3\d:\d\d +16:40 .*OVER BUDGET")
-        self.assertEqual(self.said.count("OVER BUDGET"), 1)
-
-    def test_a_step_by_itself_is_not_over_budget_by_the_work_of_earlier_steps(self):
-        self.write("build/cost", "60m0s")
-        for step in ("first", "lint"):
-            self.check(step, **{f"DO_{step}": "echo $PWD/build/cost >>$needed"})
-            self.assertEqual("OVER BUDGET" in self.said, step == "first")
-
-    def test_a_step_that_failed_has_no_estimate(self):
-        self.check(status=1, DO_first="false")
-        self.assertRegex(self.said, r"first +FAILED +\S+ +16:40\n +in all +FAILED +\S+ +16:40\n")
-
-    def test_work_of_the_step_itself_is_not_counted_twice(self):
-        self.check(DO_first="echo 60m0s >build/cost; touch -d '1 second' build/cost; echo $PWD/build/cost >>$needed")
-        self.assertNotIn("OVER BUDGET", self.said)
-
-    def test_a_slow_processor_does_not_shorten_waiting(self):
-        self.assertEqual(costs.from_nothing(elapsed=100, processor=0, spared=40, slower=2), 110)
+    def test_the_summary_has_only_what_each_step_took(self):
+        self.check("gate", status=1, DO_lint="false")
+        self.assertRegex(self.said, r"minutes\n +first +good +\d+:\d\d\n +lint +FAILED +\S+\n +in all +FAILED +\S+\n1 passed")
 
 
 class Counts(Project):

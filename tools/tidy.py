@@ -2,15 +2,14 @@
 # SPDX-License-Identifier: Apache-2.0
 """Runs clang-tidy on src/ and on new tests, benchmarks, fuzz targets and examples. Skips units that it has found good before.
 
-Usage: tidy.py BUILD [--changed] [--cache FOLDER] [--list-verdicts FILE]
+Usage: tidy.py BUILD [--changed] [--cache FOLDER]
 
 BUILD contains the compile_commands.json of a build with Clang. Its units should include many sources each (BEZANT_UNITY),
 because clang-tidy spends most of its time on headers. With --changed only sources and headers are checked that differ from
 the last commit or, if there are none, those that the last commit changed.
 
 FOLDER has a verdict for each unit without findings. That file's name is a hash of everything that the result depends on: the
-version of clang-tidy, .clang-tidy, the compiler's options, and all files that the unit includes, also from the system. It is a
-cost file (checking/costs.py), and FILE gets the paths of those of this run.
+version of clang-tidy, .clang-tidy, the compiler's options, and all files that the unit includes, also from the system.
 """
 import argparse
 import hashlib
@@ -20,7 +19,6 @@ import re
 import shlex
 import subprocess
 import sys
-import time
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from functools import cache
@@ -131,16 +129,15 @@ def key_of(unit: Unit, tool: str) -> str:
 def findings_of(unit: Unit, verdict: Path | None, later: set[Path]) -> tuple[str, bool]:
     """The findings of clang-tidy in a unit's files of src/ and of `later`, and whether the result was known before."""
     if verdict and verdict.exists():
-        os.utime(verdict, (time.time(), verdict.stat().st_mtime))
+        verdict.touch()
         return "", True
-    began = time.monotonic()
     shown = "|".join(re.escape(str(path)) for path in (f"{ROOT}/src/", *later))
     result = subprocess.run([CLANG_TIDY, "--quiet", f"--header-filter=^({shown})", str(unit.path), "--", *unit.options],
                             cwd=ROOT, text=True, capture_output=True, check=False)
     if result.returncode != 0:
         return result.stdout or result.stderr, False
     if verdict:
-        verdict.write_text(f"0m{time.monotonic() - began:.1f}s\n")
+        verdict.touch()
     return "", False
 
 
@@ -157,7 +154,6 @@ def main() -> int:
     parser.add_argument("build", type=Path)
     parser.add_argument("--changed", action="store_true")
     parser.add_argument("--cache", type=Path)
-    parser.add_argument("--list-verdicts", type=argparse.FileType("a"))
     arguments = parser.parse_args()
     if arguments.cache:
         prepare(arguments.cache)
@@ -172,8 +168,6 @@ def main() -> int:
     with ThreadPoolExecutor(os.cpu_count()) as pool:
         verdicts = list(pool.map(lambda unit: Path(arguments.cache, key_of(unit, tool)) if arguments.cache else None, units))
         answers = list(pool.map(lambda unit, verdict: findings_of(unit, verdict, later), units, verdicts))
-    if arguments.list_verdicts:
-        print(*verdicts, sep="\n", file=arguments.list_verdicts, flush=True)
     findings = [text for text, _ in answers if text]
     print("\n".join(findings))
     print(f"clang-tidy: {len(units)} units, {sum(known for _, known in answers)} of them known to be good, "

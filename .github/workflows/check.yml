@@ -32,7 +32,7 @@ jobs:
           git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v6
         with:
-          fetch-depth: 0  # .ci/run compares with an earlier commit
+          fetch-depth: 0  # tools/tidy.py and the step `releases` read earlier commits
           persist-credentials: false
       - name: Compare the tag with the version
         if: startsWith(github.ref, 'refs/tags/v')
@@ -52,8 +52,6 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       - if: ${{ !startsWith(github.ref, 'refs/tags/v') }}
         run: .ci/run
-        env:
-          BEZANT_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
       - if: startsWith(github.ref, 'refs/tags/v')
         run: ./check all
       - if: always() && steps.cache.outcome == 'success'

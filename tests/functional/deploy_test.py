@@ -52,9 +52,8 @@ class WorkflowTest(ProgramTest):
     def assert_in_order(self, *names):
         self.assertEqual(tuple(name for name in self.steps if name in names), names)
 
-    def test_a_pull_request_is_checked_once_and_against_its_base(self):
+    def test_a_pull_request_is_checked_once_and_with_its_history(self):
         self.assertEqual(self.workflow["on"]["push"]["branches"], ["main"])
-        self.assertIn("pull_request.base.sha", self.steps[".ci/run"]["env"]["BEZANT_BASE"])
         self.assertEqual(self.steps["actions/checkout"]["with"]["fetch-depth"], "0")
 
     def test_the_cache_is_saved_after_a_failure(self):

@@ -1,2 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
-"""What ./check runs, and what that costs."""
+"""Chooses and runs the steps of ./check."""

@@ -2,7 +2,7 @@
 """Installs missing packages and checks the project. Stops at the first step that fails.
 
   ./check            builds once, and runs the quick unit tests and the main path of everything else
-  ./check gate       what .ci/run does: also linters, sanitizer, and the steps whose paths the change touches
+  ./check gate       what .ci/run does: also linters, and each step of the gate whose files have changed since it passed
   ./check all        all steps that have a level; goes on with those that have not passed on these sources
   ./check STEP...    only these steps
 
@@ -14,8 +14,7 @@ import shutil
 import sys
 from pathlib import Path
 
-from checking import plan
-from checking.plan import BUDGETS, LEVELS, ROOT, STEPS
+from checking.plan import LEVELS, ROOT, STEPS
 from checking.run import LOGS, Check
 
 ENVIRONMENT_ERROR, INTERRUPTED = 4, 130
@@ -26,22 +25,16 @@ def usage() -> str:
     return "\n".join([__doc__, f"  {'step':<11}level", *rows])
 
 
-def run_further_steps(check: Check) -> bool:
-    base = plan.base_commit()
-    changed = plan.changed_files(base)
-    steps = [step for step in STEPS.values() if step.files_among(changed) or step.paths and check.failure_of(step).exists()]
-    print(f"== further steps for {f'the changes since {base[:10]}' if base else 'all files, since no earlier commit is known'}:",
-          " ".join(step.name for step in steps) or "none")
-    return all(map(check.run_further, steps))
-
-
 def run(check: Check, word: str) -> bool:
     """Runs a step or a level, and returns whether it has passed."""
     if word in STEPS:
         return check.run(STEPS[word])
     steps = (step for step in STEPS.values() if step.is_in(word))
-    has_passed = all(map(check.run_unless_passed if word == "all" else check.run, steps))
-    return has_passed and (word != "gate" or run_further_steps(check))
+    has_passed = all(map(check.run_unless_passed if word == "all" else check.run_if_selected, steps))
+    if has_passed and word == "gate":
+        if left := [step.name for step in STEPS.values() if step.level == "all" and check.is_selected(step)]:
+            print("== left to ./check all, and not yet passed with these files:", *left)
+    return has_passed
 
 
 def cache_folder(is_shared: bool) -> Path:
@@ -69,8 +62,7 @@ def main(arguments: list[str]) -> int:
     except KeyboardInterrupt:
         print("\nStopped." + " `./check all` goes on with the steps that have not passed." * ("all" in words))
         return INTERRUPTED
-    has_further_steps = words == ["gate"] and any(timing.step.paths for timing in check.timings)
-    check.print_summary(BUDGETS.get("gate_limit" if has_further_steps else " ".join(words), 0))
+    check.print_summary()
     return 0 if has_passed else 1
 
 

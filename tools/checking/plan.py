@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Reads steps.toml, and finds out which sources have changed."""
+"""Reads steps.toml, and lists and hashes the sources."""
 import hashlib
 import os
 import subprocess
@@ -12,7 +12,6 @@ from pathlib import Path
 ROOT = Path(__file__).resolve().parents[2]
 # Each level includes those before it.
 LEVELS = ("check", "gate", "all")
-RECENT_SECONDS = 4 * 3600
 
 
 @dataclass(frozen=True)
@@ -30,7 +29,9 @@ class Step:
         return self.level in LEVELS[:LEVELS.index(level) + 1]
 
     def files_among(self, names: Iterable[str]) -> list[str]:
-        return [name for name in names if any(fnmatchcase(name, pattern) for pattern in self.paths)]
+        """The files whose change selects the step. Without paths, these are all."""
+        patterns = [*self.paths, *TABLES["common_paths"]] if self.paths else ["*"]
+        return [name for name in names if any(fnmatchcase(name, pattern) for pattern in patterns)]
 
 
 TABLES = tomllib.loads(Path(__file__).with_name("steps.toml").read_text())
@@ -64,23 +65,3 @@ def digest_of(names: Iterable[str]) -> str:
         digest.update(os.fsencode(name) + bytes([os.access(ROOT / name, os.X_OK)]))
         digest.update(hashlib.sha256((ROOT / name).read_bytes()).digest())
     return digest.hexdigest()
-
-
-def base_commit() -> str | None:
-    """The commit before the change: BEZANT_BASE, or where the branch left its upstream. A new clone has neither, so there the
-    change is what was committed within four hours of its last commit."""
-    if named := os.environ.get("BEZANT_BASE"):
-        return git("merge-base", "HEAD", named)
-    shared = git("merge-base", "HEAD", "@{upstream}")
-    if shared and shared != git("rev-parse", "HEAD"):
-        return shared
-    last = git("log", "-1", "--format=%ct")
-    return last and git("rev-list", "-1", "--first-parent", f"--min-age={int(last) - RECENT_SECONDS}", "HEAD")
-
-
-def changed_files(base: str | None) -> list[str]:
-    """The files that differ from a commit; without one, all."""
-    changed = git("diff", "-z", "--name-only", "--no-renames", base) if base else None
-    if changed is None:
-        return source_files()
-    return f"{changed}\0{git('ls-files', '-z', '--others', '--exclude-standard')}".split("\0")

@@ -7,23 +7,15 @@ set -uo pipefail
 source "$(dirname "${BASH_SOURCE[0]}")/../environment.sh"
 cd_root
 
-# The step writes its output to $log, CTest's results to $junit, and the names of its cost files (costs.py) to $needed.
-step=$1 log=$2 junit=$3 needed=$4 cache=$5 groups=$6 tests=$7
+# The step writes its output to $log, and CTest's results to $junit.
+step=$1 log=$2 junit=$3 cache=$4 groups=$5 tests=$6
 jobs=$(nproc)
 readonly with_python=(-DBEZANT_PYTHON=ON -DPython_EXECUTABLE=/usr/bin/python3)  # Debian's packages are for this one
 
 logged() { "$@" >>"$log" 2>&1; }
 
-# install_for_step: installs the step's packages. Its cost file keeps the longest time that this has taken, for two cores.
-install_for_step() {
-    local cost=$cache/costs/packages/$step longest=0
-    if [[ ! $groups ]]; then return; fi
-    # shellcheck disable=SC2086  # one word per group
-    require_packages $groups
-    if [[ -e $cost ]]; then longest=$(tr -d 'ms' <"$cost"); fi
-    if ((2 * SECONDS > 10#${longest:-0})); then mkdir -p "${cost%/*}" && echo "0m$((2 * SECONDS))s" >"$cost"; fi
-    echo "$cost" >>"$needed"
-}
+# note_missing WHAT: the step goes on and may skip tests, so run.py does not remember its pass.
+note_missing() { echo "   $1 cannot be installed, so tests may be skipped" | tee "${log%.log}.missing"; }
 
 # install_npm_packages FOLDER: installs what the folder's package-lock.json lists, unless that has been done. Once it is in
 # npm's cache, this needs no network.
@@ -33,25 +25,14 @@ install_npm_packages() {
     has_command npm || require_packages page
     (cd "$1" && logged npm ci --prefer-offline --ignore-scripts --no-audit --no-fund) && cp "$1/package-lock.json" "$installed"
 }
-install_clients() { install_npm_packages tests/clients || echo "   a client of bitcoind cannot be installed; its test is skipped"; }
-
-# list_costs FOLDER [TARGET...]: lists the cost files of the objects that the targets of build/FOLDER need.
-list_costs() {
-    local object
-    ninja -C "build/$1" -t commands "${@:2}" | sed -n 's/.* -o \([^ ]*\) -c .*/\1/p' | while read -r object; do
-        echo "$cache/costs/$1/$object"
-    done >>"$needed"
-}
+install_clients() { install_npm_packages tests/clients || note_missing "a client of bitcoind"; }
 
 # build PRESET TARGETS [CMAKE_OPTION...]: configures the preset again and builds it. Then the units are the same as in a new
 # checkout, so that the compiler cache has them.
 build() {
     local status=0
     build_preset "$1" "$log.build" "$2" -DBEZANT_REQUIRE_TESTS=ON "${@:3}" || status=$?
-    cat "$log.build" >>"$log" && rm "$log.build" && ((status == 0)) || return
-    # shellcheck disable=SC2086  # one word per target
-    list_costs "$1" $2
-    if [[ $2 == *site ]]; then list_costs "$1/module"; fi
+    cat "$log.build" >>"$log" && rm "$log.build" && ((status == 0))
 }
 
 # run_tests PRESET [CTEST_OPTION...]: runs the step's tests; if it names none, those of a plain `ctest`. Tests that start
@@ -75,6 +56,7 @@ step_build() {
     has_clang || fail "./check needs Clang 19 and the system's own libraries. Without them, run ./check release."
     install_npm_packages page && build check all "${with_python[@]}" && build check site
 }
+build_with_pages() { install_npm_packages page && build check "bezant site" "${with_python[@]}"; }
 step_tests() { step_build && with_seeds 20 run_tests check; }
 
 step_format() {
@@ -89,19 +71,30 @@ step_scripts() {
         MYPYPATH=python logged mypy --strict --package bezant &&
         MYPYPATH=python logged mypy --strict bench/*.py &&
         (cd tools && logged mypy --strict tidy.py mutate mutation checking) &&
-        (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py version_test.py) &&
+        (cd tests && logged mypy --strict documents.py project_copy.py readme_test.py samples/make.py terminal.py version_test.py) &&
         install_npm_packages page && (cd page && logged npm run check)
 }
 tidy() {
     has_command clang-tidy-22 || fail "clang-tidy-22 is missing. Debian 12 has it in bookworm-security: add that to apt's sources."
     logged cmake --preset tidy "${with_python[@]}" &&
-        logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" --list-verdicts "$needed" "$@" && tail -n 1 "$log"
+        logged python3 tools/tidy.py build/tidy --cache "$cache/tidy" "$@" && tail -n 1 "$log"
 }
 step_tidy() { tidy && run_tests tidy; }
+
+# run_sanitized_tests: fails for any report, also from a child process, or from a program that its test expects to fail.
 # Recording the stack of each allocation takes a quarter of the time. A test that is run by hand shows these stacks.
-step_address() {
-    build asan "unit_tests bezant" && ASAN_OPTIONS=malloc_context_size=2 with_seeds 20 run_tests asan
+run_sanitized_tests() {
+    local reports=$root/build/logs/$step.report status=0
+    rm -f "$reports".*
+    ASAN_OPTIONS="malloc_context_size=2:log_path='$reports'" UBSAN_OPTIONS="log_path='$reports'" with_seeds 20 run_tests asan || status=1
+    ! grep -sE -A 20 'Sanitizer: |runtime error' "$reports".* && ((status == 0))
 }
+# The pages are WebAssembly, so those of the first build serve.
+step_address() {
+    build_with_pages && build asan "bezant $(echo test_{base,class,keys,ledger,light,rules,serving,text})" &&
+        rm -rf build/asan/site_files && cp -r build/check/site_files build/asan && run_sanitized_tests
+}
+step_sanitized() { build asan "unit_tests bezant" && run_sanitized_tests; }
 
 step_functional() { install_clients && build release "bezant test_libraries" && run_tests release && same_digest release check; }
 step_library() { build release bezant && run_tests release; }
@@ -118,17 +111,19 @@ step_lab() {
 }
 step_python() { build release "bezant python" "${with_python[@]}" && run_tests release; }
 step_page() { install_npm_packages page && build release bezant && run_tests release; }
+step_views() { step_page; }
+step_phone() { build_with_pages && run_tests check; }
+step_class() { step_phone; }
 step_site() {
     install_npm_packages page && build release "bezant site" && run_tests release || return
-    export BEZANT=$root/build/release/bezant
-    (cd page && npm run --silent measure && npm run --silent measure:class) | tee -a "$log"
+    local script
+    for script in measure measure:class measure:wallet; do
+        (cd page && BEZANT=$root/build/release/bezant npm run --silent "$script") | tee -a "$log" || return
+    done
 }
-step_phone() {
-    install_npm_packages page && build release "bezant site" && run_tests release || return
-    (cd page && BEZANT=$root/build/release/bezant npm run --silent measure:wallet) | tee -a "$log"
-}
+step_doors() { install_npm_packages page && build release "bezant site" && run_tests release; }
 step_package() { build release "bezant site" && run_tests release -j 1 --timeout 3600; }
-step_readme() { build release "all site" && run_tests release --timeout 3600; }
+step_readme() { install_npm_packages page && build release "all site" && run_tests release --timeout 3600; }
 step_thread() {
     build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" &&
         with_seeds 5 run_tests tsan --timeout 3600
@@ -193,5 +188,10 @@ step_releases() {
 }
 step_systems() { tools/systems.sh 2>&1 | tee -a "$log" | grep --line-buffered '^== '; }
 
+# shellcheck disable=SC2086  # one word per group
+if [[ $groups ]]; then
+    require_packages $groups
+    if has_apt && [[ $(missing_packages $groups) ]]; then note_missing "some packages"; fi
+fi
 # On one line, so that a change of this file during a step does not confuse Bash.
-install_for_step && "step_$step"; exit
+"step_$step"; exit
