@@ -92,6 +92,8 @@ class Doors(NewUser):
         sending.answer("Password: ", PASSWORD)
         sending.finish()
         member.finish()
+        wallets = [path.name for path in self.project.glob("ada.*")]
+        self.assertEqual(subprocess.check_output(["git", "check-ignore", *wallets], cwd=ROOT, text=True).split(), wallets)
 
     def test_no_other_section_has_commands(self) -> None:
         self.assertEqual([heading for heading, commands in README.items() if commands],

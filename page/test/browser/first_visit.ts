@@ -19,8 +19,8 @@ async function pageWith(browser: Browser, text: RegExp): Promise<Page> {
 }
 
 const visitors: Record<string, (browser: Browser) => Promise<Page>> = {
-  watcher: (browser) => pageWith(browser, /Judy/),
-  teacher: (browser) => pageWith(browser, /Zoë/),
+  watcher: (browser) => pageWith(browser, /Alice/),
+  teacher: (browser) => pageWith(browser, /1 student/),
   researcher: (browser) => pageWith(browser, /propagation/),
   async student(browser) {
     const zoe = await Student.open(browser, address, "Zoë", errors);

@@ -32,7 +32,7 @@ async function minePast(): Promise<void> {
   await new Promise((done) => setTimeout(done, 1000 * time - Date.now()));
 }
 
-async function usePhone(paidByPhone: string): Promise<string> {
+async function makePhoneRecord(paidByPhone: string): Promise<string> {
   const browser = await openBrowser();
   const ben = await ChromiumPhone.inTab(await browser.newContext(phoneSize), "sample");
   await ben.join(founder.invitation);
@@ -65,7 +65,7 @@ async function makeClub(): Promise<void> {
   await send("--data node", await run("wallet address mia.bzw --link --amount 20 --note", "welcome gift"));
   await send(`${payee} 3 --data node --idempotency-key rent --comment May`);
   const paidByPhone = await run("wallet address mia.bzw --link --amount 2.5 --note", "Pizza & tea");
-  const ofPhone = await usePhone(paidByPhone);
+  const ofPhone = await makePhoneRecord(paidByPhone);
   await send("--wallet mia.bzw --idempotency-key dues", await run("wallet address ada.bzw --link --amount 5 --note", "Mia's dues"));
   const ofTerminal = await run("wallet address mia.bzw --link --amount 1.25 --note", "Grüße, 100 %");
   note("links.json", { invitation, paidByPhone, ofPhone, ofTerminal } satisfies Links);

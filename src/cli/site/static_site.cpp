@@ -38,8 +38,8 @@ Result<std::filesystem::path> folder_of_site() {
     }
     return unexpected(environment_error(
         fmt::format("{} has no pages for browsers of this version", installed.string()),
-        "use the package or the archive of a release, or build the target 'site' and install "
-        "again"));
+        "start bin/bezant of the sources, which builds them; or install again after "
+        "'cmake --build --preset release --target site'"));
 }
 
 Result<void> write_part(const std::filesystem::path& path, std::string_view content) {

@@ -27,10 +27,11 @@ constexpr std::string_view missing_wallet_page = R"(<!doctype html>
 <h1 style="font-size: 1.5rem">No wallet for phones here</h1>
 <p>This Bezant node runs, but its program lacks the wallet's page. Tell the person who runs it.
 If you have a wallet on this phone, keep the browser's data: it opens again when the page is back.
-<p><b>In a terminal</b>, this link works now:
-<code>bezant wallet create mine.bzw --server 'LINK'</code>
-<p><b>If you run this node</b>, use a release of Bezant, or build the target <code>site</code> and
-install again. Then restart the node. Its links stay valid.
+<p><b>In a terminal</b> you can join now. Replace LINK with the whole address of this page:
+<pre>bezant wallet create mine.bzw \
+    --server 'LINK'</pre>
+<p><b>If you run this node</b>, start it with <code>bin/bezant</code> of the sources, which builds
+the page, or install a whole package. Its links stay valid.
 </main>
 </html>
 )";
