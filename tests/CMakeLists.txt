@@ -49,8 +49,9 @@ function(bezant_unit_tests folder)
   endif()
 endfunction()
 
-# These cases compare long simulations with theory, which takes minutes. They are the tests statistics.NAME, and not in unit.NAME.
+# These cases compare long simulations with theory, or search for long. They are the tests statistics.NAME, and not in unit.NAME.
 set(statistics_of_fidelity Fidelity.*)
+set(statistics_of_rules ChosenTimes.BreakRealtime*)
 set(statistics_of_sim BestStrategy.Is* BestStrategy.Earns* ExpectedStaleShare.Agrees* HonestEarnings.AreThose*
                       RandomRegular.Favours* RelayedStrategies.Earn*)
 

@@ -49,13 +49,19 @@ class ReleasedNodeTest(WalletNodesTest):
                 self.assertIn("every event had the recorded result", self.run_good("replay", self.folder / f"{case}.bzr"))
                 self.assertEqual(self.ask(self.start(f"old{case}"), "gettxoutsetinfo"), self.ask(new, "gettxoutsetinfo"))
 
-    def test_the_same_on_a_released_network_file(self):
+    def test_the_same_on_a_network_file_with_asert(self):
+        self.share_network_file_of("becb13a")
+
+    def test_the_same_on_a_network_file_with_realtime(self):
+        self.share_network_file_of("28a4b0d")
+
+    def share_network_file_of(self, commit):
         file = self.folder / "club.toml"
-        with released("becb13a"):
+        with released(commit):
             self.run_good("network", "create", file, "--hash-rate", 0.1)
         for case in range(4):
             with self.subTest(case):
-                with released("becb13a"):
+                with released(commit):
                     old = self.start(f"old{case}", "--record", self.folder / f"{case}.bzr", "--outbound", 0, network=file)
                 new = self.start(f"new{case}", network=file)
                 self.work_together(*((old, new) if case & 1 else (new, old)), caller=old if case & 2 else new, blocks=200)

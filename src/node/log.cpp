@@ -10,6 +10,8 @@
 #include <cstring>
 #include <mutex>
 
+#include "system/nonblocking_output.hpp"
+
 namespace bezant::node {
 
 namespace {
@@ -24,36 +26,33 @@ spdlog::level::level_enum level_of(LogLevel level) {
     return levels[static_cast<std::size_t>(level)];
 }
 
-struct Close {
-    void operator()(std::FILE* file) const { (void)std::fclose(file); }
-};
-using LogFile = std::unique_ptr<std::FILE, Close>;
+using LogFile = std::shared_ptr<std::FILE>;
 
 LogFile open_to_append(const std::filesystem::path& path) {
-    return LogFile{std::fopen(path.c_str(), "ae")};
+    std::FILE* const file = std::fopen(path.c_str(), "ae");
+    if (file == nullptr) return nullptr;
+    return {file, [](std::FILE* open) { (void)std::fclose(open); }};
 }
 
-/// Writes each line at once. If the file can no longer be written, lines are lost, but the node
-/// goes on.
+/// Writes each line at once. If the file can no longer be written, or its reader stalls for long,
+/// lines are lost, but the node goes on.
 class LineSink final : public spdlog::sinks::base_sink<std::mutex> {
 public:
     void use(LogFile file) {
         const std::scoped_lock lock{mutex_};
-        file_ = std::move(file);
+        output_.emplace(std::move(file));
     }
 
 protected:
     void sink_it_(const spdlog::details::log_msg& message) override {
         spdlog::memory_buf_t line;
         formatter_->format(message, line);
-        std::FILE* const out = file_ ? file_.get() : stderr;
-        (void)std::fwrite(line.data(), 1, line.size(), out);
-        (void)std::fflush(out);
+        output_->write({line.data(), line.size()});
     }
     void flush_() override {}
 
 private:
-    LogFile file_;
+    std::optional<system::NonblockingOutput> output_{stderr};
 };
 
 }  // namespace

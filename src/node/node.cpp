@@ -7,6 +7,7 @@
 
 #include "core/participant/messages/message_codec.hpp"
 #include "node/key_file.hpp"
+#include "system/file_lock.hpp"
 #include "system/http/endpoint.hpp"
 #include "system/private_file.hpp"
 #include "system/wall_clock.hpp"
@@ -52,7 +53,18 @@ DriverOptions driver_options(const NodeOptions& options, const Acceptors& accept
                              const Log& log) {
     DriverOptions chosen{.participant = options.participant,
                          .store_folder = store_folder(options).string(),
-                         .hashes_per_second = options.hashes_per_second};
+                         .hashes_per_second = options.hashes_per_second,
+                         .hurries_when_overdue = options.hurries_when_overdue,
+                         .role = options.role};
+    chosen.has_met_other_miner = [&log] {
+        log.of(LogCategory::node)
+            .warn(
+                "a peer has sent a new block, so --only-node is ignored until the next start; "
+                "remove it if another node mines");
+    };
+    chosen.database.advice_if_in_use = [lock = store_folder(options) / "LOCK"] {
+        return system::advice_to_stop_user_of(lock);
+    };
     if (options.advertises && !acceptors.empty() && !chosen.participant.advertised_address)
         chosen.participant.advertised_address = address_to_advertise(acceptors);
     if (options.record) {
@@ -116,7 +128,8 @@ Node::Node(const boost::asio::any_io_executor& executor, const NodeOptions& opti
       driver_(std::move(driver)),
       bans_(driver_->database()),
       log_(log, driver_->archive()),
-      network_(std::make_unique<Network>(executor, tls_, limits_for(options), *driver_, hooks())),
+      network_(std::make_unique<Network>(executor, tls_, limits_for(options), *driver_,
+                                         hooks(options.dial))),
       tidying_(executor),
       watching_(executor) {}
 
@@ -150,7 +163,7 @@ Result<void> Node::begin(const NodeOptions& options) {
     return {};
 }
 
-Network::Hooks Node::hooks() {
+Network::Hooks Node::hooks(const std::vector<PeerName>& named) {
     return {.admits = [this](const Host& host) { return !bans_.contains(host, now()); },
             .opened =
                 [this](const PeerReport& peer) {
@@ -170,7 +183,14 @@ Network::Hooks Node::hooks() {
                                   std::string_view why) { log_.unreachable(name.text(), why); },
             .accepted = [this](const PeerReport& peer) { log_.accepted(peer); },
             .turned_down = [this](const NetworkAddress& address,
-                                  std::string_view why) { log_.turned_down(address, why, now()); }};
+                                  std::string_view why) { log_.turned_down(address, why, now()); },
+            .reached =
+                [this, named](const PeerName& name, bool is_itself) {
+                    if (!is_itself)
+                        driver_->note_named_peer();
+                    else if (!named.empty() && name == named.front())
+                        driver_->note_that_it_is_first_peer();
+                }};
 }
 
 /// A named peer that ends the connection before it has accepted this node has refused it, unless
@@ -268,7 +288,7 @@ void Node::watch_later() {
     watching_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
         if (cancelled || !*alive || is_closed_) return;
         const Participant& unflushed = driver_->participant();
-        log_.note_status(status_of(unflushed, driver_->archive(), now()));
+        log_.note_status(status_of(unflushed, driver_->archive(), now(), role()));
         if (wallet_) wallet_->watch();
         const std::size_t known = unflushed.addresses().size();
         if (known <= addresses_per_message_max && std::exchange(saved_addresses_, known) != known)

@@ -34,6 +34,8 @@ struct NodeOptions {
     ParticipantOptions participant{};
     NetworkLimits limits{};
     std::optional<double> hashes_per_second{};
+    bool hurries_when_overdue = false;  ///< see DriverOptions
+    NodeRole role = NodeRole::member;
     /// File for the record of what enters the participant.
     std::optional<std::filesystem::path> record{};
     unsigned mining_threads = 0;
@@ -68,6 +70,7 @@ public:
         driver_->flush();
         driver_->ledger().each_coin(visit);
     }
+    [[nodiscard]] NodeRole role() const override { return driver_->role(); }
     [[nodiscard]] bool withholds_work() const override { return driver_->withholds_work(); }
     void load(BlockIndex block) override { driver_->load(block); }
     void verify_together(std::span<const Transaction> payments) override {
@@ -108,7 +111,7 @@ private:
          const SecretSeed& identity, std::unique_ptr<Driver> driver, std::function<void()> stopped);
 
     [[nodiscard]] Result<void> begin(const NodeOptions& options);
-    [[nodiscard]] Network::Hooks hooks();
+    [[nodiscard]] Network::Hooks hooks(const std::vector<PeerName>& named);
     void punish(const PeerReport& peer, Misconduct why);
     void restore_pool();
     void save_pool();

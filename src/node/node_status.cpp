@@ -76,18 +76,53 @@ std::string advice_on_clocks(Duration peers_ahead, Time now) {
         clock_text(now));
 }
 
-std::string advice_on_old_tip(std::int64_t age, bool is_mining, const Parameters& rules) {
-    const bool eases = rules.schedule == TargetSchedule::realtime;
-    return fmt::format("the newest block is {} old, so payments wait. {}{}", span_text(age),
-                       eases ? "If a fast miner has left, wait: the difficulty is falling. " : "",
-                       is_mining ? "This node mines"
-                                 : "If nobody mines with a right clock, start a node with --mine "
-                                   "1, and with the --hash-rate that 'bezant network show' names");
+double hashes_for(CompactTarget target) {
+    return work_of_target(target_from_compact(target).value()).to_double();
+}
+
+std::string advice_on_difficulty(const ParentContext& tip, const Parameters& rules) {
+    const double hashes = hashes_for(next_target(tip, rules));
+    if (rules.schedule == TargetSchedule::bounded) {
+        return fmt::format(
+            "The next block takes {:.3g} hashes, and waiting does not ease it: mine without "
+            "--hash-rate and with more threads, or create a network with a lower --hash-rate. ",
+            hashes);
+    }
+    if (rules.schedule != TargetSchedule::realtime) return {};
+    constexpr double rise_by_miners_max = 1e10;
+    if (hashes < rise_by_miners_max * hashes_for(rules.first_target()))
+        return "If a fast miner has left, wait: the difficulty is falling. ";
+    return "Blocks with false times have raised the difficulty, and it may never fall again: "
+           "create a new network, and carry the balances over with --owner. ";
+}
+
+std::string advice_on_old_tip(std::int64_t age, const Participant& participant,
+                              const Archive& archive) {
+    return fmt::format(
+        "the newest block is {} old, so payments wait. {}{}", span_text(age),
+        advice_on_difficulty(archive.context_of(participant.chain().tip()), archive.parameters()),
+        participant.is_mining() ? "This node mines"
+        : archive.parameters().schedule == TargetSchedule::bounded
+            ? "If nobody mines with a right clock, start a node with --mine 1"
+            : "If nobody mines with a right clock, start a node with --mine 1, and with the "
+              "--hash-rate that 'bezant network show' names");
+}
+
+std::string advice_without_peers(NodeRole role, bool is_mined, const Parameters& rules) {
+    if (!is_mined) return "no peer is connected, so blocks of others do not arrive";
+    return fmt::format(
+        "no peer is connected, so blocks of others do not arrive, and {}: the log says why "
+        "connections fail; --connect names a node to dial{}",
+        role == NodeRole::newcomer ? "this new node does not mine yet"
+                                   : "those mined here may be undone",
+        !counts_gaps(rules.schedule) ? ""
+                                     : "; a founder whose node is the only one adds --only-node");
 }
 
 }  // namespace
 
-NodeStatus status_of(const Participant& participant, const Archive& archive, Time now) {
+NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,
+                     NodeRole role) {
     using enum NodeState;
     const Parameters& rules = archive.parameters();
     const BlockTree& blocks = archive.blocks();
@@ -100,15 +135,8 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
         return {clock_differs, advice_on_clocks(participant.clock_difference(), now), true};
     if (first_early_block(blocks, chain.tip(), latest_time(now, rules)))
         return {clock_differs, advice_on_early_blocks(archive, chain.tip(), now), true, true};
-    if (!participant.has_peers()) {
-        return {
-            alone,
-            is_mined
-                ? "no peer is connected, so blocks of others do not arrive, and those mined here "
-                  "may be undone: the log says why connections fail; --connect names a node to dial"
-                : "no peer is connected, so blocks of others do not arrive",
-            is_mined};
-    }
+    if (!participant.has_peers() && role != NodeRole::only_node)
+        return {alone, advice_without_peers(role, is_mined, rules), is_mined};
     if (participant.lacks_blocks()) {
         if (chain.best_header() == chain.tip())
             return {catching_up, "peers have not shown their chains yet: wait"};
@@ -125,7 +153,7 @@ NodeStatus status_of(const Participant& participant, const Archive& archive, Tim
     }
     const std::int64_t age = unix_seconds(now) - blocks[chain.tip()].header.time;
     if (!is_mined || !is_old_tip(age, rules)) return {};
-    return {old_tip, advice_on_old_tip(age, participant.is_mining(), rules), true};
+    return {old_tip, advice_on_old_tip(age, participant, archive), true};
 }
 
 }  // namespace bezant::node

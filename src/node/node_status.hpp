@@ -20,6 +20,13 @@ inline constexpr auto node_state_names = std::to_array<std::string_view>(
     return node_state_names.at(static_cast<std::size_t>(state));
 }
 
+/// What it means for a node to have no peer.
+enum class NodeRole : std::uint8_t {
+    member,     ///< it may lack blocks, but mines
+    newcomer,   ///< it has never had the network's chain, and does not mine
+    only_node,  ///< its operator says that no other node makes blocks, so it lacks none
+};
+
 struct NodeStatus {
     NodeState state = NodeState::up_to_date;
     std::string advice{};  ///< what is wrong and what to do; empty if the node is up to date
@@ -29,7 +36,7 @@ struct NodeStatus {
 };
 
 /// Derives the status. It reads the newest thousand headers, and all that are ahead of the clock.
-[[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive,
-                                   Time now);
+[[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,
+                                   NodeRole role);
 
 }  // namespace bezant::node

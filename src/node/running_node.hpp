@@ -104,7 +104,10 @@ public:
     /// The facts that are in memory. Indices of transactions and coins are valid until the caller
     /// returns to the event loop, handles an event, or brings other facts into memory.
     [[nodiscard]] virtual const Archive& archive() const = 0;
-    [[nodiscard]] NodeStatus status() const { return status_of(participant(), archive(), now()); }
+    [[nodiscard]] virtual NodeRole role() const { return NodeRole::member; }
+    [[nodiscard]] NodeStatus status() const {
+        return status_of(participant(), archive(), now(), role());
+    }
     /// The coins that a block spent, in the order of its inputs. Nothing if the block is not on the
     /// stored best chain.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(BlockIndex block) = 0;

@@ -2,6 +2,7 @@
 #include "system/file_lock.hpp"
 
 #include <fcntl.h>
+#include <fmt/format.h>
 #include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,6 +12,7 @@
 #include <cstring>
 #include <thread>
 #include <utility>
+#include <vector>
 
 #include "system/private_file.hpp"
 
@@ -25,7 +27,33 @@ Error taken_error(const std::filesystem::path& path, const char* by_whom) {
     return environment_error(path.string() + by_whom, "end that program, or choose another file");
 }
 
+/// A process may end meanwhile, so an error only ends the list.
+std::vector<std::filesystem::path> readable_entries(const std::filesystem::path& folder) {
+    std::vector<std::filesystem::path> entries;
+    std::error_code error;
+    for (std::filesystem::directory_iterator each{folder, error}, end; !error && each != end;
+         each.increment(error))
+        entries.push_back(each->path());
+    return entries;
+}
+
 }  // namespace
+
+std::string advice_to_stop_user_of(const std::filesystem::path& path) {
+    std::error_code error;
+    const auto file = std::filesystem::canonical(path, error);
+    if (error) return {};
+    for (const auto& process : readable_entries("/proc")) {
+        const std::string id = process.filename();
+        if (id.find_first_not_of("0123456789") != id.npos || id == std::to_string(getpid()))
+            continue;
+        for (const auto& open : readable_entries(process / "fd")) {
+            if (std::filesystem::read_symlink(open, error) == file)
+                return fmt::format("that is process {0}, and 'kill {0}' stops it safely", id);
+        }
+    }
+    return {};
+}
 
 FileLock::FileLock(int descriptor, std::filesystem::path path)
     : descriptor_(descriptor), path_(std::move(path)) {}
@@ -81,8 +109,11 @@ Result<FileLock> FileLock::to_use(const std::filesystem::path& path) {
     std::filesystem::path beside = resolve_links(path);
     beside += ".lock";
     auto lock = wait_for(beside, O_CREAT);
-    if (!lock && lock.error() == EWOULDBLOCK)
-        return unexpected{taken_error(path, " is in use by another node")};
+    if (!lock && lock.error() == EWOULDBLOCK) {
+        Error error = taken_error(path, " is in use by another node");
+        if (const auto user = advice_to_stop_user_of(beside); !user.empty()) error.advice = user;
+        return unexpected{error};
+    }
     if (!lock) return FileLock{-1, {}};
     lock->removes_file_ = true;
     return *std::move(lock);

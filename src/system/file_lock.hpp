@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <string>
 
 #include "core/base/result.hpp"
 
@@ -36,5 +37,9 @@ private:
     std::filesystem::path path_;
     bool removes_file_ = false;
 };
+
+/// Returns advice that names another process which has this file open, and how to stop it. It is
+/// empty if /proc shows none, as for the processes of other users.
+[[nodiscard]] std::string advice_to_stop_user_of(const std::filesystem::path& path);
 
 }  // namespace bezant::system

@@ -107,9 +107,11 @@ void Node::install() {
 /// The flags of docs/node.md. Two others leave the real process alone, and choose the log's level.
 std::vector<std::string> Node::words_of_member() {
     std::vector<std::string> all{
-        "node",        "--core-files",           "--log",  world_.is_verbose ? "debug" : "info",
-        "--network",   world_.network,           "--data", disk.folder() / "data",
-        "--hash-rate", fmt::to_string(hash_rate)};
+        "node",      "--core-files", "--log",  world_.is_verbose ? "debug" : "info",
+        "--network", world_.network, "--data", disk.folder() / "data"};
+    if (world_.plan.parameters.schedule != TargetSchedule::bounded ||
+        hash_rate > world_.plan.hash_rate)
+        all.insert(all.end(), {"--hash-rate", fmt::to_string(hash_rate)});
     if (plan.wallet) all.insert(all.end(), {"--wallet", disk.folder() / "wallet/my.bzw"});
     is_indexing_ = plan.serves_wallets;
     if (is_indexing_)

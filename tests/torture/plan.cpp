@@ -105,7 +105,7 @@ void find_loose_coins(Plan& plan) {
 }
 
 Parameters create_network(const Plan& plan, std::int64_t interval, std::string_view first_peer,
-                          const std::filesystem::path& file) {
+                          std::string_view schedule, const std::filesystem::path& file) {
     std::vector<std::string> words{"network",
                                    "create",
                                    file,
@@ -113,6 +113,8 @@ Parameters create_network(const Plan& plan, std::int64_t interval, std::string_v
                                    fmt::to_string(interval),
                                    "--hash-rate",
                                    fmt::to_string(plan.hash_rate),
+                                   "--schedule",
+                                   std::string{schedule},
                                    "--port",
                                    fmt::to_string(peer_port),
                                    "--peer",
@@ -184,7 +186,9 @@ Plan draw_term(Random random, const std::filesystem::path& file) {
     plan.hash_rate = 30.0 / static_cast<double>(interval);
     // All are on a LAN, or have public addresses of one campus, or share one.
     const bool is_public = random.chance(1, 2);
-    plan.parameters = create_network(plan, interval, is_public ? "11.1.0.1" : "10.1.0.1", file);
+    const bool is_old_file = random.stream("schedule").chance(1, 4);
+    plan.parameters = create_network(plan, interval, is_public ? "11.1.0.1" : "10.1.0.1",
+                                     is_old_file ? "realtime" : "bounded", file);
     find_loose_coins(plan);
     const bool fills_pools = random.chance(1, 8);
     if (fills_pools)

@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 
 #include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/rules/bounded.hpp"
 #include "tests/torture/bad_peer.hpp"
 #include "tests/torture/shopkeeper.hpp"
 #include "tests/torture/world.hpp"
@@ -29,6 +31,8 @@ public:
                                     &Term::neighbour_is_banned};
         for (auto left = luck().between(2, 4); left > 0; --left) {
             go_home();
+            if (world_.plan.parameters.schedule == TargetSchedule::bounded && luck().chance(1, 2))
+                date_blocks_into_pause();
             meet();
             fill_pools();
             (this->*luck().pick(events))();
@@ -77,6 +81,31 @@ private:
         world_.await_meeting();
     }
 
+    /// A member comes first, and fills the pause with blocks whose times it chooses.
+    void date_blocks_into_pause() {
+        Node& member = guest();
+        if (!member.is_off) return;
+        note(member, Counted::chosen_times, "dates blocks into the pause");
+        member.switch_on();
+        std::int64_t time = integer_of(member.call("getblockchaininfo")["time"]);
+        const std::int64_t gap_max =
+            world_.plan.parameters.block_interval_seconds * std::int64_t{80};
+        const std::string payee = address_of(draw_stranger(), "tbzt");
+        for (auto stretches = luck().between(1, 6); stretches > 0; --stretches) {
+            const std::int64_t gap = draw_size(luck(), 1, gap_max) - 1;
+            for (auto left = luck().between(1, 12); left > 0; --left) {
+                time = std::min(time + gap, unix_seconds(now()));
+                member.call("setmocktime", json::array{time});
+                member.call("generatetoaddress", json::array{1, payee});
+                // The block itself, and those that make up for the time that it counts for
+                backdated_ += std::max<std::int64_t>(
+                    1, std::min(gap, counted_gap_max(world_.plan.parameters)) /
+                           world_.plan.parameters.block_interval_seconds);
+            }
+        }
+        member.call("setmocktime", json::array{0});
+    }
+
     /// After the first meeting the first peer may stay away.
     void meet() {
         std::vector<Node*> members;
@@ -94,7 +123,7 @@ private:
         // Five miners in place of one bring 56 blocks more.
         const std::int64_t extra =
             height_of(miner()) - height_ - (now() - began).microseconds / interval_.microseconds;
-        if (extra > 120)
+        if (extra - std::exchange(backdated_, 0) > 120)
             broken(Promise::pace, fmt::format("{} blocks too many after a pause", extra));
         await_one_chain();
     }
@@ -229,7 +258,8 @@ private:
     World& world_;
     Shopkeeper& keeper_;
     Duration interval_;
-    std::int64_t height_ = 0;  ///< when all last had one chain
+    std::int64_t height_ = 0;     ///< when all last had one chain
+    std::int64_t backdated_ = 0;  ///< blocks that chosen times explain since then
 };
 
 }  // namespace

@@ -100,7 +100,7 @@ step_functional() { install_clients && build release "bezant test_libraries" && 
 step_library() { build release bezant && run_tests release; }
 step_units() { build release all && run_tests release; }
 step_release() { install_clients && build release all && run_tests release; }
-step_statistics() { build check "test_fidelity test_sim" "${with_python[@]}" && run_tests check; }
+step_statistics() { build check "test_fidelity test_rules test_sim" "${with_python[@]}" && run_tests check; }
 step_torture() {
     build release torture && logged build/release/tests/torture/torture --seconds 60 && tail -n 3 "$log" && run_tests release
 }
@@ -176,7 +176,7 @@ step_campaign() {
 }
 step_releases() {
     local commit folder
-    for commit in 402c79f becb13a; do
+    for commit in 402c79f becb13a 28a4b0d; do
         folder=$cache/released/$commit
         if [[ -x $folder/build/bezant ]]; then continue; fi
         mkdir -p "$folder" && git archive "$commit" | tar -x -C "$folder" &&

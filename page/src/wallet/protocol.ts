@@ -22,6 +22,7 @@ export interface Entry {
   /** Seconds since 1970. */
   time: number;
   confirmations: number;
+  weighedConfirmations: number;
   height: number | null;
 }
 

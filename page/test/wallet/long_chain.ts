@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Stands in for a node with a long chain. Its headers are real: they have their work, and follow
-// the schedule `realtime`, exactly on time, so that their target stays the first. No block has a payment of a wallet.
+// the schedule `bounded`, exactly on time, so that their target stays the first. No block has a payment of a wallet.
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,7 +10,6 @@ import { Front, silence, type Conduct } from "./front";
 const interval = 60;
 const headerBytes = 80;
 const medianBlocks = 11;
-const trialBlocks = 6;
 /** Of a checkpoint at the genesis block: hash, work, height, target, period, six numbers of the schedule, one time. */
 const firstCheckpointBytes = 32 + 32 + 3 * 4 + 6 * 8 + 1 + 4;
 
@@ -62,9 +61,9 @@ class LongChain {
   };
 
   private checkpointAt(height: number): Buffer {
-    const schedule = [0, 0, 0, 0, height % trialBlocks, (height % trialBlocks) * interval].map((number) => bytesOf(number, 8));
+    const schedule = Buffer.alloc(6 * 8);
     const times = Array.from({ length: medianBlocks }, (_, back) => bytesOf(this.timeAt(height - back), 4));
-    return Buffer.concat([this.hashAt(height), this.workAt(height), bytesOf(height, 4), this.genesis.target, bytesOf(0, 4), ...schedule, sizeOf(medianBlocks), ...times]);
+    return Buffer.concat([this.hashAt(height), this.workAt(height), bytesOf(height, 4), this.genesis.target, bytesOf(0, 4), schedule, sizeOf(medianBlocks), ...times]);
   }
 
   private headersAfter(height: number, count: number): Buffer {

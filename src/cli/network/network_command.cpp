@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 #include <memory>
 
@@ -16,7 +17,9 @@
 #include "core/base/hex.hpp"
 #include "core/keys/coin_choice.hpp"
 #include "core/ledger/address.hpp"
+#include "core/ledger/mining_work.hpp"
 #include "core/ledger/target.hpp"
+#include "core/rules/bounded.hpp"
 #include "study/report/wrapped_text.hpp"
 #include "system/files.hpp"
 #include "system/private_file.hpp"
@@ -30,7 +33,7 @@ struct FoundingFlags {
     std::string path;
     NetworkFile file;
     double hash_rate = 10'000'000;
-    std::string schedule = "realtime";
+    std::string schedule = "bounded";
     std::string subsidy = "10";
     std::vector<std::string> owners;
     std::vector<std::string> peers;
@@ -59,6 +62,12 @@ void explain_blocks(const Parameters& rules) {
     print_fact("difficulty", fmt::format("doubles when the chain is {} blocks ahead of its "
                                          "schedule, and halves when it is behind",
                                          half_life));
+    if (rules.schedule == TargetSchedule::bounded) {
+        print_fact("floor", fmt::format("no block takes less than 1/{} of the first one's work",
+                                        bounded_easing_max));
+        print_fact("pauses", fmt::format("count as {} s at most", counted_gap_max(rules)));
+        return print_fact("schedule", "bounded, from " + date_of(rules.genesis.header.time));
+    }
     if (rules.schedule == TargetSchedule::realtime) {
         print_fact("pauses", fmt::format("are forgotten; after {} s without a block, the next one "
                                          "gets twice as easy every {} s",
@@ -94,8 +103,8 @@ Result<void> explain_network(const std::string& name) {
     print_fact("network", network->parameters.name);
     print_fact("genesis", to_hex_reversed(network->parameters.genesis_hash.view()));
     explain_blocks(network->parameters);
-    if (network->file && network->file->schedule == TargetSchedule::asert)
-        fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of_asert));
+    if (network->file && !weakness_of(*network->file).empty())
+        fmt::print("{}", report::wrapped({}, "  weakness      ", weakness_of(*network->file)));
     explain_money(network->parameters);
     const std::uint64_t rate = network->file ? network->file->least_fee_rate : 0;
     print_fact("minimum fee",
@@ -177,6 +186,37 @@ Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
     return file;
 }
 
+/// Measures one processor for a few milliseconds. It takes the best try, as the machine may be
+/// busy.
+double hash_rate_of_processor() {
+    constexpr std::uint64_t hashes = 8'192;
+    BlockHeader header;
+    header.target = compact_from_target(Uint256{1});
+    const MiningWork work = mining_work_of(header);
+    double best = 0;
+    for (int tries = 0; tries < 8; ++tries) {
+        const auto began = std::chrono::steady_clock::now();
+        (void)search_nonces(work, 0, hashes);
+        const std::chrono::duration<double> took = std::chrono::steady_clock::now() - began;
+        best = std::max(best, hashes / std::max(took.count(), 1e-9));
+    }
+    return best;
+}
+
+void warn_of_high_floor(double hash_rate) {
+    const double own = hash_rate_of_processor();
+    const double processors = std::ceil(hash_rate / bounded_easing_max / own);
+    if (processors <= 1) return;
+    (void)std::fflush(stdout);
+    fmt::print(stderr, "{}",
+               report::wrapped(
+                   {}, "bezant: warning: ",
+                   fmt::format("even at its lowest difficulty this network needs {:.0f} processors "
+                               "like this one to keep its pace. With fewer, delete the new files, "
+                               "and create it again with --hash-rate {:.0e} or less",
+                               processors, own)));
+}
+
 Result<void> found_network(const FoundingFlags& flags) {
     if (system::is_taken(flags.path) || built_in_parameters(flags.path) ||
         flags.path.ends_with(".bzt")) {
@@ -194,6 +234,7 @@ Result<void> found_network(const FoundingFlags& flags) {
     if (auto written = write_wallets(flags, wallets, *rules); !written) return written;
     if (auto explained = explain_network(flags.path); !explained) return explained;
     fmt::print("\nWhoever has {0} can join: bezant node --network {0}\n", flags.path);
+    if (file->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }
 
@@ -203,16 +244,17 @@ void add_founding_flags(CLI::App& app, FoundingFlags& flags) {
         ->check(allow_name_of("file"));
     app.add_option("--name", flags.file.name, "Name of the network (default: that of the file)")
         ->option_text("NAME");
-    app.add_option("--hash-rate", flags.hash_rate,
-                   "Hashes per second that you expect of all miners together; it sets the first "
-                   "difficulty (default: 10000000, about one processor)")
+    app.add_option(
+           "--hash-rate", flags.hash_rate,
+           "Hashes per second that you expect of all miners together; it sets the first "
+           "difficulty, its floor and each miner's limit (default: 10000000, about one processor)")
         ->option_text("NUMBER")
         ->check(allow_number(0.001, 1e18));
     app.add_option("--schedule", flags.schedule,
-                   "Difficulty rule: realtime, which survives pauses, or asert, which older "
-                   "programs know (default: realtime)")
+                   "Difficulty rule: bounded, or the weaker realtime and asert, which older "
+                   "programs know (default: bounded)")
         ->option_text("RULE")
-        ->check(allow_one_of({"realtime", "asert"}));
+        ->check(allow_one_of({"bounded", "realtime", "asert"}));
     app.add_option("--subsidy", flags.subsidy,
                    "New money in each of the first blocks, in BZT (default: 10)")
         ->option_text("AMOUNT")

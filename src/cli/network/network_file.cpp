@@ -106,7 +106,7 @@ private:
         if (key == "schedule") {
             const auto schedule = schedule_named(node.value_or(std::string{}));
             file_.schedule = schedule.value_or(file_.schedule);
-            return need(schedule.has_value(), R"("realtime" or "asert")");
+            return need(schedule.has_value(), R"("bounded", "realtime" or "asert")");
         }
         if (key != "subsidy") return unknown(key, node);
         const auto subsidy = amount_from_text(amount_text_in(&node));
@@ -150,7 +150,20 @@ private:
 
 }  // namespace
 
+std::string weakness_of(const NetworkFile& file) {
+    if (file.schedule == TargetSchedule::bounded) return {};
+    return fmt::format(
+        "this network's difficulty rule {}. A new file of 'bezant network create' has a safer "
+        "rule, and --owner carries balances over",
+        file.schedule == TargetSchedule::realtime
+            ? "trusts the times of blocks: a member who chooses them can confirm payments without "
+              "work, undo a day of blocks, or stall the network for good"
+            : "needs a miner that never stops: after a pause blocks take almost no work and are "
+              "easily undone, and after a fast miner has left none comes for hours");
+}
+
 std::optional<TargetSchedule> schedule_named(std::string_view name) {
+    if (name == "bounded") return TargetSchedule::bounded;
     if (name == "realtime") return TargetSchedule::realtime;
     if (name == "asert") return TargetSchedule::asert;
     return std::nullopt;
@@ -165,20 +178,20 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
     Parameters rules = built_in_parameters("test").value();
     rules.name = file.name;
     rules.schedule = file.schedule;
-    rules.target_limit = sim::target_of_hashes(1);
+    const CompactTarget first = sim::target_of_hashes(file.hashes_per_block);
+    rules.target_limit = sim::target_limit_of(file.schedule, first);
     rules.block_interval_seconds = static_cast<std::uint32_t>(file.block_seconds);
     rules.half_life_seconds =
         static_cast<std::uint32_t>(file.half_life_blocks * file.block_seconds);
     // With ASERT, a miner whose clock is a half life ahead has half of the difficulty.
     rules.future_seconds_max =
-        file.schedule == TargetSchedule::realtime
+        counts_gaps(file.schedule)
             ? realtime_future_seconds(rules.block_interval_seconds)
             : std::clamp(rules.half_life_seconds, future_seconds_min, rules.future_seconds_max);
     rules.initial_subsidy = file.subsidy;
     rules.halving_interval = static_cast<std::uint32_t>(file.halving_blocks);
     rules.coinbase_maturity = static_cast<std::uint32_t>(file.maturity_blocks);
-    set_genesis(rules, static_cast<std::uint32_t>(file.start),
-                sim::target_of_hashes(file.hashes_per_block), file.owners);
+    set_genesis(rules, static_cast<std::uint32_t>(file.start), first, file.owners);
     const auto wrong = invalid_field(rules);
     if (wrong == "name" || built_in_parameters(file.name)) {
         return unexpected{input_error(
@@ -225,10 +238,11 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
         "# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
         file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start),
         to_text(file.subsidy));
-    if (file.schedule == TargetSchedule::realtime) {
-        text +=
-            "# The difficulty rule. A program that does not know this key is too old: upgrade it\n"
-            "schedule = \"realtime\"\n";
+    if (file.schedule != TargetSchedule::asert) {
+        text += fmt::format(
+            "# The difficulty rule. A program that does not know it is too old: upgrade it\n"
+            "schedule = \"{}\"\n",
+            file.schedule == TargetSchedule::bounded ? "bounded" : "realtime");
     }
     for (const NetworkNumber& number : network_numbers)
         text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);

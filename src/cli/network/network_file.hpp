@@ -59,13 +59,10 @@ inline constexpr std::array<NetworkNumber, 7> network_numbers{{
      "Least fee for each byte that nodes relay, in units of 0.00000001 BZT"},
 }};
 
-/// What `network show` and a node's log say of a network file with the schedule `asert`.
-inline constexpr std::string_view weakness_of_asert =
-    "this network's difficulty rule needs a miner that never stops: after a pause blocks take "
-    "almost no work and are easily undone, and after a fast miner has left none comes for hours. "
-    "A new file of 'bezant network create' has a rule for small networks";
+/// What `network show` and a node's log say of a file with an older schedule; otherwise empty.
+[[nodiscard]] std::string weakness_of(const NetworkFile& file);
 
-/// Reads "realtime" or "asert".
+/// Reads "bounded", "realtime" or "asert".
 [[nodiscard]] std::optional<TargetSchedule> schedule_named(std::string_view name);
 
 /// Returns the rules, or what is wrong with the name or the money.

@@ -204,6 +204,8 @@ Result<ServerOptions> server_options(const NodeFlags& flags, const ChosenNetwork
 
 ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
+    // A closed pipe would end the node, and a terminal may stop a background job that writes.
+    for (const int signal : {SIGPIPE, SIGTTOU}) (void)std::signal(signal, SIG_IGN);
     const auto network = apply_settings(app, flags);
     if (!network) return print_failure(network.error());
     auto options = node_options(flags, *network);
@@ -225,8 +227,8 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
     remember_network(options->folder, flags.network);
-    if (network->file && network->file->schedule == TargetSchedule::asert)
-        (*log)->of(node::LogCategory::chain).warn(weakness_of_asert);
+    if (network->file && !weakness_of(*network->file).empty())
+        (*log)->of(node::LogCategory::chain).warn(weakness_of(*network->file));
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || servers->stratum.has_value();

@@ -64,8 +64,7 @@ Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
 
 /// Whether the difficulty follows the miners, as it must where anyone may join.
 bool is_for_many_machines(const Parameters& parameters) {
-    return parameters.schedule == TargetSchedule::asert ||
-           parameters.schedule == TargetSchedule::realtime;
+    return parameters.schedule == TargetSchedule::asert || counts_gaps(parameters.schedule);
 }
 
 /// Where a node listens by default.
@@ -91,11 +90,26 @@ void follow_file(const NetworkFile& file, NodeOptions& options) {
     options.participant.mempool.dust_limit = keys::dust_limit(file.least_fee_rate);
 }
 
+Result<void> add_role(const NodeFlags& flags, const ChosenNetwork& network, NodeOptions& options) {
+    if (flags.only_node && !network.file && is_for_many_machines(options.parameters)) {
+        return unexpected{
+            usage_error("--only-node: anyone may mine on the network " + options.parameters.name,
+                        "leave the flag out, or create a network of your own")};
+    }
+    if (options.parameters.schedule == TargetSchedule::bounded && !options.dial.empty())
+        options.role = node::NodeRole::newcomer;
+    if (flags.only_node) options.role = node::NodeRole::only_node;
+    return {};
+}
+
 /// The maximum hash rate, or nothing for no maximum. On a network with a fixed target a processor
 /// would find blocks all the time, so by default it is limited to one block per block interval.
+/// A small network has the same limit, so that no member outworks the others by accident.
 std::optional<double> hash_rate(const NodeFlags& flags, const Parameters& parameters) {
     if (flags.hash_rate > 0) return flags.hash_rate;
-    if (parameters.schedule != TargetSchedule::fixed) return std::nullopt;
+    if (parameters.schedule != TargetSchedule::fixed &&
+        parameters.schedule != TargetSchedule::bounded)
+        return std::nullopt;
     const auto target = target_from_compact(parameters.first_target());
     return work_of_target(*target).to_double() / parameters.block_interval_seconds;
 }
@@ -179,6 +193,9 @@ void add_connection_flags(CLI::App& app, NodeFlags& flags) {
            "on local and classroom for this machine, otherwise for all)")
         ->allow_extra_args(false);
     app.add_flag("--no-listen", flags.no_listen, "Accept no connections")->group(group);
+    app.add_flag("--only-node", flags.only_node,
+                 "No other node of this network mines, so this one is up to date without peers")
+        ->group(group);
     option("--connect", flags.connect, "HOST",
            "Connect to this name or address, and again whenever the connection is lost; may be "
            "repeated "
@@ -213,8 +230,9 @@ void add_mining_flags(CLI::App& app, NodeFlags& flags) {
     option("--mine", flags.mining_threads, "THREADS", "Mine with this many threads (default: 0)")
         ->check(allow_whole_number(0, 1'024));
     option("--hash-rate", flags.hash_rate, "NUMBER",
-           "Maximum hashes per second of all mining threads together (default: on local and "
-           "classroom enough for one block in each block interval, otherwise no maximum)")
+           "Maximum hashes per second of all mining threads together (default: on local, "
+           "classroom and networks with the schedule bounded, enough for one block of the first "
+           "difficulty in each block interval; otherwise no maximum)")
         ->check(allow_number(0.001, 1e15));
     option("--payout", flags.payout, "ADDRESS",
            "Address that receives the rewards of mining (default: the wallet, or without one the "
@@ -310,11 +328,14 @@ Result<NodeOptions> node_options(const NodeFlags& flags, const ChosenNetwork& ne
     options.participant.mempool.bytes_max = flags.pool_megabytes * 1'000'000;
     options.ban_length = seconds(flags.ban_seconds);
     options.hashes_per_second = hash_rate(flags, options.parameters);
+    options.hurries_when_overdue =
+        flags.hash_rate == 0 && options.parameters.schedule == TargetSchedule::bounded;
     options.mining_threads = flags.mining_threads;
     options.index = flags.index;
     if (!flags.record_file.empty()) options.record = flags.record_file;
     if (auto added = add_addresses(flags, network, options); !added)
         return unexpected{added.error()};
+    if (auto added = add_role(flags, network, options); !added) return unexpected{added.error()};
     if (auto added = add_payout(flags, options); !added) return unexpected{added.error()};
     if (!flags.allowed_peers.empty() || flags.empty_lists.contains("allow-peer")) {
         const auto allowed = keys(flags.allowed_peers);

@@ -23,6 +23,7 @@ struct NodeFlags {
     std::string folder;
     std::vector<std::string> listen;
     bool no_listen = false;
+    bool only_node = false;
     std::vector<std::string> connect;
     std::vector<std::string> allowed_peers;
     std::string advertise;

@@ -14,6 +14,7 @@
 #include "cli/view/flag_address.hpp"
 #include "core/light/link.hpp"
 #include "system/http/listen.hpp"
+#include "system/nonblocking_output.hpp"
 
 namespace bezant::cli {
 
@@ -70,8 +71,7 @@ void print_wallet_invitation(const std::vector<std::string>& links, bool has_pag
     }
     for (std::size_t i = 1; i < links.size(); ++i)
         text += fmt::format("On another network of this machine: {}\n", links[i]);
-    (void)std::fputs(text.c_str(), stdout);
-    (void)std::fflush(stdout);
+    system::NonblockingOutput{stdout}.write(text);
 }
 
 }  // namespace

@@ -146,8 +146,10 @@ Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path&
     const std::filesystem::path inner = path / "store";
     const bool is_data_folder = store::is_database(inner.string());
     const std::string folder = is_data_folder ? inner : path;
-    const auto ledger = store::StoredLedger::open_to_read(
-        folder, {.advice_if_in_use = advice_for_running_node(is_data_folder ? path : path / "..")});
+    const auto advice = [data = is_data_folder ? path : path / ".."] {
+        return advice_for_running_node(data);
+    };
+    const auto ledger = store::StoredLedger::open_to_read(folder, {.advice_if_in_use = advice});
     if (!ledger) return unexpected{print_failure(ledger.error())};
     const store::Database& database = (*ledger)->database();
     if (const auto read = database.read_all(); !read)

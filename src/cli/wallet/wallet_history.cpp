@@ -66,7 +66,14 @@ std::string state_text(const json::value& item) {
     if (status == "lost") return "LOST: it cannot be confirmed on this chain";
     if (status == "abandoned") return "given up";
     const auto count = count_in(item, "confirmations");
-    return fmt::format("{} confirmation{}", count, count == 1 ? "" : "s");
+    // An older node does not weigh them.
+    const auto weighed = item.as_object().contains("weighed_confirmations")
+                             ? count_in(item, "weighed_confirmations")
+                             : count;
+    return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
+                       weighed < count && weighed < safe_confirmations
+                           ? fmt::format(" with the work of {}", weighed)
+                           : "");
 }
 
 Amount amount_or_zero(const json::value& item, std::string_view name) {

@@ -50,7 +50,7 @@ std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
     Height since = failed.seen_height;
     for (const PaymentFacts* spender : books.graph().spenders(coin))
         if (const Sighting* const block = books.on_chain(spender)) since = block->height;
-    return books.next_height().value - std::min(since, books.next_height()).value;
+    return books.weighed(books.next_height().value - std::min(since, books.next_height()).value);
 }
 
 }  // namespace

@@ -10,13 +10,11 @@ struct Exclusion {
     /// A free coin that does so: one that the old payment or a failed ancestor spends, or one that
     /// descends from a rival of theirs.
     std::optional<keys::SpentCoin> coin;
-    /// For how many blocks the present chain has excluded the old payment; 0 if it does not.
+    /// The weighed confirmations of what excludes the old payment; 0 if the chain does not.
     std::uint32_t depth = 0;
 };
 
-/// From this depth on, a wallet that is up to date may do without a coin.
-inline constexpr std::uint32_t safe_confirmations = 6;
-/// From this depth on, no coin is needed.
+/// From this depth on no coin is needed, even by a wallet that is not up to date.
 inline constexpr std::uint32_t final_confirmations = 100;
 
 [[nodiscard]] Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books);

@@ -28,6 +28,11 @@ public:
     /// Returns whether a coin, of any owner, is unspent at the tip.
     [[nodiscard]] virtual bool has_coin(const OutPoint& coin) const = 0;
 
+    /// Returns the work of so many blocks up to the tip, in hashes, or a lower bound of it.
+    [[nodiscard]] virtual double work_of_newest(std::uint32_t blocks) const = 0;
+    /// Returns the usual work of a block at the tip (core/books/usual_work.hpp).
+    [[nodiscard]] virtual double usual_work() const = 0;
+
     /// Returns whether the mempool holds a payment.
     [[nodiscard]] virtual bool holds(const TransactionId& payment) const = 0;
     /// Returns whether the mempool holds these payments, and its limits allow a child of them all.

@@ -15,6 +15,14 @@
 
 namespace bezant {
 
+/// From so many weighed confirmations on, a wallet that is up to date relies on a block.
+inline constexpr std::uint32_t safe_confirmations = 6;
+
+/// What the owner reads while WalletBooks::has_cheap_confirmations.
+inline constexpr std::string_view cheap_confirmations_warning =
+    "a payment to you is confirmed by blocks that took much less work than usual, so it is easy "
+    "to take back; wait for more blocks before you deliver";
+
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {
     Amount spendable;         ///< confirmed, mature, and not spent by a waiting payment
@@ -72,6 +80,13 @@ public:
     /// Returns all that an owner received in payments with at least so many confirmations.
     [[nodiscard]] Amount received_by(const PublicKeyHash& owner, std::uint32_t confirmations,
                                      bool with_immature) const;
+    /// Returns for how many confirmations so many of the newest blocks count, by their work.
+    [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
+    /// Returns the fewest confirmations that weigh so much; more than any payment has if none do.
+    [[nodiscard]] std::uint32_t confirmations_to_weigh(std::uint32_t weight) const;
+    /// Returns whether a payment of others weighs less than its confirmations, and than
+    /// `safe_confirmations`.
+    [[nodiscard]] bool has_cheap_confirmations() const;
     [[nodiscard]] PaymentStatus status_of(Payment payment) const;
     /// Returns the state of a payment, or nothing if it is null or does not concern the wallet.
     [[nodiscard]] std::optional<HistoryItem> item_of(Payment payment) const;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include <ranges>
+#include "core/books/usual_work.hpp"
 #include "core/books/wallet_books.hpp"
 
 namespace bezant {
@@ -43,6 +44,28 @@ Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confir
     for (const UnspentCoin& coin : waiting_coins())
         if (coin.output.owner == owner) sum += coin.output.amount.value;
     return keys::at_most_largest(sum);
+}
+
+std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
+    return weighed_confirmations(confirmations, ledger_.work_of_newest(confirmations),
+                                 ledger_.usual_work());
+}
+
+std::uint32_t WalletBooks::confirmations_to_weigh(std::uint32_t weight) const {
+    const auto counts = std::views::iota(weight, std::max(weight, next_height().value + 1));
+    const auto first = std::ranges::partition_point(
+        counts, [&](std::uint32_t count) { return weighed(count) < weight; });
+    return weight + static_cast<std::uint32_t>(first - counts.begin());
+}
+
+bool WalletBooks::has_cheap_confirmations() const {
+    const std::uint32_t end = next_height().value + 1;
+    const Height first{end - std::min(end, confirmations_to_weigh(safe_confirmations))};
+    return std::ranges::any_of(graph_.seen(first, next_height()), [&](const auto& seen) {
+        const std::uint32_t confirmations = next_height().value - seen.height.value;
+        return seen.position > 0 && weighed(confirmations) < confirmations && is_in_history(seen) &&
+               meaning_of(*seen.payment, graph_, keyring_).kind == PaymentKind::others;
+    });
 }
 
 /// Visits the outputs of the confirmed payments that have fewer confirmations than these.
@@ -109,6 +132,7 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.block = *block;
         item.time = block->time;
         item.confirmations = next_height().value - block->height.value;
+        item.weighed_confirmations = weighed(item.confirmations);
     } else {
         item.rivals = verdict_of(payment)->rivals;
         item.is_impossible = verdict_of(payment)->is_impossible;

@@ -50,6 +50,7 @@ struct HistoryItem {
     /// In seconds since 1970: the time of its block or, without one, when it was first seen.
     std::int64_t time = 0;
     std::uint32_t confirmations = 0;
+    std::uint32_t weighed_confirmations = 0;  ///< fewer if their blocks were cheap
     std::optional<Sighting> block{};
     /// Transactions that spend the coins of this payment or of a lost ancestor, and coinbases of
     /// stale blocks that it depends on.

@@ -23,7 +23,7 @@ ParentContext HeaderValidator::context_of(BlockIndex parent) const {
 
 // A parent has a lower index than its children.
 RealtimeState HeaderValidator::realtime_after(BlockIndex block) const {
-    if (parameters_.schedule != TargetSchedule::realtime) return {};
+    if (!counts_gaps(parameters_.schedule)) return {};
     while (realtime_.size() <= block.value) {
         const BlockNode& node = blocks_[BlockIndex{static_cast<std::uint32_t>(realtime_.size())}];
         const std::int64_t gap = std::int64_t{node.header.time} - blocks_[node.parent].header.time;

@@ -35,7 +35,7 @@ void RecentHeaders::add(const BlockHeader& header, const Parameters& parameters)
     if (parameters.schedule == TargetSchedule::retarget &&
         period_start(height_, parameters) == height_)
         period_time_ = header.time;
-    if (parameters.schedule == TargetSchedule::realtime)
+    if (counts_gaps(parameters.schedule))
         realtime_ = state_after(realtime_, std::int64_t{header.time} - times_.front(), parameters);
     if (times_.size() == times_.capacity()) times_.pop_back();
     times_.insert(times_.begin(), header.time);

@@ -14,13 +14,16 @@ void begin_file(Encoder& out, const FileMagic& magic, std::uint32_t version) {
 
 void end_file(Encoder& out, const Bytes& bytes) { out.raw(sha256(bytes).view()); }
 
-void read_beginning(Decoder& in, ByteView file, const FileMagic& magic, std::uint32_t version) {
+std::uint32_t read_beginning(Decoder& in, ByteView file, const FileMagic& magic,
+                             std::uint32_t latest) {
     const std::size_t count = std::min(file.size(), magic.size());
     if (!std::ranges::equal(file.first(count), ByteView{magic}.first(count))) {
         in.fail(DecodeReason::bad_magic, "magic");
     }
     (void)in.raw(magic.size(), "magic");
-    if (in.u32("format version") != version) in.fail(DecodeReason::bad_version, "format version");
+    const std::uint32_t version = in.u32("format version");
+    if (version == 0 || version > latest) in.fail(DecodeReason::bad_version, "format version");
+    return version;
 }
 
 Result<void, DecodeError> read_end(Decoder& in, ByteView file) {

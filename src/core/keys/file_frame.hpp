@@ -18,9 +18,10 @@ void begin_file(Encoder& out, const FileMagic& magic, std::uint32_t version);
 /// Appends the checksum. `bytes` must be everything that `out` has written.
 void end_file(Encoder& out, const Bytes& bytes);
 
-/// Reads magic and version. An incomplete magic counts as a truncated file, anything else as
-/// another kind of file.
-void read_beginning(Decoder& in, ByteView file, const FileMagic& magic, std::uint32_t version);
+/// Reads the magic, and returns the version, which must be from 1 to `latest`. An incomplete magic
+/// counts as a truncated file, anything else as another kind of file.
+std::uint32_t read_beginning(Decoder& in, ByteView file, const FileMagic& magic,
+                             std::uint32_t latest);
 
 /// Reads the checksum and checks that the file ends there.
 [[nodiscard]] Result<void, DecodeError> read_end(Decoder& in, ByteView file);

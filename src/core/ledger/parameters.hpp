@@ -19,8 +19,14 @@ enum class TargetSchedule : std::uint8_t {
     fixed,     ///< always that of the genesis block
     asert,     ///< aserti3-2d, anchored at the genesis block
     retarget,  ///< Bitcoin's: it changes after each period of blocks, by the time that they took
-    realtime,  ///< for small networks: it forgets pauses, and eases while no block comes
+    realtime,  ///< it eases while no block comes; chosen times defeat it
+    bounded,   ///< for small networks: ASERT with a floor, in which a pause counts little
 };
+
+/// Whether the schedule adds up the gaps between blocks, whose times therefore never decrease.
+[[nodiscard]] constexpr bool counts_gaps(TargetSchedule schedule) {
+    return schedule == TargetSchedule::realtime || schedule == TargetSchedule::bounded;
+}
 
 /// Whether the hash of a block must prove its work.
 enum class ProofOfWork : std::uint8_t {

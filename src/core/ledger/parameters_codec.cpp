@@ -37,7 +37,7 @@ constexpr std::array<FieldCheck, 10> field_checks{{
     {"name", [](const Parameters& p) { return is_word(p.name, network_name_bytes_max, "-_"); }},
     {"address prefix",
      [](const Parameters& p) { return is_word(p.address_prefix, address_prefix_bytes_max); }},
-    {"schedule", [](const Parameters& p) { return p.schedule <= TargetSchedule::realtime; }},
+    {"schedule", [](const Parameters& p) { return p.schedule <= TargetSchedule::bounded; }},
     {"target limit",
      [](const Parameters& p) { return target_from_compact(p.target_limit).has_value(); }},
     {"block interval", [](const Parameters& p) { return p.block_interval_seconds > 0; }},

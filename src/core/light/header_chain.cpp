@@ -2,7 +2,10 @@
 #include "core/light/header_chain.hpp"
 
 #include <algorithm>
+#include <bit>
+#include <numeric>
 
+#include "core/books/usual_work.hpp"
 #include "core/light/list_codec.hpp"
 
 namespace bezant::light {
@@ -12,6 +15,13 @@ namespace {
 Height checkpoint_after(const Checkpoint& checkpoint) {
     constexpr std::uint32_t interval = HeaderChain::checkpoint_interval;
     return Height{(checkpoint.height().value / interval + 1) * interval};
+}
+
+double read_hashes(Decoder& in) {
+    const auto hashes = std::bit_cast<double>(in.u64("hashes"));
+    if (hashes >= 0 && hashes <= 0x1p200) return hashes;
+    in.fail(DecodeReason::bad_value, "hashes");
+    return 0;
 }
 
 }  // namespace
@@ -24,6 +34,37 @@ HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Check
       older_{{Height{0}, parameters.genesis_hash}},
       newest_{tip_.hash} {
     if (start_ > Height{0}) checkpoints_.push_back(tip_);
+    estimate_weights();
+}
+
+/// Assumes that all blocks between two checkpoints took the same work.
+void HeaderChain::estimate_weights() {
+    usual_work_ = {checkpoints_.front().work.to_double()};
+    newest_work_.clear();
+    for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
+        const Checkpoint& first = checkpoints_[i];
+        const Checkpoint& last = i + 1 < checkpoints_.size() ? checkpoints_[i + 1] : tip_;
+        const std::uint32_t blocks = last.height().value - first.height().value;
+        const double work = (last.work - std::min(first.work, last.work)).to_double();
+        usual_work_.push_back(usual_work_after(usual_work(), work, blocks));
+        if (blocks == 0 || last.height() <= start_) continue;
+        newest_work_.insert(newest_work_.begin(), blocks, work / blocks);
+        newest_work_.resize(std::min<std::size_t>(newest_work_.size(), checkpoint_interval));
+    }
+}
+
+double HeaderChain::work_from(Height height) const {
+    if (height == Height{0}) return tip_.work.to_double();
+    if (height > tip_.height()) return 0;
+    const Height before{height.value - 1};
+    const auto known = std::ranges::lower_bound(checkpoints_, before, {}, &Checkpoint::height);
+    if (known != checkpoints_.end() &&
+        tip_.height().value - known->height().value >= newest_work_.size())
+        return (tip_.work - std::min(known->work, tip_.work)).to_double();
+    const auto count =
+        std::min<std::size_t>(tip_.height().value - before.value, newest_work_.size());
+    return std::accumulate(newest_work_.begin(),
+                           newest_work_.begin() + static_cast<std::ptrdiff_t>(count), 0.0);
 }
 
 Result<void, Rejection> HeaderChain::add(const BlockHeader& header, Time now,
@@ -39,10 +80,17 @@ Result<void, Rejection> HeaderChain::add(const BlockHeader& header, Time now,
                             std::int64_t{header.time} - parent.time >= overdue_gap(parameters);
     if (!is_overdue || header.target == next_target(parent, parameters)) firm_ = height;
     tip_.hash = block_hash(header);
-    tip_.work = tip_.work + work_of_target(target_from_compact(header.target).value());
+    const Uint256 work = claimed_work(header);
+    tip_.work = tip_.work + work;
+    usual_work_.back() = usual_work_after(usual_work(), work.to_double());
+    newest_work_.push_front(work.to_double());
+    if (newest_work_.size() > checkpoint_interval) newest_work_.pop_back();
     tip_.recent.add(header, parameters);
     newest_.push_back(tip_.hash);
-    if (height.value % checkpoint_interval == 0) checkpoints_.push_back(tip_);
+    if (height.value % checkpoint_interval == 0) {
+        checkpoints_.push_back(tip_);
+        usual_work_.push_back(usual_work());
+    }
     return {};
 }
 
@@ -99,6 +147,10 @@ HeaderChain HeaderChain::cut_at(Height height) const {
     } else {
         cut.newest_ = {cut.tip_.hash};
     }
+    cut.usual_work_.resize(cut.checkpoints_.size());
+    cut.usual_work_.push_back(cut.usual_work());
+    for (std::size_t left = std::min(gone, newest_work_.size()); left > 0; --left)
+        cut.newest_work_.pop_front();
     return cut;
 }
 
@@ -142,7 +194,20 @@ HeaderChain HeaderChain::decode(Decoder& in, const Parameters& parameters) {
         if (block.height > chain.tip_.height()) in.fail(DecodeReason::bad_value, "height");
         chain.older_.emplace(block.height, block.hash);
     }
+    if (!in.error()) chain.estimate_weights();
     return chain;
+}
+
+void HeaderChain::encode_weights(Encoder& out) const {
+    for (const double work : usual_work_) out.u64(std::bit_cast<std::uint64_t>(work));
+    out.size(newest_work_.size());
+    for (const double work : newest_work_) out.u64(std::bit_cast<std::uint64_t>(work));
+}
+
+void HeaderChain::decode_weights(Decoder& in) {
+    for (double& work : usual_work_) work = read_hashes(in);
+    const auto newest = read_list(in, "newest count", checkpoint_interval, read_hashes);
+    newest_work_.assign(newest.begin(), newest.end());
 }
 
 }  // namespace bezant::light

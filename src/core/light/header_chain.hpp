@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <deque>
 #include <map>
 #include <optional>
 #include <set>
@@ -28,6 +29,11 @@ public:
     /// The height of the last block that has the usual work. With the schedule `realtime` an
     /// overdue block may cost nearly nothing, so it proves nothing until a usual one follows.
     [[nodiscard]] Height firm_height() const { return firm_; }
+    /// The usual work of a block at the tip (core/books/usual_work.hpp).
+    [[nodiscard]] double usual_work() const { return usual_work_.back(); }
+    /// Returns the work of the blocks from this height on. It may leave out those before the next
+    /// checkpoint, unless they are among the newest thousand.
+    [[nodiscard]] double work_from(Height height) const;
 
     /// Checks a child of the tip by all rules of headers, and makes it the tip.
     [[nodiscard]] Result<void, Rejection> add(const BlockHeader& header, Time now,
@@ -54,14 +60,22 @@ public:
     /// Writes the chain with the hashes of these heights, as far as it has them.
     void encode(Encoder& out, const std::set<Height>& kept) const;
     [[nodiscard]] static HeaderChain decode(Decoder& in, const Parameters& parameters);
+    /// Writes and reads the usual work, and that of the newest blocks. `decode` only estimates
+    /// them.
+    void encode_weights(Encoder& out) const;
+    void decode_weights(Decoder& in);
 
 private:
+    void estimate_weights();
+
     std::vector<Checkpoint> checkpoints_;  ///< by height, genesis first
     Checkpoint tip_;
     Height start_;
     Height firm_;
     std::map<Height, BlockHash> older_;
-    std::vector<BlockHash> newest_;  ///< of the blocks up to the tip; never empty
+    std::vector<BlockHash> newest_;   ///< of the blocks up to the tip; never empty
+    std::vector<double> usual_work_;  ///< at each checkpoint, and then at the tip
+    std::deque<double> newest_work_;  ///< of each block from the tip down
 };
 
 }  // namespace bezant::light

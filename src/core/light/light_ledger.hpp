@@ -42,6 +42,10 @@ public:
         return memory_.chain.has({height, block});
     }
     [[nodiscard]] bool has_coin(const OutPoint& coin) const override;
+    [[nodiscard]] double work_of_newest(std::uint32_t blocks) const override {
+        return memory_.chain.work_from(Height{next(height_).value - blocks});
+    }
+    [[nodiscard]] double usual_work() const override { return memory_.chain.usual_work(); }
     [[nodiscard]] bool holds(const TransactionId& payment) const override {
         return held_.contains(payment);
     }

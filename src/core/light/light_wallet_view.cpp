@@ -82,7 +82,7 @@ WalletState LightWallet::state(Time now) const {
     if (is_scanning) return WalletState::scanning;
     const auto doubts = own_problems(now);
     const bool has_doubt = std::ranges::any_of(
-        doubts, [](const Problem& each) { return each.kind != ProblemKind::expired; });
+        doubts, [](const Problem& each) { return each.kind <= ProblemKind::lacks_keys; });
     for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
         if (is_level(sessions_[i], now) && !sessions_[i].problem &&
             !omission_of(memory_.servers[i]))
@@ -172,6 +172,7 @@ std::vector<Problem> LightWallet::own_problems(Time now) const {
         ProblemKind::old_tip, age_text(age));
     add(chain().firm_height() < tip.height(), ProblemKind::cheap_blocks);
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
+    add(books().has_cheap_confirmations(), ProblemKind::cheap_confirmations);
     add(std::ranges::any_of(books().waiting(),
                             [&](const PaymentFacts* payment) {
                                 return payment->sightings.empty() && !is_delivered(payment->id) &&

@@ -118,13 +118,14 @@ void encode(Encoder& out, const Memory& memory) {
                     each.receipt.fee.value);
     write_notes(body, memory.payment_notes);
     write_notes(body, memory.address_notes);
+    memory.chain.encode_weights(body);
     keys::end_file(body, bytes);
     out.raw(bytes);
 }
 
 Result<Memory, DecodeError> memory_from_bytes(ByteView bytes) {
     Decoder in{bytes};
-    keys::read_beginning(in, bytes, memory_magic, memory_version);
+    const std::uint32_t version = keys::read_beginning(in, bytes, memory_magic, memory_version);
     const Parameters parameters = decode_parameters(in);
     if (const auto error = in.error()) return unexpected{*error};
     const auto first_owner = in.fixed<PublicKeyHash>("first owner");
@@ -145,6 +146,7 @@ Result<Memory, DecodeError> memory_from_bytes(ByteView bytes) {
     memory.orders = read_list(in, "order count", SIZE_MAX, read_order);
     read_notes(in, memory.payment_notes);
     read_notes(in, memory.address_notes);
+    if (version > 1) memory.chain.decode_weights(in);
     if (const auto end = keys::read_end(in, bytes); !end) return unexpected{end.error()};
     return memory;
 }

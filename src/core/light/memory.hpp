@@ -15,7 +15,7 @@ namespace bezant::light {
 
 /// The first eight bytes of the file, built like those of a ledger file.
 inline constexpr std::array<Byte, 8> memory_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
-inline constexpr std::uint32_t memory_version = 1;
+inline constexpr std::uint32_t memory_version = 2;
 
 inline constexpr std::size_t servers_max = 8;
 

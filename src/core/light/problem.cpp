@@ -3,6 +3,8 @@
 
 #include <array>
 
+#include "core/books/wallet_books.hpp"
+
 namespace bezant::light {
 
 namespace {
@@ -57,6 +59,7 @@ constexpr auto wordings = std::to_array<Wording>({
      "only after the next usual block"},
     {"lacks_keys",
      "the wallet has used up its keys and may miss payments; unlock it with its password"},
+    {"cheap_confirmations", cheap_confirmations_warning},
     {"expired",
      "a payment has waited for two weeks, and is no longer offered; give it up, and pay "
      "the same amount to the same address again"},

@@ -37,6 +37,8 @@ enum class ProblemKind : std::uint8_t {
     old_tip,
     cheap_blocks,
     lacks_keys,
+    // Of single payments; the wallet can be up to date.
+    cheap_confirmations,
     expired,
 };
 

@@ -15,6 +15,7 @@
 #include "core/participant/addresses/address_exchange.hpp"
 #include "core/participant/blocks/block_requests.hpp"
 #include "core/participant/blocks/compact_senders.hpp"
+#include "core/participant/blocks/fork_limit.hpp"
 #include "core/participant/blocks/miner.hpp"
 #include "core/participant/limits.hpp"
 #include "core/participant/participant.hpp"
@@ -89,6 +90,7 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
                                 ///< (core/participant/peers/clock_comparison.hpp)
 
     std::optional<PeerId> header_lead;  ///< the only peer asked for headers while we are far behind
+    ForkLimit fork_limit;
     BlockRequests block_requests;
     CompactSenders compact_senders;
 

@@ -63,6 +63,8 @@ CompactTarget next_target(const ParentContext& parent, const Parameters& paramet
     if (parameters.schedule == TargetSchedule::retarget) return retargeted(parent, parameters);
     if (parameters.schedule == TargetSchedule::realtime)
         return realtime_target(parent.realtime, 0, parameters);
+    if (parameters.schedule == TargetSchedule::bounded)
+        return realtime_target({.lag = parent.realtime.lag}, 0, parameters);
     const AsertRule rule{.anchor = parameters.first_target(),
                          .limit = parameters.target_limit,
                          .ideal_seconds = parameters.block_interval_seconds,
@@ -81,7 +83,7 @@ CompactTarget easiest_target(const ParentContext& parent, std::uint32_t time,
 }
 
 std::int64_t earliest_time(const ParentContext& parent, const Parameters& parameters) {
-    if (parameters.schedule == TargetSchedule::realtime) return parent.time;
+    if (counts_gaps(parameters.schedule)) return parent.time;
     return std::int64_t{parent.median_time_past} + 1;
 }
 

@@ -21,7 +21,7 @@ struct ParentContext {
     CompactTarget target{};  ///< of the parent
     /// The time of the ancestor at the height `period_start`; only the schedule `retarget` has it.
     std::uint32_t period_time = 0;
-    RealtimeState realtime{};  ///< only the schedule `realtime` has it
+    RealtimeState realtime{};  ///< only a schedule that counts gaps has it
 };
 
 /// The height of the first block of the period in which a block of this height lies, with the

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "core/rules/asert.hpp"
+#include "core/rules/bounded.hpp"
 
 namespace bezant {
 namespace {
@@ -76,6 +77,8 @@ std::int64_t overdue_gap(const Parameters& parameters) {
 }
 
 RealtimeState state_after(RealtimeState state, std::int64_t gap, const Parameters& parameters) {
+    if (parameters.schedule == TargetSchedule::bounded)
+        return {.lag = bounded_lag_after(state.lag, gap, parameters)};
     const std::int64_t interval = parameters.block_interval_seconds;
     if (doublings_at(gap, parameters) > pause_doublings) return state;
     if (gap > slow_intervals * interval) {
@@ -98,7 +101,7 @@ CompactTarget realtime_target(const RealtimeState& state, std::int64_t gap,
 }
 
 Duration template_age_max(Duration usual, const Parameters& parameters) {
-    if (parameters.schedule != TargetSchedule::realtime) return usual;
+    if (!counts_gaps(parameters.schedule)) return usual;
     return std::min(usual, seconds(parameters.block_interval_seconds));
 }
 

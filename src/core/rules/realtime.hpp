@@ -10,7 +10,8 @@ namespace bezant {
 
 // The schedule `realtime`: ASERT that leaves pauses out, with a target that eases while a block is
 // overdue. docs/rules.md specifies it, and docs/design/consensus.md has the reasons. A block's gap
-// is the number of seconds from its parent's time to its own.
+// is the number of seconds from its parent's time to its own. The schedule `bounded` shares the
+// state, of which it uses only the lag, and the defaults.
 
 /// What the schedule remembers of a chain. It follows from the gaps alone.
 struct RealtimeState {
@@ -43,8 +44,8 @@ inline constexpr std::uint32_t realtime_half_life_blocks = 24;
 [[nodiscard]] CompactTarget realtime_target(const RealtimeState& state, std::int64_t gap,
                                             const Parameters& parameters);
 
-/// Returns how long a miner may work on one block template: `usual`, or less if the target eases
-/// sooner.
+/// Returns how long a miner may work on one block template: `usual`, or less if the schedule
+/// needs true gaps.
 [[nodiscard]] Duration template_age_max(Duration usual, const Parameters& parameters);
 
 }  // namespace bezant

@@ -10,6 +10,7 @@
 #include "core/ledger/codec.hpp"
 #include "core/participant/limits.hpp"
 #include "core/participant/messages/message_codec.hpp"
+#include "core/rules/bounded.hpp"
 #include "node/spawn.hpp"
 #include "system/entropy.hpp"
 #include "system/wall_clock.hpp"
@@ -139,11 +140,17 @@ void Driver::begin_event() {
 }
 
 void Driver::carry_out(const Event& event) {
+    const LocalChain& chain = participant().chain();
+    const BlockIndex tip = chain.tip();
     handling_ = true;
     participant_->handle(event, now_, effects());
     if (recorder_) recorder_->record_outcome();
     handling_ = false;
-    const LocalChain& chain = participant().chain();
+    if (options_.role == NodeRole::only_node && chain.tip() != tip &&
+        std::holds_alternative<MessageArrived>(event)) {
+        options_.role = NodeRole::member;
+        options_.has_met_other_miner();
+    }
     const std::uint64_t headers = archive().blocks().height_of(chain.best_header()).value;
     pause_.note(headers + chain.height().value, now_);
     steer_miner();
@@ -327,7 +334,22 @@ void Driver::stop_mining() {
     miner_.pause();
 }
 
+// Another newcomer is no proof of the network, and neither is a part of its chain.
+NodeRole Driver::role() const {
+    if (options_.role != NodeRole::newcomer) return options_.role;
+    const bool has_peers = participant().has_peers();
+    const bool has_joined = participant().chain().height() > Height{0}
+                                ? has_peers || !participant().lacks_blocks()
+                                : has_met_named_peer_ && has_peers && !participant().lacks_blocks();
+    return has_joined ? NodeRole::member : NodeRole::newcomer;
+}
+
+void Driver::note_that_it_is_first_peer() {
+    if (options_.role == NodeRole::newcomer) options_.role = NodeRole::member;
+}
+
 bool Driver::withholds_work() const {
+    if (role() == NodeRole::newcomer) return true;
     const Time now = system::time_of_day();
     if (participant().is_catching_up() && now < pause_.end()) return true;
     const ParentContext tip = archive().context_of(participant().chain().tip());
@@ -346,7 +368,10 @@ void Driver::steer_miner() {
             if (!cancelled && *alive) steer_miner();
         });
     } else if (!std::exchange(is_job_begun_, true)) {
-        miner_.work_on(*job_);
+        const BlockHeader& tip = archive().blocks()[participant().chain().tip()].header;
+        const bool is_overdue = job_->header.time >= tip.time + counted_gap_max(parameters_) &&
+                                participant().clock_difference() == Duration{};
+        miner_.work_on(*job_, options_.hurries_when_overdue && is_overdue);
     }
 }
 

@@ -33,6 +33,12 @@ struct DriverOptions {
     std::optional<unsigned> checking_threads{};
     /// Limit on the node's own mining; by default there is none.
     std::optional<double> hashes_per_second{};
+    /// Lifts that limit for a block whose gap has reached counted_gap_max. Such a block lowers the
+    /// difficulty most, so limited miners recover from a fast one, and never raise it by this.
+    bool hurries_when_overdue = false;
+    NodeRole role = NodeRole::member;  ///< at its start
+    /// Called when a block of a peer ends the role `only_node`.
+    std::function<void()> has_met_other_miner = [] {};
     /// Where to record what enters the participant; by default nothing is recorded.
     std::optional<RecordOptions> record{};
 };
@@ -92,6 +98,10 @@ public:
     void mine(unsigned threads);
     /// See RunningNode.
     [[nodiscard]] bool withholds_work() const;
+    [[nodiscard]] NodeRole role() const;
+    /// The first of the named peers begins the chain, so it is no newcomer.
+    void note_that_it_is_first_peer();
+    void note_named_peer() { has_met_named_peer_ = true; }
 
     void add_listener(NodeListener& listener) { listeners_.push_back(&listener); }
     void remove_listener(NodeListener& listener) { std::erase(listeners_, &listener); }
@@ -154,6 +164,7 @@ private:
     std::vector<NodeListener*> listeners_;
     HeldNotices notices_;
 
+    bool has_met_named_peer_ = false;
     bool handling_ = false;
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;

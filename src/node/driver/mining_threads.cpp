@@ -27,10 +27,12 @@ void lower_priority() { (void)setpriority(PRIO_PROCESS, 0, low_priority); }
 }  // namespace
 
 struct MiningThreads::Search {
-    explicit Search(const MiningJob& job) : number(job.job), work(mining_work_of(job.header)) {}
+    Search(const MiningJob& job, bool limited)
+        : number(job.job), work(mining_work_of(job.header)), is_limited(limited) {}
 
     std::uint64_t number;
     MiningWork work;
+    bool is_limited;  ///< by the pace
     std::atomic<std::uint64_t> next_nonce = 0;
     std::atomic<bool> is_found = false;
 
@@ -51,7 +53,9 @@ void MiningThreads::set_threads(unsigned count) {
     update_pace();
 }
 
-void MiningThreads::work_on(const MiningJob& job) { replace(std::make_shared<Search>(job)); }
+void MiningThreads::work_on(const MiningJob& job, bool is_unlimited) {
+    replace(std::make_shared<Search>(job, pace_ && !is_unlimited));
+}
 void MiningThreads::pause() { replace(nullptr); }
 
 void MiningThreads::replace(std::shared_ptr<Search> search) {
@@ -92,7 +96,7 @@ std::shared_ptr<MiningThreads::Search> MiningThreads::next_search(const std::sto
 /// if the search has ended or the thread must stop.
 bool MiningThreads::wait_for_turn(const std::stop_token& stop,
                                   const std::shared_ptr<Search>& search, std::uint64_t attempts) {
-    if (!pace_) return true;
+    if (!search->is_limited) return true;
     std::unique_lock lock{mutex_};
     const auto has_ended = [&] { return search_ != search || search->is_over(); };
     while (!has_ended() && !stop.stop_requested()) {
@@ -102,9 +106,9 @@ bool MiningThreads::wait_for_turn(const std::stop_token& stop,
     return false;
 }
 
-std::uint64_t MiningThreads::slice(double nonces_per_second) const {
+std::uint64_t MiningThreads::slice(const Search& search, double nonces_per_second) const {
     const double length = Seconds{real(slice_length)}.count();
-    if (pace_) nonces_per_second = std::min(nonces_per_second, pace_->rate());
+    if (search.is_limited) nonces_per_second = std::min(nonces_per_second, pace_->rate());
     const double wanted = nonces_per_second * length;
     return std::clamp(static_cast<std::uint64_t>(wanted), std::uint64_t{1}, longest_slice);
 }
@@ -113,7 +117,7 @@ void MiningThreads::work(const std::stop_token& stop) {
     lower_priority();
     double speed = first_slice / Seconds{real(slice_length)}.count();
     while (const auto search = next_search(stop)) {
-        const std::uint64_t count = slice(speed);
+        const std::uint64_t count = slice(*search, speed);
         if (!wait_for_turn(stop, search, count)) continue;
         const std::uint64_t first = search->next_nonce.fetch_add(count);
         if (first >= nonces_end) continue;
@@ -123,7 +127,7 @@ void MiningThreads::work(const std::stop_token& stop) {
         speed = static_cast<double>(tried) / std::max(Seconds{Clock::now() - began}.count(), 1e-6);
         hashes_ += tried;
         if (!nonce || search->is_found.exchange(true)) continue;
-        refund(count - tried);
+        if (search->is_limited) refund(count - tried);
         found_(search->number, *nonce);
     }
 }

@@ -35,7 +35,8 @@ public:
     void set_threads(unsigned count);
     [[nodiscard]] unsigned threads() const { return static_cast<unsigned>(workers_.size()); }
 
-    void work_on(const MiningJob& job);
+    /// With `is_unlimited`, the limit of the hash rate does not hold for this job.
+    void work_on(const MiningJob& job, bool is_unlimited = false);
     void pause();
 
     /// The average rate since mining last started; 0 while it is paused.
@@ -48,7 +49,7 @@ private:
     [[nodiscard]] std::shared_ptr<Search> next_search(const std::stop_token& stop);
     [[nodiscard]] bool wait_for_turn(const std::stop_token& stop,
                                      const std::shared_ptr<Search>& search, std::uint64_t attempts);
-    [[nodiscard]] std::uint64_t slice(double nonces_per_second) const;
+    [[nodiscard]] std::uint64_t slice(const Search& search, double nonces_per_second) const;
     void replace(std::shared_ptr<Search> search);
     void update_pace();
     void refund(std::uint64_t attempts);

@@ -194,10 +194,12 @@ Task<std::optional<PeerId>> Network::try_to_reach(PeerName name, std::size_t att
     for (std::size_t i = 0; *open && addresses && i < addresses->size(); ++i) {
         const Dialled peer =
             co_await try_to_dial((*addresses)[(attempt + i) % addresses->size()], name.text());
+        if (peer && *open) hooks_.reached(name, false);
         if (peer) co_return *peer;
         reasons.insert(peer.error().what);
     }
     // All nodes have the same list of first peers, so those find themselves in it.
+    if (*open && reasons.contains(std::string{is_this_node})) hooks_.reached(name, true);
     // A copy has been reported.
     if (reasons.contains(std::string{is_this_node}) || reasons.contains(std::string{is_a_copy}))
         co_return std::nullopt;

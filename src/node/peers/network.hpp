@@ -50,6 +50,8 @@ public:
         /// A connection has failed for a reason that this node's operator should know.
         std::function<void(const NetworkAddress&, std::string_view why)> turned_down =
             [](auto&&...) {};
+        /// A peer that the operator has named has answered, and may be this node.
+        std::function<void(const PeerName&, bool is_itself)> reached = [](auto&&...) {};
     };
 
     /// One of the reasons that `closed` gives.

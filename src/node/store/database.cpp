@@ -140,7 +140,8 @@ struct Database::Handle {
     [[nodiscard]] std::optional<Error> open() {
         if (const int code = files->lock(options.access)) {
             Error error = error_of_system(code, folder);
-            if (code == EWOULDBLOCK) error.advice = options.advice_if_in_use;
+            if (code == EWOULDBLOCK && options.advice_if_in_use)
+                error.advice = options.advice_if_in_use();
             return error;
         }
         const FolderState state = state_of_folder(folder);

@@ -52,7 +52,7 @@ struct DatabaseOptions {
     std::function<void(const std::string&)> failed{};
     /// Becomes the advice of the error if the database is not opened because another process uses
     /// it.
-    std::string advice_if_in_use{};
+    std::function<std::string()> advice_if_in_use{};
 };
 
 /// A RocksDB database in a folder: families of keys and values, with atomic writes. Only this layer

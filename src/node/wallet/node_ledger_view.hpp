@@ -3,6 +3,7 @@
 
 #include "core/books/ledger_view.hpp"
 #include "core/books/node_policy.hpp"
+#include "core/books/usual_work.hpp"
 #include "core/mempool/chain_limits.hpp"
 #include "node/driver/driver.hpp"
 
@@ -30,6 +31,23 @@ public:
     }
     [[nodiscard]] bool has_coin(const OutPoint& coin) const override {
         return driver_.ledger().coin(coin).has_value();
+    }
+    [[nodiscard]] double work_of_newest(std::uint32_t blocks) const override {
+        const BlockNode& last = blocks_[tip()];
+        if (blocks > last.height.value) return last.work.to_double();
+        const BlockIndex before = blocks_.ancestor(tip(), Height{last.height.value - blocks});
+        return (last.work - blocks_[before].work).to_double();
+    }
+    // A parent has a lower index than its children.
+    [[nodiscard]] double usual_work() const override {
+        while (usual_work_.size() <= tip().value) {
+            const BlockNode& block =
+                blocks_[BlockIndex{static_cast<std::uint32_t>(usual_work_.size())}];
+            usual_work_.push_back(
+                usual_work_after(usual_work_[block.parent.value],
+                                 (block.work - blocks_[block.parent].work).to_double()));
+        }
+        return usual_work_[tip().value];
     }
     [[nodiscard]] bool holds(const TransactionId& payment) const override {
         return pool().find(payment).has_value();
@@ -68,6 +86,7 @@ private:
 
     Driver& driver_;
     const BlockTree& blocks_;
+    mutable std::vector<double> usual_work_{blocks_[genesis_index].work.to_double()};  ///< by block
 };
 
 }  // namespace bezant::node

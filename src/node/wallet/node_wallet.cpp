@@ -125,7 +125,8 @@ void NodeWallet::update() {
         if (const auto warning = audit_warning()) options_.warn(*warning);
     const WalletState present = state();
     if (present == WalletState::catching_up) was_up_to_date_ = false;
-    if (present == WalletState::up_to_date && driver_.participant().has_peers())
+    if (present == WalletState::up_to_date &&
+        (driver_.participant().has_peers() || driver_.role() == NodeRole::only_node))
         was_up_to_date_ = true;
     if (present == WalletState::scanning) following_.begin();
 }

@@ -10,7 +10,8 @@
 namespace bezant::node {
 
 NodeStatus NodeWallet::node_status() const {
-    return status_of(driver_.participant(), driver_.archive(), system::time_of_day());
+    return status_of(driver_.participant(), driver_.archive(), system::time_of_day(),
+                     driver_.role());
 }
 
 /// A node on a network for tests is the whole network, unless it was told of another.
@@ -45,6 +46,7 @@ bool NodeWallet::knows_its_addresses() const {
 std::vector<std::string> NodeWallet::warnings() const {
     std::vector<std::string> all;
     if (auto text = doubt()) all.push_back(*std::move(text));
+    if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
         all.emplace_back(
             has_secret() ? "there may be more money: keys are missing that this wallet may have "

@@ -42,7 +42,8 @@ void TimeWarp::prepare(Scenario& scenario, Graph& /*graph*/) {
     hash_rate_ = scenario.mining.hash_rate;
     give_share(scenario, settings_.attacker, hash_share_);
     NetworkSettings& network = scenario.network;
-    if (network.schedule != TargetSchedule::realtime) network.schedule = TargetSchedule::asert;
+    if (!counts_gaps(network.schedule.value_or(TargetSchedule::asert)))
+        network.schedule = TargetSchedule::asert;
     // Unless the scenario gives a first target, blocks come twice as fast at first.
     const std::uint64_t interval = network_parameters(network, {}).block_interval_seconds;
     network.hashes_per_block =
@@ -93,7 +94,7 @@ AttackOutcome TimeWarp::outcome(const World& world) const {
         height, ahead, lie, named(settings_.attacker), 100 * found.revenue(), 100 * expected,
         has_gained(expected, found) ? "more than luck explains"
                                     : "the difference is no larger than luck makes it");
-    if (world.archive().parameters().schedule == TargetSchedule::realtime)
+    if (counts_gaps(world.archive().parameters().schedule))
         outcome.detail +=
             " This schedule forgets pauses, so that bound holds only for a clock that is always "
             "ahead by the same time.";

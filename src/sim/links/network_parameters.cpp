@@ -7,6 +7,7 @@
 #include "core/base/check.hpp"
 #include "core/base/wide.hpp"
 #include "core/ledger/parameters_codec.hpp"
+#include "core/rules/bounded.hpp"
 #include "core/rules/realtime.hpp"
 
 namespace bezant::sim {
@@ -47,7 +48,7 @@ void apply(const NetworkSettings& settings, Parameters& parameters) {
     }
     if (parameters.schedule == TargetSchedule::retarget)
         parameters.half_life_seconds = settings.retarget_blocks * parameters.block_interval_seconds;
-    if (parameters.schedule == TargetSchedule::realtime) {
+    if (counts_gaps(parameters.schedule)) {
         const std::uint32_t interval = parameters.block_interval_seconds;
         parameters.half_life_seconds =
             settings.half_life_seconds.value_or(realtime_half_life_blocks * interval);
@@ -67,6 +68,11 @@ CompactTarget target_of_hashes(std::uint64_t hashes_per_block) {
     return compact_from_target((Uint256{} - divisor) / divisor);
 }
 
+CompactTarget target_limit_of(TargetSchedule schedule, CompactTarget first) {
+    if (schedule == TargetSchedule::fixed) return first;
+    return schedule == TargetSchedule::bounded ? bounded_target_limit(first) : target_of_hashes(1);
+}
+
 Parameters network_parameters(const NetworkSettings& settings,
                               std::span<const PublicKeyHash> owners,
                               std::span<const Output> others) {
@@ -79,9 +85,7 @@ Parameters network_parameters(const NetworkSettings& settings,
     const CompactTarget first = settings.hashes_per_block
                                     ? target_of_hashes(*settings.hashes_per_block)
                                     : parameters->first_target();
-    // A schedule must be able to follow a hash rate that falls, however far.
-    parameters->target_limit =
-        parameters->schedule == TargetSchedule::fixed ? first : target_of_hashes(1);
+    parameters->target_limit = target_limit_of(parameters->schedule, first);
     set_genesis(*parameters, parameters->genesis.header.time, first, allocation);
     return *parameters;
 }
@@ -94,7 +98,7 @@ bool interval_sets_target(const Scenario& scenario) {
 TargetSchedule schedule_of(const Scenario& scenario) {
     if (scenario.model == Model::relay) return TargetSchedule::fixed;
     if (scenario.attack.kind == AttackKind::time_warp &&
-        scenario.network.schedule != TargetSchedule::realtime)
+        !counts_gaps(scenario.network.schedule.value_or(TargetSchedule::asert)))
         return TargetSchedule::asert;
     return network_parameters(scenario.network, {}).schedule;
 }

@@ -171,14 +171,15 @@ constexpr std::array rules{
          [](const Situation& at) {
              return at.scenario.network.schedule != schedule_of(at.scenario);
          },
-         "this attack has the schedule \"asert\", unless it is \"realtime\""},
-    Rule{
-        "network.half_life_seconds",
-        [](const Situation& at) {
-            return lacks_schedule<TargetSchedule::asert>(at) &&
-                   lacks_schedule<TargetSchedule::realtime>(at);
-        },
-        "it counts only with network.schedule = \"asert\" or \"realtime\", and model = \"ledger\""},
+         "this attack has the schedule \"asert\", unless it is \"realtime\" or \"bounded\""},
+    Rule{"network.half_life_seconds",
+         [](const Situation& at) {
+             return lacks_schedule<TargetSchedule::asert>(at) &&
+                    lacks_schedule<TargetSchedule::realtime>(at) &&
+                    lacks_schedule<TargetSchedule::bounded>(at);
+         },
+         "it counts only with network.schedule = \"asert\", \"realtime\" or \"bounded\", and model "
+         "= \"ledger\""},
     Rule{"network.retarget_blocks", lacks_schedule<TargetSchedule::retarget>,
          "it counts only with network.schedule = \"retarget\" and model = \"ledger\""},
     Rule{"hash_rate", do_rates_change_too_late, "each change comes after workload.duration"},

@@ -74,7 +74,8 @@ std::vector<KeyEntry> network_keys() {
         entry("network.schedule", schedules(), FIELD(network.schedule),
               "\"fixed\": the target stays the same; \"asert\": it follows the time that blocks "
               "take; \"retarget\": it changes after each period, as Bitcoin's does; \"realtime\": "
-              "as \"asert\", but it forgets pauses and eases while no block comes."),
+              "as \"asert\", but it forgets pauses and eases while no block comes; \"bounded\": as "
+              "\"asert\", but with a floor, and a pause counts little."),
         entry("network.block_interval_seconds", whole_number(1, 86'400),
               FIELD(network.block_interval_seconds),
               "The mean time between blocks. It sets the first target, and a schedule aims at it; "
@@ -82,7 +83,7 @@ std::vector<KeyEntry> network_keys() {
         entry("network.half_life_seconds", whole_number(1, UINT32_MAX),
               FIELD(network.half_life_seconds),
               "ASERT doubles the target when blocks are this far behind their plan; left out: the "
-              "time of 288 blocks, or of 24 with \"realtime\"."),
+              "time of 288 blocks, or of 24 with \"realtime\" or \"bounded\"."),
         entry("network.retarget_blocks", whole_number(2, 40'000), FIELD(network.retarget_blocks),
               "The number of blocks in a period of the schedule \"retarget\"."),
         entry("network.subsidy", amount(), FIELD(network.subsidy),

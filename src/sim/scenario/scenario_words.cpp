@@ -13,7 +13,8 @@ ValueKind<TargetSchedule> schedules() {
     return one_of<TargetSchedule>({{"fixed", TargetSchedule::fixed},
                                    {"asert", TargetSchedule::asert},
                                    {"retarget", TargetSchedule::retarget},
-                                   {"realtime", TargetSchedule::realtime}});
+                                   {"realtime", TargetSchedule::realtime},
+                                   {"bounded", TargetSchedule::bounded}});
 }
 
 ValueKind<ProofOfWork> proofs() {

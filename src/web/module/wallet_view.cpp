@@ -78,6 +78,7 @@ json::value entry_of(const light::LightWallet& light, const PaymentFacts& paymen
             {"note", light.note_of(payment)},
             {"time", item->time},
             {"confirmations", item->confirmations},
+            {"weighedConfirmations", item->weighed_confirmations},
             {"height", item->block ? json::value(item->block->height.value) : json::value()}};
 }
 

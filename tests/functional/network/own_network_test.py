@@ -86,7 +86,8 @@ class OwnNetworkTest(WalletNodesTest):
         self.assertIn("may differ by 15 s", self.run_good("network", "show", file))
 
     def test_rewards_are_collected_with_the_fee_that_the_network_demands(self):
-        node = Node(self.folder / "node", "--network", self.create("--hash-rate", 0.1, "--least-fee-rate", 9), "--mine", 1)
+        node = Node(self.folder / "node", "--network", self.create("--hash-rate", 0.1, "--least-fee-rate", 9), "--mine", 1,
+                    "--hash-rate", 1000)
         self.addCleanup(node.kill)
         wait_until(lambda: self.ask(node, "getblockcount") > 11, "a reward is mature")
         self.assertTrue(self.ask(node, "collectrewards", STRANGER)["txids"])
@@ -94,7 +95,7 @@ class OwnNetworkTest(WalletNodesTest):
     def test_each_rule_changes_the_genesis_block_and_nothing_else_does(self):
         file = self.create("--owner", f"{STRANGER}=7", "--peer", "ada")
         text = re.sub("genesis = .*", "", file.read_text())
-        changes = {"": "", '"club"': '"clue"', '"10.00"': "9.5", "= 60\n": "= 61\n", "= 24": "= 25", "realtime": "asert",
+        changes = {"": "", '"club"': '"clue"', '"10.00"': "9.5", "= 60\n": "= 61\n", "= 24": "= 25", "bounded": "asert",
                    "= 600000000": "= 6", "= 1050000": "= 9", "= 10\n": "= 11\n", '"7.00"': "8",
                    "start = 20": "start = 2001-01-01T00:00:00+01:00 #"}
         hashes = []
@@ -109,7 +110,7 @@ class OwnNetworkTest(WalletNodesTest):
         text = file.read_text()
         for old, new, message in [("= 24", "= 25", "no longer those of this genesis"), ("= 24", "= 1", "from 2 to 10000"),
                                   ("port =", "prot =", "did you mean 'port'"), ("port =", "[[owner]]\nport =", "no key"),
-                                  ("start =", "#", "lacks the key start"), ("realtime", "fixed", '"realtime" or "asert"'),
+                                  ("start =", "#", "lacks the key start"), ("bounded", "fixed", '"realtime" or "asert"'),
                                   ("peers = []", 'peers = ["a b"]', "no name or address"), ('"10.00"', '"1e9"', "subsidy")]:
             file.write_text(text.replace(old, new))
             self.assert_refused(INPUT, message, "node", "--network", file)

@@ -56,6 +56,10 @@ class SmallNetworkTest(WalletNodesTest):
         self.addCleanup(node.kill)
         return node
 
+    def use_realtime(self):
+        self.file.unlink()
+        self.run_good("network", "create", self.file, "--hash-rate", 100, "--schedule", "realtime")
+
     def mine_at(self, node, moment, count=1):
         self.ask(node, "setmocktime", moment)
         return self.ask(node, "generatetoaddress", count, STRANGER)
@@ -71,6 +75,7 @@ class SmallNetworkTest(WalletNodesTest):
             self.assertEqual(re.findall(r'bezant_state{state="(\w+)"} 1', metrics.read().decode()), [state])
 
     def test_targets_follow_the_specification_across_a_restart(self):
+        self.use_realtime()
         node, rule, chance = self.member("ada"), RealtimeSchedule(), random.Random(1)
         now = self.ask(node, "getblockchaininfo")["time"]
         for count, low, high in [(9, 900, 1100), (7, 0, 15), (9, 700, 1100), (2, 4680, 9000), (8, 30, 180), (20, 0, 260)]:
@@ -85,6 +90,7 @@ class SmallNetworkTest(WalletNodesTest):
             node = self.member("ada")
 
     def test_a_mining_program_may_move_the_time_of_an_overdue_block_forward(self):
+        self.use_realtime()
         node = self.member("ada", "--stratum-listen", "127.0.0.1:0")
         self.ask(node, "setmocktime", int(time.time()) + 1000)
         with closing(StratumMiner(node.wait_for(r"stratum at (\S+)")[1])) as miner:
@@ -99,6 +105,9 @@ class SmallNetworkTest(WalletNodesTest):
         self.file = Path(__file__).resolve().parents[2] / "samples/becb13a.toml"
         self.assertIn("weakness", self.run_good("network", "show", self.file))
         self.member("ada").wait_for("warning .*needs a miner that never stops")
+        self.file = self.file.with_name("28a4b0d") / "club.toml"
+        self.assertIn("weakness", self.run_good("network", "show", self.file))
+        self.member("ben").wait_for("warning .*trusts the times of blocks.*bezant network create")
         self.assertNotIn("weakness", self.run_good("network", "show", "club.toml"))
 
     def test_members_stay_together_without_the_first_peer_and_after_a_crash(self):

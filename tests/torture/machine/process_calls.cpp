@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a process learns of its host, its output, its memory and its end.
 #include <malloc.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -73,6 +75,14 @@ BEZANT_REPLACE(int, sigaction, (int number, const void* action, void* before)) {
 }
 
 BEZANT_REPLACE(int, setpriority, (int, unsigned, int)) { return 0; }
+
+// A process prints to a file, wherever the real one does.
+BEZANT_REPLACE(int, fstat, (int descriptor, struct stat* about)) {
+    const int result = BEZANT_REAL(fstat)(descriptor, about);
+    if (running != nullptr && (descriptor == STDOUT_FILENO || descriptor == STDERR_FILENO))
+        about->st_mode = S_IFREG;
+    return result;
+}
 
 BEZANT_REPLACE(std::size_t, fwrite,
                (const void* items, std::size_t size, std::size_t count, std::FILE* file)) {

@@ -12,8 +12,9 @@ function timeText(seconds: number): string {
   return `${time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" })} ${clock}`;
 }
 
-function statusText({ status, isDelivered, time, confirmations }: Entry): string {
-  if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}`;
+function statusText({ status, isDelivered, time, confirmations, weighedConfirmations }: Entry): string {
+  const weight = weighedConfirmations < Math.min(confirmations, 6) ? ` with the work of ${weighedConfirmations}` : "";
+  if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}${weight}`;
   if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
   return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
 }

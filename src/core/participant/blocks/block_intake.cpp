@@ -53,13 +53,19 @@ void report_refused_block(Turn& turn, std::optional<PeerId> from, BlockIndex blo
 }
 
 bool take_header(Turn& turn, Peer& from, BlockIndex block) {
-    const auto taken = turn.self.chain.accept_header(block, turn.self.ledger_time(turn.now));
-    if (taken) {
-        if (*taken) turn.effects.charge({.signatures = 0, .bytes = header_bytes});
-        return true;
+    ParticipantState& self = turn.self;
+    const BlockTree& blocks = self.archive.blocks();
+    const BlockIndex best = self.chain.best_header();
+    const auto taken = self.chain.accept_header(block, self.ledger_time(turn.now));
+    if (taken && *taken) {
+        turn.effects.charge({.signatures = 0, .bytes = header_bytes});
+        self.fork_limit.note(block, blocks.height_of(best),
+                             blocks.height_of(self.chain.best_header()), turn.now,
+                             self.archive.parameters());
     }
+    if (taken) return true;
     if (taken.error().reason == Reason::time_too_late) {
-        postpone_early_header(turn, from, turn.self.archive.blocks()[block].header, taken.error());
+        postpone_early_header(turn, from, blocks[block].header, taken.error());
         return false;
     }
     report_refused_block(turn, from.id, block, taken.error());

@@ -49,13 +49,32 @@ Uint256 work_with(const Turn& turn, Uint256 work, std::span<const BlockHeader> h
     return work;
 }
 
+/// Returns the work that a new fork must reach, from a block with this much.
+Uint256 least_work_of_fork(const Turn& turn, const Uint256& before) {
+    const Uint256 price = turn.self.fork_limit.price(turn.now, turn.self.archive.parameters());
+    if (price == Uint256{}) return least_work(turn.self);
+    return std::max(least_work(turn.self), checked_add(before, price).value_or(Uint256::max()));
+}
+
+/// Returns the standing of a chain with this much work, whose last known header is given.
+Standing standing_after(const Turn& turn, BlockIndex known, const Uint256& work) {
+    const ParticipantState& self = turn.self;
+    const bool is_fork = known != self.chain.best_header() && known != self.fork_limit.newest();
+    const Uint256 least =
+        is_fork ? least_work_of_fork(turn, self.archive.blocks()[known].work) : least_work(self);
+    return work < least ? Standing::weak : Standing::strong;
+}
+
 Standing standing_of(const Turn& turn, std::span<const BlockHeader> headers) {
     const ParticipantState& self = turn.self;
     const auto parent = known_block(self, headers.front().previous);
     if (!parent) return Standing::unconnected;
     if (known_block(self, block_hash(headers.back()))) return Standing::strong;
     const Uint256 work = work_with(turn, self.archive.blocks()[*parent].work, headers);
-    return work < least_work(self) ? Standing::weak : Standing::strong;
+    const auto first_new = std::ranges::partition_point(headers, [&](const BlockHeader& header) {
+        return known_block(self, block_hash(header)).has_value();
+    });
+    return standing_after(turn, known_block(self, first_new->previous).value_or(*parent), work);
 }
 
 Standing standing_of(const Turn& turn, std::span<const BlockIndex> headers) {
@@ -63,7 +82,9 @@ Standing standing_of(const Turn& turn, std::span<const BlockIndex> headers) {
     const BlockTree& blocks = self.archive.blocks();
     if (self.chain.has_header(headers.back())) return Standing::strong;
     if (!self.chain.has_header(blocks[headers.front()].parent)) return Standing::unconnected;
-    return blocks[headers.back()].work < least_work(self) ? Standing::weak : Standing::strong;
+    const auto first_new = std::ranges::partition_point(
+        headers, [&](BlockIndex header) { return self.chain.has_header(header); });
+    return standing_after(turn, blocks[*first_new].parent, blocks[headers.back()].work);
 }
 
 /// Whether the headers continue the first download of the peer's chain.
@@ -181,7 +202,8 @@ void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader>
         peer.presync.reset();
         return penalise_for(turn, peer, Misconduct::invalid_header, what, std::move(valid).error());
     }
-    if (presync.work() >= least_work(turn.self)) {
+    const BlockNode& best = turn.self.archive.blocks()[turn.self.chain.best_header()];
+    if (presync.work() >= least_work_of_fork(turn, best.work)) {
         presync.begin_second_download();
         return ask_headers_again(turn, peer, presync.start());
     }
@@ -239,7 +261,7 @@ void process_by_standing(Turn& turn, Peer& peer, Standing standing, const Header
 
 Uint256 least_work(const ParticipantState& self) {
     const BlockNode& tip = self.archive.blocks()[self.chain.tip()];
-    const bool eases = self.archive.parameters().schedule == TargetSchedule::realtime;
+    const bool eases = counts_gaps(self.archive.parameters().schedule);
     const Uint256 margin = checked_multiply(claimed_work(tip.header), eases ? 0 : depth_kept_max)
                                .value_or(Uint256::max());
     const Uint256 near_tip = tip.work > margin ? tip.work - margin : Uint256{};

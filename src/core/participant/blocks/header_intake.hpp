@@ -21,8 +21,8 @@ struct ParticipantState;
 // they are kept (core/participant/blocks/header_presync.hpp).
 
 /// Returns the work that a chain must have for its headers to be kept: that of the tip, less that
-/// of depth_kept_max blocks like the tip, and at least ParticipantOptions::minimum_work. With the
-/// schedule `realtime` nothing is taken off, because a new child of an old block costs no work.
+/// of depth_kept_max blocks like the tip, and at least ParticipantOptions::minimum_work. With a
+/// schedule that counts gaps nothing is taken off, because a branch off an old block gets cheap.
 [[nodiscard]] Uint256 least_work(const ParticipantState& self);
 
 /// Handles headers from a peer: at least one, each the child of the one before.

@@ -54,6 +54,7 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
     object["addresses"] = std::move(own);
     object["status"] = to_text(item.status);
     object["confirmations"] = item.confirmations;
+    object["weighed_confirmations"] = item.weighed_confirmations;
     if (item.block) object["blockheight"] = item.block->height.value;
     object["walletconflicts"] = conflicts_of(item);
     object["comment"] = notes.comment;

@@ -113,8 +113,8 @@ Answer get_received_by_address(const Call& call) {
     if (!owner) return unexpected{owner.error()};
     if (!(*wallet)->keyring().path_of(*owner))
         return fail(ErrorCode::wallet_error, "this address does not belong to the wallet");
-    return in_json(
-        (*wallet)->books().received_by(*owner, call.arguments.number(1), call.arguments.flag(2)));
+    return in_json((*wallet)->books().received_by(
+        *owner, wanted_confirmations(call, **wallet, 1, 3), call.arguments.flag(2)));
 }
 
 /// What an address has received.
@@ -127,9 +127,10 @@ struct Income {
 /// Returns the income of each key that has one, by the arguments of listreceivedbyaddress.
 std::map<PublicKeyHash, Income> incomes_of(const Call& call, const node::NodeWallet& wallet) {
     std::map<PublicKeyHash, Income> incomes;
+    const std::uint32_t least = wanted_confirmations(call, wallet, 0, 5);
     wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
         const HistoryItem item = *wallet.books().item_of(payment);
-        if (!wallet.books().counts(payment) || item.confirmations < call.arguments.number(0) ||
+        if (!wallet.books().counts(payment) || item.confirmations < least ||
             (is_immature(call, item) && !call.arguments.flag(4)))
             return true;
         for (const Output& output : payment->transaction.outputs) {
@@ -225,7 +226,10 @@ std::vector<Method> wallet_address_methods() {
         {"getreceivedbyaddress",
          group,
          "Returns how much an address of the wallet received in all, spent or not",
-         {{"address", text, "the address"}, counted_confirmations, counts_immature},
+         {{"address", text, "the address"},
+          counted_confirmations,
+          counts_immature,
+          weighs_confirmations},
          "An amount in BZT.",
          {no_wallet,
           no_address,
@@ -271,7 +275,8 @@ std::vector<Method> wallet_label_methods() {
            "whether to list addresses that were handed out and received nothing", "false"},
           without_effect("include_watchonly", boolean, "false"),
           {"address_filter", text, "the only address to list", "null"},
-          counts_immature},
+          counts_immature,
+          weighs_confirmations},
          "A list of objects: `address`, `amount` (BZT), `confirmations` (of the newest payment "
          "that counts), `label`, `txids`. Keys for change are left out.",
          {no_wallet,

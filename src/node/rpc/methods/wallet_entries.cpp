@@ -30,6 +30,7 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
     json::object object{
         {"txid", shown_hash(item.payment.id)},
         {"confirmations", item.is_impossible ? -1 : std::int64_t{item.confirmations}},
+        {"weighed_confirmations", item.weighed_confirmations},
         {"time", item.time},
         {"timereceived", item.time},
         {"bip125-replaceable", "no"}};

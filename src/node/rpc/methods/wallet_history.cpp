@@ -122,7 +122,8 @@ constexpr std::string_view own_list =
     "paid, or for an incoming payment who pays; at most 16) and `addresses` (those of the wallet "
     "that are paid, without change), each with `address`, `amount` and `label`, "
     "[`status`](wallet.md#what-can-happen-to-a-payment) (`confirmed`, `waiting`, `lost` or "
-    "`abandoned`), `confirmations`, `blockheight`, `walletconflicts` (ids of its rivals), "
+    "`abandoned`), `confirmations`, [`weighed_confirmations`](wallet.md#cheap-confirmations), "
+    "`blockheight`, `walletconflicts` (ids of its rivals), "
     "`comment`, `to`. Waiting payments come first; a lost or abandoned one stands at the height at "
     "which it was first seen. If `label` is given, the list is that of bitcoind: the newest "
     "payment last, and for each an entry as in `details` of gettransaction for every output, "
@@ -142,6 +143,7 @@ std::vector<Method> wallet_history_methods() {
           {"verbose", boolean, "whether to add `decoded`", "false"}},
          "An object: `amount` (what the wallet gained, without the fee; below zero if it paid) and "
          "`fee` (of own payments, below zero), in BZT, `txid`, `confirmations` (-1: it is lost), "
+         "`weighed_confirmations`, "
          "`time` and `timereceived` (both the time of the block or, "
          "until there is one, when the payment was first seen), `blockhash`, `blockheight`, "
          "`blockindex` and `blocktime` of a confirmed one, `trusted` of one that waits (whether "

@@ -34,6 +34,7 @@ boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const
         const Participant& participant = call.node.participant();
         const Duration age = call.node.now() - call.node.about().started_at;
         const bool is_dialling = age >= Duration{} && age < seconds(5) &&
+                                 call.node.role() != node::NodeRole::only_node &&
                                  !participant.has_peers() && !call.node.dialled().empty();
         if (!wallet || ((*wallet)->state() <= unsure && !is_dialling)) co_return wallet;
         if (participant.lacks_blocks() &&
@@ -79,6 +80,12 @@ json::array warnings_of(const node::NodeWallet& wallet) {
     json::array warnings;
     for (const std::string& warning : wallet.warnings()) warnings.emplace_back(warning);
     return warnings;
+}
+
+std::uint32_t wanted_confirmations(const Call& call, const node::NodeWallet& wallet,
+                                   std::size_t number, std::size_t weighed) {
+    const std::uint32_t count = call.arguments.number(number);
+    return call.arguments.flag(weighed) ? wallet.books().confirmations_to_weigh(count) : count;
 }
 
 }  // namespace bezant::rpc

@@ -48,4 +48,14 @@ inline constexpr ErrorCase no_accounts{ErrorCode::invalid_parameter,
 /// The error of `wallet_of`, for documentation.
 inline constexpr ErrorCase no_wallet{ErrorCode::wallet_not_found, "the node has no wallet"};
 
+inline constexpr Parameter weighs_confirmations{
+    "weighed", ParameterType::boolean,
+    "whether the confirmations that this call asks for are [weighed by "
+    "work](wallet.md#cheap-confirmations)",
+    "false"};
+
+/// Returns the confirmations that a call asks for, by the positions of its number and of `weighed`.
+[[nodiscard]] std::uint32_t wanted_confirmations(const Call& call, const node::NodeWallet& wallet,
+                                                 std::size_t number, std::size_t weighed);
+
 }  // namespace bezant::rpc

@@ -82,12 +82,13 @@ Answer list_since_block(const Call& call) {
     if (state == WalletState::scanning || (lacks_blocks && is_elsewhere))
         return unexpected{not_up_to_date(wallet)};
     if (!known) return unexpected{known.error()};
+    const std::uint32_t final = wanted_confirmations(call, wallet, 1, 4);
     WalletPayments recent;
     WalletPayments removed;
     if (*known) {
         const BlockTree& blocks = call.node.archive().blocks();
         const BlockIndex fork = blocks.fork_point(**known, call.node.participant().chain().tip());
-        recent = wallet.books().since(blocks.height_of(fork), call.arguments.number(1));
+        recent = wallet.books().since(blocks.height_of(fork), final);
         if (call.arguments.flag(3)) removed = removed_since(call, wallet, **known);
     } else {
         wallet.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
@@ -97,7 +98,7 @@ Answer list_since_block(const Call& call) {
     }
     return json::object{{"transactions", entries_of_all(call, wallet, recent)},
                         {"removed", entries_of_all(call, wallet, removed)},
-                        {"lastblock", last_block(call, call.arguments.number(1))}};
+                        {"lastblock", last_block(call, final)}};
 }
 
 }  // namespace
@@ -114,7 +115,8 @@ std::vector<Method> wallet_polling_methods() {
           {"target_confirmations", number,
            "from how many confirmations on a payment is final for the caller", "1"},
           without_effect("include_watchonly", boolean, "false"),
-          {"include_removed", boolean, "whether to fill `removed`", "true"}},
+          {"include_removed", boolean, "whether to fill `removed`", "true"},
+          weighs_confirmations},
          "An object: `transactions` and `removed`, lists as listtransactions returns them with "
          "`label`, and `lastblock` (the hash to give in the next call, so that no payment is "
          "missed that is not final yet). `removed` has the payments of blocks that left the best "

@@ -39,6 +39,9 @@ const ErrorCase is_behind{ErrorCode::catching_up,
                           "the node is catching up, or its chain is ahead of its clock"};
 
 Answer no_work_yet(const Call& call) {
+    if (call.node.role() == node::NodeRole::newcomer)
+        return fail(is_behind.code,
+                    "the node has not joined its network yet; see getblockchaininfo");
     if (!call.node.participant().is_catching_up())
         return fail(is_behind.code,
                     "the next block would be ahead of the clock; see getblockchaininfo, or try "

@@ -240,7 +240,7 @@ std::vector<Chart> charts_of_chain(std::span<const FoundBlock> blocks,
         scenario.model == sim::Model::relay || scenario.workload.kind == sim::WorkloadKind::stream;
     const bool is_memoryless = was_undisturbed && !scenario.relay.block_interval_last &&
                                !sim::is_mining_strategy(scenario.attack.kind) &&
-                               sim::schedule_of(scenario) != TargetSchedule::realtime;
+                               !counts_gaps(sim::schedule_of(scenario));
     if (blocks.size() > 2 && mines_all_the_time)
         charts.push_back(interval_chart(blocks, is_memoryless));
     if (!blocks.empty() && was_undisturbed) {

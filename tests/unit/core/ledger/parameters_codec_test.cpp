@@ -34,7 +34,7 @@ std::vector<Mistake> mistakes() {
         {"name", [](Parameters& p) { p.name = "a\nb"; }},
         {"address prefix", [](Parameters& p) { p.address_prefix = ""; }},
         {"address prefix", [](Parameters& p) { p.address_prefix = "t-bzt"; }},
-        {"schedule", [](Parameters& p) { p.schedule = TargetSchedule{4}; }},
+        {"schedule", [](Parameters& p) { p.schedule = TargetSchedule{5}; }},
         {"target limit", [](Parameters& p) { p.target_limit = CompactTarget{0}; }},
         {"target limit", [](Parameters& p) { p.target_limit = CompactTarget{0x1d0000ff}; }},
         {"block interval", [](Parameters& p) { p.block_interval_seconds = 0; }},

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // HeaderChain against a plain vector of headers.
+#include "core/books/usual_work.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/core/light/light_world.hpp"
 
@@ -37,7 +38,7 @@ struct PlainHeaders {
         return header;
     }
     void add(const BlockHeader& header) {
-        states.push_back(rules.schedule == TargetSchedule::realtime
+        states.push_back(counts_gaps(rules.schedule)
                              ? state_after(states.back(), header.time - all.back().time, rules)
                              : RealtimeState{});
         works.push_back(works.back() + work_of_target(*target_from_compact(header.target)));
@@ -69,6 +70,23 @@ void expect_equal(const HeaderChain& chain, const PlainHeaders& plain) {
     EXPECT_EQ(chain.locator().back().height, Height{0});
 }
 
+/// The work of the blocks since the last checkpoint is exact, and that of more never too high.
+void expect_equal_weights(const HeaderChain& chain, const PlainHeaders& plain) {
+    double usual = plain.works[0].to_double();
+    for (std::uint32_t at = 1; at <= plain.height().value; ++at) {
+        usual = usual_work_after(usual, claimed_work(plain.all[at]).to_double());
+        const std::size_t next_checkpoint = std::size_t{at + 998} / 1'000 * 1'000;
+        const auto since = [&](std::size_t height) {
+            return (plain.works.back() - plain.works[height]).to_double();
+        };
+        ASSERT_LE(chain.work_from(Height{at}),
+                  std::min(since(at - 1), chain.work_from(Height{at - 1})));
+        ASSERT_GE(chain.work_from(Height{at}),
+                  since(next_checkpoint < plain.all.size() ? next_checkpoint : at - 1));
+    }
+    EXPECT_EQ(chain.usual_work(), usual);
+}
+
 void grow_both(HeaderChain& chain, PlainHeaders& plain, Random& random) {
     for (std::uint64_t left = random.below(900); left > 0; --left) {
         const auto gap = random.chance(1, 50) ? random.between(1, 400) : random.between(5, 20);
@@ -94,10 +112,10 @@ void link_one(HeaderChain& chain, const PlainHeaders& plain, Height at) {
 }
 
 TEST(HeaderChain, EqualsAllHeadersThroughCutsLinksAndRestarts) {
-    for (std::uint64_t seed = 0; seed < 4 * test::seeds_to_try(2); ++seed) {
+    for (std::uint64_t seed = 0; seed < 5 * test::seeds_to_try(2); ++seed) {
         SCOPED_TRACE("seed " + std::to_string(seed));
         Random random{seed};
-        const auto schedule = static_cast<TargetSchedule>(seed % 4);
+        const auto schedule = static_cast<TargetSchedule>(seed % 5);
         PlainHeaders plain{schedule == TargetSchedule::fixed ? local_network()
                                                              : scheduled_network(schedule)};
         HeaderChain chain{plain.rules};
@@ -108,8 +126,10 @@ TEST(HeaderChain, EqualsAllHeadersThroughCutsLinksAndRestarts) {
                 Bytes bytes;
                 Encoder out{bytes};
                 chain.encode(out, {Height{some.value / 2}});
+                chain.encode_weights(out);
                 Decoder in{bytes};
                 chain = HeaderChain::decode(in, plain.rules);
+                chain.decode_weights(in);
                 ASSERT_TRUE(in.finish());
             }
             link_one(chain, plain, some);
@@ -118,6 +138,7 @@ TEST(HeaderChain, EqualsAllHeadersThroughCutsLinksAndRestarts) {
                 plain.cut(Height{some.value / 1'000 * 1'000});
             }
             expect_equal(chain, plain);
+            expect_equal_weights(chain, plain);
         }
     }
 }

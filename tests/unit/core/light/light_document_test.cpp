@@ -213,7 +213,21 @@ TEST_F(LightDocument, File) {
     out.raw(bob.view(), "subject");
     out.text("tea", "note");
     out.raw(sha256(out.bytes()).view(), "checksum");
-    expect("light_wallet_file", memory, memory_from_bytes);
+    EXPECT_EQ(example("light_wallet_file"), out.lines());
+    expect_fields_in_tables(out.lines());
+    EXPECT_EQ(encoded(memory_from_bytes(out.bytes()).value()), encoded(memory));
+
+    Bytes second{out.bytes().begin(), out.bytes().end() - Hash256::size_bytes};
+    second[memory_magic.size()] = 2;
+    Encoder more{second};
+    constexpr std::uint64_t two_hashes = 0x4000'0000'0000'0000;
+    more.fields(two_hashes, two_hashes);
+    more.size(1);
+    more.u64(two_hashes);
+    more.raw(sha256(second).view());
+    EXPECT_EQ(encoded(memory), second);
+    for (std::size_t size = 0; size < second.size(); ++size)
+        EXPECT_FALSE(memory_from_bytes(ByteView{second}.first(size)));
 }
 
 }  // namespace

@@ -155,8 +155,9 @@ TEST_F(ChainAnswers, APageEndsAfterSoManyBlocksAndWaitsForAnIndexThatIsBeingBuil
 }
 
 TEST_F(ChainAnswers, CheckpointsEqualWhatAWalletWorksOutFromHeaders) {
-    for (const auto schedule : {TargetSchedule::fixed, TargetSchedule::asert,
-                                TargetSchedule::retarget, TargetSchedule::realtime}) {
+    for (const auto schedule :
+         {TargetSchedule::fixed, TargetSchedule::asert, TargetSchedule::retarget,
+          TargetSchedule::realtime, TargetSchedule::bounded}) {
         options.parameters.schedule = schedule;
         options.parameters.half_life_seconds = 200;
         options.folder += "+";

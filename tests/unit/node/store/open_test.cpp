@@ -64,8 +64,8 @@ TEST(OpeningAStore, IsPossibleForOneProcessAtATime) {
 TEST(OpeningAStore, GivesTheCallersAdviceOnlyIfItIsInUse) {
     const TemporaryFolder folder;
     const auto advice = [&] {
-        const auto opened =
-            StoredLedger::open_to_read(folder.file("store"), {.advice_if_in_use = "ask the node"});
+        const auto opened = StoredLedger::open_to_read(
+            folder.file("store"), {.advice_if_in_use = [] { return std::string{"ask the node"}; }});
         return opened ? "opened" : opened.error().advice;
     };
     EXPECT_EQ(advice(), "");
