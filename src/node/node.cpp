@@ -186,10 +186,8 @@ Network::Hooks Node::hooks(const std::vector<PeerName>& named) {
                                   std::string_view why) { log_.turned_down(address, why, now()); },
             .reached =
                 [this, named](const PeerName& name, bool is_itself) {
-                    if (!is_itself)
-                        driver_->note_named_peer();
-                    else if (!named.empty() && name == named.front())
-                        driver_->note_that_it_is_first_peer();
+                    if (!named.empty() && name == named.front())
+                        driver_->note_first_peer(is_itself);
                 }};
 }
 

@@ -80,11 +80,13 @@ double hashes_for(CompactTarget target) {
     return work_of_target(target_from_compact(target).value()).to_double();
 }
 
-std::string advice_on_difficulty(const ParentContext& tip, const Parameters& rules) {
+std::string advice_on_difficulty(const ParentContext& tip, const Parameters& rules,
+                                 bool is_mining) {
     const double hashes = hashes_for(next_target(tip, rules));
-    if (rules.schedule == TargetSchedule::bounded) {
+    if (rules.schedule == TargetSchedule::bounded && is_mining) {
         return fmt::format(
-            "The next block takes {:.3g} hashes, and waiting does not ease it: mine without "
+            "The next block takes {:.0f} hashes, and waiting does not ease it. If it does not "
+            "come, mine without "
             "--hash-rate and with more threads, or create a network with a lower --hash-rate. ",
             hashes);
     }
@@ -100,7 +102,8 @@ std::string advice_on_old_tip(std::int64_t age, const Participant& participant,
                               const Archive& archive) {
     return fmt::format(
         "the newest block is {} old, so payments wait. {}{}", span_text(age),
-        advice_on_difficulty(archive.context_of(participant.chain().tip()), archive.parameters()),
+        advice_on_difficulty(archive.context_of(participant.chain().tip()), archive.parameters(),
+                             participant.is_mining()),
         participant.is_mining() ? "This node mines"
         : archive.parameters().schedule == TargetSchedule::bounded
             ? "If nobody mines with a right clock, start a node with --mine 1"
@@ -115,8 +118,9 @@ std::string advice_without_peers(NodeRole role, bool is_mined, const Parameters&
         "connections fail; --connect names a node to dial{}",
         role == NodeRole::newcomer ? "this new node does not mine yet"
                                    : "those mined here may be undone",
-        !counts_gaps(rules.schedule) ? ""
-                                     : "; a founder whose node is the only one adds --only-node");
+        !counts_gaps(rules.schedule)
+            ? ""
+            : "; a founder whose node is the only one starts it anew with --only-node");
 }
 
 }  // namespace

@@ -49,7 +49,9 @@ std::string advice_to_stop_user_of(const std::filesystem::path& path) {
             continue;
         for (const auto& open : readable_entries(process / "fd")) {
             if (std::filesystem::read_symlink(open, error) == file)
-                return fmt::format("that is process {0}, and 'kill {0}' stops it safely", id);
+                return fmt::format(
+                    "that is process {0}, and 'kill {0}' stops it safely (after Ctrl+Z, type fg)",
+                    id);
         }
     }
     return {};

@@ -205,16 +205,17 @@ double hash_rate_of_processor() {
 
 void warn_of_high_floor(double hash_rate) {
     const double own = hash_rate_of_processor();
-    const double processors = std::ceil(hash_rate / bounded_easing_max / own);
-    if (processors <= 1) return;
+    const double processors = std::ceil(hash_rate / own);
+    if (2 * processors <= bounded_easing_max) return;
     (void)std::fflush(stdout);
-    fmt::print(stderr, "{}",
-               report::wrapped(
-                   {}, "bezant: warning: ",
-                   fmt::format("even at its lowest difficulty this network needs {:.0f} processors "
-                               "like this one to keep its pace. With fewer, delete the new files, "
-                               "and create it again with --hash-rate {:.0e} or less",
-                               processors, own)));
+    fmt::print(
+        stderr, "{}",
+        report::wrapped(
+            {}, "bezant: warning: ",
+            fmt::format("this hash rate needs {:.0f} processors like this one. With far fewer, "
+                        "blocks are slow or count as cheap: then delete the new files, and create "
+                        "the network again with --hash-rate {:.0f} or less",
+                        processors, own)));
 }
 
 Result<void> found_network(const FoundingFlags& flags) {
@@ -233,7 +234,8 @@ Result<void> found_network(const FoundingFlags& flags) {
         return written;
     if (auto written = write_wallets(flags, wallets, *rules); !written) return written;
     if (auto explained = explain_network(flags.path); !explained) return explained;
-    fmt::print("\nWhoever has {0} can join: bezant node --network {0}\n", flags.path);
+    fmt::print("\nWhoever has {0} can join: bezant node --network {0}{1}\n", flags.path,
+               flags.peers.empty() ? " --connect HOST" : "");
     if (file->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }

@@ -202,6 +202,18 @@ Result<ServerOptions> server_options(const NodeFlags& flags, const ChosenNetwork
         *rpc, {.cookie = {}, .hosts = flags.rpc_hosts, .users = *users}, *stratum, *wallets};
 }
 
+void warn_of_risks(const NetworkFile& file, const node::NodeOptions& options, node::Node& node,
+                   const node::Log& log) {
+    spdlog::logger& chain = log.of(node::LogCategory::chain);
+    if (const auto weakness = weakness_of(file); !weakness.empty()) return chain.warn(weakness);
+    if (options.mining_threads != 0 && options.role == node::NodeRole::member &&
+        node.participant().chain().height() == Height{0}) {
+        chain.warn(
+            "this node knows no peer, and begins a chain of its own. If the network runs "
+            "elsewhere, stop now, and add --connect HOST: this chain could undo the real one");
+    }
+}
+
 ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     keep_freed_memory_for({});  // what the start frees is not needed again
     // A closed pipe would end the node, and a terminal may stop a background job that writes.
@@ -227,8 +239,7 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
         node::Node::start(loop.get_executor(), *options, **log, [&loop] { loop.stop(); });
     if (!node) return print_failure(node.error());
     remember_network(options->folder, flags.network);
-    if (network->file && !weakness_of(*network->file).empty())
-        (*log)->of(node::LogCategory::chain).warn(weakness_of(*network->file));
+    if (network->file) warn_of_risks(*network->file, *options, **node, **log);
     // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
     MinerKeyWarning miner_key_warning{**node, **log};
     const bool mines = options->mining_threads != 0 || servers->stratum.has_value();

@@ -72,7 +72,7 @@ std::string state_text(const json::value& item) {
                              : count;
     return fmt::format("{} confirmation{}{}", count, count == 1 ? "" : "s",
                        weighed < count && weighed < safe_confirmations
-                           ? fmt::format(" with the work of {}", weighed)
+                           ? fmt::format(", counted as {}", weighed)
                            : "");
 }
 

@@ -50,7 +50,7 @@ std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
     Height since = failed.seen_height;
     for (const PaymentFacts* spender : books.graph().spenders(coin))
         if (const Sighting* const block = books.on_chain(spender)) since = block->height;
-    return books.weighed(books.next_height().value - std::min(since, books.next_height()).value);
+    return books.next_height().value - std::min(since, books.next_height()).value;
 }
 
 }  // namespace
@@ -60,7 +60,7 @@ Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books) {
     std::uint32_t depth = 0;
     for (const OutPoint& coin : coins)
         if (!books.exists(coin)) depth = std::max(depth, blocks_without(coin, failed, books));
-    if (depth >= final_confirmations) return {{}, depth};
+    if (books.weighed(depth) >= final_confirmations) return {{}, depth};
     std::set<const PaymentFacts*> followed;
     while (!coins.empty()) {
         std::vector<OutPoint> descendants;

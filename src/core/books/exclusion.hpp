@@ -10,11 +10,11 @@ struct Exclusion {
     /// A free coin that does so: one that the old payment or a failed ancestor spends, or one that
     /// descends from a rival of theirs.
     std::optional<keys::SpentCoin> coin;
-    /// The weighed confirmations of what excludes the old payment; 0 if the chain does not.
+    /// For how many blocks the present chain has excluded the old payment; 0 if it does not.
     std::uint32_t depth = 0;
 };
 
-/// From this depth on no coin is needed, even by a wallet that is not up to date.
+/// From this depth on any wallet may do without a coin.
 inline constexpr std::uint32_t final_confirmations = 100;
 
 [[nodiscard]] Exclusion exclusion_of(const PaymentFacts& failed, const WalletBooks& books);

@@ -34,9 +34,9 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
         if (exclusion.coin) {
             if (std::ranges::count(coins, exclusion.coin->coin, &keys::SpentCoin::coin) == 0)
                 coins.push_back(*exclusion.coin);
-        } else if (is_repeated &&
-                   exclusion.depth < (state == WalletState::up_to_date ? safe_confirmations
-                                                                       : final_confirmations)) {
+        } else if (is_repeated && exclusion.depth < final_confirmations &&
+                   (state != WalletState::up_to_date ||
+                    books.weighed(exclusion.depth) < safe_confirmations)) {
             return unexpected{SendError::cannot_exclude};
         }
     }

@@ -21,7 +21,7 @@ inline constexpr std::uint32_t safe_confirmations = 6;
 /// What the owner reads while WalletBooks::has_cheap_confirmations.
 inline constexpr std::string_view cheap_confirmations_warning =
     "a payment to you is confirmed by blocks that took much less work than usual, so it is easy "
-    "to take back; wait for more blocks before you deliver";
+    "to take back; deliver when the history counts enough of them";
 
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {

@@ -37,10 +37,13 @@ HeaderChain::HeaderChain(const Parameters& parameters, const std::optional<Check
     estimate_weights();
 }
 
-/// Assumes that all blocks between two checkpoints took the same work.
+/// Assumes that all blocks between two checkpoints took the same work, and no more than the tip.
 void HeaderChain::estimate_weights() {
     usual_work_ = {checkpoints_.front().work.to_double()};
     newest_work_.clear();
+    BlockHeader newest;
+    newest.target = tip_.recent.context().target;
+    const double of_tip = claimed_work(newest).to_double();
     for (std::size_t i = 0; i < checkpoints_.size(); ++i) {
         const Checkpoint& first = checkpoints_[i];
         const Checkpoint& last = i + 1 < checkpoints_.size() ? checkpoints_[i + 1] : tip_;
@@ -48,7 +51,7 @@ void HeaderChain::estimate_weights() {
         const double work = (last.work - std::min(first.work, last.work)).to_double();
         usual_work_.push_back(usual_work_after(usual_work(), work, blocks));
         if (blocks == 0 || last.height() <= start_) continue;
-        newest_work_.insert(newest_work_.begin(), blocks, work / blocks);
+        newest_work_.insert(newest_work_.begin(), blocks, std::min(work / blocks, of_tip));
         newest_work_.resize(std::min<std::size_t>(newest_work_.size(), checkpoint_interval));
     }
 }

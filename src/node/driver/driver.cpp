@@ -340,12 +340,13 @@ NodeRole Driver::role() const {
     const bool has_peers = participant().has_peers();
     const bool has_joined = participant().chain().height() > Height{0}
                                 ? has_peers || !participant().lacks_blocks()
-                                : has_met_named_peer_ && has_peers && !participant().lacks_blocks();
+                                : has_met_first_peer_ && has_peers && !participant().lacks_blocks();
     return has_joined ? NodeRole::member : NodeRole::newcomer;
 }
 
-void Driver::note_that_it_is_first_peer() {
-    if (options_.role == NodeRole::newcomer) options_.role = NodeRole::member;
+void Driver::note_first_peer(bool is_itself) {
+    has_met_first_peer_ = true;
+    if (is_itself && options_.role == NodeRole::newcomer) options_.role = NodeRole::member;
 }
 
 bool Driver::withholds_work() const {

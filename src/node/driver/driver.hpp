@@ -99,9 +99,8 @@ public:
     /// See RunningNode.
     [[nodiscard]] bool withholds_work() const;
     [[nodiscard]] NodeRole role() const;
-    /// The first of the named peers begins the chain, so it is no newcomer.
-    void note_that_it_is_first_peer();
-    void note_named_peer() { has_met_named_peer_ = true; }
+    /// Notes that the first of the named peers has answered. Only with it does a chain begin.
+    void note_first_peer(bool is_itself);
 
     void add_listener(NodeListener& listener) { listeners_.push_back(&listener); }
     void remove_listener(NodeListener& listener) { std::erase(listeners_, &listener); }
@@ -164,7 +163,7 @@ private:
     std::vector<NodeListener*> listeners_;
     HeldNotices notices_;
 
-    bool has_met_named_peer_ = false;
+    bool has_met_first_peer_ = false;
     bool handling_ = false;
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;

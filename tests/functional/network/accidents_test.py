@@ -45,6 +45,7 @@ class AccidentsTest(WalletNodesTest):
     def test_a_miner_keeps_to_the_hash_rate_of_the_file(self):
         self.create("--hash-rate", 200, "--block-seconds", 86_400)
         node = self.member("ada", "--mine", 1)
+        node.wait_for("begins a chain of its own")
         wait_until(lambda: self.ask(node, "uptime") >= 2 and self.ask(node, "getmininginfo")["hashps"] > 0, "it mines", poll=0.2)
         self.assertLess(self.ask(node, "getmininginfo")["hashps"], 400)
 
@@ -57,10 +58,11 @@ class AccidentsTest(WalletNodesTest):
             self.ask(node, "setmining", 1)
         usual.wait_for_height(1)
         self.assertEqual((given.height(), self.ask(given, "getmininginfo")["hashps"]), (0, 0))
-        self.assertIn("waiting does not ease it", self.stalled_advice("cy"))
+        self.assertIn("waiting does not ease it", self.stalled_advice("cy", "--mine", 1, "--hash-rate", 0.001))
+        self.assertNotIn("create a network", self.stalled_advice("dan"))
 
-    def stalled_advice(self, name):
-        node = self.member(name, "--only-node")
+    def stalled_advice(self, name, *flags):
+        node = self.member(name, "--only-node", *flags)
         self.ask(node, "setmocktime", self.ask(node, "getblockchaininfo")["time"] + 100 * 86_400)
         return self.ask(node, "getblockchaininfo")["advice"]
 
@@ -83,8 +85,9 @@ class AccidentsTest(WalletNodesTest):
         ben = self.member("ben", "--mine", 1, "--hash-rate", 10_000)
         ben.wait_for("state alone.*does not mine yet")
         self.assert_fails("has not joined", ben, "getblocktemplate")
-        cy = self.member("cy", "--connect", ben.address)
+        cy = self.member("cy", "--connect", ada.address, "--connect", ben.address)
         wait_until(lambda: self.ask(ben, "getblockchaininfo")["state"] in ("up_to_date", "old_tip"), "two newcomers meet")
+        self.assert_fails("has not joined", cy, "generatetoaddress", 1, STRANGER)
         self.assert_fails("has not joined", ben, "getblocktemplate")
         self.assertEqual(ben.height(), 0)
         cy.stop()
@@ -107,7 +110,7 @@ class AccidentsTest(WalletNodesTest):
             self.assertEqual(self.ask(node, "getblockchaininfo")["state"], state)
             paid = bezant("wallet", "send", STRANGER, 1, "--data", "ada/data", *PASSWORD, folder=self.folder)
             order = bezant("rpc", "--data", "ada/data", "getlabeladdress", "order 1", folder=self.folder)
-            self.assertEqual((paid.returncode, "warning" in paid.stderr, order.returncode != 0), (0, not flags, not flags), paid.stderr)
+            self.assertEqual((paid.returncode, "warning" in paid.stderr, order.returncode != 0), (0, not flags, not flags))
             node.stop()
 
     def test_the_only_node_stops_believing_it_when_another_mines(self):

@@ -47,7 +47,7 @@ class CheapConfirmationsTest(WalletNodesTest):
         weights = set()
         for wallet in ("--data", "shop"), ("--wallet", "mia.bzw"):
             shown = bezant("wallet", "history", *wallet, folder=self.folder)
-            self.assertEqual((shown.returncode, "less work than usual" in shown.stderr, "with the work of" in shown.stdout),
+            self.assertEqual((shown.returncode, "less work than usual" in shown.stderr, "counted as" in shown.stdout),
                              (0, is_cheap, is_cheap), shown.stdout + shown.stderr)
             [item] = json.loads(bezant("wallet", "history", "--json", *wallet, folder=self.folder).stdout)
             self.assertEqual(item["confirmations"], confirmations)

@@ -13,7 +13,7 @@ function timeText(seconds: number): string {
 }
 
 function statusText({ status, isDelivered, time, confirmations, weighedConfirmations }: Entry): string {
-  const weight = weighedConfirmations < Math.min(confirmations, 6) ? ` with the work of ${weighedConfirmations}` : "";
+  const weight = weighedConfirmations < Math.min(confirmations, 6) ? `, counted as ${weighedConfirmations}` : "";
   if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}${weight}`;
   if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
   return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";

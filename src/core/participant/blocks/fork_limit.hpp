@@ -16,12 +16,19 @@ class ForkLimit {
 public:
     static constexpr std::int64_t burst = 32;
     static constexpr std::int64_t per_interval = 2;
+    /// One long fork overdraws the limit to this at most, so that it recovers in a known time.
+    static constexpr std::int64_t debt_max = 256;
+    /// A better chain may always bring so many headers for each height that it gains. So honest
+    /// races end as usual.
+    static constexpr std::uint64_t per_height = 8;
 
     /// Notes a new header, which has moved the best header from one height to another.
     void note(BlockIndex header, Height before, Height after, Time now, const Parameters& rules) {
         newest_ = header;
         const std::int64_t stale = std::int64_t{1} + before.value - after.value;
-        if (stale > 0) paid_until_ = std::max(paid_until_, now) + time_for(stale, rules);
+        if (stale <= 0) return;
+        paid_until_ = std::min(std::max(paid_until_, now) + time_for(stale, rules),
+                               now + time_for(debt_max, rules));
     }
 
     /// The header that was noted last. Its child makes no new fork.

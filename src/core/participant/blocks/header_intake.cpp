@@ -37,32 +37,51 @@ Result<void, Rejection> check_clock(const Turn& turn, const BlockHeader& header)
                               turn.self.archive.parameters());
 }
 
-/// Adds the work of the headers before the first that is ahead of our clock, or only claims its
-/// work.
-Uint256 work_with(const Turn& turn, Uint256 work, std::span<const BlockHeader> headers) {
+struct ChainEnd {
+    Uint256 work;
+    std::uint64_t height = 0;
+};
+
+/// Adds the headers before the first that is ahead of our clock, or only claims its work.
+ChainEnd end_with(const Turn& turn, const BlockNode& parent, std::span<const BlockHeader> headers) {
+    ChainEnd end{parent.work, parent.height.value};
     for (const BlockHeader& header : headers) {
         if (!check_clock(turn, header) ||
             !check_header_work(header, turn.self.archive.parameters()))
             break;
-        work = checked_add(work, claimed_work(header)).value_or(Uint256::max());
+        end = {checked_add(end.work, claimed_work(header)).value_or(Uint256::max()),
+               end.height + 1};
     }
-    return work;
+    return end;
 }
 
-/// Returns the work that a new fork must reach, from a block with this much.
-Uint256 least_work_of_fork(const Turn& turn, const Uint256& before) {
-    const Uint256 price = turn.self.fork_limit.price(turn.now, turn.self.archive.parameters());
-    if (price == Uint256{}) return least_work(turn.self);
-    return std::max(least_work(turn.self), checked_add(before, price).value_or(Uint256::max()));
+/// Whether the ForkLimit allows a fork whose headers after this height and work are new.
+bool is_allowed_fork(const Turn& turn, const ChainEnd& known, const ChainEnd& end) {
+    const Archive& archive = turn.self.archive;
+    const Uint256 price = turn.self.fork_limit.price(turn.now, archive.parameters());
+    if (end.work - std::min(known.work, end.work) >= price) return true;
+    const BlockNode& best = archive.blocks()[turn.self.chain.best_header()];
+    return end.work > best.work && end.height > best.height.value &&
+           end.height - known.height <= ForkLimit::per_height * (end.height - best.height.value);
 }
 
-/// Returns the standing of a chain with this much work, whose last known header is given.
-Standing standing_after(const Turn& turn, BlockIndex known, const Uint256& work) {
+/// Returns the standing of a chain whose last known header is given.
+Standing standing_after(const Turn& turn, BlockIndex known, const ChainEnd& end) {
     const ParticipantState& self = turn.self;
-    const bool is_fork = known != self.chain.best_header() && known != self.fork_limit.newest();
-    const Uint256 least =
-        is_fork ? least_work_of_fork(turn, self.archive.blocks()[known].work) : least_work(self);
-    return work < least ? Standing::weak : Standing::strong;
+    const BlockNode& last = self.archive.blocks()[known];
+    const bool is_allowed = known == self.chain.best_header() ||
+                            known == self.fork_limit.newest() ||
+                            is_allowed_fork(turn, {last.work, last.height.value}, end);
+    return is_allowed && end.work >= least_work(self) ? Standing::strong : Standing::weak;
+}
+
+/// It may repeat known headers, so only its work beyond the best header counts as new.
+bool has_shown_enough(const Turn& turn, const HeaderPresync& presync) {
+    const BlockTree& blocks = turn.self.archive.blocks();
+    const ChainEnd known{blocks[turn.self.chain.best_header()].work,
+                         blocks.height_of(presync.start()).value};
+    return presync.work() >= least_work(turn.self) &&
+           is_allowed_fork(turn, known, {presync.work(), known.height + presync.seen()});
 }
 
 Standing standing_of(const Turn& turn, std::span<const BlockHeader> headers) {
@@ -70,11 +89,11 @@ Standing standing_of(const Turn& turn, std::span<const BlockHeader> headers) {
     const auto parent = known_block(self, headers.front().previous);
     if (!parent) return Standing::unconnected;
     if (known_block(self, block_hash(headers.back()))) return Standing::strong;
-    const Uint256 work = work_with(turn, self.archive.blocks()[*parent].work, headers);
+    const ChainEnd end = end_with(turn, self.archive.blocks()[*parent], headers);
     const auto first_new = std::ranges::partition_point(headers, [&](const BlockHeader& header) {
         return known_block(self, block_hash(header)).has_value();
     });
-    return standing_after(turn, known_block(self, first_new->previous).value_or(*parent), work);
+    return standing_after(turn, known_block(self, first_new->previous).value_or(*parent), end);
 }
 
 Standing standing_of(const Turn& turn, std::span<const BlockIndex> headers) {
@@ -84,7 +103,8 @@ Standing standing_of(const Turn& turn, std::span<const BlockIndex> headers) {
     if (!self.chain.has_header(blocks[headers.front()].parent)) return Standing::unconnected;
     const auto first_new = std::ranges::partition_point(
         headers, [&](BlockIndex header) { return self.chain.has_header(header); });
-    return standing_after(turn, blocks[*first_new].parent, blocks[headers.back()].work);
+    const BlockNode& last = blocks[headers.back()];
+    return standing_after(turn, blocks[*first_new].parent, {last.work, last.height.value});
 }
 
 /// Whether the headers continue the first download of the peer's chain.
@@ -202,8 +222,7 @@ void process_first_download(Turn& turn, Peer& peer, std::span<const BlockHeader>
         peer.presync.reset();
         return penalise_for(turn, peer, Misconduct::invalid_header, what, std::move(valid).error());
     }
-    const BlockNode& best = turn.self.archive.blocks()[turn.self.chain.best_header()];
-    if (presync.work() >= least_work_of_fork(turn, best.work)) {
+    if (has_shown_enough(turn, presync)) {
         presync.begin_second_download();
         return ask_headers_again(turn, peer, presync.start());
     }

@@ -69,6 +69,13 @@ awaitable<Answer> generate_to_address(const Call& call) {
     const auto owner =
         owner_of_address(call.arguments.text(1), call.node.archive().parameters().address_prefix);
     if (!owner) co_return fail(ErrorCode::invalid_address_or_key, owner.error().text);
+    // A script may call before the node's first connection stands.
+    for (int waits = 0; call.node.role() == node::NodeRole::newcomer; ++waits) {
+        const bool is_open = co_await call.watch.wait_for_tip(milliseconds(50));
+        if (!is_open || waits == 100)
+            co_return fail(ErrorCode::catching_up,
+                           "the node has not joined its network yet; see getblockchaininfo");
+    }
     const std::uint64_t tries = call.arguments.has(2) ? call.arguments.number(2) : tries_per_block;
     co_return co_await generate(call, count, BlockSearch{call.node, *owner, tries});
 }
@@ -149,6 +156,7 @@ std::vector<Method> block_making_methods() {
          "a warning says so. The node does "
          "its other work meanwhile.",
          {{ErrorCode::invalid_parameter, "`nblocks` is above 10000"},
+          {ErrorCode::catching_up, "the node is a [newcomer](node.md#a-network-of-your-own)"},
           {ErrorCode::invalid_address_or_key, "`address` is not an address of this network"},
           {ErrorCode::verify_rejected,
            "a block breaks a rule: after many blocks in a short time, the next one's time is too "

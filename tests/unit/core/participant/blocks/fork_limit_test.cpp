@@ -55,12 +55,13 @@ TEST(ForkLimit, FreeForksOfAnyShapeAreBoundedWhateverTheNumberOfConnections) {
     for (std::uint64_t seed = 0; seed < seeds_to_try(20); ++seed) {
         Random random{seed};
         Paused node;
-        for (int i = 0; i < 100; ++i) {
+        for (int i = 0; i < 300; ++i) {
             const BlockIndex parent{static_cast<std::uint32_t>(random.below(node.blocks().size()))};
             node.takes(parent, 1 + random.below(1 + seed % 8), node.free_gap);
         }
         EXPECT_LE(node.blocks().size(),
-                  1 + ForkLimit::burst + 2 * node.blocks().height_of(node.best()).value)
+                  1 + ForkLimit::burst +
+                      ForkLimit::per_height * node.blocks().height_of(node.best()).value)
             << "seed " << seed;
     }
 }
@@ -69,13 +70,23 @@ TEST(ForkLimit, PastTheLimitTheChainGrowsAndForksWithWorkAreKept) {
     Paused node;
     for (int i = 0; i <= ForkLimit::burst; ++i)
         ASSERT_TRUE(node.takes(genesis_index, 1, node.free_gap));
-    EXPECT_FALSE(node.takes(genesis_index, 2, node.free_gap));
+    EXPECT_FALSE(node.takes(genesis_index, 1, node.free_gap));
     EXPECT_TRUE(node.takes(node.best(), 100, node.free_gap));
     node.world.run_for(seconds(node.rules.block_interval_seconds));
     EXPECT_TRUE(node.takes(genesis_index, 2, node.free_gap));
     EXPECT_TRUE(node.takes(genesis_index, 1, 1));
     EXPECT_TRUE(node.takes(genesis_index, 1, 1));
     EXPECT_FALSE(node.takes(genesis_index, 1, node.free_gap));
+}
+
+TEST(ForkLimit, ALongHonestReorganisationDoesNotSplitTheNetworkAtTheNextRace) {
+    Paused node;
+    ASSERT_TRUE(node.takes(genesis_index, 1'000, node.free_gap));
+    ASSERT_TRUE(node.takes(genesis_index, 1'001, node.free_gap));
+    EXPECT_TRUE(node.takes(node.blocks()[node.best()].parent, 2, node.free_gap));
+    EXPECT_FALSE(node.takes(genesis_index, 1'003, node.free_gap));
+    node.world.run_for(seconds(std::int64_t{113} * node.rules.block_interval_seconds));
+    EXPECT_TRUE(node.takes(genesis_index, 1'003, node.free_gap));
 }
 
 }  // namespace
