@@ -17,7 +17,7 @@ from pathlib import Path
 
 from measured_node import Node
 
-OWNERS = 40  # of a new wallet
+OWNERS, OWNERS_IN_BLOCKS = 140, 420  # of a new wallet
 STATUS, HEADERS, PAYMENTS = 1, 2, 3
 BUSY = bytes([1, 5, 4, 0])
 ID_TAG = hashlib.sha256(b"bezant/transaction-id").digest() * 2
@@ -54,6 +54,8 @@ class Wallet:
     def __init__(self, genesis: bytes) -> None:
         self.genesis = genesis
         self.owners = bytes([OWNERS]) + os.urandom(32 * OWNERS)
+        further = os.urandom(32 * (OWNERS_IN_BLOCKS - OWNERS))
+        self.all_owners = struct.pack("<BH", 0xfd, OWNERS_IN_BLOCKS) + self.owners[1:] + further
         self.tip = bytes(4) + genesis
         self.has_news = False
         self.refusals = 0
@@ -80,7 +82,7 @@ class Wallet:
                 await self.ask(HEADERS, self.tip + struct.pack("<BH", 0xfd, 4_000))
                 first = int.from_bytes(self.tip[:4], "little") + 1
                 self.tip = status[:36]
-                await self.ask(PAYMENTS, struct.pack("<II", first, 0) + self.tip + self.owners)
+                await self.ask(PAYMENTS, struct.pack("<II", first, 0) + self.tip + self.all_owners)
             self.has_news |= status[77] > 0
             seen = b"\1" + self.tip[4:] + digest_of(status[77:])
 

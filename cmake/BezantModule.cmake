@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # The WebAssembly modules: the simulator, bezant.wasm.gz; the phone of a student, phone.wasm.gz; the light wallet, wallet.wasm.gz.
-set(folder ${PROJECT_SOURCE_DIR}/src/web/module)
+set(folder ${PROJECT_SOURCE_DIR}/src/wasm)
 # Most of a run's time is spent in these layers. The others are optimised for size; for `sim` that saves 80 kB.
 foreach(layer base crypto chain participant)
   target_compile_options(bezant_${layer} PRIVATE -O2)

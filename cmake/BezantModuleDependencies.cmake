@@ -12,7 +12,7 @@ file(MAKE_DIRECTORY ${libraries}/include)
 foreach(folder boost toml++)
   file(CREATE_LINK /usr/include/${folder} ${libraries}/include/${folder} SYMBOLIC)
 endforeach()
-add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/web/module/libraries/compiled_parts.cpp)
+add_library(module_libraries STATIC ${PROJECT_SOURCE_DIR}/src/wasm/libraries/compiled_parts.cpp)
 target_include_directories(module_libraries SYSTEM PUBLIC ${libraries}/include)
 target_compile_definitions(module_libraries PUBLIC TOML_HEADER_ONLY=0 BOOST_DISABLE_THREADS BOOST_SYSTEM_DISABLE_THREADS
                                                     BOOST_MATH_DISABLE_THREADS)
@@ -48,7 +48,7 @@ target_compile_definitions(module_sodium PRIVATE CONFIGURED NATIVE_LITTLE_ENDIAN
 target_include_directories(module_sodium SYSTEM PUBLIC ${sodium}/include ${sodium}/include/sodium ${libraries}/include)
 add_library(PkgConfig::sodium ALIAS module_sodium)
 
-# The modules ask OpenSSL only for SHA-256 and PBKDF2, which src/web/module/sodium.cpp makes of libsodium.
+# The modules ask OpenSSL only for SHA-256 and PBKDF2, which src/wasm/sodium.cpp makes of libsodium.
 set(BEZANT_LEFT_OUT ${PROJECT_SOURCE_DIR}/src/core/crypto/sha256.cpp ${PROJECT_SOURCE_DIR}/src/core/crypto/pbkdf2.cpp)
 add_library(OpenSSL::Crypto ALIAS module_sodium)
 

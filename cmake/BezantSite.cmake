@@ -72,6 +72,6 @@ file(RELATIVE_PATH site_from_program ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTAL
 target_compile_definitions(bezant_simulate_command PRIVATE BEZANT_SITE_FOLDER="${site_from_program}")
 
 # The module's own sources, for clang-tidy, which reads the compile commands of a native build.
-file(GLOB module_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/web/module/*.cpp)
+file(GLOB module_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/src/wasm/*.cpp)
 add_library(bezant_module_sources OBJECT EXCLUDE_FROM_ALL ${module_sources})
 target_link_libraries(bezant_module_sources PRIVATE bezant_web)

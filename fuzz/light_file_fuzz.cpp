@@ -7,18 +7,19 @@ namespace bezant {
 
 namespace {
 
-void run_wallet(light::Memory memory) {
+void run_wallet(light::StoredState memory) {
     const Time now = from_unix_seconds(memory.parameters.genesis.header.time);
     light::PlainNode node{memory.parameters};
     light::LightWallet wallet{std::move(memory), light::example_keys()};
     for (int round = 0; round < 3; ++round) {
-        for (const light::Outgoing& each : wallet.requests(now)) {
+        for (const light::Outgoing& each : wallet.source().requests(now)) {
             const light::Reply reply = node.answer(light::request_from_bytes(each.body).value());
-            wallet.answered(each.number, encoded(reply), now);
+            wallet.source().answered(each.number, encoded(reply), now);
         }
         light::look_and_pay(wallet, now, round == 2);
     }
-    CHECK(light::memory_from_bytes(encoded(wallet.memory())), "a wallet reads what it writes");
+    CHECK(light::stored_state_from_bytes(encoded(wallet.stored())),
+          "a wallet reads what it writes");
 }
 
 }  // namespace
@@ -32,7 +33,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             const Hash256 checksum = sha256(bytes);
             bytes.insert(bytes.end(), checksum.bytes.begin(), checksum.bytes.end());
         }
-        auto memory = light::memory_from_bytes(bytes);
+        auto memory = light::stored_state_from_bytes(bytes);
         if (memory) {
             run_wallet(*std::move(memory));
         } else {

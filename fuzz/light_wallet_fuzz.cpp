@@ -11,14 +11,16 @@ namespace {
 class Script {
 public:
     explicit Script(ByteView bytes) : in_(bytes) {
-        start(new_memory({node_.parameters, node_.tip()}, example_keys(), KeyAge::used));
+        start(new_state({node_.parameters, node_.tip()}, example_keys(), KeyAge::used));
         for (const char* url : {"http://ada", "http://eve"})
-            CHECK(wallet_->add_server({.server = url}), "a wallet has room for two servers");
+            CHECK(wallet_->source().add_server({.server = url}),
+                  "a wallet has room for two servers");
     }
 
     void run() {
         for (int step = 0; step < 40 && in_.left() > 0; ++step) {
-            for (Outgoing& each : wallet_->requests(now_)) open_.push_back(std::move(each));
+            for (Outgoing& each : wallet_->source().requests(now_))
+                open_.push_back(std::move(each));
             act(in_.u8("action"));
         }
         look_and_pay(*wallet_, now_, false);
@@ -27,11 +29,11 @@ public:
                   "a confirmed payment was mined");
             return true;
         });
-        start(memory_from_bytes(encoded(wallet_->memory())).value());
+        start(stored_state_from_bytes(encoded(wallet_->stored())).value());
     }
 
 private:
-    void start(Memory memory) {
+    void start(StoredState memory) {
         open_.clear();
         wallet_ = std::make_unique<LightWallet>(std::move(memory), example_keys());
     }
@@ -40,7 +42,7 @@ private:
         const PublicKeyHash owner = keys::owner_at(example_keys(), keys::receiving(action / 32U));
         switch (action % 16) {
             case 0:
-                return start(memory_from_bytes(encoded(wallet_->memory())).value());
+                return start(stored_state_from_bytes(encoded(wallet_->stored())).value());
             case 1:
                 now_ = now_ + seconds(action);
                 return;
@@ -66,7 +68,7 @@ private:
     void answer(int how) {
         const Outgoing request = open_.front();
         open_.pop_front();
-        if (how == 7) return wallet_->failed(request.number, "no reply", now_);
+        if (how == 7) return wallet_->source().failed(request.number, "no reply", now_);
         Bytes reply = encoded(node_.answer(request_from_bytes(request.body).value()));
         if (how == 8) {
             const ByteView any = in_.raw(std::min<std::size_t>(in_.u16("size"), 600), "reply");
@@ -75,7 +77,7 @@ private:
             const std::size_t at = in_.u16("offset") % reply.size();
             reply[at] = in_.u8("byte");
         }
-        wallet_->answered(request.number, reply, now_);
+        wallet_->source().answered(request.number, reply, now_);
     }
 
     static const Parameters& network() {

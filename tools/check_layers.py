@@ -37,7 +37,7 @@ DIRECTLY_BELOW = {
     "web": ["study/report", "core/version"],
     "class": ["web"],
     "lab": ["web"],
-    "web/module": ["class", "core/light"],
+    "wasm": ["class", "core/light"],
     "system": ["core/participant"],
     "node/store": ["core/chain"],
     "node": ["node/store", "system", "system/sqlite", "core/light"],
@@ -78,14 +78,14 @@ EVERYWHERE = {"assert, which release builds drop": r"<(cassert|assert\.h)>|(?<![
 
 # (file, what it uses): the reason why it may.
 EXCEPTIONS = {
-    ("src/web/module/libraries/compiled_parts.cpp", "a file or a standard stream"): "toml++ needs the name of one",
+    ("src/wasm/libraries/compiled_parts.cpp", "a file or a standard stream"): "toml++ needs the name of one",
     ("src/core/base/check.cpp", "a file or a standard stream"): "CHECK prints the broken assumption to standard error",
 }
 
 UNFINISHED = re.compile(r"\b(TODO|FIXME|XXX|HACK)\b")
 SODIUM = re.compile(r"<sodium(\.h|/)|\b(sodium|crypto_(sign|hash|generichash|scalarmult|core|auth|pwhash|aead))_\w+")
 # In WebAssembly, libsodium also does the work of OpenSSL.
-MODULE_SODIUM = "src/web/module/sodium.cpp"
+MODULE_SODIUM = "src/wasm/sodium.cpp"
 OWN_JSON = re.compile(r"\bjson::(parse|serialize|serializer|\w*parser)\b|\bjson_literal\b")
 INCLUDE = re.compile(r'^[ \t]*#[ \t]*include[ \t]+(["<])([^">]+)[">]', re.MULTILINE)
 # Comments and literals, which may mention anything. A digit separator starts no literal.
@@ -233,7 +233,7 @@ def layer_of(path):
 def forbidden_in(layer):
     forbidden = dict(EVERYWHERE)
     is_core = layer.startswith("core")
-    if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "web/module", "class", "lab"):
+    if is_core or layer in ("sim", "study/statistics", "study/report", "study/fidelity", "web", "wasm", "class", "lab"):
         forbidden |= OUTSIDE_WORLD
     if is_core or layer == "sim":
         forbidden |= TRANSCENDENTAL

@@ -10,7 +10,7 @@
 #include "class/class_rules.hpp"
 #include "core/base/hex.hpp"
 #include "core/text/json.hpp"
-#include "web/json_reader.hpp"
+#include "web/json_members.hpp"
 
 namespace bezant::web {
 
@@ -34,25 +34,9 @@ private:
     std::vector<std::string> frames_;
 };
 
-[[nodiscard]] inline std::optional<std::uint64_t> number_in(const json::value& item,
-                                                            std::string_view name,
-                                                            std::uint64_t max = exact_number_max) {
-    return whole_number_in(member_of(item, name), max);
-}
-
 /// Reads a seat or a cable. Gives a number that none has if the member is something else.
 [[nodiscard]] inline std::uint32_t index_in(const json::value& item, std::string_view name) {
     return static_cast<std::uint32_t>(number_in(item, name, UINT32_MAX).value_or(UINT32_MAX));
-}
-
-[[nodiscard]] inline bool is_true_in(const json::value& item, std::string_view name) {
-    const bool* flag = member_of(item, name).if_bool();
-    return flag != nullptr && *flag;
-}
-
-/// Reads hexadecimal text. Gives no bytes for anything else.
-[[nodiscard]] inline Bytes bytes_in(const json::value& value) {
-    return value.is_string() ? from_hex(value.get_string()).value_or(Bytes{}) : Bytes{};
 }
 
 /// Hashes, keys and signatures are written first byte first. Gives zeros for anything else.

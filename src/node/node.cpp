@@ -208,7 +208,7 @@ void Node::report_end(const PeerReport& peer, std::string_view why) {
 void Node::restore_pool() {
     const auto is_wanted = [this](const TransactionId& id) {
         const PaymentFacts* const known = wallet_ ? wallet_->live().graph().find(id) : nullptr;
-        return known == nullptr || !known->is_given_up;
+        return known == nullptr || !known->is_abandoned;
     };
     pool_.emplace(*driver_, std::filesystem::path{about_.data_folder} / "pool");
     log_.pool_restored(pool_->restore(is_wanted, now()));

@@ -9,11 +9,14 @@
 
 #include <cerrno>
 #include <chrono>
+#include <climits>
 #include <cstring>
 #include <thread>
+#include <tuple>
 #include <utility>
 #include <vector>
 
+#include "system/files.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::system {
@@ -107,7 +110,15 @@ Result<FileLock> FileLock::to_change(const std::filesystem::path& path) {
                           "check that the file exists and that you may read it")};
 }
 
-Result<FileLock> FileLock::to_use(const std::filesystem::path& path) {
+std::optional<std::string> FileLock::note_of_user(const std::filesystem::path& path) {
+    const std::filesystem::path beside = resolve_links(path) += ".lock";
+    if (const auto lock = try_once(beside, 0); lock || lock.error() != EWOULDBLOCK)
+        return std::nullopt;
+    const Bytes note = read_file(beside, PATH_MAX).value_or(Bytes{});
+    return std::string{note.begin(), note.end()};
+}
+
+Result<FileLock> FileLock::to_use(const std::filesystem::path& path, std::string_view note) {
     std::filesystem::path beside = resolve_links(path);
     beside += ".lock";
     auto lock = wait_for(beside, O_CREAT);
@@ -118,6 +129,12 @@ Result<FileLock> FileLock::to_use(const std::filesystem::path& path) {
     }
     if (!lock) return FileLock{-1, {}};
     lock->removes_file_ = true;
+    // Without the note, a command must be told where the user of the file is.
+    if (const int file = open(beside.c_str(), O_WRONLY | O_TRUNC | O_NOFOLLOW | O_CLOEXEC);
+        file >= 0) {
+        if (!note.empty()) std::ignore = write(file, note.data(), note.size());
+        close(file);
+    }
     return *std::move(lock);
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <optional>
 #include <string>
 
 #include "core/base/result.hpp"
@@ -18,8 +19,11 @@ public:
 
     /// Locks a file that this process goes on using while others may change its content. The lock
     /// is a file beside it, with `.lock` added to its name. In a folder that is not writable there
-    /// is nothing to lock, since nobody can change the file either.
-    [[nodiscard]] static Result<FileLock> to_use(const std::filesystem::path& path);
+    /// is nothing to lock, since nobody can change the file either. The note is for `note_of_user`.
+    [[nodiscard]] static Result<FileLock> to_use(const std::filesystem::path& path,
+                                                 std::string_view note = {});
+    /// Returns the note of the process that uses a file; nothing if none does.
+    [[nodiscard]] static std::optional<std::string> note_of_user(const std::filesystem::path& path);
 
     FileLock(FileLock&& other) noexcept;
     FileLock& operator=(FileLock&&) = delete;

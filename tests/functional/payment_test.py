@@ -82,6 +82,7 @@ class PaymentTest(WalletNodesTest):
 
     def test_a_wallet_that_lacks_keys_warns_with_every_balance(self):
         """A watch-only wallet that was exported before more addresses were paid than it has keys for."""
+        self.run_good("wallet", "create", "alice.bzw", "--network", "local", "--gap-limit", 21, "--password-file", "password")
         alice = self.start("alice")
         self.run_good("wallet", "export", "alice.bzw", "watcher.bzw")
         self.call(alice, "walletpassphrase", "correct horse", 100_000)

@@ -71,7 +71,7 @@ COMP_WORDS=(bezant wallet res); COMP_CWORD=2; _bezant; echo "${COMPREPLY[@]}"
 COMP_WORDS=(bezant wallet create --w); COMP_CWORD=3; _bezant; echo "${COMPREPLY[@]}"
 """
         result = subprocess.run(["bash", "-c", probe], capture_output=True, text=True, check=True)
-        self.assertEqual(result.stdout.split("\n")[:4], ["simulate", "--attack", "restore rescan", "--words"])
+        self.assertEqual(result.stdout.split("\n")[:4], ["simulate", "--attack", "restore rescan", "--wallet --words"])
         self.assertIn("bezant", self.run_good("completions", "zsh"))
         self.assert_refused(USAGE, "shell", "completions", "tcsh")
 
@@ -79,7 +79,7 @@ COMP_WORDS=(bezant wallet create --w); COMP_CWORD=3; _bezant; echo "${COMPREPLY[
     def test_fish_completes_commands_and_flags(self):
         (self.folder / "bezant.fish").write_text(self.run_good("completions", "fish"))
         for typed, completed in (("bezant sim", "simulate"), ("bezant simulate --at", "--attack"),
-                                 ("bezant wallet rest", "restore"), ("bezant wallet create --w", "--words"),
+                                 ("bezant wallet rest", "restore"), ("bezant wallet create --wo", "--words"),
                                  ("bezant veri", "verify")):
             probe = f"source bezant.fish; complete --do-complete '{typed}'"
             result = subprocess.run(["fish", "--no-config", "--command", probe], cwd=self.folder, capture_output=True,

@@ -94,7 +94,7 @@ class WalletTest(ProgramTest):
         self.assertNotIn(FIRST_KEY, (self.folder / "other.bzw").read_bytes())
 
     def test_each_address_is_given_out_once(self):
-        self.restore()
+        self.good("create", "my.bzw", "--network", "local", "--gap-limit", 20, "--password-file", "password")
         given = [self.good("address", "my.bzw").strip() for _ in range(20)]
         self.assertEqual(len(set(given)), 20)
         listed = [line.split()[1] for line in self.good("address", "my.bzw", "--list").splitlines()]
@@ -166,9 +166,9 @@ class WalletTest(ProgramTest):
         bits = "".join(f"{letters.index(c):05b}" for c in address.split("1", 1)[1][1:-6])
         return bytes(int(bits[i:i + 8], 2) for i in range(0, 256, 8))
 
-    def test_the_gap_limit_is_asked_for_and_can_be_raised(self):
-        code, printed = self.at_terminal([WORDS.strip().encode() + b"\n", b"twenty\n", b"21\n"],
-                                         "restore", "my.bzw", "--network", "local",
+    def test_the_gap_limit_can_be_chosen_and_can_be_raised(self):
+        code, printed = self.at_terminal([WORDS.strip().encode() + b"\n"],
+                                         "restore", "my.bzw", "--network", "local", "--gap-limit", "21",
                                          "--password-file", "password")
         self.assertEqual(code, GOOD, printed)
         self.assertEqual(len({self.good("address", "my.bzw") for _ in range(21)}), 21)

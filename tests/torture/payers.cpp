@@ -153,7 +153,8 @@ void Payers::check(Invoice& invoice, const Recount& recount) {
     if (times > (invoice.may_be_paid ? 1 : 0))
         broken(Promise::invoice, fmt::format("{} is paid {} times", about, times));
     if ((invoice.id.empty() || invoice.may_be_given_up) && times == 0) return;
-    if (!pay(invoice)) broken(Promise::invoice, about + " gets an error when it is ordered again");
+    if (static_cast<bool>(pay(invoice)) != (times == 1))
+        broken(Promise::invoice, about + " gets the wrong answer when it is ordered again");
     const Answer known = invoice.payer.call("gettransaction", json::array{invoice.id});
     if (!known || known["comment"] != invoice.arguments.at("comment"))
         broken(Promise::loss, about + " is forgotten");

@@ -47,9 +47,9 @@ Phone::Phone(World& world, std::size_t number, std::function<void(Phone&)> on_ch
 
 void Phone::drive() {
     std::vector<light::Outgoing> requests;
-    if (!is_asleep()) requests = wallet_->requests(now());
-    if (wallet_->take_changed()) {
-        memory_ = encoded(wallet_->memory());
+    if (!is_asleep()) requests = wallet_->source().requests(now());
+    if (wallet_->source().take_changed()) {
+        memory_ = encoded(wallet_->stored());
         keys_ = wallet_->keyring().keys();
     }
     for (light::Outgoing& request : requests) {
@@ -67,14 +67,14 @@ void Phone::keep_driving() {
         if (is_asleep()) {
             cancel_requests();
             while (is_asleep()) wait_on(this, wakes_at());
-            if (wallet_) wallet_->wake();
+            if (wallet_) wallet_->source().wake();
         }
         if (!wallet_) {
             join();
             continue;
         }
         drive();
-        while (wallet_ && !is_asleep() && wait_on(this, wallet_->next_request_at())) {
+        while (wallet_ && !is_asleep() && wait_on(this, wallet_->source().next_request_at())) {
         }
     }
 }
@@ -91,8 +91,8 @@ void Phone::keep_sending(Lane& lane) {
             wake(this);
             continue;
         }
-        reply ? wallet_->answered(request.number, *reply, now())
-              : wallet_->failed(request.number, "no reply", now());
+        reply ? wallet_->source().answered(request.number, *reply, now())
+              : wallet_->source().failed(request.number, "no reply", now());
         drive();
     }
 }
@@ -105,7 +105,7 @@ void Phone::join() {
     const auto network = light::network_in_reply(link, reply.value_or(Bytes{}));
     if (!network) return sleep_for(seconds(3));
     const keys::Keyring keyring = *plan.keyring;
-    memory_ = encoded(light::new_memory(*network, keyring, key_age_));
+    memory_ = encoded(light::new_state(*network, keyring, key_age_));
     keys_ = keyring.keys();
     say(name, "joins by " + lane.url);
     restart();
@@ -126,7 +126,7 @@ void Phone::sleep_until(Time end) {
 
 void Phone::restart() {
     cancel_requests();
-    auto memory = light::memory_from_bytes(memory_);
+    auto memory = light::stored_state_from_bytes(memory_);
     if (!memory) broken(Promise::loss, name + " cannot read its file: " + to_text(memory.error()));
     wallet_ = std::make_unique<light::LightWallet>(
         *std::move(memory), keys::Keyring{plan.keyring->account(), keys::gap_limit_default, keys_});
@@ -142,15 +142,16 @@ void Phone::restore() {
 
 void Phone::toggle_server() {
     const Lane& lane = luck().pick(lanes_);
-    const std::size_t before = wallet_->memory().servers.size();
-    CHECK(wallet_->add_server({.server = lane.url}), "there are few servers");
-    if (before > 1 && wallet_->memory().servers.size() == before) wallet_->remove_server(lane.url);
+    const std::size_t before = wallet_->stored().servers.size();
+    CHECK(wallet_->source().add_server({.server = lane.url}), "there are few servers");
+    if (before > 1 && wallet_->stored().servers.size() == before)
+        wallet_->source().remove_server(lane.url);
     drive();
 }
 
 void Phone::add_all_servers() {
     for (const Lane& lane : lanes_)
-        CHECK(wallet_->add_server({.server = lane.url}), "there are few servers");
+        CHECK(wallet_->source().add_server({.server = lane.url}), "there are few servers");
     drive();
 }
 

@@ -99,18 +99,18 @@ void PhoneAudit::compare(const Phone& phone, const Statement& said, const Chain&
 void PhoneAudit::note(Phone& phone) {
     light::LightWallet* const wallet = phone.wallet();
     if (wallet == nullptr) return;
-    const light::Progress progress = wallet->progress();
-    const auto problems = wallet->problems(now());
+    const light::Progress progress = wallet->source().progress();
+    const auto problems = wallet->source().problems(now());
     for (const light::Problem& problem : problems) {
         if (is_lie(problem.kind))
             broken(Promise::blame, fmt::format("{} says: {}", phone.name, problem.text));
     }
-    const bool is_complete = wallet->state(now()) == WalletState::up_to_date &&
-                             wallet->is_settled() && progress.scanned == progress.checked;
+    const bool is_complete = wallet->source().state(now()) == WalletState::up_to_date &&
+                             wallet->source().is_settled() && progress.scanned == progress.checked;
     Statement said = said_by(*wallet, is_complete);
     Statement& last = (is_complete ? last_full_ : last_)[phone.name];
     if (std::exchange(last, said) == said) return;
-    const std::string tip = hash_text(wallet->memory().chain.tip().name().hash);
+    const std::string tip = hash_text(wallet->stored().chain.tip().name().hash);
     open_.push_back({&phone, tip, std::move(said)});
     wake(&open_);
 }

@@ -14,11 +14,12 @@ std::optional<PaymentStatus> status_in(const light::LightWallet& wallet, const T
 }
 
 std::string troubles_of(const light::LightWallet& wallet) {
-    std::string text = fmt::format("is {} at height {}", to_text(wallet.state(now())),
-                                   wallet.progress().checked.value);
+    std::string text = fmt::format("is {} at height {}", to_text(wallet.source().state(now())),
+                                   wallet.source().progress().checked.value);
     for (const PaymentFacts* payment : wallet.books().waiting())
         text += fmt::format("; {} waits", hash_text(payment->id));
-    for (const light::Problem& problem : wallet.problems(now())) text += "; " + problem.text;
+    for (const light::Problem& problem : wallet.source().problems(now()))
+        text += "; " + problem.text;
     return text;
 }
 
@@ -44,9 +45,11 @@ std::optional<PublicKeyHash> PhoneOwners::draw_address() {
     // The audit knows only the keys that the words give at once.
     if (phone.wallet() == nullptr || world_.is_healed || addresses_ == keys::reserve_keys)
         return std::nullopt;
-    const auto owner = phone.wallet()->address_for(fmt::format("sale {}", ++addresses_));
+    const auto made =
+        phone.wallet()->request({.note = fmt::format("sale {}", ++addresses_)}, now());
     phone.drive();
-    return owner ? std::optional{*owner} : std::nullopt;
+    if (!made || !phone.plan.keyring->path_of(made->owner)) return std::nullopt;
+    return made->owner;
 }
 
 void PhoneOwners::take_out(Phone& phone) {
@@ -84,7 +87,7 @@ void PhoneOwners::pay(Order& order) {
     const auto earlier =
         order.payment ? std::optional{transaction_id(*order.payment)} : std::nullopt;
     const bool is_alive = earlier && status_in(*wallet, *earlier) < PaymentStatus::lost;
-    order.order.fee.units_per_byte = wallet->fee_rate(now()).value_or(1);
+    order.order.fee.units_per_byte = wallet->source().fee_rate(now()).value_or(1);
     const auto receipt = wallet->pay(order.order, now());
     const std::string told =
         fmt::format("{}: {}", order.order.idempotency_key,
@@ -134,18 +137,29 @@ void PhoneOwners::wake_all() {
     for (Phone& phone : phones_) phone.sleep_until({});
 }
 
+// An owner gives up what has expired, and what servers refuse because a stranger's coin is gone.
 void PhoneOwners::follow_advice() {
-    for (Order& order : orders_) {
-        light::LightWallet* const wallet = order.payer.wallet();
-        if (wallet == nullptr || !order.payment || order.is_forgotten) continue;
-        const TransactionId id = transaction_id(*order.payment);
-        const auto problems = wallet->problems(now());
-        if (std::ranges::count(problems, light::ProblemKind::expired, &light::Problem::kind) > 0 &&
-            status_in(*wallet, id) == PaymentStatus::waiting && wallet->give_up(id, now())) {
-            say(order.payer.name, "gives up " + hash_text(id));
-            order.payer.drive();
+    for (Phone& phone : phones_) {
+        light::LightWallet* const wallet = phone.wallet();
+        if (wallet == nullptr) continue;
+        const auto problems = wallet->source().problems(now());
+        const bool is_told =
+            std::ranges::count(problems, light::ProblemKind::undone, &light::Problem::kind) > 0;
+        std::vector<TransactionId> stuck;
+        for (const PaymentFacts* payment : wallet->books().waiting()) {
+            if (has_expired(*payment, now()) ||
+                (is_told && !concerns({}, payment->spent, wallet->keyring())))
+                stuck.push_back(payment->id);
         }
-        if (status_in(*wallet, id) == PaymentStatus::abandoned) pay(order);
+        for (const TransactionId& id : stuck)
+            if (wallet->abandon(id, now())) say(phone.name, "gives up " + hash_text(id));
+        if (!stuck.empty()) phone.drive();
+    }
+    for (Order& order : orders_) {
+        if (order.payer.wallet() != nullptr && order.payment &&
+            status_in(*order.payer.wallet(), transaction_id(*order.payment)) ==
+                PaymentStatus::abandoned)
+            pay(order);
     }
 }
 
@@ -155,10 +169,11 @@ std::optional<std::string> PhoneOwners::disagreement(const Answer& tip) {
         const light::LightWallet* const wallet = phone.wallet();
         if (wallet == nullptr) return phone.name + " has not joined";
         phone.add_all_servers();
-        const light::Progress progress = wallet->progress();
-        if (!tip || hash_text(wallet->memory().chain.tip().name().hash) != tip.text() ||
-            wallet->state(now()) != WalletState::up_to_date || !wallet->is_settled() ||
-            progress.scanned != progress.checked || !wallet->books().waiting().empty())
+        const light::Progress progress = wallet->source().progress();
+        if (!tip || hash_text(wallet->stored().chain.tip().name().hash) != tip.text() ||
+            wallet->source().state(now()) != WalletState::up_to_date ||
+            !wallet->source().is_settled() || progress.scanned != progress.checked ||
+            !wallet->books().waiting().empty())
             why = fmt::format("{} {}", phone.name, troubles_of(*wallet));
     }
     if (!why && audit_ && !audit_->is_idle()) return "the audit of light wallets lacks blocks";
@@ -173,13 +188,13 @@ void PhoneOwners::check(const Order& order, const Recount& recount) {
         broken(Promise::invoice, fmt::format("{} is paid {} times", about, times));
     world_.count(Counted::light_order, times);
     if (!order.payment || order.is_forgotten) return;
-    const bool is_given_up = status_in(*order.payer.wallet(), transaction_id(*order.payment)) ==
-                             PaymentStatus::abandoned;
-    if (!is_given_up && std::ranges::all_of(order.payment->inputs, [&](const Input& input) {
+    const bool is_abandoned = status_in(*order.payer.wallet(), transaction_id(*order.payment)) ==
+                              PaymentStatus::abandoned;
+    if (!is_abandoned && std::ranges::all_of(order.payment->inputs, [&](const Input& input) {
             return recount.coins.contains(input.previous);
         }))
         broken(Promise::invoice, about + " is not paid by its payment, although it could be");
-    const auto known = order.payer.wallet()->made_before(order.order);
+    const auto known = order.payer.wallet()->at(now()).made_before(order.order);
     if (!known || known->has_value() != (times == 1))
         broken(Promise::invoice,
                fmt::format("{} is paid {} times, against what its wallet says", about, times));

@@ -9,7 +9,7 @@ import { Alert, errorText, failureText, Page } from "./parts";
 import type { Opened, Standing, Words } from "./protocol";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
-import { Receive, Request } from "./screens/receive";
+import { Receive, Request, Requests } from "./screens/receive";
 import { Invite, Remove, Settings } from "./screens/settings";
 import { Create, Restore, Welcome } from "./screens/start";
 import { ShowWords, WriteWords } from "./screens/words";
@@ -42,9 +42,11 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
     case "confirm":
       return <Confirm key={JSON.stringify(screen.order)} order={screen.order} view={view} />;
     case "receive":
-      return <Receive server={server} />;
+      return <Receive view={view} />;
+    case "requests":
+      return <Requests view={view} />;
     case "request":
-      return <Request request={screen.request} view={view} />;
+      return <Request address={screen.address} server={server} view={view} />;
     case "settings":
       return <Settings view={view} />;
     case "invite":
@@ -57,15 +59,15 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
 }
 
 /** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
-function useUpLink({ address, amount, note, network }: Opened, isReady: boolean): void {
+function useUpLink({ address, amount, note, kind, network }: Opened, isReady: boolean): void {
   const isUsed = useRef(false);
   // A later effect would undo a tap on the screen that is shown until then.
   useLayoutEffect(() => {
     if (!isReady || isUsed.current) return;
     isUsed.current = true;
     const plain = `#network=${network}`;
-    if (location.hash !== plain) replace(address ? screenOf({ address, amount, note }) : home, plain);
-  }, [address, amount, note, network, isReady]);
+    if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind }) : home, plain);
+  }, [address, amount, note, kind, network, isReady]);
 }
 
 function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): ReactNode {

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. It has no secret.
 import { useSyncExternalStore } from "react";
-import type { Invoice, Order, Payee } from "./protocol";
+import type { Order, Payee } from "./protocol";
 
 export type Screen =
-  | { name: "home" | "create" | "restore" | "receive" | "settings" | "invite" | "words" | "remove" }
-  | { name: "request"; request: Invoice }
+  | { name: "home" | "create" | "restore" | "receive" | "requests" | "settings" | "invite" | "words" | "remove" }
+  | { name: "request"; address: string }
   | { name: "pay"; payee?: Payee }
   | { name: "confirm"; order: Order };
 
@@ -34,7 +34,13 @@ export function leave(name: Screen["name"]): void {
   if (shown.name === name) replace(home);
 }
 
-export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: { ...payee, round: 0 } } : { name: "pay", payee });
+export const orderOf = (payee: Payee, mayRepeat = payee.kind === "standing"): Order => ({
+  ...payee,
+  key: crypto.getRandomValues(new Uint32Array(4)).join("-"),
+  mayRepeat,
+});
+
+export const screenOf = (payee: Payee): Screen => (payee.amount ? { name: "confirm", order: orderOf(payee) } : { name: "pay", payee });
 
 // A link that differs only after the # does not load the page again. Its entry of the history has no state.
 addEventListener("popstate", ({ state }) => (state ? show(state as Screen) : location.reload()));

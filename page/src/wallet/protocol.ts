@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// What the page, its worker and the module (src/web/module/wallet.hpp) send each other. Amounts are text in BZT, such as "2.50".
+// What the page, its worker and the module (src/wasm/wallet.hpp) send each other. Amounts are text in BZT, such as "2.50".
 import type { Failure } from "../protocol";
 
 /** A payment in the history. */
@@ -11,7 +11,9 @@ export interface Entry {
   /** A server has it in its mempool, or has proved it. */
   isDelivered: boolean;
   /** Also if it is delivered, and another server refuses it. */
-  canGiveUp: boolean;
+  canAbandon: boolean;
+  /** Its block has left the chain, and no server has it now. */
+  isUndone: boolean;
   /** Without the fee. */
   amount: string;
   /** Empty unless this wallet pays it. */
@@ -35,10 +37,14 @@ export interface View {
   progress: { start: number; checked: number; scanned: number; target: number };
   /** The last two are empty if they are 0. */
   balance: { own: string; incoming: string; immature: string };
-  servers: { url: string; isLevel: boolean }[];
+  servers: { url: string; isSynced: boolean }[];
   /** The newest entries, as many as were asked for. */
   history: Entry[];
   hasOlder: boolean;
+  /** Newest first. */
+  requests: PaymentRequest[];
+  /** The next request needs the password. */
+  needsKeys: boolean;
 }
 
 /** What a link asks for, or what the payer has typed. What is missing is empty. */
@@ -46,16 +52,24 @@ export interface Payee {
   address: string;
   amount: string;
   note: string;
+  kind: "" | "once" | "standing";
 }
 
-export interface Invoice extends Payee {
-  link: string;
-  /** The address was also handed out with another note. */
-  isShared: boolean;
+export interface PaymentRequest extends Payee {
+  /** The link from its # on. */
+  fragment: string;
+  /** Seconds since 1970. */
+  time: number;
+  state: "open" | "paid_in_part" | "paid" | "paid_more_than_once";
+  /** With and without a confirmation; empty if they are 0. */
+  received: string;
+  waiting: string;
+  /** Their ids. */
+  payments: string[];
 }
 
-/** The same order is paid once. To pay the same again takes another round. */
-export type Order = Payee & { round: number };
+/** An order is paid once for its key. Without `mayRepeat`, any equal payment counts as its payment. */
+export type Order = Payee & { key: string; mayRepeat: boolean };
 
 export interface Quote {
   amount: string;
@@ -63,14 +77,14 @@ export interface Quote {
   total: string;
   feeRate: number;
   isOwn: boolean;
-  /** The history has a payment of this amount to this address. */
-  isRepeat: boolean;
+  /** The last payment of this amount to this address. */
+  earlier: Entry | null;
 }
 
 export interface Paid {
   paid: Entry;
-  isNew: boolean;
-  nextRound: number;
+  /** What has made it: this call, an earlier one for this order, or another order. */
+  by: "call" | "order" | "other";
 }
 
 export interface Words {
@@ -92,7 +106,7 @@ type Nothing = Record<string, never>;
 export interface Requests {
   open: [{ link: string }, Opened];
   create: [{ password: string }, Words];
-  restore: [{ words: string; passphrase: string; password: string }, null];
+  restore: [{ words: string; passphrase: string; gapLimit: number; password: string }, null];
   words: [{ password: string }, Words];
   confirmWords: [Nothing, null];
   unlock: [{ password: string }, null];
@@ -100,11 +114,11 @@ export interface Requests {
   addServer: [{ link: string }, null];
   removeServer: [{ url: string }, null];
   invite: [{ server: string }, string];
-  receive: [{ server: string; amount: string; note: string }, Invoice];
+  receive: [{ amount: string; note: string; isStanding: boolean }, PaymentRequest];
   payee: [{ text: string }, Payee];
   quote: [Order, Quote | Paid];
   pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
-  giveUp: [{ id: string }, null];
+  abandon: [{ id: string }, null];
   showEntries: [{ entries: number }, null];
   /** The page has become visible or hidden, or is online again. */
   wake: [{ isVisible: boolean }, null];

@@ -42,14 +42,14 @@ void test("an order is paid once", async (context) => {
     for (const tab of [mia, other]) await tab.open(link);
     const [fee] = await Promise.all([mia.readFee(), other.readFee()]);
     await payAtOnce([mia, other]);
-    const titles = await Promise.all([mia, other].map((tab) => tab.sees(/^(Paid|Already paid)/)));
-    assert.deepEqual(titles.flat().sort(), ["Already paid", "Paid"]);
+    const titles = await Promise.all([mia, other].map((tab) => tab.sees(/^(Paid|Pay again)/)));
+    assert.deepEqual(titles.flat().sort(), ["Paid", "Pay again"]);
     await expectPaid(2, "2", fee);
   });
 
   await context.test("if its link is opened again, unless the owner wants it twice", async () => {
     await mia.page.goto(link);
-    await mia.sees(/^Already paid/, "already");
+    await mia.sees(/^Pay again.*Nothing was paid now/s, "already");
     await mia.press("Pay the same once more");
     await mia.sees(/You have paid this amount to this address before/);
     const fee = await mia.readFee();
@@ -91,6 +91,20 @@ void test("an order is paid once", async (context) => {
     await payAtOnce([mia, other]);
     for (const tab of [mia, other]) await tab.sees(/^Paid/);
     await expectPaid(7, "0.5", "0.25", ...fees);
+  });
+
+  await context.test("but a standing code each time that it is scanned, and not by a reload", async () => {
+    const code = await bill("kind=standing&amount=2.5&note=Beer");
+    for (const count of [8, 9]) {
+      await mia.open(code);
+      const fee = await mia.readFee();
+      if (count === 9) await mia.sees(/^Check this payment.*before, today/s, "second-beer");
+      await mia.press("Pay 2.50");
+      await mia.sees(/^Paid/);
+      await mia.page.reload();
+      await mia.sees(/^Already paid/);
+      await expectPaid(count, "2.5", fee);
+    }
   });
 });
 

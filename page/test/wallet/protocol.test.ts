@@ -14,7 +14,7 @@ import { Founder } from "./founder";
 /** The compiler demands a member for each request, state and status, and the test that each has occurred. */
 const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
-  view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], giveUp: [],
+  view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -35,9 +35,10 @@ function syncUntil(module: Module, isWanted: (view: View) => boolean): Promise<v
 }
 
 function pay(module: Module, address: string, amount: string): Paid {
-  const order = { address, amount, note: "Tea", round: 0 };
+  const order = { address, amount, note: "Tea", kind: "", key: amount, mayRepeat: false };
   const paid = module.ask("pay", { ...module.ask("quote", order), ...order, password });
   assert.ok("paid" in module.ask("quote", order));
+  module.ask("quote", { ...order, key: "other" });
   module.ask("view", { entries: 1 });
   return paid;
 }
@@ -59,21 +60,22 @@ void test("the wallet's module answers each request with the members and kinds o
   module.ask("network", joining);
   module.ask("create", { ...joining, entropy: randomHex(16) });
   await syncUntil(module, ({ state }) => state === "up_to_date");
-  const invoice = module.ask("receive", { server, amount: "25", note: "Welcome" });
-  module.ask("payee", { text: invoice.link });
-  await founder.pay(invoice.link);
+  const invoice = module.ask("receive", { amount: "25", note: "Welcome", isStanding: false });
+  module.ask("payee", { text: invoice.fragment });
+  await founder.pay(invoice.fragment);
   await syncUntilOneIs("confirmed");
 
   // A payment that is never sent is given up in one copy of the wallet. In another it is lost, because a third spends its coin.
   const [before, address] = [module.ask("save"), await founder.address()];
   const { paid } = pay(module, address, "1");
   const unsent = module.ask("save");
-  module.ask("giveUp", { id: paid.id });
+  module.ask("abandon", { id: paid.id });
   await syncUntilOneIs("abandoned");
   module.ask("load", before);
   await syncUntilOneIs("confirmed");
   pay(module, address, "2");
-  await syncUntil(module, ({ history }) => history.every(({ status }) => status === "confirmed"));
+  await syncUntil(module, ({ state, history }) => state === "up_to_date" && history.every(({ status }) => status === "confirmed"));
+  module.ask("quote", { address, amount: "2", note: "", mayRepeat: true });
   module.ask("load", unsent);
   await syncUntilOneIs("lost");
 

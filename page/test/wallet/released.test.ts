@@ -26,7 +26,7 @@ void test("a phone's record and links of 28a4b0d keep their money, notes, orders
     await ben.sees(/Pizza & tea\s+−2\.50.*Welcome\s+\+25\.00/s);
   }
   await ben.open(links.paidByPhone);
-  await ben.sees(/^Already paid/);
+  await ben.sees(/^Pay again/);
 
   await ben.open(links.ofTerminal);
   await ben.sees(/Grüße, 100 %/);

@@ -40,11 +40,11 @@ void test("a locked wallet that has used up its keys asks for the password, and 
   const { founder, invitation, phone } = await setUp(context);
   const mia = await phone("keys");
   await mia.join(invitation);
-  await founder.run(["wallet", "restore", "mia.bzw", "--network", "chess-club.toml", "--gap-limit", "200", "--password-file", "password"], mia.words);
-  // A new wallet has 120 keys for receiving, and searches 20 beyond the last one that is used.
-  for (let count = 1; count <= 126; count += 1) {
-    const address = await founder.address("mia.bzw");
-    if (count % 18 === 0) await founder.pay(address, "1");
+  // A new wallet has 800 keys for receiving. Each of these devices skips 115 addresses for its request.
+  for (let count = 0; count < 7; count += 1) {
+    await mia.sees(new RegExp(`\\b${count}\\.00 BZT`));
+    await founder.run(["wallet", "restore", `${count}.bzw`, "--server", founder.invitation, "--gap-limit", "230", "--password-file", "password"], mia.words);
+    await founder.pay(await founder.run(["wallet", "request", `${count}.bzw`, "--amount", "1"]));
   }
   await mia.sees(/6\.00 BZT.*has used up its keys/s, "locked");
   await mia.type("Password", password);

@@ -85,22 +85,6 @@ void test("a member sees every screen", async (context) => {
     assert.equal(await mia.page.locator("img").count(), 0);
   });
 
-  await context.test("a request that shares its address with an unpaid one says so", async () => {
-    const gapLimit = 20;
-    const addresses = new Set<string>();
-    for (let count = 0; count <= gapLimit; count += 1) {
-      await mia.press("Receive");
-      await mia.type("Note", `Ticket ${count}`);
-      await mia.press("Show the code");
-      await mia.sees(/Scan to pay/, count === gapLimit ? "shared" : undefined);
-      const address = await mia.page.getByRole("textbox", { name: "Address" }).inputValue();
-      assert.equal((await mia.text()).includes("an earlier one has this address"), addresses.has(address));
-      addresses.add(address);
-      await mia.press("Close");
-    }
-    assert.equal(addresses.size, gapLimit);
-  });
-
   await context.test("a link that is damaged or of another network is explained", async () => {
     for (const [link, text] of [
       [await bill("amount=1&note=a%e2%80%aeb"), /The link is damaged at 'note'/],
@@ -199,5 +183,30 @@ void test("the first tap after an invitation is opened is not lost", async (cont
   await mia.page.addInitScript(tapReceiveAtOnce);
   await mia.open(invitation);
   await mia.press("Show the code");
-  await mia.sees(/Scan to pay/);
+  await mia.sees(/^Receive.*cannot know which addresses were paid/s);
+});
+
+void test("requests share no address, and their list says which is paid", async (context) => {
+  const { founder, member } = await setUp(context);
+  const mia = await member("requests");
+  const addresses: string[] = [];
+  for (let count = 0; count < 21; count += 1) {
+    await mia.press("Receive");
+    await mia.type("Amount", "4");
+    await mia.type("Note", `Ticket ${count}`);
+    if (count === 20) await mia.page.getByRole("checkbox").check();
+    await mia.press("Show the code");
+    await mia.sees(/Scan to pay/);
+    addresses.push(await mia.page.getByRole("textbox", { name: "Address" }).inputValue());
+    assert.match(await mia.page.getByRole("textbox", { name: "Link" }).inputValue(), count === 20 ? /kind=standing/ : /kind=once/);
+    await mia.press("Close");
+  }
+  assert.equal(new Set(addresses).size, addresses.length);
+  await founder.pay(addresses[19], "1");
+  await mia.press("Receive");
+  await mia.press("Your requests");
+  await mia.sees(/Ticket 20.*standing.*Ticket 19.*paid in part · 1.00 received.*Ticket 18.*open/s, "list");
+  await founder.pay(addresses[19], "3");
+  await mia.press("Ticket 19");
+  await mia.sees(/^Received.*paid · 4.00 received/s, "paid");
 });

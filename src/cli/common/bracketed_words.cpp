@@ -19,6 +19,18 @@ void mark_words_after_dashes(std::vector<std::string>& words) {
         word.insert(word.begin(), verbatim_mark);
 }
 
+/// --wallet also stands for the first argument of a command, which no other word must take before.
+void move_wallet_to_front(std::vector<std::string>& words) {
+    const auto first = words.rbegin() + 2;
+    const auto end = std::find(first, words.rend(), "--");
+    const auto flag = std::find_if(first, end, [](const std::string& word) {
+        return word == "--wallet" || word.starts_with("--wallet=");
+    });
+    if (flag == end) return;
+    const std::ptrdiff_t count = *flag == "--wallet" ? 2 : 1;
+    if (end - flag >= count) std::rotate(first, flag, flag + count);
+}
+
 }  // namespace
 
 std::vector<std::string> words_for_parser(int argc, const char* const* argv) {
@@ -26,6 +38,7 @@ std::vector<std::string> words_for_parser(int argc, const char* const* argv) {
     for (int i = argc - 1; i > 0; --i) words.emplace_back(argv[i]);
     if (words.size() > 2 && words.back() == "lab" && words[words.size() - 2] == "test")
         mark_words_after_dashes(words);
+    if (words.size() > 2 && words.back() == "wallet") move_wallet_to_front(words);
     if (words.empty() || words.back() != "rpc") return words;
     for (std::string& word : words)
         if (word.starts_with('[') && word.ends_with(']')) word += ' ';

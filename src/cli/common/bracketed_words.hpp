@@ -12,7 +12,7 @@ namespace bezant::cli {
 
 /// The words of a command line as CLI11 reads them, the last one first and without the program's
 /// name. In those of `bezant rpc`, a space follows each value in brackets. In those of `bezant lab
-/// test`, a mark precedes each word after "--".
+/// test`, a mark precedes each word after "--". In those of `bezant wallet`, --wallet comes first.
 [[nodiscard]] std::vector<std::string> words_for_parser(int argc, const char* const* argv);
 
 /// Removes the space that `words_for_parser` added.

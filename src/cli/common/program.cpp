@@ -52,7 +52,7 @@ public:
         // Without a name all versions of CLI11 begin with "Usage:".
         text += line_of(make_usage(app, "")).insert(std::string_view{"Usage:"}.size(), " " + name);
         text += section("Arguments", app->get_options([](const CLI::Option* option) {
-            return option->get_positional() && !option->get_group().empty();
+            return !option->nonpositional() && !option->get_group().empty();
         }));
         for (const std::string& group : app->get_groups()) {
             if (group.empty()) continue;  // hidden options
@@ -65,7 +65,7 @@ public:
     }
     std::string make_option_opts(const CLI::Option* option) const override {
         const std::string& placeholder = option->get_option_text();
-        return placeholder.empty() || option->get_positional() ? "" : " " + placeholder;
+        return placeholder.empty() || !option->nonpositional() ? "" : " " + placeholder;
     }
     std::string make_subcommand(const CLI::App* command) const override {
         const std::string lead = fmt::format("  {:<{}}", command->get_name(), column_width_ - 2);

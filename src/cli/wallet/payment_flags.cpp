@@ -25,6 +25,7 @@ Result<Payee> payee_in_link(const PaymentFlags& flags) {
     Payee payee{link->address, flags.amount, link->note, link->network};
     if (!link->amount) return payee;
     if (payee.amount.empty()) payee.amount = to_text(*link->amount);
+    if (link->kind == light::Link::Kind::once) payee.requested = *link->amount;
     if (amount_from_text(payee.amount) != link->amount)
         print_warning(fmt::format("the link asks for {} BZT", to_text(*link->amount)));
     return payee;
@@ -91,10 +92,10 @@ Result<void> check_network(const Payee& payee, const BlockHash& genesis) {
                                   "pay it from a wallet of that network")};
 }
 
-Result<rpc::HttpClient> node_to_pay(const PaymentFlags& flags, const Payee& payee) {
-    auto node = connect_to_node(flags.location.node);
-    if (!node || payee.network.empty()) return node;
-    const auto answer = call(*node, "getblockhash", std::array{std::string{"0"}});
+Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags, const Payee& payee) {
+    auto node = flags.location.find_node(LightDriver::Use::change);
+    if (!node || !*node || payee.network.empty()) return node;
+    const auto answer = call(**node, "getblockhash", std::array{std::string{"0"}});
     if (!answer) return unexpected{answer.error()};
     const auto genesis = fixed_from_hex_reversed<BlockHash>(*answer);
     if (!genesis) return not_understood("getblockhash");
@@ -113,6 +114,7 @@ std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& pa
     arguments.insert(arguments.end(),
                      {"address=" + payee.address, "amount=" + payee.amount,
                       fmt::format("subtractfeefromamount={}", flags.fee_included)});
+    if (payee.requested > Amount{}) arguments.push_back("requested=" + to_text(payee.requested));
     return arguments;
 }
 

@@ -39,12 +39,14 @@ struct Payee {
     std::string amount;   ///< a valid one, or "all"
     std::string note{};
     light::Fingerprint network{};  ///< empty if any will do
+    Amount requested{};            ///< as in SendOrder
 };
 [[nodiscard]] Result<Payee> payee_of(const PaymentFlags& flags);
 /// Refuses a link that is for another network.
 [[nodiscard]] Result<void> check_network(const Payee& payee, const BlockHash& genesis);
-/// Connects to the node of the flags, and checks that it has the payee's network.
-[[nodiscard]] Result<rpc::HttpClient> node_to_pay(const PaymentFlags& flags, const Payee& payee);
+/// Finds the wallet's node, if it has one, and checks that it has the payee's network.
+[[nodiscard]] Result<std::optional<rpc::HttpClient>> node_to_pay(const PaymentFlags& flags,
+                                                                 const Payee& payee);
 
 /// `subject` is the beginning of a sentence, such as "the node has".
 [[nodiscard]] Error watch_only_error(const std::string& subject);

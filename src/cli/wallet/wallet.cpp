@@ -12,17 +12,17 @@ Command add_wallet(CLI::App& program) {
     CLI::App* app = program.add_subcommand("wallet", "Create wallets, pay, receive and sign");
     app->require_subcommand(1);
     app->footer(
-        "balance, send, bump, merge, prepare, submit, abandon, history and rescan need either a\n"
-        "running node with the wallet (bezant node --wallet FILE), or --wallet FILE and, once,\n"
-        "--server with the URL or invitation of somebody's node: that is a light wallet.\n"
-        "The other commands need no node.\n"
+        "Name the wallet with --wallet FILE. A command that needs the chain uses the running node\n"
+        "that has this wallet, or else the wallet's servers. Name one of those once with "
+        "--server.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
         add_wallet_create(*app),        add_wallet_restore(*app), add_wallet_show(*app),
-        add_wallet_address(*app),       add_wallet_balance(*app), add_wallet_send(*app),
-        add_wallet_bump(*app),          add_wallet_merge(*app),   add_wallet_prepare(*app),
-        add_wallet_submit(*app),        add_wallet_abandon(*app), add_wallet_servers(*app),
-        add_wallet_history(*app),       add_wallet_rescan(*app),  add_wallet_backup(*app),
+        add_wallet_address(*app),       add_wallet_request(*app), add_wallet_requests(*app),
+        add_wallet_balance(*app),       add_wallet_send(*app),    add_wallet_bump(*app),
+        add_wallet_merge(*app),         add_wallet_prepare(*app), add_wallet_submit(*app),
+        add_wallet_abandon(*app),       add_wallet_servers(*app), add_wallet_history(*app),
+        add_wallet_comment(*app),       add_wallet_rescan(*app),  add_wallet_backup(*app),
         add_wallet_recover(*app),       add_wallet_export(*app),  add_wallet_gap_limit(*app),
         add_wallet_password(*app),      add_wallet_sign(*app),    add_wallet_sign_message(*app),
         add_wallet_verify_message(*app)};

@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/wallet/wallet_access.hpp"
 
+#include <fmt/format.h>
+
 #include <filesystem>
 
 #include "cli/client/secret_input.hpp"
@@ -24,6 +26,17 @@ Result<Bytes> read_small_file(const std::string& path, std::string_view advice) 
 
 Result<void> write_new_file(const std::filesystem::path& path, ByteView bytes) {
     return system::write_private_file(path, bytes, system::Existing::keep);
+}
+
+CLI::Option* add_wallet_file(CLI::App& app, std::string& path, const std::string& help) {
+    return app.add_option("file,--wallet", path, help + ". The flag's name may be left out")
+        ->option_text("FILE");
+}
+
+void add_json_flag(CLI::App& app, bool& is_json) { app.add_flag("--json", is_json, "Print JSON"); }
+
+void print_result(bool is_json, const json::value& result, std::string_view text) {
+    fmt::print("{}", is_json ? json_text(result) + '\n' : text);
 }
 
 void add_password_file(CLI::App& app, std::string& password_file) {

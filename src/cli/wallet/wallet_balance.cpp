@@ -11,6 +11,7 @@
 #include "core/text/json.hpp"
 #include "node/rpc/json/wallet_json.hpp"
 #include "study/report/amount_column.hpp"
+#include "system/wall_clock.hpp"
 
 namespace bezant::cli {
 
@@ -29,7 +30,11 @@ constexpr std::array<Balance, 4> balances{{
 }};
 
 /// Prints the result of getbalances.
-Result<void> print_balance(const json::value& object) {
+Result<void> print_balance(const json::value& object, bool is_json) {
+    if (is_json) {
+        print_result(true, object, {});
+        return {};
+    }
     report::AmountColumn column;
     std::vector<Amount> amounts;
     for (const Balance& balance : balances) {
@@ -49,22 +54,27 @@ Result<void> print_balance(const json::value& object) {
     return {};
 }
 
-Result<void> show_light_balance(const LightFlags& flags) {
-    const auto driver = LightDriver::open_fresh(flags, LightDriver::Use::look);
+Result<void> show_light_balance(const WalletLocation& location) {
+    const auto driver = LightDriver::open_fresh(location.light(), LightDriver::Use::look);
     if (!driver) return unexpected{driver.error()};
-    if (auto printed = print_balance(rpc::balances_in_json((*driver)->wallet().books())); !printed)
-        return printed;
+    const light::LightWallet& wallet = (*driver)->wallet();
+    json::object object = rpc::balances_in_json(wallet.books());
+    json::array warnings;
+    for (const light::Problem& each : wallet.source().problems(system::time_of_day()))
+        warnings.emplace_back(each.text);
+    if (location.is_json) object["warnings"] = std::move(warnings);
+    if (auto printed = print_balance(object, location.is_json); !printed) return printed;
     (*driver)->warn();
     return (*driver)->check_up_to_date("so it may have more or less than this");
 }
 
 Result<void> show_balance(const WalletLocation& location) {
-    if (location.is_light()) return show_light_balance(location.light());
-    auto node = connect_to_node(location.node);
+    auto node = location.find_node(LightDriver::Use::look);
     if (!node) return unexpected{node.error()};
-    const auto answer = call(*node, "getbalances");
+    if (!*node) return show_light_balance(location);
+    const auto answer = call(**node, "getbalances");
     if (!answer) return unexpected{answer.error()};
-    return print_balance(json_or_null(*answer));
+    return print_balance(json_or_null(*answer), location.is_json);
 }
 
 }  // namespace

@@ -35,6 +35,9 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_rescan(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_submit(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_abandon(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_comment(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_request(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_requests(CLI::App& wallet);
 
 // This one is for light wallets only.
 [[nodiscard]] Command add_wallet_servers(CLI::App& wallet);

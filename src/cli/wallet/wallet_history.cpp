@@ -28,7 +28,6 @@ struct HistoryFlags {
     std::string since;
     std::string until;
     bool is_csv = false;
-    bool is_json = false;
 };
 
 /// Reads a date with or without a time of day, in UTC. Missing parts are those of the first second,
@@ -62,6 +61,8 @@ std::string time_text(const json::value& item) {
 
 std::string state_text(const json::value& item) {
     const std::string status = text_in(item, "status");
+    if (member_of(item, "undone") == json::value(true))
+        return "undone: its block has left the chain, but it may be confirmed again";
     if (status == "waiting") return "not confirmed yet";
     if (status == "lost") return "LOST: it cannot be confirmed on this chain";
     if (status == "abandoned") return "given up";
@@ -167,22 +168,14 @@ json::value light_history_page(const light::LightWallet& wallet, const HistoryFl
                                std::size_t count, const PaymentFacts*& after) {
     const std::int64_t since = moment_from_text(flags.since, false).value_or(0);
     const std::int64_t until = moment_from_text(flags.until, true).value_or(UINT32_MAX);
-    const auto note_in = [](const auto& notes, const auto& subject) {
-        const auto found = notes.find(subject);
-        return found == notes.end() ? std::string{} : found->second;
-    };
-    const auto label_of = [&](const PublicKeyHash& owner) {
-        return note_in(wallet.memory().address_notes, owner);
-    };
     const WalletBooks& books = wallet.books();
     json::array page;
     books.visit_history(after, [&](const PaymentFacts* payment) {
         if (page.size() == count) return false;
         const std::int64_t time = books.item_of(payment)->time;
         if (time < since || time > until) return true;
-        page.emplace_back(rpc::payment_in_json(
-            *payment, books, wallet.keyring(),
-            {label_of, note_in(wallet.memory().payment_notes, payment->id), {}}));
+        page.emplace_back(
+            rpc::payment_in_json(*payment, books, wallet.keyring(), wallet.stored().records));
         after = payment;
         return true;
     });
@@ -197,15 +190,16 @@ Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_p
     constexpr std::size_t page_max = 2'000;
     const bool has_range = !flags.since.empty() || !flags.until.empty();
     const std::size_t wanted =
-        flags.count.value_or(flags.is_csv || flags.is_json || has_range ? UINT32_MAX : 10);
+        flags.count.value_or(flags.is_csv || flags.location.is_json || has_range ? UINT32_MAX : 10);
     std::size_t shown = 0;
     std::string last;
     do {
         const auto page = next_page(std::min(page_max, wanted - shown), last);
         if (!page) return unexpected{page.error()};
-        if (shown == 0) fmt::print("{}", flags.is_csv ? csv_head : flags.is_json ? "[" : "");
+        if (shown == 0)
+            fmt::print("{}", flags.is_csv ? csv_head : flags.location.is_json ? "[" : "");
         for (const json::value& item : items_of(*page)) {
-            if (flags.is_json) {
+            if (flags.location.is_json) {
                 print_as_json(item, shown == 0);
             } else {
                 (flags.is_csv ? print_as_csv : print_for_people)(item);
@@ -215,8 +209,8 @@ Result<void> print_history(const HistoryFlags& flags, const HistoryPages& next_p
         }
         if (items_of(*page).size() < page_max) break;
     } while (shown < wanted);
-    if (flags.is_json) fmt::print("\n]\n");
-    if (shown == 0 && wanted > 0 && !flags.is_csv && !flags.is_json)
+    if (flags.location.is_json) fmt::print("\n]\n");
+    if (shown == 0 && wanted > 0 && !flags.is_csv && !flags.location.is_json)
         fmt::print("no payments {}\n", has_range ? "in this time" : "yet");
     return {};
 }
@@ -237,11 +231,11 @@ Result<void> show_history(const HistoryFlags& flags) {
     if (moment_from_text(flags.since, false) >
         moment_from_text(flags.until, true).value_or(UINT32_MAX))
         return unexpected{usage_error("--since is later than --until", "exchange the two")};
-    if (flags.location.is_light()) return show_light_history(flags);
-    auto node = connect_to_node(flags.location.node);
+    auto node = flags.location.find_node(LightDriver::Use::look);
     if (!node) return unexpected{node.error()};
+    if (!*node) return show_light_history(flags);
     return print_history(flags, [&](std::size_t count, const std::string& after) {
-        return history_page(*node, flags, count, after);
+        return history_page(**node, flags, count, after);
     });
 }
 
@@ -265,8 +259,8 @@ Command add_wallet_history(CLI::App& wallet) {
         ->check(is_date);
     CLI::Option* const csv =
         app->add_flag("--csv", flags->is_csv, "Print a table for a spreadsheet");
-    app->add_flag("--json", flags->is_json, "Print JSON")->excludes(csv);
     add_wallet_location(*app, flags->location);
+    csv->excludes("--json");
     app->footer(
         "Example: bezant wallet history --data one --since 2026-01-01 --until 2026-12-31 --csv");
     return {app, [flags] { return exit_code_of(show_history(*flags)); }};

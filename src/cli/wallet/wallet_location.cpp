@@ -1,28 +1,86 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/wallet/wallet_location.hpp"
 
+#include <chrono>
+#include <thread>
+
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/light/joining.hpp"
-#include "cli/wallet/wallet_access.hpp"
+#include "cli/wallet/wallet_network.hpp"
+#include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
 
 namespace bezant::cli {
 
+namespace {
+
+bool has_wallet(rpc::HttpClient& node, const std::string& path, const keys::WalletFile& file) {
+    if (file.keys.front().keys.empty()) return false;
+    const std::string address = address_of(public_key_hash(file.keys.front().keys.front()),
+                                           network_of(path, file).address_prefix);
+    const auto about = call(node, "getaddressinfo", std::array{address});
+    return about && member_of(json_or_null(*about), "ismine") == json::value(true) &&
+           call(node, "getblockhash", std::array{std::string{"0"}}).value_or("") ==
+               to_hex_reversed(file.genesis.view());
+}
+
+/// A node writes its folder into the wallet's lock. An older one does not, nor one that may not
+/// write there; then --data must name it.
+std::optional<rpc::HttpClient> node_with(const WalletLocation& location,
+                                         const keys::WalletFile& file, const std::string& note) {
+    NodeLocation where = location.node;
+    where.wait = 0;
+    if (!note.empty()) where.data = note;
+    if (where.data.empty()) return std::nullopt;
+    auto node = connect_to_node(where);
+    if (!node || !has_wallet(*node, location.wallet, file)) return std::nullopt;
+    return *std::move(node);
+}
+
+}  // namespace
+
+Result<std::optional<rpc::HttpClient>> WalletLocation::find_node(LightDriver::Use use) const {
+    if (wallet.empty()) {
+        auto client = connect_to_node(node);
+        if (client) return *std::move(client);
+        client.error().advice += "; or name the wallet with --wallet FILE";
+        return unexpected{client.error()};
+    }
+    if (use == LightDriver::Use::look && !servers.empty()) return std::nullopt;
+    const auto file = node::read_wallet_file(wallet);
+    if (!file) return unexpected{file.error()};
+    const auto end = std::chrono::steady_clock::now() + std::chrono::seconds{node.wait};
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds{50})) {
+        const auto note = system::FileLock::note_of_user(wallet);
+        const bool has_servers = !servers.empty() || node::has_light_file(wallet);
+        if (!note && has_servers) return std::nullopt;
+        auto client = node_with(*this, *file, note.value_or(""));
+        if (client && !servers.empty())
+            print_warning("--server is not used, because a running node has " + wallet);
+        if (client || (has_servers && note->empty()) || std::chrono::steady_clock::now() >= end)
+            return client;
+    }
+}
+
 // --data may come from the environment, so it is no mistake beside --wallet.
 void add_wallet_location(CLI::App& app, WalletLocation& location) {
-    constexpr const char* group = "Without a node";
+    constexpr const char* group = "Which wallet";
+    const bool has_arguments = std::ranges::any_of(app.get_options(), &CLI::Option::get_positional);
+    add_json_flag(app, location.is_json);
     add_password_file(app, location.password_file);
-    add_node_location(app, location.node);
     CLI::Option* const wallet =
-        app.add_option("--wallet", location.wallet,
-                       "Wallet file (.bzw) that asks its servers, instead of the wallet of a node")
+        app.add_option(
+               has_arguments ? "--wallet" : "file,--wallet", location.wallet,
+               "Wallet file (.bzw). It uses the running node that has it, or else its servers")
             ->option_text("FILE")
             ->check(allow_name_of("file"))
-            ->excludes("--network", "--host", "--port")
             ->group(group);
     add_server_flag(app, location.servers,
                     "A further server of that wallet, which remembers it; may be repeated")
         ->needs(wallet)
         ->group(group);
+    add_node_location(app, location.node);
+    wallet->excludes("--network", "--host", "--port");
 }
 
 }  // namespace bezant::cli

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <cstdio>
-#include <iostream>
 #include <memory>
 #include <optional>
 
@@ -12,7 +11,6 @@
 #include "cli/common/flag_values.hpp"
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/light/light_driver.hpp"
-#include "cli/wallet/light/light_file.hpp"
 #include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -20,6 +18,7 @@
 #include "core/base/check.hpp"
 #include "core/crypto/key_derivation.hpp"
 #include "core/crypto/mnemonic.hpp"
+#include "node/wallet/light_store.hpp"
 
 namespace bezant::cli {
 
@@ -84,20 +83,21 @@ Result<void> join_servers(const MakingFlags& flags, const Home& home, const NewW
                           light::KeyAge age) {
     const auto driver =
         LightDriver::open({.wallet = flags.path, .servers = flags.servers}, LightDriver::Use::look,
-                          first_memory(*home.served, home.links, made.keyring(), age));
+                          first_state(*home.served, home.links, made.keyring(), age));
     if (!driver) return unexpected{driver.error()};
     CHECK((*driver)->wallet().unlock(made.seed()), "the keys are those of this seed");
+    if (age == light::KeyAge::used) (*driver)->wallet().apply(changes_of_restoring());
     if (auto synced = (*driver)->sync(); !synced) return synced;
     (*driver)->warn();
     if (age == light::KeyAge::fresh) return {};
-    return (*driver)->check_level(
+    return (*driver)->check_synced(
         fmt::format("so run 'bezant wallet balance --wallet {}' to read the rest", flags.path));
 }
 
 Result<void> create(const MakingFlags& flags) {
-    if (has_light_file(flags.path) && !system::is_taken(flags.path)) {
+    if (node::has_light_file(flags.path) && !system::is_taken(flags.path)) {
         return unexpected{
-            input_error(light_file_of(flags.path).string() + " is left from another wallet",
+            input_error(node::light_file_of(flags.path).string() + " is left from another wallet",
                         "move it away, or choose another name")};
     }
     const auto home = home_of(flags);
@@ -108,7 +108,7 @@ Result<void> create(const MakingFlags& flags) {
         wallet_for(flags, {fresh_entropy(flags.words), std::move(*passphrase)}, home->network);
     if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)
         return made;
-    if (flags.gap_limit > keys::gap_limit_default)
+    if (flags.gap_limit > keys::gap_limit_of_bip44 && flags.gap_limit != keys::gap_limit_default)
         fmt::print("Write down the gap limit, {}, with the words: restoring needs it.\n",
                    *flags.gap_limit);
     wallet.show_words();
@@ -125,21 +125,7 @@ Error bad_words(const MnemonicError& error, bool typed) {
                        "type the words on a terminal to see the nearest word of the list");
 }
 
-/// Asks on standard input, which is a terminal.
-std::uint32_t ask_for_gap_limit() {
-    for (;;) {
-        fmt::print(stderr,
-                   "Gap limit, if you have raised it (Enter for {}): ", keys::gap_limit_default);
-        std::string answer;
-        std::getline(std::cin, answer);
-        if (answer.empty()) return keys::gap_limit_default;
-        const std::string refusal = allow_whole_number(1, keys::gap_limit_max)(answer);
-        if (refusal.empty()) return static_cast<std::uint32_t>(std::stoul(answer));
-        print_warning(refusal);
-    }
-}
-
-Result<void> restore(MakingFlags flags) {
+Result<void> restore(const MakingFlags& flags) {
     const auto home = home_of(flags);
     if (!home) return unexpected{home.error()};
     const bool typed = ::isatty(STDIN_FILENO) == 1;
@@ -150,24 +136,17 @@ Result<void> restore(MakingFlags flags) {
     if (!entropy) return unexpected{bad_words(entropy.error(), typed)};
     auto passphrase = passphrase_from(flags.passphrase_file);
     if (!passphrase) return unexpected{passphrase.error()};
-    if (typed && !flags.gap_limit) flags.gap_limit = ask_for_gap_limit();
     const NewWallet wallet =
         wallet_for(flags, {std::move(*entropy), std::move(*passphrase)}, home->network);
     if (auto made = wallet.write(flags.path, home->network, flags.password_file); !made)
         return made;
-    if (!flags.gap_limit) {
-        fmt::print(
-            "its gap limit is {}; if it had a higher one, set that with 'bezant wallet "
-            "gap-limit'\n",
-            keys::gap_limit_default);
-    }
     if (home->served) return join_servers(flags, *home, wallet, light::KeyAge::used);
     fmt::print("until a node has read the chain for it, it hands out its old addresses again\n");
     return {};
 }
 
 void add_making_flags(CLI::App& app, MakingFlags& flags) {
-    app.add_option("file", flags.path, "Wallet file to write (.bzw); must not exist")->required();
+    add_wallet_file(app, flags.path, "Wallet file to write (.bzw); must not exist")->required();
     add_network_flags(app, flags.network);
     add_server_flag(app, flags.servers,
                     "Make it a light wallet of this server, which tells the network; may be "
@@ -178,9 +157,9 @@ void add_making_flags(CLI::App& app, MakingFlags& flags) {
            "Number of the account: each has its own keys from the same seed phrase (default: 0)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, child_index_end - 1));
-    app.add_option(
-           "--gap-limit", flags.gap_limit,
-           "Number of addresses in a row that may stay unpaid; a shop needs many (default: 20)")
+    app.add_option("--gap-limit", flags.gap_limit,
+                   "Number of addresses in a row that may stay unpaid; only a large shop needs "
+                   "more (default: 400)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(1, keys::gap_limit_max));
     add_password_file(app, flags.password_file);

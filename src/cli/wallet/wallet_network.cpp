@@ -7,9 +7,9 @@
 
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
-#include "cli/wallet/light/light_file.hpp"
 #include "core/base/hex.hpp"
 #include "core/keys/key_path.hpp"
+#include "node/wallet/light_store.hpp"
 
 namespace bezant::cli {
 
@@ -72,7 +72,8 @@ WalletNetwork network_of(const std::string& path, const keys::WalletFile& file) 
         if (keys::coin_type_of(network.address_prefix) == file.account.coin_type)
             prefix = network.address_prefix;
     }
-    if (const auto memory = read_light_file(path, file)) return network_of(memory->parameters);
+    if (const auto stored = node::read_light_file(path, file))
+        return network_of(stored->parameters);
     return {fmt::format("with genesis {}", to_hex_reversed(file.genesis.view())), file.genesis,
             prefix};
 }

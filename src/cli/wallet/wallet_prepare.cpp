@@ -25,10 +25,9 @@ struct PreparedPayment {
     PaymentCost cost;
 };
 
-Result<PreparedPayment> prepare_by_node(const PaymentFlags& flags, const Payee& payee) {
-    auto node = node_to_pay(flags, payee);
-    if (!node) return unexpected{node.error()};
-    const auto answer = call_named(*node, "preparepayment", arguments_of(flags, payee));
+Result<PreparedPayment> prepare_by_node(rpc::HttpClient& node, const PaymentFlags& flags,
+                                        const Payee& payee) {
+    const auto answer = call_named(node, "preparepayment", arguments_of(flags, payee));
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, "preparepayment");
     if (!cost) return unexpected{cost.error()};
@@ -38,13 +37,13 @@ Result<PreparedPayment> prepare_by_node(const PaymentFlags& flags, const Payee& 
 }
 
 Result<PreparedPayment> prepare_light(const PaymentFlags& flags, const Payee& payee) {
-    const auto opened = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::pay);
+    const auto opened = LightDriver::open_fresh(flags.location.light(), LightDriver::Use::change);
     if (!opened) return unexpected{opened.error()};
     LightDriver& driver = **opened;
     const auto order = order_of(flags, payee, driver.wallet());
     if (!order) return unexpected{order.error()};
     const Time now = system::time_of_day();
-    const auto plan = driver.wallet().quote(*order, now);
+    const auto plan = driver.wallet().at(now).quote(*order);
     if (!plan) return refusal_of(driver, plan.error(), *order);
     auto payment = driver.wallet().prepare(*order, now);
     if (!payment) return refusal_of(driver, payment.error(), *order);
@@ -57,12 +56,19 @@ Result<void> prepare(const PrepareOptions& options) {
     const PaymentFlags& flags = options.payment;
     const auto payee = payee_of(flags);
     if (!payee) return unexpected{payee.error()};
-    const auto made = (flags.location.is_light() ? prepare_light : prepare_by_node)(flags, *payee);
+    auto node = node_to_pay(flags, *payee);
+    if (!node) return unexpected{node.error()};
+    const auto made = *node ? prepare_by_node(**node, flags, *payee) : prepare_light(flags, *payee);
     if (!made) return unexpected{made.error()};
     if (auto written = write_new_file(options.out, encoded(made->payment)); !written)
         return written;
-    fmt::print("{}: {} BZT to {}, fee {} BZT; sign it with 'bezant wallet sign'\n", options.out,
-               to_text(made->cost.amount), payee->address, to_text(made->cost.fee));
+    print_result(flags.location.is_json,
+                 {{"address", payee->address},
+                  {"amount", in_json(made->cost.amount)},
+                  {"fee", in_json(made->cost.fee)}},
+                 fmt::format("{}: {} BZT to {}, fee {} BZT; sign it with 'bezant wallet sign'\n",
+                             options.out, to_text(made->cost.amount), payee->address,
+                             to_text(made->cost.fee)));
     return {};
 }
 

@@ -43,20 +43,37 @@ void print_cost(const PaymentCost& cost, const std::string& address) {
                to_text(cost.fee));
 }
 
-void print_paid(const PaymentCost& cost, const std::string& address, const std::string& id,
-                bool is_repeated) {
-    if (is_repeated)
-        fmt::print(stderr, "this idempotency key was paid before, so nothing more is paid:\n");
-    fmt::print("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost.fee), to_text(cost.amount),
-               address, id);
+void print_paid(const SendOptions& options, const PaymentCost& cost, const Payee& payee,
+                const std::string& id, bool is_repeated) {
+    if (is_repeated) {
+        fmt::print(stderr, "{} was paid before, so nothing more is paid{}:\n",
+                   payee.requested > Amount{} ? "this request" : "this idempotency key",
+                   payee.requested > Amount{}
+                       ? " (to pay it twice, name its address in place of the link)"
+                       : "");
+    }
+    print_result(options.payment.location.is_json,
+                 {{"txid", id},
+                  {"address", payee.address},
+                  {"amount", in_json(cost.amount)},
+                  {"fee", in_json(cost.fee)},
+                  {"repeated", is_repeated}},
+                 fmt::format("fee {} BZT\n{} BZT to {}\npayment {}\n", to_text(cost.fee),
+                             to_text(cost.amount), payee.address, id));
 }
 
-void print_tidied(const PaymentCost& cost, std::uint64_t fee_rate, std::size_t coins,
-                  const std::string& id) {
-    fmt::print(
-        "fee {} BZT, for a rate of {} units a byte\n{} BZT from {} coin{} back to this "
-        "wallet\npayment {}\n",
-        to_text(cost.fee), fee_rate, to_text(cost.amount), coins, coins == 1 ? "" : "s", id);
+void print_tidied(const TidyingOptions& options, const PaymentCost& cost, std::uint64_t fee_rate,
+                  std::size_t coins, const std::string& id) {
+    print_result(options.location.is_json,
+                 {{"txid", id},
+                  {"amount", in_json(cost.amount)},
+                  {"fee", in_json(cost.fee)},
+                  {"fee_rate", fee_rate},
+                  {"coins", coins}},
+                 fmt::format("fee {} BZT, for a rate of {} units a byte\n{} BZT from {} coin{} "
+                             "back to this wallet\npayment {}\n",
+                             to_text(cost.fee), fee_rate, to_text(cost.amount), coins,
+                             coins == 1 ? "" : "s", id));
 }
 
 Result<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
@@ -110,32 +127,35 @@ std::string key_for(const SendOptions& options) {
            to_hex(system::random_bytes<Hash256>().view().first(16));
 }
 
-Result<void> send_by_node(const SendOptions& options, const Payee& payee) {
+Result<void> send_by_node(rpc::HttpClient& node, const SendOptions& options, const Payee& payee) {
     Arguments arguments = arguments_of(options.payment, payee);
-    auto node = node_to_pay(options.payment, payee);
-    if (!node) return unexpected{node.error()};
-    const auto shown = show_cost(*node, arguments, payee.address);
+    const auto shown = show_cost(node, arguments, payee.address);
     // A repeated payment may have been made already, so that there is no money left to quote for.
-    if (!shown && options.idempotency_key.empty()) return shown;
-    const auto passwords = passwords_for(*node, options.payment.location.password_file);
+    if (!shown && payee.requested == Amount{} && options.idempotency_key.empty()) return shown;
+    const auto passwords = passwords_for(node, options.payment.location.password_file);
     if (!passwords) return unexpected{passwords.error()};
     const std::string key = key_for(options);
     arguments.push_back("idempotency_key=" + key);
     arguments.emplace_back("verbose=true");
+
     arguments.push_back("comment=" + json_text(json::value(payee.note)));
-    const auto answer = pay(*node, "sendtoaddress", arguments, *passwords);
+    const auto answer = pay(node, "sendtoaddress", arguments, *passwords);
     if (!answer) return unexpected{with_key(answer.error(), key)};
     const auto cost = cost_in(*answer, "sendtoaddress");
     if (!cost) return unexpected{cost.error()};
     const json::value made = json_or_null(*answer);
-    print_paid(*cost, payee.address, text_in(made, "txid"),
+    print_paid(options, *cost, payee, text_in(made, "txid"),
                member_of(made, "repeated") == json::value(true));
-    return {};
+    if (member_of(made, "stuck") != json::value(true)) return {};
+    return unexpected{check_error(
+        "the payment is neither confirmed nor in the node's mempool",
+        fmt::format("give it up with 'bezant wallet abandon {}', and repeat this command",
+                    text_in(made, "txid")))};
 }
 
 /// Shows the cost, asks for the password, and signs.
 Result<Receipt> pay_anew(LightDriver& driver, const SendOrder& order, const std::string& address) {
-    const auto plan = driver.wallet().quote(order, system::time_of_day());
+    const auto plan = driver.wallet().at(system::time_of_day()).quote(order);
     if (!plan) return refusal_of(driver, plan.error(), order);
     print_cost({plan->paid, plan->fee}, address);
     if (auto unlocked = driver.unlock(); !unlocked) return unexpected{unlocked.error()};
@@ -156,12 +176,12 @@ Result<void> send_light(const SendOptions& options, const Payee& payee) {
     if (!order) return unexpected{order.error()};
     order->idempotency_key = key_for(options);
     order->label = payee.note;
-    const auto before = driver.wallet().made_before(*order);
+    const auto before = driver.wallet().at(system::time_of_day()).made_before(*order);
     if (!before) return refusal_of(driver, before.error(), *order);
     const auto receipt = *before ? **before : pay_anew(driver, *order, payee.address);
     if (!receipt) return unexpected{receipt.error()};
     const auto report = [&] {
-        print_paid({receipt->paid, receipt->fee}, payee.address,
+        print_paid(options, {receipt->paid, receipt->fee}, payee,
                    to_hex_reversed(receipt->payment.view()), before->has_value());
     };
     return deliver(driver, receipt->payment, report, order->idempotency_key);
@@ -171,25 +191,25 @@ Result<void> send(const SendOptions& options) {
     auto payee = payee_of(options.payment);
     if (!payee) return unexpected{payee.error()};
     if (!options.comment.empty()) payee->note = options.comment;
-    return (options.payment.location.is_light() ? send_light : send_by_node)(options, *payee);
+    auto node = node_to_pay(options.payment, *payee);
+    if (!node) return unexpected{node.error()};
+    return *node ? send_by_node(**node, options, *payee) : send_light(options, *payee);
 }
 
 /// Calls bumppayment or mergecoins, whose first parameter has this name.
-Result<void> pay_itself(const TidyingOptions& options, std::string_view method,
-                        std::string_view parameter) {
+Result<void> pay_itself(rpc::HttpClient& node, const TidyingOptions& options,
+                        std::string_view method, std::string_view parameter) {
     Arguments arguments = arguments_of(options.fee);
     if (!options.subject.empty())
         arguments.push_back(fmt::format("{}={}", parameter, options.subject));
-    auto node = connect_to_node(options.location.node);
-    if (!node) return unexpected{node.error()};
-    const auto passwords = passwords_for(*node, options.location.password_file);
+    const auto passwords = passwords_for(node, options.location.password_file);
     if (!passwords) return unexpected{passwords.error()};
-    const auto answer = pay(*node, method, arguments, *passwords);
+    const auto answer = pay(node, method, arguments, *passwords);
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, method);
     if (!cost) return unexpected{cost.error()};
     const json::value made = json_or_null(*answer);
-    print_tidied(*cost, static_cast<std::uint64_t>(count_in(made, "fee_rate")),
+    print_tidied(options, *cost, static_cast<std::uint64_t>(count_in(made, "fee_rate")),
                  static_cast<std::size_t>(count_in(made, "coins")), text_in(made, "txid"));
     return {};
 }
@@ -205,17 +225,20 @@ Result<void> pay_itself_light(const TidyingOptions& options, const TidyingPlan& 
     if (const auto trial = plan(wallet, order.fee); !trial)
         return refusal_of(driver, trial.error(), order);
     if (auto unlocked = driver.unlock(); !unlocked) return unlocked;
-    const auto receipt = wallet.carry_out(plan(wallet, order.fee), order, system::time_of_day());
+    const auto receipt =
+        wallet.apply(wallet.at(system::time_of_day()).sign(plan(wallet, order.fee)));
     if (!receipt) return refusal_of(driver, receipt.error(), order);
     return deliver(driver, receipt->payment, [&] {
-        const Transaction& made = wallet.memory().payments.at(receipt->payment).transaction;
-        print_tidied({made.outputs.front().amount, receipt->fee}, order.fee.units_per_byte,
+        const Transaction& made = wallet.stored().payments.at(receipt->payment).transaction;
+        print_tidied(options, {made.outputs.front().amount, receipt->fee}, order.fee.units_per_byte,
                      made.inputs.size(), to_hex_reversed(receipt->payment.view()));
     });
 }
 
 Result<void> bump_waiting(const TidyingOptions& options) {
-    if (!options.location.is_light()) return pay_itself(options, "bumppayment", "txid");
+    auto node = options.location.find_node(LightDriver::Use::change);
+    if (!node) return unexpected{node.error()};
+    if (*node) return pay_itself(**node, options, "bumppayment", "txid");
     const auto id = fixed_from_hex_reversed<TransactionId>(options.subject).value();
     return pay_itself_light(options, [&](const light::LightWallet& wallet, const FeeOrder& fee) {
         return PaymentPlanner{wallet.books()}.bump(id, fee, wallet.keyring());
@@ -223,18 +246,13 @@ Result<void> bump_waiting(const TidyingOptions& options) {
 }
 
 Result<void> merge_small(const TidyingOptions& options) {
-    if (!options.location.is_light()) return pay_itself(options, "mergecoins", "max_amount");
+    auto node = options.location.find_node(LightDriver::Use::change);
+    if (!node) return unexpected{node.error()};
+    if (*node) return pay_itself(**node, options, "mergecoins", "max_amount");
     const Amount largest = amount_from_text(options.subject).value_or(Amount{UINT64_MAX});
     return pay_itself_light(options, [&](const light::LightWallet& wallet, const FeeOrder& fee) {
         return PaymentPlanner{wallet.books()}.merge(largest, fee);
     });
-}
-
-std::shared_ptr<TidyingOptions> add_tidying_flags(CLI::App& app) {
-    auto options = std::make_shared<TidyingOptions>();
-    add_fee_flags(app, options->fee);
-    add_wallet_location(app, options->location);
-    return options;
 }
 
 }  // namespace
@@ -242,10 +260,12 @@ std::shared_ptr<TidyingOptions> add_tidying_flags(CLI::App& app) {
 Command add_wallet_bump(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("bump", "Speed up a waiting payment, your own or one to you");
-    const auto options = add_tidying_flags(*app);
+    const auto options = std::make_shared<TidyingOptions>();
     app->add_option("payment", options->subject, "Id of the payment, as the history shows it")
         ->required()
         ->check(allow_payment_id());
+    add_fee_flags(*app, options->fee);
+    add_wallet_location(*app, options->location);
     app->footer(
         "The wallet spends its output of that payment, with a fee that is enough for both.\n"
         "Example: bezant wallet bump 65a6…13a4 --fee-rate 20 --data one");
@@ -254,7 +274,9 @@ Command add_wallet_bump(CLI::App& wallet) {
 
 Command add_wallet_merge(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("merge", "Turn many small coins into one");
-    const auto options = add_tidying_flags(*app);
+    const auto options = std::make_shared<TidyingOptions>();
+    add_fee_flags(*app, options->fee);
+    add_wallet_location(*app, options->location);
     app->add_option("--max-amount", options->subject,
                     "Largest coin to merge, in BZT (default: any)")
         ->option_text("AMOUNT")

@@ -194,7 +194,7 @@ Result<void> verify_text(const SigningFlags& flags) {
 }
 
 void add_wallet_flags(CLI::App& app, SigningFlags& flags) {
-    app.add_option("file", flags.path, "Wallet file (.bzw)")->required();
+    add_wallet_file(app, flags.path)->required();
     add_password_file(app, flags.password_file);
 }
 

@@ -6,10 +6,10 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/node/node_options.hpp"
-#include "cli/wallet/light/light_file.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_location.hpp"
+#include "node/wallet/light_store.hpp"
 #include "node/wallet/wallet_backup.hpp"
 
 namespace bezant::cli {
@@ -20,49 +20,52 @@ struct BackupFlags {
     std::string wallet;
     std::string backup;
     std::string data;
+    bool is_json = false;
 };
 
-void print_content(const node::BackupSummary& summary) {
-    fmt::print("  transactions      {}\n  labels            {}\n  idempotency keys  {}\n",
-               summary.transactions, summary.labels, summary.idempotency_keys);
+void print_content(const BackupFlags& flags, const std::string& title,
+                   const node::BackupSummary& summary) {
+    print_result(flags.is_json,
+                 {{"transactions", summary.transactions},
+                  {"labels", summary.labels},
+                  {"idempotency_keys", summary.idempotency_keys},
+                  {"requests", summary.requests}},
+                 fmt::format("{}  transactions      {}\n  labels            {}\n  idempotency keys "
+                             " {}\n  requests          {}\n",
+                             title, summary.transactions, summary.labels, summary.idempotency_keys,
+                             summary.requests));
 }
 
 /// Reads the light file of a wallet, or that of its backup; nothing if there is none.
-Result<std::optional<light::Memory>> light_part_of(const std::string& path,
-                                                   const std::string& wallet) {
-    if (!has_light_file(path)) return std::nullopt;
+Result<std::optional<light::StoredState>> light_part_of(const std::string& path,
+                                                        const std::string& wallet) {
+    if (!node::has_light_file(path)) return std::nullopt;
     const auto file = node::read_wallet_file(wallet);
     if (!file) return unexpected{file.error()};
-    auto memory = read_light_file(path, *file);
-    if (!memory) return unexpected{memory.error()};
-    return *std::move(memory);
-}
-
-void print_content(const light::Memory& memory) {
-    print_content(
-        node::BackupSummary{.transactions = memory.payments.size(),
-                            .labels = memory.payment_notes.size() + memory.address_notes.size(),
-                            .idempotency_keys = memory.orders.size()});
+    auto stored = node::read_light_file(path, *file);
+    if (!stored) return unexpected{stored.error()};
+    return *std::move(stored);
 }
 
 Result<void> back_up(const BackupFlags& flags) {
-    const auto memory = light_part_of(flags.wallet, flags.wallet);
-    if (!memory) return unexpected{memory.error()};
-    if (has_light_file(flags.backup)) {
-        return unexpected{
-            input_error(light_file_of(flags.backup).string() + " exists", "choose a new name")};
+    auto stored = light_part_of(flags.wallet, flags.wallet);
+    if (!stored) return unexpected{stored.error()};
+    if (node::has_light_file(flags.backup)) {
+        return unexpected{input_error(node::light_file_of(flags.backup).string() + " exists",
+                                      "choose a new name")};
     }
     const auto summary = node::write_backup({flags.wallet, flags.backup, flags.data});
     if (!summary) return unexpected{summary.error()};
-    fmt::print("{}: a backup of {}; put it back with 'bezant wallet recover'\n", flags.backup,
-               flags.wallet);
-    if (summary->had_database || !*memory) print_content(*summary);
-    if (*memory) {
-        const std::filesystem::path second = light_file_of(flags.backup);
-        if (auto written = write_new_file(second, encoded(**memory)); !written) return written;
-        fmt::print("{}: its servers, notes and idempotency keys; keep it beside {}\n",
-                   second.string(), flags.backup);
-        print_content(**memory);
+    print_content(flags,
+                  fmt::format("{}: a backup of {}; put it back with 'bezant wallet recover'\n",
+                              flags.backup, flags.wallet),
+                  *summary);
+    if (*stored) {
+        const std::filesystem::path second = node::light_file_of(flags.backup);
+        (*stored)->is_cache = true;
+        if (auto written = write_new_file(second, encoded(**stored)); !written) return written;
+        if (!flags.is_json)
+            fmt::print("{}: its servers; keep it beside {}\n", second.string(), flags.backup);
         return {};
     }
     if (!summary->had_database)
@@ -72,28 +75,15 @@ Result<void> back_up(const BackupFlags& flags) {
     return {};
 }
 
-/// A light file that exists may be newer than that of the backup, so it stays.
+/// The database has the backup's records by now, so a light file that exists can stay.
 Result<void> recover_light_file(const BackupFlags& flags) {
+    if (!node::has_light_file(flags.backup)) return {};
     const auto lock = lock_light_file(flags.wallet);
     if (!lock) return unexpected{lock.error()};
+    if (node::has_light_file(flags.wallet)) return {};
     const auto saved = light_part_of(flags.backup, flags.wallet);
     if (!saved) return unexpected{saved.error()};
-    const std::string own = light_file_of(flags.wallet);
-    if (has_light_file(flags.wallet)) {
-        print_warning(fmt::format(
-            "{} stays as it is; to get the notes and idempotency keys of the backup instead, move "
-            "it away and recover again",
-            own));
-        return {};
-    }
-    if (auto written = write_light_file(flags.wallet, **saved); !written) return written;
-    fmt::print("{}: it has all of {} again; its servers tell the rest\n", flags.wallet,
-               flags.backup);
-    print_content(**saved);
-    print_warning(
-        "notes and idempotency keys from after the backup are gone: look at the history before you "
-        "repeat a payment");
-    return {};
+    return node::write_light_file(flags.wallet, **saved);
 }
 
 Result<void> recover(const BackupFlags& flags) {
@@ -102,23 +92,25 @@ Result<void> recover(const BackupFlags& flags) {
     if (summary->damaged)
         print_warning("the wallet's database could not be read, and is now " +
                       summary->damaged->string());
-    if (has_light_file(flags.backup)) return recover_light_file(flags);
-    fmt::print("{}: it has all of {} again; its node reads the chain for the rest\n", flags.wallet,
-               flags.backup);
-    print_content(*summary);
+    if (auto copied = recover_light_file(flags); !copied) return copied;
+    print_content(
+        flags,
+        fmt::format("{}: it has all of {} again; {} the rest\n", flags.wallet, flags.backup,
+                    node::has_light_file(flags.wallet) ? "its servers tell"
+                                                       : "its node reads the chain for"),
+        *summary);
     if (!summary->had_database) {
         print_warning(
-            "labels from after the backup are gone, and addresses that were handed out since, but "
-            "not paid, may be handed out again; to skip one, call getnewaddress when the node is "
+            "requests, idempotency keys and labels from after the backup are gone, and addresses "
+            "that were handed out since, but "
+            "not paid, may be handed out again; to skip one, ask for a new one when the wallet is "
             "up to date");
     }
     return {};
 }
 
-Result<std::int64_t> rescan_by_node(const NodeLocation& location) {
-    auto node = connect_to_node(location);
-    if (!node) return unexpected{node.error()};
-    const auto answer = call(*node, "rescanblockchain");
+Result<std::int64_t> rescan_by_node(rpc::HttpClient& node) {
+    const auto answer = call(node, "rescanblockchain");
     if (!answer) return unexpected{answer.error()};
     return count_in(json_or_null(*answer), "stop_height");
 }
@@ -127,23 +119,26 @@ Result<std::int64_t> rescan_light(const LightFlags& flags) {
     const auto opened = LightDriver::open(flags, LightDriver::Use::look);
     if (!opened) return unexpected{opened.error()};
     LightDriver& driver = **opened;
-    driver.wallet().rescan();
+    driver.wallet().source().rescan();
     if (auto refreshed = driver.refresh(); !refreshed) return unexpected{refreshed.error()};
     driver.warn();
-    if (auto level = driver.check_level("and its next command reads the rest"); !level)
-        return unexpected{level.error()};
-    return driver.wallet().progress().scanned.value;
+    if (auto synced = driver.check_synced("and its next command reads the rest"); !synced)
+        return unexpected{synced.error()};
+    return driver.wallet().source().progress().scanned.value;
 }
 
 Result<void> rescan(const WalletLocation& location) {
-    const auto height =
-        location.is_light() ? rescan_light(location.light()) : rescan_by_node(location.node);
+    auto node = location.find_node(LightDriver::Use::look);
+    if (!node) return unexpected{node.error()};
+    const auto height = *node ? rescan_by_node(**node) : rescan_light(location.light());
     if (!height) return unexpected{height.error()};
-    fmt::print("the wallet has read the chain again, up to height {}\n", *height);
+    print_result(location.is_json, json::object{{"height", *height}},
+                 fmt::format("the wallet has read the chain again, up to height {}\n", *height));
     return {};
 }
 
-void add_node_folder(CLI::App& app, BackupFlags& flags) {
+void add_backup_flags(CLI::App& app, BackupFlags& flags) {
+    add_json_flag(app, flags.is_json);
     app.add_option(
            "--data", flags.data,
            "Folder of the node, if it keeps the wallet's database there (default: $BEZANT_DATA)")
@@ -157,9 +152,9 @@ Command add_wallet_backup(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("backup", "Write a wallet's keys, history and labels into one file");
     const auto flags = std::make_shared<BackupFlags>();
-    app->add_option("file", flags->wallet, "Wallet file (.bzw)")->required();
+    add_wallet_file(*app, flags->wallet)->required();
     app->add_option("out", flags->backup, "File to write; must not exist")->required();
-    add_node_folder(*app, *flags);
+    add_backup_flags(*app, *flags);
     app->footer(
         "A node that uses the wallet need not be stopped. A light wallet gets a second file, "
         "OUT.light.\nExample: bezant wallet backup my.bzw "
@@ -170,10 +165,10 @@ Command add_wallet_backup(CLI::App& wallet) {
 Command add_wallet_recover(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("recover", "Put a backup back");
     const auto flags = std::make_shared<BackupFlags>();
-    app->add_option("file", flags->wallet, "Wallet file (.bzw); it is written if it is missing")
+    add_wallet_file(*app, flags->wallet, "Wallet file (.bzw); it is written if it is missing")
         ->required();
     app->add_option("backup", flags->backup, "File that 'bezant wallet backup' wrote")->required();
-    add_node_folder(*app, *flags);
+    add_backup_flags(*app, *flags);
     app->footer(
         "Stop the wallet's node first. What the wallet has learned since the backup "
         "stays.\nExample: bezant wallet recover my.bzw monday.backup");

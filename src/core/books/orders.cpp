@@ -17,6 +17,16 @@ bool pays_any(const PaymentFacts& payment, const std::set<PublicKeyHash>& owners
                                [&](const Output& paid) { return owners.contains(paid.owner); });
 }
 
+/// Returns whether a rival of a failed payment pays what the order pays, and has not failed.
+bool has_rival_for(const SendOrder& order, const PaymentFacts& failed, const WalletBooks& books) {
+    return std::ranges::any_of(failed.transaction.inputs, [&](const Input& input) {
+        return std::ranges::any_of(
+            books.graph().spenders(input.previous), [&](const PaymentFacts* rival) {
+                return books.status_of(rival) < PaymentStatus::lost && repeats(order, *rival);
+            });
+    });
+}
+
 /// An order repeats each failed payment of its idempotency key, and each of the same amount to one
 /// of its payees.
 Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
@@ -60,7 +70,8 @@ bool repeats(const SendOrder& order, const PaymentFacts& payment) {
     return std::ranges::any_of(payment.transaction.outputs, [&](const Output& paid) {
         return std::ranges::any_of(order.outputs, [&](const Output& wanted) {
             return paid.owner == wanted.owner &&
-                   (paid.amount == wanted.amount || order.meaning != keys::AmountMeaning::paid);
+                   (paid.amount == wanted.amount || order.requested > Amount{} ||
+                    order.meaning != keys::AmountMeaning::paid);
         });
     });
 }
@@ -69,6 +80,12 @@ bool repeats(const SendOrder& order, const PaymentFacts& payment) {
 PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
                                 const std::set<TransactionId>& of_key, WalletState state,
                                 const Random& random) {
+    for (const PaymentFacts* failed : books.failed()) {
+        if (!of_key.contains(failed->id)) continue;
+        if (has_rival_for(order, *failed, books)) return unexpected{SendError::paid_by_rival};
+        // A program repeats a key without looking, so the owner must decide.
+        if (!failed->is_abandoned) return unexpected{SendError::lost_key};
+    }
     PaymentPlanner planner{books};
     for (bool of_any_amount = true;; of_any_amount = false) {
         const auto required = coins_to_exclude_repeats(order, books, of_key, state, of_any_amount);
@@ -79,29 +96,6 @@ PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
             plan = unexpected{SendError::chain_too_long};
         if (plan || required->empty() || !of_any_amount) return plan;
     }
-}
-
-Result<keys::UnsignedPayment, SendError> payment_of(const keys::CoinChoice& choice,
-                                                    const SendOrder& order,
-                                                    const WalletBooks& books,
-                                                    keys::Keyring& keyring, Random& random) {
-    std::vector<Output> outputs = order.outputs;
-    if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
-    if (choice.change > Amount{}) {
-        auto path = keyring.issue(keys::KeyBranch::change);
-        if (!path) path = keyring.next_unused(keys::KeyBranch::change);
-        if (!path) return unexpected{SendError::no_key_for_change};
-        // A random position, so that the order does not reveal which output is change.
-        const auto index = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
-        outputs.insert(outputs.begin() + index,
-                       {choice.change, public_key_hash(keyring.public_key(*path))});
-    }
-    auto payment = keys::prepare_payment(choice.coins, std::move(outputs), keyring,
-                                         books.ledger().parameters().genesis_hash);
-    // Without change it could be the same transaction as one that was given up.
-    while (books.graph().find(transaction_id(payment.transaction)) != nullptr)
-        ++payment.transaction.lock_height.value;
-    return payment;
 }
 
 }  // namespace bezant

@@ -8,13 +8,13 @@
 
 namespace bezant {
 
-// From an order to a payment that is ready to be signed.
+// From an order to the coins that pay it.
 
 /// Identifies what an order pays, and to whom. Its limits on the cost do not matter.
 [[nodiscard]] Hash256 digest_of(const SendOrder& order);
 
 /// Returns whether a payment gives one of an order's payees what the order gives them. An amount
-/// from which a fee is taken may differ.
+/// may differ if a fee is taken from it, or if it is for a request.
 [[nodiscard]] bool repeats(const SendOrder& order, const PaymentFacts& payment);
 
 /// Chooses the coins for an order. If it repeats a lost or abandoned payment, no chain can have
@@ -22,13 +22,5 @@ namespace bezant {
 [[nodiscard]] PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
                                               const std::set<TransactionId>& of_key,
                                               WalletState state, const Random& random);
-
-/// Makes the payment of these coins. The key for its change is new as long as a wallet restored
-/// from its words would find it; after that, keys are reused.
-[[nodiscard]] Result<keys::UnsignedPayment, SendError> payment_of(const keys::CoinChoice& choice,
-                                                                  const SendOrder& order,
-                                                                  const WalletBooks& books,
-                                                                  keys::Keyring& keyring,
-                                                                  Random& random);
 
 }  // namespace bezant

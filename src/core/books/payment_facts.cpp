@@ -21,7 +21,7 @@ void merge_into(PaymentFacts& known, const PaymentFacts& more) {
     known.seen_at = std::min(known.seen_at, more.seen_at);
     known.seen_height = std::min(known.seen_height, more.seen_height);
     known.offered_at = std::max(known.offered_at, more.offered_at);
-    known.is_given_up = known.is_given_up || more.is_given_up;
+    known.is_abandoned = known.is_abandoned || more.is_abandoned;
 }
 
 bool is_earlier(const PaymentGraph::Position& left, const PaymentGraph::Position& right) {
@@ -64,6 +64,19 @@ const PaymentFacts* PaymentGraph::add(PaymentFacts facts) {
     by_id_.insert(&known);
     if (known.transaction.is_coinbase()) return &known;
     for (const Input& input : known.transaction.inputs) spenders_[input.previous].push_back(&known);
+    return &known;
+}
+
+void copy_decision(const PaymentFacts& from, PaymentFacts& to) {
+    to.is_abandoned = from.is_abandoned;
+    to.offered_at = from.offered_at;
+    if (from.is_abandoned) to.seen_height = from.seen_height;
+}
+
+const PaymentFacts* PaymentGraph::overrule(const PaymentFacts& facts) {
+    add(facts);
+    PaymentFacts& known = **by_id_.find(facts.id);
+    copy_decision(facts, known);
     return &known;
 }
 

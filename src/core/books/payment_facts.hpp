@@ -39,7 +39,7 @@ struct PaymentFacts {
     Sightings sightings{};
     Time seen_at;        ///< when it was first seen, or the time of its first block
     Height seen_height;  ///< of its first block, or of the next one when it was first seen
-    bool is_given_up = false;
+    bool is_abandoned = false;
     Time offered_at;  ///< when its time in the pool began; the latest, if there were several
 
     friend bool operator==(const PaymentFacts&, const PaymentFacts&) = default;
@@ -48,6 +48,9 @@ struct PaymentFacts {
 /// Returns the facts of a transaction that is seen now. `spent` is empty if the coins are unknown.
 [[nodiscard]] PaymentFacts facts_of(Transaction transaction, std::vector<Output> spent,
                                     Height height, Time now);
+
+/// Copies the members that PaymentGraph::overrule replaces.
+void copy_decision(const PaymentFacts& from, PaymentFacts& to);
 
 /// The transactions that a wallet knows: those that concern it, their rivals, and unconfirmed ones
 /// that they depend on. It only grows, and references to its facts stay valid. Adding facts twice,
@@ -72,6 +75,9 @@ public:
 
     /// Adds facts. Returns all facts of their transaction, or null if none was new.
     const PaymentFacts* add(PaymentFacts facts);
+    /// Does the same, but replaces what the owner decides: whether the payment is abandoned, since
+    /// which height, and when it was last offered.
+    const PaymentFacts* overrule(const PaymentFacts& facts);
     /// Adds many sightings in O(n log n). Returns false if one is of an unknown transaction.
     [[nodiscard]] bool add(std::span<const std::pair<TransactionId, Sighting>> sightings);
 

@@ -132,6 +132,31 @@ PaymentPlanner::Plan with_rest_as_change(keys::CoinChoice choice, Amount sum, co
     return choice;
 }
 
+/// Words the errors of an order that may have been paid before.
+std::string_view text_of_repeat(SendError error) {
+    switch (error) {
+        case SendError::cannot_exclude:
+            return "this repeats a payment that was lost or given up but could still be confirmed, "
+                   "and none of its coins is free; after six more blocks, when the wallet is up "
+                   "to date, try again only if the history shows that payment as lost or given up. "
+                   "If it spent an undone payment to you, first give that up, too";
+        case SendError::lost_key:
+            return "the payment of this idempotency key is lost; unless the history shows that you "
+                   "have paid in another way, give it up with 'bezant wallet abandon' or "
+                   "abandontransaction, and repeat this";
+        case SendError::paid_by_rival:
+            return "another payment of this amount to this payee has replaced that of this "
+                   "idempotency key; if it was for something else, use a new key";
+        case SendError::above_request:
+            return "this wallet has paid this request, wholly or in part, as the history shows; "
+                   "name only the rest as the amount";
+        default:
+            return "this may have been paid already: the wallet was restored, or used elsewhere, "
+                   "and has a payment of this amount to this payee whose idempotency key it does "
+                   "not know";
+    }
+}
+
 }  // namespace
 
 std::string_view to_text(SendError error) {
@@ -155,7 +180,7 @@ std::string_view to_text(SendError error) {
             return "the money is change of a payment that is not in the node's mempool; wait until "
                    "that is confirmed, or do what 'bezant wallet balance' advises";
         case SendError::dust:
-            return "the amount is too small: at this fee rate it costs more to spend than it is "
+            return "the amount is too small: it is dust, which costs more to spend than it is "
                    "worth";
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
@@ -175,13 +200,11 @@ std::string_view to_text(SendError error) {
             return "peers refuse this payment, so a child cannot speed it up; give it up with "
                    "abandontransaction, and pay again with a higher fee";
         case SendError::cannot_exclude:
-            return "this repeats a payment that was lost or given up but could still be confirmed, "
-                   "and none of its coins is free; after six more blocks, when the wallet is up "
-                   "to date, try again only if the history shows that payment as lost or given up";
+        case SendError::lost_key:
+        case SendError::paid_by_rival:
+        case SendError::above_request:
         case SendError::may_be_paid:
-            return "this may have been paid already: the wallet was restored, or used elsewhere, "
-                   "and has a payment of this amount to this payee whose idempotency key it does "
-                   "not know";
+            return text_of_repeat(error);
         case SendError::database_locked:
             return "another program has locked the wallet's database; end it, and try again";
         case SendError::nothing_to_merge:

@@ -37,6 +37,8 @@ struct SendOrder {
     std::string idempotency_key{};
     std::string label{};  ///< of the payment
     std::string payee{};  ///< a name for who is paid
+    /// What a request for one payment asks for; 0 without one. All payments to its address count.
+    Amount requested{};
 };
 
 /// The result of an order to pay.
@@ -66,9 +68,12 @@ enum class SendError : std::uint8_t {
     nothing_to_merge,  ///< there are fewer than two such coins
     not_relayed,       ///< peers refuse the payment to speed up, whatever its child pays
     cannot_exclude,    ///< it repeats a failed payment, and no coin makes the two rivals
-    may_be_paid,       ///< see NodeWallet::may_have_paid
+    lost_key,          ///< the payment of its idempotency key is lost, and not abandoned
+    paid_by_rival,     ///< that payment has failed, and its rival pays the same
+    above_request,     ///< with earlier payments, it gives a request more than that asks for
+    may_be_paid,       ///< see UserWallet::may_have_paid
     database_locked,
-    dust,  ///< only of a light wallet; a node asks its mempool
+    dust,
 };
 [[nodiscard]] std::string_view to_text(SendError error);
 

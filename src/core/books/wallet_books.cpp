@@ -151,8 +151,25 @@ void WalletBooks::note_other_owners(Payment payment) {
 void WalletBooks::count(Payment payment, bool is_confirmed) {
     for (const Output& output : payment->transaction.outputs) {
         const Wide amount = output.amount.value;
-        if (is_ours(output, keyring_)) received_[output.owner] += is_confirmed ? amount : -amount;
+        const auto path = keyring_.path_of(output.owner);
+        if (!path) continue;
+        const Wide sum = received_[output.owner] += is_confirmed ? amount : -amount;
+        if (sum > 0) {
+            paid_keys_.insert({path->branch, path->index});
+        } else {
+            paid_keys_.erase({path->branch, path->index});
+            restorable_ = {};
+        }
     }
+}
+
+std::uint32_t WalletBooks::restorable_keys(keys::KeyBranch branch) const {
+    std::uint32_t& end = restorable_.at(std::to_underlying(branch));
+    for (auto paid = paid_keys_.lower_bound({branch, end});
+         paid != paid_keys_.end() && *paid < std::pair{branch, end + keyring_.gap_limit(branch)};
+         ++paid)
+        end = paid->second + 1;
+    return end;
 }
 
 /// Moves a coin into the set that it belongs to now.

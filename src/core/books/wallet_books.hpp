@@ -20,8 +20,8 @@ inline constexpr std::uint32_t safe_confirmations = 6;
 
 /// What the owner reads while WalletBooks::has_cheap_confirmations.
 inline constexpr std::string_view cheap_confirmations_warning =
-    "a payment to you is confirmed by blocks that took much less work than usual, so it is easy "
-    "to take back; deliver when the history counts enough of them";
+    "the blocks of a payment to you took much less work than usual, so it is easy to take back; "
+    "wait until the history counts them as six, or as many as you usually wait for";
 
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {
@@ -66,7 +66,7 @@ public:
     void mark_changed(Height first);
     /// Follows the chain and the keys. After a new block this also costs a pass over the
     /// unconfirmed payments. `is_behind` says that the wallet lacks blocks, or knows of later ones
-    /// than the node has. A missing coin then proves nothing, and only rivals make a payment lost.
+    /// than the node has.
     void update(bool is_behind);
     /// Returns the payments whose state may have changed since the last call.
     [[nodiscard]] std::set<Payment> take_changed() { return std::exchange(changed_, {}); }
@@ -117,10 +117,16 @@ public:
     [[nodiscard]] std::vector<Payment> since(Height known, std::uint32_t ahead = 1) const;
     /// Returns the lost and the abandoned payments that spend the wallet's coins, oldest first.
     [[nodiscard]] std::vector<Payment> failed() const;
+    /// Returns the abandoned payments that wait again, because a mempool holds them.
+    [[nodiscard]] const std::vector<Payment>& revived() const { return revived_; }
     /// Returns these payments, which wait, and their waiting ancestors, each after its parents.
     [[nodiscard]] std::vector<Payment> with_ancestors(std::vector<Payment> payments) const;
     /// Returns the waiting payments that concern the wallet, oldest first.
     [[nodiscard]] std::vector<Payment> waiting() const;
+
+    /// Returns one past the last paid key of a branch that a wallet from the words would find. A
+    /// keyring's count may be higher: it stays when a block leaves the chain.
+    [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
 
     /// Visits the confirmed, unspent coins, in no order.
     void each_coin(const std::function<void(const OutPoint&)>& visit) const;
@@ -199,6 +205,8 @@ private:
     std::array<std::size_t, keys::key_branches.size()> key_counts_{};
     std::set<std::size_t> other_owners_;      ///< the first bytes of owners that were not ours
     std::map<PublicKeyHash, Wide> received_;  ///< in confirmed payments
+    std::set<std::pair<keys::KeyBranch, std::uint32_t>> paid_keys_;  ///< those with something there
+    mutable std::array<std::uint32_t, keys::key_branches.size()> restorable_{};  ///< at least
     // Each coin that is unspent on the chain is in one of these.
     std::map<OutPoint, Output> immature_;
     std::map<OutPoint, Output> mature_and_reserved_;
@@ -210,8 +218,8 @@ private:
     bool are_verdicts_stale_ = true;
     std::map<Payment, Verdict> verdicts_;
     std::vector<Payment> failed_;
-    std::vector<Payment> revived_;  ///< given up, but waiting because the pool holds them
-    std::set<OutPoint> reserved_;   ///< spent by waiting payments
+    std::vector<Payment> revived_;
+    std::set<OutPoint> reserved_;  ///< spent by waiting payments
     keys::CoinsByAmount change_;
 };
 

@@ -65,19 +65,18 @@ WalletBooks::Verdict WalletBooks::judge(Payment payment) const {
     std::ranges::sort(verdict.rivals);
     verdict.rivals.erase(std::ranges::unique(verdict.rivals).begin(), verdict.rivals.end());
     verdict.is_impossible = verdict.status == PaymentStatus::lost;
-    if (payment->is_given_up && !is_held(payment)) verdict.status = PaymentStatus::abandoned;
+    if (payment->is_abandoned && !is_held(payment)) verdict.status = PaymentStatus::abandoned;
     return verdict;
 }
 
-/// A payment is lost if one of its coins is neither on the chain nor created by a waiting payment.
-/// The chain's coins decide this, so the wallet need not know why a stranger's coin has gone.
+/// A payment is lost with its parent. A coin that is merely missing proves nothing: the payment
+/// that made it may only be undone, as when a node is put back from a backup.
 void WalletBooks::note_missing_coin(Verdict& verdict, const OutPoint& coin) const {
     const Payment parent = graph_.find(coin.transaction);
     const Verdict* const of_parent = verdict_of(parent);
-    if (is_waiting(parent)) return;
-    if (is_behind_ ? of_parent == nullptr : ledger_.has_coin(coin)) return;
+    if (of_parent == nullptr || is_waiting(parent) || (!is_behind_ && ledger_.has_coin(coin)))
+        return;
     verdict.status = PaymentStatus::lost;
-    if (of_parent == nullptr) return;
     verdict.rivals =
         parent->transaction.is_coinbase() ? std::vector{parent->id} : of_parent->rivals;
     verdict.lost_at = of_parent->lost_at;
@@ -92,7 +91,7 @@ void WalletBooks::apply_verdict(Payment payment) {
 /// must have had their turn.
 void WalletBooks::reserve_coins(Payment payment) {
     Verdict& verdict = verdicts_.at(payment);
-    if (payment->is_given_up && is_held(payment)) revived_.push_back(payment);
+    if (payment->is_abandoned && is_held(payment)) revived_.push_back(payment);
     verdict.is_trusted = !payment->spent.empty();
     for (std::size_t i = 0; i < payment->spent.size(); ++i) {
         const OutPoint& coin = payment->transaction.inputs[i].previous;

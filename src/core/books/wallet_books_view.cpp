@@ -135,6 +135,8 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.weighed_confirmations = weighed(item.confirmations);
     } else {
         item.rivals = verdict_of(payment)->rivals;
+        item.is_undone =
+            is_waiting(payment) && !payment->sightings.empty() && !is_held(payment) && !is_behind_;
         item.is_impossible = verdict_of(payment)->is_impossible;
     }
     return item;

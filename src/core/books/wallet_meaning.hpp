@@ -24,8 +24,8 @@ enum class PaymentKind : std::uint8_t {
 /// The numbers are those of the wallet's database.
 enum class PaymentStatus : std::uint8_t {
     confirmed,
-    waiting,    ///< its coins exist on the chain, or in payments that wait
-    lost,       ///< it cannot be confirmed on the present chain
+    waiting,    ///< nothing shows that it cannot be confirmed
+    lost,       ///< it has a confirmed rival, is a stale reward, or has a failed parent
     abandoned,  ///< the owner gave it up, and it is neither confirmed nor in the pool
 };
 [[nodiscard]] std::string_view to_text(PaymentStatus status);
@@ -55,6 +55,7 @@ struct HistoryItem {
     /// Transactions that spend the coins of this payment or of a lost ancestor, and coinbases of
     /// stale blocks that it depends on.
     std::vector<TransactionId> rivals{};
+    bool is_undone = false;      ///< it waits again after a block had it, and no mempool holds it
     bool is_impossible = false;  ///< it is lost, or would be if it were not abandoned
 };
 

@@ -62,9 +62,16 @@ Result<void, KeyringError> Keyring::unlock(const SecretBytes<64>& seed) {
     return {};
 }
 
+void Keyring::upgrade_gap_limit() {
+    CHECK(is_unlocked(), "the keyring is unlocked");
+    if (!has_old_gap_limit()) return;
+    gap_limit_ = gap_limit_default;
+    derive_ahead(KeyBranch::receiving);
+}
+
 bool Keyring::lacks_keys() const {
-    return std::ranges::any_of(keys_, [&](const BranchKeys& branch) {
-        return branch.keys.size() < std::size_t{branch.used} + gap_limit_;
+    return std::ranges::any_of(key_branches, [&](KeyBranch branch) {
+        return of(branch).keys.size() < std::size_t{of(branch).used} + gap_limit(branch);
     });
 }
 
@@ -103,7 +110,7 @@ Result<KeyPath, KeyringError> Keyring::next_unused(KeyBranch branch) const {
 Result<KeyPath, KeyringError> Keyring::next_to_issue(KeyBranch branch) const {
     const BranchKeys& known = of(branch);
     const std::uint32_t index = std::max(known.used, known.issued);
-    if (index - known.used >= gap_limit_) return unexpected{KeyringError::gap_limit};
+    if (index - known.used >= gap_limit(branch)) return unexpected{KeyringError::gap_limit};
     if (index == known.keys.size()) return unexpected{KeyringError::no_key_left};
     return KeyPath{branch, index};
 }
@@ -114,8 +121,8 @@ Result<KeyPath, KeyringError> Keyring::issue(KeyBranch branch) {
     return path;
 }
 
-void Keyring::note_issued(std::uint32_t count) {
-    BranchKeys& known = of(KeyBranch::receiving);
+void Keyring::note_issued(std::uint32_t count, KeyBranch branch) {
+    BranchKeys& known = of(branch);
     known.issued =
         std::max(known.issued, std::min(count, static_cast<std::uint32_t>(known.keys.size())));
 }
@@ -171,8 +178,9 @@ bool Keyring::derives_known_keys(const Secret& secret) const {
 void Keyring::derive_ahead(KeyBranch branch, std::size_t count_min) {
     if (!secret_) return;
     BranchKeys& known = of(branch);
-    const std::size_t wanted =
-        std::max(count_min, std::size_t{known.used} + gap_limit_ + reserve_keys);
+    const std::uint32_t gap = gap_limit(branch);
+    const std::size_t wanted = std::max(
+        count_min, std::size_t{known.used} + gap + (gap == gap_limit_default ? gap : reserve_keys));
     while (known.keys.size() < wanted) {
         const auto index = static_cast<std::uint32_t>(known.keys.size());
         const ExtendedKey& parent = (*secret_)[static_cast<Byte>(branch)];

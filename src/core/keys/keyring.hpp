@@ -17,13 +17,16 @@
 
 namespace bezant::keys {
 
-/// The default gap limit (BIP 44): after this many unused keys in a row, a restored wallet stops
-/// searching.
-inline constexpr std::uint32_t gap_limit_default = 20;
+/// After this many unused addresses in a row, a restored wallet stops searching. So many requests
+/// can be open.
+inline constexpr std::uint32_t gap_limit_default = 400;
+/// The default of released programs, and that for change, which is paid at once.
+inline constexpr std::uint32_t gap_limit_of_bip44 = 20;
 inline constexpr std::uint32_t gap_limit_max = 10'000;
 
-/// This many keys are derived beyond the gap limit, so that a locked keyring can use as many before
-/// it must be unlocked.
+/// At least this many keys are derived beyond the gap limit, so that a locked keyring can use as
+/// many before it must be unlocked. With the default limit, one payment may use a whole gap, so it
+/// has that many.
 inline constexpr std::uint32_t reserve_keys = 100;
 
 /// The public part of a branch.
@@ -78,6 +81,14 @@ public:
 
     [[nodiscard]] const KeyAccount& account() const { return account_; }
     [[nodiscard]] std::uint32_t gap_limit() const { return gap_limit_; }
+    [[nodiscard]] std::uint32_t gap_limit(KeyBranch branch) const {
+        return branch == KeyBranch::change && gap_limit_ == gap_limit_default ? gap_limit_of_bip44
+                                                                              : gap_limit_;
+    }
+    [[nodiscard]] bool has_old_gap_limit() const { return gap_limit_ == gap_limit_of_bip44; }
+    /// Replaces the default of released programs by the present one, so that this device finds
+    /// what the same words hand out on another. The keyring must be unlocked.
+    void upgrade_gap_limit();
     [[nodiscard]] const AccountKeys& keys() const { return keys_; }
     [[nodiscard]] std::size_t key_count() const { return paths_.size(); }
 
@@ -108,9 +119,9 @@ public:
     /// restored wallet would not search further.
     [[nodiscard]] Result<KeyPath, KeyringError> issue(KeyBranch branch);
 
-    /// Records that so many receiving addresses were issued elsewhere, as far as their keys are
+    /// Records that so many keys were issued elsewhere, as far as their keys are
     /// known.
-    void note_issued(std::uint32_t count);
+    void note_issued(std::uint32_t count, KeyBranch branch = KeyBranch::receiving);
 
     /// Derives keys until each branch has this many. The keyring must be unlocked.
     void derive_keys(std::size_t count);

@@ -8,26 +8,28 @@
 
 namespace bezant::light {
 
-LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
+LightLedger::LightLedger(const StoredState& stored, const keys::Keyring& keyring,
                          std::span<const Transaction* const> waiting,
                          const std::set<TransactionId>& accepted, bool is_behind, Time now)
-    : memory_(memory),
+    : stored_(stored),
       keyring_(keyring),
-      height_(memory.chain.tip().work < memory.least_work ? Height{0}
-                                                          : memory.chain.firm_height()) {
+      height_(stored.chain.tip().work < stored.least_work ? Height{0}
+                                                          : stored.chain.firm_height()) {
     std::vector<std::pair<TransactionId, Sighting>> sightings;
     std::map<Place, const Transaction*> in_blocks;
     std::vector<const Transaction*> taken;
-    for (const auto& [id, kept] : memory.payments) {
+    for (const auto& [id, kept] : stored.payments) {
         PaymentFacts payment = kept;
         // A cheap or stale block may be a liar's, so its payments are checked like a mempool's.
         if (!payment.sightings.empty() && !is_confirmed(payment) &&
             !payment.transaction.is_coinbase() && !may_be_valid(payment.transaction))
             continue;
+        // It is not known since when a payment is undone, so it does not expire.
+        if (!payment.sightings.empty()) payment.offered_at = std::max(now, payment.offered_at);
         for (const Sighting& seen : std::exchange(payment.sightings, {})) {
             sightings.emplace_back(id, seen);
             // A block that does not count yet is as good as a mempool.
-            if (seen.height > height_ && memory.chain.has({seen.height, seen.block}))
+            if (seen.height > height_ && stored.chain.has({seen.height, seen.block}))
                 in_blocks[{seen.height, seen.position}] = &kept.transaction;
         }
         if (accepted.contains(id)) taken.push_back(&kept.transaction);
@@ -40,9 +42,8 @@ LightLedger::LightLedger(const Memory& memory, const keys::Keyring& keyring,
     all.insert(all.end(), waiting.begin(), waiting.end());
     add_waiting(std::move(all), now);
     std::erase_if(held_, [&](const TransactionId& id) { return is_confirmed(*graph_.find(id)); });
-    note_needed();
     books_.emplace(graph_, keyring, *this);
-    books_->update(is_behind || height_ < memory.chain.tip().height());
+    books_->update(is_behind || height_ < stored.chain.tip().height());
 }
 
 // A server may list a child before its parent.
@@ -103,37 +104,20 @@ bool LightLedger::is_forged(const Transaction& payment) const {
 }
 
 const Output* LightLedger::output_of(const OutPoint& coin) const {
-    const auto kept = memory_.payments.find(coin.transaction);
+    const auto kept = stored_.payments.find(coin.transaction);
     const PaymentFacts* creator =
-        kept == memory_.payments.end() ? graph_.find(coin.transaction) : &kept->second;
+        kept == stored_.payments.end() ? graph_.find(coin.transaction) : &kept->second;
     if (creator == nullptr || coin.index >= creator->transaction.outputs.size()) return nullptr;
     return &creator->transaction.outputs[coin.index];
 }
 
 bool LightLedger::is_confirmed(const PaymentFacts& payment) const {
     return std::ranges::any_of(payment.sightings, [&](const Sighting& seen) {
-        return seen.height <= height_ && memory_.chain.has({seen.height, seen.block});
+        return seen.height <= height_ && stored_.chain.has({seen.height, seen.block});
     });
 }
 
-void LightLedger::note_needed() {
-    std::vector<const PaymentFacts*> next;
-    for (const PaymentFacts& payment : graph_.all())
-        if (concerns({}, payment.spent, keyring_)) next.push_back(&payment);
-    while (!next.empty()) {
-        const PaymentFacts& payment = *next.back();
-        next.pop_back();
-        if (payment.is_given_up || is_confirmed(payment)) continue;
-        for (const Input& input : payment.transaction.inputs) {
-            const PaymentFacts* parent = graph_.find(input.previous.transaction);
-            if (parent != nullptr && needed_.insert(parent).second) next.push_back(parent);
-        }
-    }
-}
-
-// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender. If
-// the wallet has spent from that spender, it assumes so until the owner gives that up: else it
-// would take its own payment for lost and make it again, though both could be confirmed.
+// Of a stranger's coin the wallet knows only that it exists while a mempool holds its spender.
 bool LightLedger::has_coin(const OutPoint& coin) const {
     const auto spenders = graph_.spenders(coin);
     if (std::ranges::any_of(spenders,
@@ -144,9 +128,7 @@ bool LightLedger::has_coin(const OutPoint& coin) const {
         const PaymentFacts* creator = graph_.find(coin.transaction);
         return creator != nullptr && is_confirmed(*creator);
     }
-    return std::ranges::any_of(spenders, [&](const PaymentFacts* each) {
-        return holds(each->id) || (!each->sightings.empty() && needed_.contains(each));
-    });
+    return std::ranges::any_of(spenders, [&](const PaymentFacts* each) { return holds(each->id); });
 }
 
 std::set<const PaymentFacts*> LightLedger::held_ancestors(

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "core/books/wallet_books.hpp"
-#include "core/light/memory.hpp"
+#include "core/light/stored_state.hpp"
 
 namespace bezant::light {
 
@@ -17,7 +17,7 @@ public:
     /// `waiting` is what servers say of their mempools, and `accepted` are further payments that
     /// one of them has taken. `is_behind` is as for WalletBooks::update. The first two arguments
     /// must stay unchanged for the life of the object, except for keys that are handed out.
-    LightLedger(const Memory& memory, const keys::Keyring& keyring,
+    LightLedger(const StoredState& stored, const keys::Keyring& keyring,
                 std::span<const Transaction* const> waiting,
                 const std::set<TransactionId>& accepted, bool is_behind, Time now);
     LightLedger(const LightLedger&) = delete;
@@ -31,7 +31,7 @@ public:
     /// their owners.
     [[nodiscard]] bool is_forged(const Transaction& payment) const;
 
-    [[nodiscard]] const Parameters& parameters() const override { return memory_.parameters; }
+    [[nodiscard]] const Parameters& parameters() const override { return stored_.parameters; }
     [[nodiscard]] BlockIndex tip() const override { return genesis_index; }
     [[nodiscard]] Height height_of(BlockIndex /*tip*/) const override { return height_; }
     [[nodiscard]] Height fork_height(BlockIndex /*one*/, BlockIndex /*other*/) const override {
@@ -39,13 +39,13 @@ public:
     }
     [[nodiscard]] bool has_block(BlockIndex /*tip*/, Height height,
                                  const BlockHash& block) const override {
-        return memory_.chain.has({height, block});
+        return stored_.chain.has({height, block});
     }
     [[nodiscard]] bool has_coin(const OutPoint& coin) const override;
     [[nodiscard]] double work_of_newest(std::uint32_t blocks) const override {
-        return memory_.chain.work_from(Height{next(height_).value - blocks});
+        return stored_.chain.work_from(Height{next(height_).value - blocks});
     }
-    [[nodiscard]] double usual_work() const override { return memory_.chain.usual_work(); }
+    [[nodiscard]] double usual_work() const override { return stored_.chain.usual_work(); }
     [[nodiscard]] bool holds(const TransactionId& payment) const override {
         return held_.contains(payment);
     }
@@ -59,7 +59,6 @@ public:
 
 private:
     void add_waiting(std::vector<const Transaction*> waiting, Time now);
-    void note_needed();
     [[nodiscard]] bool fits_held(const Transaction& payment) const;
     [[nodiscard]] const Output* output_of(const OutPoint& coin) const;
     [[nodiscard]] bool is_confirmed(const PaymentFacts& payment) const;
@@ -67,13 +66,11 @@ private:
     [[nodiscard]] std::set<const PaymentFacts*> held_ancestors(
         std::vector<TransactionId> payments) const;
 
-    const Memory& memory_;
+    const StoredState& stored_;
     const keys::Keyring& keyring_;
     Height height_;  ///< of the last block that confirms payments
     PaymentGraph graph_;
     std::set<TransactionId> held_;
-    /// The ancestors of own payments that are neither confirmed nor given up.
-    std::set<const PaymentFacts*> needed_;
     std::optional<WalletBooks> books_;
 };
 

@@ -1,243 +1,86 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/light/light_wallet.hpp"
 
-#include <algorithm>
-
 namespace bezant::light {
 
-namespace {
+LightWallet::LightWallet(StoredState stored, keys::Keyring keyring, std::set<TransactionId> made)
+    : stored_(std::move(stored)), keyring_(std::move(keyring)), made_(std::move(made)) {}
 
-constexpr Duration rest_max = seconds(32);
-/// A server that cannot hold a waiting request is asked at this interval.
-constexpr Duration polling_interval = seconds(5);
-
-}  // namespace
-
-LightWallet::LightWallet(Memory memory, keys::Keyring keyring)
-    : memory_(std::move(memory)), keyring_(std::move(keyring)), sessions_(memory_.servers.size()) {
-    const keys::AccountKeys before = keyring_.keys();
-    // The keys may be from an earlier moment than the memory.
-    for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
-    learn_genesis();
-    has_changed_ = keyring_.keys() != before;
+// No server tells its dust limit, but it advises at least the fee rate from which that follows.
+UserWallet LightWallet::at(Time now) const {
+    const auto rate = source_.fee_rate(now);
+    return {books(),
+            keyring_,
+            stored_.records,
+            {.state = rate ? source_.state(now) : WalletState::catching_up,
+             .now = now,
+             .dust_limit = keys::dust_limit(std::min<std::uint64_t>(rate.value_or(0), UINT32_MAX)),
+             .found = [this] { return found(); },
+             .is_on_its_way =
+                 [this, now](const PaymentFacts& payment) {
+                     return source_.is_delivered(payment.id) &&
+                            !source_.is_refused(payment.id, now);
+                 }}};
 }
 
-std::vector<Outgoing> LightWallet::requests(Time now) {
-    std::vector<Outgoing> all;
-    for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        Session& session = sessions_[i];
-        watch_claim(server(i), now);
-        // A longer rest means that the clock was set back.
-        const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
-        if (session.has_lied() || (session.open && !session.is_waiting())) continue;
-        if (rests && !session.status) continue;
-        auto question = next_question(server(i), now);
-        const auto* status = question ? std::get_if<GetStatus>(&*question) : nullptr;
-        const bool only_waits = status != nullptr && status->seen;
-        if (!question || (only_waits && (session.open || rests))) continue;
-        if (only_waits) session.resting_until = now + seconds(1);
-        session.open = {
-            .number = ++requests_, .question = *question, .asked_at = now, .keys = watched()};
-        all.push_back(
-            {.number = requests_,
-             .server = memory_.servers[i].url,
-             .body = encoded(Request{memory_.parameters.genesis_hash, *std::move(question)}),
-             .is_waiting = only_waits});
-    }
-    return all;
-}
-
-void LightWallet::answered(std::uint64_t request, ByteView reply, Time now) {
-    now_ = now;
-    for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        Session& session = sessions_[i];
-        if (!session.open || session.open->number != request) continue;
-        const bool has_waited = session.is_waiting();
-        const Session::Open open = *std::exchange(session.open, std::nullopt);
-        auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
-        if (read && std::holds_alternative<Status>(*read)) {
-            session.status_at = open.asked_at;
-            session.status_keys = open.keys;
-        }
-        const Verdict verdict =
-            read ? take(server(i), open.question, *std::move(read), now)
-                 : unexpected{problem_of(ProblemKind::malformed, memory_.servers[i].url)};
-        if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
-    }
-}
-
-void LightWallet::failed(std::uint64_t request, const std::string& why, Time now) {
-    for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        Session& session = sessions_[i];
-        if (!session.open || session.open->number != request) continue;
-        end_without_answer(session, session.is_waiting(),
-                           problem_of(ProblemKind::silent, memory_.servers[i].url, why), now);
-    }
-}
-
-// Proxies and busy servers end waiting requests. A plain one then shows whether the server is gone.
-void LightWallet::end_without_answer(Session& session, bool has_waited, Problem problem, Time now) {
-    if (!has_waited || problem.kind > ProblemKind::busy)
-        return set_back(session, std::move(problem), now);
-    session.open.reset();
-    session.is_status_old = true;
-    session.resting_until = now + polling_interval;
-}
-
-// A fork that is half checked and a scan that is half done go on after the rest.
-void LightWallet::set_back(Session& session, Problem problem, Time now) {
-    ledger_.reset();
-    session.resting_until =
-        now + std::min(rest_max, seconds(1) * (1 << std::min(session.failures, 5U)));
-    ++session.failures;
-    session.problem = std::move(problem);
-    session.open.reset();
-    session.status.reset();
-    session.leaving.clear();
-    session.level.reset();
-    session.stalls = 0;
-    session.offered.clear();
-    session.accepted.clear();
-    if (session.problem->kind == ProblemKind::silent || session.problem->kind == ProblemKind::busy)
-        return;
-    session.branch.reset();
-    session.scan.reset();
-}
-
-std::optional<Time> LightWallet::next_request_at() const {
-    std::optional<Time> first;
-    for (const Session& session : sessions_) {
-        if (!session.open && !session.has_lied())
-            first = std::min(first.value_or(session.resting_until), session.resting_until);
-    }
-    return first;
-}
-
-bool LightWallet::is_settled() const {
-    return std::ranges::all_of(sessions_, [](const Session& session) {
-        const bool is_retrying = session.failures > 0 && (!session.status || session.is_ahead);
-        return !session.open || session.is_waiting() || is_retrying;
-    });
-}
-
-void LightWallet::wake() {
-    for (Session& session : sessions_) {
-        if (const auto* sent =
-                session.open ? std::get_if<Submit>(&session.open->question) : nullptr)
-            session.offered.erase(transaction_id(sent->payment));
-        session.open.reset();
-        session.resting_until = {};
-        session.is_ahead = false;
-        session.is_status_old = true;
-    }
-}
-
-Result<void> LightWallet::add_server(const Link& link) {
-    if (!link.network.empty() && link.network != fingerprint_of(memory_.parameters.genesis_hash))
-        return unexpected{
-            input_error("the link is for another network than " + memory_.parameters.name,
-                        "make a wallet of its own for that network")};
-    if (const auto plain = link_from_text(link.server);
-        link.server.empty() || !plain || plain->server != link.server)
-        return unexpected{
-            input_error("the link names no server", "give a URL such as http://ada:7434")};
-    if (std::ranges::count(memory_.servers, link.server, &KnownServer::url) > 0) return {};
-    if (memory_.servers.size() == servers_max)
-        return unexpected{
-            input_error("a wallet has at most " + std::to_string(servers_max) + " servers",
-                        "remove one first")};
-    memory_.servers.push_back({.url = link.server});
-    sessions_.emplace_back();
-    change();
-    return {};
-}
-
-void LightWallet::remove_server(std::string_view url) {
-    const auto found = std::ranges::find(memory_.servers, url, &KnownServer::url);
-    if (found == memory_.servers.end()) return;
-    sessions_.erase(sessions_.begin() + (found - memory_.servers.begin()));
-    memory_.servers.erase(found);
-    change();
-}
-
-// It keeps the work that it has seen, or else a server could now show it a cheaper chain.
-void LightWallet::rescan() {
-    memory_.least_work = std::max(memory_.least_work, chain().tip().work);
-    memory_.chain = HeaderChain{memory_.parameters};
-    forget_above(Height{0});
-    for (Session& session : sessions_) session = {};
+std::vector<TransactionId> LightWallet::found() const {
+    std::vector<TransactionId> ids;
+    for (const PaymentFacts& payment : books().graph().all())
+        if (concerns({}, payment.spent, keyring_) && !made_.contains(payment.id))
+            ids.push_back(payment.id);
+    return ids;
 }
 
 Result<void, keys::KeyringError> LightWallet::unlock(const SecretBytes<64>& seed) {
-    const std::size_t count = keyring_.key_count();
-    const KeyCounts before = watched();
-    const auto unlocked = keyring_.unlock(seed);
-    if (keyring_.key_count() != count) {
-        change();
-        for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
-        learn_genesis();
-    }
-    if (watched() != before) {
-        for (Session& session : sessions_) session.level.reset();
-    }
-    return unlocked;
+    const std::pair before{keyring_.key_count(), keyring_.gap_limit()};
+    const bool has_lacked = keyring_.lacks_keys();
+    if (auto unlocked = keyring_.unlock(seed); !unlocked) return unlocked;
+    keyring_.upgrade_gap_limit();
+    if (before != std::pair{keyring_.key_count(), keyring_.gap_limit()})
+        source_.follow_keys(has_lacked);
+    return {};
 }
 
-void LightWallet::change() {
-    has_changed_ = true;
-    ledger_.reset();
-}
-
-void LightWallet::learn(PaymentFacts facts) {
-    change();
-    mark_keys_of(facts);
-    PaymentFacts& known = memory_.payments.try_emplace(facts.id, facts).first->second;
-    for (const Sighting& seen : facts.sightings) {
-        // Two servers may give one payment of a block different positions.
-        if (std::ranges::count(known.sightings, seen.block, &Sighting::block) == 0)
-            known.sightings.insert(seen);
-    }
-}
-
-// An overdue block must not move the gap limit. Each key that is marked may bring further keys, to
-// which the same payment pays.
-void LightWallet::mark_keys_of(const PaymentFacts& payment) {
-    const auto counts = [&](const Sighting& seen) {
-        return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
+void LightWallet::apply(ChangeSet changes) {
+    for (const auto& [subject, note] : changes.records.labels)
+        CHECK(check_note(note), "the caller has checked the note");
+    const auto keep = [&](const PaymentFacts& facts) {
+        copy_decision(facts, stored_.payments.try_emplace(facts.id, facts).first->second);
     };
-    if (std::ranges::none_of(payment.sightings, counts)) return;
-    for (std::size_t count = 0; count != keyring_.key_count();) {
-        count = keyring_.key_count();
-        for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);
+    std::ranges::for_each(changes.payments, keep);
+    if (changes.made) {
+        keep(*changes.made);
+        made_.insert(changes.made->id);
     }
+    stored_.records.add(changes.records);
+    source_.change();
+    if (changes.issued) {
+        keyring_.note_issued(changes.issued->index + 1, changes.issued->branch);
+        if (changes.issued->branch == keys::KeyBranch::receiving) source_.follow_keys();
+    }
+    if (stored_.is_cache) applied_.push_back(std::move(changes));
 }
 
-void LightWallet::learn_genesis() {
-    const Block& genesis = memory_.parameters.genesis;
-    if (!concerns(genesis.transactions.front(), {}, keyring_)) return;
-    PaymentFacts facts = facts_of(genesis.transactions.front(), {}, Height{0},
-                                  from_unix_seconds(genesis.header.time));
-    facts.sightings.insert({Height{0}, 0, memory_.parameters.genesis_hash, genesis.header.time});
-    learn(std::move(facts));
+Result<void> LightWallet::abandon(const TransactionId& payment, Time now) {
+    auto changes = at(now).abandon(payment);
+    if (!changes) return unexpected{changes.error()};
+    apply(*std::move(changes));
+    return {};
 }
 
-// Called when the blocks above this height have been replaced.
-void LightWallet::forget_above(Height height) {
-    change();
-    memory_.born = std::min(memory_.born, height);
-    for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        memory_.servers[i].height = std::min(memory_.servers[i].height, height);
-        Session& session = sessions_[i];
-        if (session.open && !std::holds_alternative<Submit>(session.open->question))
-            session.open.reset();
-        session.branch.reset();
-        session.scan.reset();
-        session.level.reset();
-        session.broken_links = 0;
-        session.is_status_old = true;
-        if (session.shared.height > height)
-            session.shared = {Height{0}, memory_.parameters.genesis_hash};
+Result<RequestReport> LightWallet::request(const RequestTerms& terms, Time now) {
+    if (auto plain = check_note(terms.note); !plain) return unexpected{plain.error()};
+    return apply(at(now).request(terms));
+}
+
+Result<void> LightWallet::submit(const Transaction& payment, Time now) {
+    if (!concerns({}, facts_of(payment, {}, {}, {}).spent, keyring_) ||
+        !source_.ledger().may_be_valid(payment)) {
+        return unexpected{input_error("this is not a signed payment of this wallet's coins",
+                                      "give the file that 'bezant wallet sign' wrote")};
     }
+    apply(at(now).keep(payment, {}));
+    return {};
 }
 
 }  // namespace bezant::light

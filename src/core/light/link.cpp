@@ -7,6 +7,8 @@
 
 #include "core/base/hex.hpp"
 #include "core/base/text_encoding.hpp"
+#include "core/books/user_wallet.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "core/light/problem.hpp"
 
@@ -75,6 +77,8 @@ bool read_field(Link& link, std::string_view name, std::string_view text) {
         return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
     if (name == "to")
         return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
+    for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing})
+        if (name == "kind" && *value == to_text(kind)) link.kind = kind;
     if (name == "note") return check_note(link.note = *value).has_value();
     return true;
 }
@@ -126,6 +130,20 @@ Link invitation_to(std::string server, const BlockHash& genesis, const Checkpoin
             .block = Link::Block{checkpoint.height(), to_hex(hash.view().first(checkpoint_bytes))}};
 }
 
+Link link_to(const RequestReport& report, Link invitation, const Parameters& parameters) {
+    invitation.address = address_of(report.owner, parameters.address_prefix);
+    if (report.request.amount > Amount{}) invitation.amount = report.request.amount;
+    // A node's owner may have set any label since.
+    if (check_note(report.note)) invitation.note = report.note;
+    invitation.kind = report.request.is_standing ? Link::Kind::standing : Link::Kind::once;
+    return invitation;
+}
+
+std::string_view to_text(Link::Kind kind) {
+    constexpr std::array names{"", "once", "standing"};
+    return names.at(static_cast<std::size_t>(kind));
+}
+
 std::string to_text(const Link& link) {
     std::string fields;
     const auto add = [&](std::string_view name, const std::string& value) {
@@ -135,6 +153,7 @@ std::string to_text(const Link& link) {
     add("network", link.network);
     if (link.block)
         add("block", std::to_string(link.block->height.value) + "." + link.block->checkpoint);
+    add("kind", std::string{to_text(link.kind)});
     add("to", link.address);
     if (link.amount) add("amount", to_text(*link.amount));
     add("note", percent_encoded(link.note));

@@ -7,6 +7,10 @@
 
 #include "core/light/messages.hpp"
 
+namespace bezant {
+struct RequestReport;
+}
+
 namespace bezant::light {
 
 /// The first bytes of a hash, in hexadecimal.
@@ -23,12 +27,16 @@ struct Link {
         friend bool operator==(const Block&, const Block&) = default;
     };
 
+    /// How often a request is to be paid. Released links do not say.
+    enum class Kind : std::uint8_t { unknown, once, standing };
+
     std::string server;     ///< without a slash at its end; empty if only the rest is known
     Fingerprint network{};  ///< empty if the link names none
     std::optional<Block> block{};
     std::string address{};  ///< to be paid, not yet checked; empty in an invitation
     std::optional<Amount> amount{};
     std::string note{};
+    Kind kind{};
 
     friend bool operator==(const Link&, const Link&) = default;
 };
@@ -42,6 +50,12 @@ inline constexpr std::size_t note_bytes_max = 200;
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
                                  const Checkpoint& checkpoint);
 
+/// Returns the link of a request. It is an invitation, too, because the payer may have no wallet.
+[[nodiscard]] Link link_to(const RequestReport& report, Link invitation,
+                           const Parameters& parameters);
+
+/// Returns "once", "standing" or an empty text.
+[[nodiscard]] std::string_view to_text(Link::Kind kind);
 [[nodiscard]] std::string to_text(const Link& link);
 /// Reads a link or a plain URL. Without a scheme it is `http`. Unknown fields are skipped, because
 /// later versions may add some.

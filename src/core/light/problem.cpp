@@ -59,7 +59,14 @@ constexpr auto wordings = std::to_array<Wording>({
      "only after the next usual block"},
     {"lacks_keys",
      "the wallet has used up its keys and may miss payments; unlock it with its password"},
+    {"old_gap_limit",
+     "an older program made this wallet, so it may miss money that another device with its words "
+     "has asked for; unlock it once with its password"},
     {"cheap_confirmations", cheap_confirmations_warning},
+    {"undone",
+     "a payment to you has left the chain, and a server refuses it now, but it may come back; make "
+     "no new request for it: ask the payer to open her wallet, and give the payment up only if "
+     "that calls it lost"},
     {"expired",
      "a payment has waited for two weeks, and is no longer offered; give it up, and pay "
      "the same amount to the same address again"},

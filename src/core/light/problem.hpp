@@ -37,8 +37,10 @@ enum class ProblemKind : std::uint8_t {
     old_tip,
     cheap_blocks,
     lacks_keys,
-    // Of single payments; the wallet can be up to date.
+    // The wallet can be up to date with these.
+    old_gap_limit,
     cheap_confirmations,
+    undone,
     expired,
 };
 

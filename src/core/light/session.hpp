@@ -6,8 +6,8 @@
 #include <optional>
 #include <set>
 
-#include "core/light/memory.hpp"
 #include "core/light/problem.hpp"
+#include "core/light/stored_state.hpp"
 
 namespace bezant::light {
 
@@ -22,9 +22,10 @@ struct Scan {
     std::vector<PublicKeyHash> owners;  ///< that are left; each request names the last owners_max
     Place next;                         ///< where the next page begins
     std::deque<ProvenPayment> page{};   ///< received, and not yet checked
-    bool is_last_page = false;          ///< for these owners
-    std::set<TransactionId> seen{};     ///< for these owners
-    std::set<OutPoint> spent{};         ///< the coins that the payments in `seen` spend
+    std::vector<PaymentFacts> proved{};  ///< checked, and not yet stored
+    bool is_last_page = false;           ///< for these owners
+    std::set<TransactionId> seen{};      ///< for these owners
+    std::set<OutPoint> spent{};          ///< the coins that the payments in `seen` spend
 };
 
 /// What a light wallet knows of one server since its own start.
@@ -37,19 +38,19 @@ struct Session {
         KeyCounts keys{};  ///< that the wallet watched then
     };
     /// A status after which the wallet had the server's tip, and had asked for all payments.
-    struct Level {
+    struct Synced {
         Time asked_at;
         Height height;
     };
 
     std::optional<Open> open;
     Time resting_until;
-    std::optional<Problem> problem;  ///< a lie stays; all else goes once the server is level
-    std::uint32_t failures = 0;      ///< since it was last level
-    std::uint32_t stalls = 0;        ///< replies since then that brought the wallet no further
-    std::uint32_t broken_links = 0;  ///< old blocks in a row that did not lead to the chain
-    Uint256 claimed;                 ///< the most work that it has claimed
-    bool is_ahead = false;  ///< it claims more work than a level server has, and is not level
+    std::optional<Problem> problem;       ///< a lie stays; all else goes once the server is synced
+    std::uint32_t failures = 0;           ///< since it was last synced
+    std::uint32_t stalls = 0;             ///< replies since then that brought the wallet no further
+    std::uint32_t failed_ancestries = 0;  ///< old blocks in a row that did not lead to the chain
+    Uint256 claimed;                      ///< the most work that it has claimed
+    bool is_ahead = false;  ///< it claims more work than a synced server has, and is not synced
     Duration ahead_for;     ///< how long it has been ahead; shrinks while it is not
     Time watched_at;        ///< when `is_ahead` and `ahead_for` were last set
 
@@ -64,7 +65,7 @@ struct Session {
     std::optional<HeaderChain> branch;  ///< its fork, for as long as that has not more work
     Height fork;                        ///< where the branch began
     std::optional<Scan> scan;
-    std::optional<Level> level;  ///< the last one
+    std::optional<Synced> synced;  ///< the last one
 
     // The payments that it was offered since its last block.
     std::set<TransactionId> offered;

@@ -14,10 +14,6 @@ namespace bezant::node {
 
 namespace {
 
-bool has_expired(const PaymentFacts& payment, Time now) {
-    return now >= payment.offered_at + pool_time_max;
-}
-
 /// Returns the coins that a payment spends, or none if one of them is unknown.
 std::vector<Output> coins_spent(const TransactionFact& fact, const Archive& archive) {
     std::vector<Output> spent;
@@ -104,7 +100,8 @@ bool LiveWallet::must_read_again() const {
     if (keyring_.gap_limit() > content_.progress.gap_limit) return true;
     for (std::size_t i = 0; i < keyring_.keys().size(); ++i) {
         const keys::BranchKeys& branch = keyring_.keys()[i];
-        const std::size_t needed = std::size_t{branch.used} + keyring_.gap_limit();
+        const std::size_t needed =
+            std::size_t{branch.used} + keyring_.gap_limit(keys::key_branches.at(i));
         if (std::min(needed, branch.keys.size()) > content_.progress.watched[i]) return true;
     }
     return false;
@@ -211,7 +208,7 @@ void LiveWallet::learn(PaymentFacts facts) {
     const PaymentFacts* const changed = content_.graph.add(std::move(facts));
     if (changed != nullptr) unsaved_.insert(changed);
     // One that was given up depends on whether the pool has it.
-    if (changed != nullptr || known->is_given_up)
+    if (changed != nullptr || known->is_abandoned)
         books_.note(changed != nullptr ? changed : known, known == nullptr);
 }
 
@@ -270,9 +267,7 @@ bool LiveWallet::take_waiting(TransactionIndex payment, Time now, bool is_submit
 }
 
 std::vector<WalletBooks::Payment> LiveWallet::offered(Time now) {
-    std::vector<WalletBooks::Payment> payments = books_.waiting();
-    std::erase_if(payments, [&](const PaymentFacts* each) { return has_expired(*each, now); });
-    payments = books_.with_ancestors(std::move(payments));
+    std::vector<WalletBooks::Payment> payments = payments_to_offer(books_, now);
     waiting_bytes_ = 0;
     for (const PaymentFacts* payment : payments)
         waiting_bytes_ += encoded_size(payment->transaction);

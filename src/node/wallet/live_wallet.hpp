@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "core/books/wallet_books.hpp"
+#include "core/books/user_wallet.hpp"
 #include "core/books/wallet_state.hpp"
 #include "node/wallet/node_ledger_view.hpp"
 #include "node/wallet/wallet_database.hpp"
@@ -60,20 +60,13 @@ public:
     [[nodiscard]] const WalletBooks& books() const { return books_; }
     [[nodiscard]] WalletBooks& books() { return books_; }
 
-    /// What the owner does and says.
-    struct Deeds {
-        std::vector<PaymentFacts> payments{};
-        std::vector<Invoice> invoices{};
-        std::vector<std::pair<LabelSubject, std::string>> labels{};
-    };
-    /// Adds these facts, and the keyring's keys. They are on the disk when this succeeds. While
-    /// another program has locked the database, nothing is added.
-    [[nodiscard]] Result<void> add(Deeds deeds);
+    /// Applies these changes, and stores the keyring's keys. They are on the disk when this
+    /// succeeds. While another program has locked the database, nothing is added.
+    [[nodiscard]] Result<void> add(const ChangeSet& changes);
     /// Adds facts that are stored with the next write.
     void learn(PaymentFacts facts);
 
-    /// Returns the payments that the pool should have, parents first: those that have not waited
-    /// too long, and their ancestors. Counts the room for other people's payments anew.
+    /// Returns the payments_to_offer, and counts the room for other people's payments anew.
     [[nodiscard]] std::vector<WalletBooks::Payment> offered(Time now);
 
 private:
@@ -92,7 +85,7 @@ private:
     void report_changes();
     void compare_with_ledger();
     void save();
-    void write(const Deeds* deeds);
+    void write(const ChangeSet* changes);
 
     WalletContent content_;
     WalletDatabase& database_;

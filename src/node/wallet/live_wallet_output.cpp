@@ -71,12 +71,19 @@ void LiveWallet::report_double_spend(const DoubleSpendAttempted& attempt) {
                 .item = {.payment = meaning_of(ours, graph(), keyring_), .rivals = {rival.id}}});
 }
 
-Result<void> LiveWallet::add(Deeds deeds) {
+Result<void> LiveWallet::add(const ChangeSet& changes) {
     if (auto begun = database_.begin(true); !begun) return begun;
-    for (PaymentFacts& facts : deeds.payments) learn(std::move(facts));
-    for (const Invoice& invoice : deeds.invoices) content_.invoices.emplace(invoice.key, invoice);
-    for (const auto& [subject, label] : deeds.labels) content_.labels[subject] = label;
-    write(&deeds);
+    for (const PaymentFacts& facts : changes.payments) {
+        const PaymentFacts* const known = graph().find(facts.id);
+        if (known != nullptr && *known == facts) continue;
+        const PaymentFacts* const changed = content_.graph.overrule(facts);
+        unsaved_.insert(changed);
+        books_.note(changed, known == nullptr);
+    }
+    if (changes.made) learn(*changes.made);
+    if (changes.issued) keyring_.note_issued(changes.issued->index + 1, changes.issued->branch);
+    content_.records.add(changes.records);
+    write(&changes);
     return {};
 }
 
@@ -90,9 +97,9 @@ void LiveWallet::save() {
     if (database_.begin(was_seen)) write(nullptr);
 }
 
-void LiveWallet::write(const Deeds* deeds) {
+void LiveWallet::write(const ChangeSet* changes) {
     const bool has_moved = saved_progress_ != content_.progress;
-    if (deeds != nullptr || has_moved) database_.put(keyring_.keys());
+    if (changes != nullptr || has_moved) database_.put(keyring_.keys());
     if (has_moved) database_.put(saved_progress_ = content_.progress);
     // The order of the set is that of addresses in memory, which no two runs share.
     std::vector<const PaymentFacts*> payments{unsaved_.begin(), unsaved_.end()};
@@ -103,10 +110,7 @@ void LiveWallet::write(const Deeds* deeds) {
         if (content_.found.contains(payment->id)) database_.put_found(payment->id);
     }
     for (const auto& [id, state] : std::exchange(unsaved_reports_, {})) database_.put(id, state);
-    if (deeds != nullptr) {
-        for (const Invoice& invoice : deeds->invoices) database_.put(invoice);
-        for (const auto& [subject, label] : deeds->labels) database_.put(subject, label);
-    }
+    if (changes != nullptr) database_.put(changes->records);
     if (const auto written = database_.commit(); !written) exit_with(written.error());
 }
 

@@ -6,7 +6,9 @@
 
 #include <tuple>
 #include "node/spawn.hpp"
+#include "node/wallet/light_store.hpp"
 #include "node/wallet/store_records.hpp"
+#include "node/wallet/wallet_backup.hpp"
 #include "system/private_file.hpp"
 
 namespace bezant::node {
@@ -28,7 +30,9 @@ Result<std::unique_ptr<NodeWallet>> NodeWallet::open(const boost::asio::any_io_e
         return refusal("it is for another network than this node, which is on " +
                        driver.archive().parameters().name);
     if (source.file.keys.front().keys.empty()) return refusal("it has no key to receive with");
-    auto use = system::FileLock::to_use(source.path);
+    std::error_code ignored;
+    auto use = system::FileLock::to_use(
+        source.path, std::filesystem::absolute(options.spare_folder, ignored).string());
     if (!use) return unexpected{use.error()};
     std::unique_ptr<NodeWallet> wallet{
         new NodeWallet{executor, driver, std::move(source), std::move(options), *std::move(use)}};
@@ -48,8 +52,6 @@ NodeWallet::NodeWallet(const boost::asio::any_io_executor& executor, Driver& dri
       keyring_(file_.keyring()),
       id_(public_key_hash(file_.keys.front().keys.front())),
       database_path_(find_database(path_, file_, options_.spare_folder)),
-      random_(options_.seed),
-      next_choice_(random_.next()),
       following_(executor, [this] { return follow(); }),
       locking_(executor) {}
 
@@ -70,14 +72,10 @@ Result<void> NodeWallet::open_database() {
     database_ = *std::move(database);
     if (auto durable = database_->make_durable(); !durable) return durable;
     if (auto merged = database_->merge_keys_into(keyring_); !merged) return merged;
-    auto content = database_->read();
+    const auto received = merge_other_stores();
+    if (!received) return unexpected{received.error()};
+    auto content = database_->read_for(file_.genesis);
     if (!content) return unexpected{content.error()};
-    if (const BlockHash& genesis = content->progress.genesis;
-        !genesis.is_zero() && genesis != file_.genesis) {
-        return unexpected{
-            input_error(database_path_.string() + " is a database for another network",
-                        "move it away, or give this wallet another name")};
-    }
     const auto imported =
         import_released_records(driver_, id_, *content, *database_, options_.clock());
     if (!imported) return unexpected{imported.error()};
@@ -86,11 +84,35 @@ Result<void> NodeWallet::open_database() {
     keyring_.note_issued(issued_in_store());
     live_.emplace(*std::move(content), *database_, keyring_, driver_, options_.limits,
                   [this](const WalletNotice& notice) { tell(notice); });
+    for (const PaymentFacts& payment : *received)
+        if (live_->graph().find(payment.id) == nullptr) live_->learn(payment);
     is_database_old_ = stored && (is_missing || stored->texts > text_count());
+    if (keyring_.has_old_gap_limit())
+        options_.warn(light::problem_of(light::ProblemKind::old_gap_limit, {}).text);
     if (const auto warning = database_warning()) options_.warn(*warning);
     std::ignore = live_->add({});
     update_store();
     return {};
+}
+
+/// A light file of a released program has records of its own. And a terminal may have made a
+/// database beside the wallet, while the node had one in its folder. Returns the light file's
+/// received_payments.
+Result<std::vector<PaymentFacts>> NodeWallet::merge_other_stores() {
+    if (const auto spare = spare_database(file_, options_.spare_folder);
+        spare != database_path_ && system::is_taken(spare)) {
+        if (auto merged = merge_database(spare, *database_, keyring_); !merged)
+            return unexpected{merged.error()};
+    }
+    if (!has_light_file(path_)) return {};
+    const auto stored = read_light_file(path_, file_);
+    if (!stored) {
+        options_.warn("idempotency keys and notes may be missing: " + to_text(stored.error()));
+        return {};
+    }
+    if (auto imported = import_light_records(*stored, *database_); !imported)
+        return unexpected{imported.error()};
+    return received_payments(*stored, keyring_, options_.clock());
 }
 
 std::uint32_t NodeWallet::issued_in_store() {
@@ -98,7 +120,7 @@ std::uint32_t NodeWallet::issued_in_store() {
 }
 
 std::uint64_t NodeWallet::text_count() const {
-    return live_->content().invoices.size() + live_->content().labels.size();
+    return records().orders.size() + records().labels.size() + records().requests.size();
 }
 
 void NodeWallet::update_store() {
@@ -139,7 +161,7 @@ void NodeWallet::watch() {
         options_.warn("another program has locked " + database_path_.string() +
                       ", so the wallet neither pays nor hands out addresses; end that program");
     // So a database that is copied or moved without its log lacks only the last second.
-    if (!std::exchange(has_new_deeds_, false)) return;
+    if (!std::exchange(has_new_changes_, false)) return;
     database_->checkpoint();
     update_store();
 }
@@ -153,17 +175,17 @@ void NodeWallet::rescan() {
 /// Does a part of the work that follows a change. Returns true when all is done. While the node has
 /// less work than the wallet has seen, the books are brought up to date only on request.
 bool NodeWallet::follow() {
-    const auto is_level = [&] { return live_->state() == WalletState::up_to_date; };
+    const auto is_synced = [&] { return live_->state() == WalletState::up_to_date; };
     if (database_->is_locked()) std::ignore = live_->add({});
     live_->read_blocks(options_.clock());
     if (live_->state() == WalletState::scanning) return false;
-    if (is_level()) update();  // which may find new keys in the file
-    if (is_level() && std::exchange(is_pool_due_, false)) {
+    if (is_synced()) update();  // which may find new keys in the file
+    if (is_synced() && std::exchange(is_pool_due_, false)) {
         tend_pool();
         update();
     }
     share_keys();
-    return is_level() ? !is_pool_due_ : live_->state() != WalletState::scanning;
+    return is_synced() ? !is_pool_due_ : live_->state() != WalletState::scanning;
 }
 
 /// Submits the waiting payments that the pool lacks, and removes those that have waited too long.
@@ -196,16 +218,15 @@ void NodeWallet::tend_pool() {
 }
 
 /// Submits a payment to the node, and succeeds if the pool has it now. A payment that would be
-/// refused is not submitted, because the pool would keep an orphan and accept it later. The deeds
+/// refused is not submitted, because the pool would keep an orphan and accept it later. The changes
 /// are stored just before one is.
-Result<void, PaymentError> NodeWallet::submit(Transaction payment,
-                                              std::optional<LiveWallet::Deeds> deeds) {
+Result<void, PaymentError> NodeWallet::submit(Transaction payment, const ChangeSet* changes) {
     const TransactionId id = transaction_id(payment);
     const TransactionIndex index = driver_.add_transaction(std::move(payment));
     const Participant& participant = driver_.participant();
     const auto fee = participant.mempool().consider(index, participant.chain().tip());
     if (!fee) return unexpected{fee.error()};
-    if (deeds && !live_->add(*std::move(deeds))) return unexpected{SendError::database_locked};
+    if (changes != nullptr && !live_->add(*changes)) return unexpected{SendError::database_locked};
     driver_.handle(PaymentSubmitted{index});
     if (participant.mempool().find(id)) return {};
     return unexpected{Refusal{PoolFull{}}};
@@ -214,6 +235,7 @@ Result<void, PaymentError> NodeWallet::submit(Transaction payment,
 Result<void> NodeWallet::unlock(const SecretBytes<64>& seed, Duration length) {
     if (const auto unlocked = keyring_.unlock(seed); !unlocked)
         return unexpected{input_error(std::string{to_text(unlocked.error())})};
+    keyring_.upgrade_gap_limit();
     locks_at_ = options_.clock() + length;
     locking_.expires_after(real(length));
     locking_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
@@ -249,30 +271,38 @@ void NodeWallet::share_keys() {
     if (std::exchange(shared_counts_, counts) != counts) read_file();
 }
 
-Result<PublicKeyHash> NodeWallet::issue_address() {
-    has_new_deeds_ = true;
+Result<PublicKeyHash> NodeWallet::issue_address(UserWallet::AddressUse use) {
+    has_new_changes_ = true;
     CHECK(state() <= WalletState::unsure, "the wallet knows which keys the chain has used");
-    auto owner = node::issue_address(path_, &*database_, keyring_, issued_in_store());
+    auto owner = node::issue_address(path_, &*database_, keyring_, [&] {
+        keyring_.note_issued(issued_in_store());
+        return now().next_address(use);
+    });
     update_store();
     return owner;
 }
 
-void NodeWallet::skip_forgotten_addresses() {
-    const keys::BranchKeys& known = keyring_.keys().front();
-    const std::uint32_t count = std::max(known.used, known.issued);
-    if (count > 0 &&
-        label({LabelKind::address, public_key_hash(known.keys[count - 1]).bytes}).empty())
-        keyring_.note_issued(known.used + keyring_.gap_limit() / 2);
-}
-
-std::string NodeWallet::label(const LabelSubject& subject) const {
-    const auto found = live_->content().labels.find(subject);
-    return found == live_->content().labels.end() ? std::string{} : found->second;
+// It decides while the file is locked, because a terminal may hand out addresses, too.
+Result<RequestReport> NodeWallet::request(const RequestTerms& terms) {
+    has_new_changes_ = true;
+    Decided<RequestReport> made{};
+    const auto changed =
+        change_wallet(path_, &*database_, keyring_, [&](keys::WalletFile& file) -> Result<void> {
+            auto decided = now().request(terms);
+            if (!decided) return unexpected{decided.error()};
+            made = *std::move(decided);
+            if (made.changes.issued) file.keys.front().issued = made.changes.issued->index + 1;
+            return {};
+        });
+    if (!changed) return unexpected{changed.error()};
+    if (auto added = live_->add(made.changes); !added) return unexpected{added.error()};
+    update_store();
+    return made.value;
 }
 
 std::optional<PublicKeyHash> NodeWallet::address_with(std::string_view label) const {
     std::map<std::uint32_t, PublicKeyHash> found;
-    for (const auto& [subject, text] : live_->content().labels) {
+    for (const auto& [subject, text] : live_->content().records.labels) {
         if (subject.first != LabelKind::address || text != label) continue;
         const PublicKeyHash owner{subject.second};
         if (const auto path = keyring_.path_of(owner)) found.emplace(path->index, owner);
@@ -282,8 +312,8 @@ std::optional<PublicKeyHash> NodeWallet::address_with(std::string_view label) co
 
 Result<void> NodeWallet::set_label(const LabelSubject& subject, std::string text) {
     if (label(subject) == text) return {};
-    has_new_deeds_ = true;
-    return live_->add({.labels = {{subject, std::move(text)}}});
+    has_new_changes_ = true;
+    return live_->add({.records = {.labels = {{subject, std::move(text)}}}});
 }
 
 }  // namespace bezant::node

@@ -17,7 +17,6 @@
 #include "node/portioned_work.hpp"
 #include "node/wallet/live_wallet.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
-#include "system/entropy.hpp"
 #include "system/file_lock.hpp"
 #include "system/wall_clock.hpp"
 
@@ -30,10 +29,9 @@ struct WalletSource {
 };
 
 struct WalletOptions {
-    /// Where the database is if the wallet's folder cannot be written.
+    /// The node's folder. It has the database if the wallet's folder cannot be written.
     std::filesystem::path spare_folder;
     WalletLimits limits{};
-    std::uint64_t seed = system::fresh_number();  ///< for the choice of coins
     std::function<Time()> clock = system::time_of_day;
     /// Returns whether the node was told to dial a peer, and so is not meant to be alone.
     std::function<bool()> expects_peers = [] { return false; };
@@ -99,12 +97,13 @@ public:
 
     /// Returns a new address that is given to one payer only. When this succeeds, the wallet's
     /// file, its database and the store record it. The wallet must lack no block that it knows of.
-    [[nodiscard]] Result<PublicKeyHash> issue_address();
-    /// If the last address that the wallet knows of has no label, it may have been restored, and
-    /// have handed out further ones. Then this skips half of the gap limit.
-    void skip_forgotten_addresses();
-    /// Returns a label; an empty one if there is none.
-    [[nodiscard]] std::string label(const LabelSubject& subject) const;
+    [[nodiscard]] Result<PublicKeyHash> issue_address(
+        UserWallet::AddressUse use = UserWallet::AddressUse::any);
+    [[nodiscard]] Result<RequestReport> request(const RequestTerms& terms);
+    [[nodiscard]] const WalletRecords& records() const { return live_->content().records; }
+    [[nodiscard]] std::string label(const LabelSubject& subject) const {
+        return records().label(subject);
+    }
     /// Returns the first address of the wallet that has this label.
     [[nodiscard]] std::optional<PublicKeyHash> address_with(std::string_view label) const;
     [[nodiscard]] Result<void> set_label(const LabelSubject& subject, std::string text);
@@ -114,25 +113,13 @@ public:
     // sent, and never will be.
 
     using Paid = Result<Receipt, PaymentError>;
-    /// Makes a payment, unless one was made for the order's idempotency key and not given up.
-    /// If it repeats one that is lost or abandoned, no chain can have both.
-    [[nodiscard]] Paid pay(const SendOrder& order);
-    /// Returns the newest payment that may have been made for this order, although the database
-    /// lacks its idempotency key; null if there is none, or the owner has given it a comment.
-    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;
-    /// Makes the payment of PaymentPlanner::bump.
+    /// Returns what makes the decisions. The functions below carry out those of the same name.
+    [[nodiscard]] UserWallet now();
+    [[nodiscard]] Paid pay(const SendOrder& order) { return carry_out(now().pay(order)); }
     [[nodiscard]] Paid bump(const TransactionId& payment, const FeeOrder& fee);
-    /// Makes the payment of PaymentPlanner::merge.
     [[nodiscard]] Paid merge(Amount amount_max, const FeeOrder& fee);
-    /// Returns the coins that `pay` or `prepare` would choose next for this order, if nothing
-    /// changes before.
-    [[nodiscard]] PaymentPlanner::Plan quote(const SendOrder& order);
-    [[nodiscard]] Amount payable(const SendOrder& order) { return planner().payable(order); }
-    /// Makes a payment for another machine to sign. Its coins are not reserved.
     [[nodiscard]] Result<keys::UnsignedPayment, SendError> prepare(const SendOrder& order);
-    /// Gives up a payment that is neither confirmed nor on its way to a block, and all that depend
-    /// on it, and frees their coins. It may still be confirmed if other nodes have it.
-    [[nodiscard]] Result<void> give_up(const TransactionId& payment);
+    [[nodiscard]] Result<void> abandon(const TransactionId& payment);
 
 private:
     NodeWallet(const boost::asio::any_io_executor& executor, Driver& driver, WalletSource source,
@@ -152,7 +139,7 @@ private:
     void note_stuck(const PaymentFacts& payment, const Obstacle& obstacle, const Stuck& before);
     [[nodiscard]] std::optional<std::string> audit_warning() const;
     [[nodiscard]] Result<void, PaymentError> submit(Transaction payment,
-                                                    std::optional<LiveWallet::Deeds> deeds = {});
+                                                    const ChangeSet* changes = nullptr);
     void share_keys();
     void read_file();
     void update_store();
@@ -160,13 +147,8 @@ private:
     [[nodiscard]] std::uint64_t text_count() const;
     void tell(const WalletNotice& notice);
 
-    [[nodiscard]] PaymentPlanner planner() { return PaymentPlanner{live_->books()}; }
-    [[nodiscard]] Result<keys::UnsignedPayment, SendError> draw_up(const keys::CoinChoice& choice,
-                                                                   const SendOrder& order);
-    [[nodiscard]] Paid carry_out(PaymentPlanner::Plan plan, const SendOrder& order);
-    [[nodiscard]] Hash256 invoice_key(const SendOrder& order) const;
-    [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
-        const SendOrder& order) const;
+    [[nodiscard]] Paid carry_out(const UserWallet::Payment& decided);
+    [[nodiscard]] Result<std::vector<PaymentFacts>> merge_other_stores();
 
     Driver& driver_;
     WalletOptions options_;
@@ -183,7 +165,7 @@ private:
     bool was_up_to_date_ = false;  ///< see knows_its_addresses
     LiveWallet::Audit told_audit_{};
     bool has_told_of_lock_ = false;
-    bool has_new_deeds_ = false;  ///< since the last call of `watch`
+    bool has_new_changes_ = false;  ///< since the last call of `watch`
     bool is_pool_due_ = true;
     // From when the pool was last tended
     Stuck stuck_;
@@ -192,8 +174,6 @@ private:
     std::vector<std::size_t>
         shared_counts_;  ///< of keys and used keys, when the file last got them
     std::optional<Time> locks_at_;
-    Random random_;
-    std::uint64_t next_choice_;  ///< seed for the choice of coins of the next payment
     PortionedWork following_;
     boost::asio::steady_timer locking_;
     Lifetime lifetime_;

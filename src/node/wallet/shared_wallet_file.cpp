@@ -40,15 +40,19 @@ std::filesystem::path database_beside(const std::filesystem::path& wallet_file) 
     return system::resolve_links(wallet_file) += ".db";
 }
 
+std::filesystem::path spare_database(const keys::WalletFile& file,
+                                     const std::filesystem::path& spare_folder) {
+    const PublicKeyHash id = public_key_hash(file.keys.front().keys.front());
+    return spare_folder / ("wallet-" + to_hex(id.view().first(8)) + ".db");
+}
+
 /// A database that exists stays in use when the rights of the wallet's folder change.
 std::filesystem::path find_database(const std::filesystem::path& path, const keys::WalletFile& file,
                                     const std::filesystem::path& spare_folder) {
     std::filesystem::path beside = database_beside(path);
     if (system::is_taken(beside) || spare_folder.empty() || file.keys.front().keys.empty())
         return beside;
-    const PublicKeyHash id = public_key_hash(file.keys.front().keys.front());
-    const std::filesystem::path spare =
-        spare_folder / ("wallet-" + to_hex(id.view().first(8)) + ".db");
+    const std::filesystem::path spare = spare_database(file, spare_folder);
     const bool is_writable = access((beside.parent_path() / ".").c_str(), W_OK) == 0;
     return system::is_taken(spare) || !is_writable ? spare : beside;
 }
@@ -84,12 +88,11 @@ Result<keys::WalletFile> change_wallet(const std::filesystem::path& path, Wallet
 }
 
 Result<PublicKeyHash> issue_address(const std::filesystem::path& path, WalletDatabase* database,
-                                    keys::Keyring& keyring, std::uint32_t issued_elsewhere) {
+                                    keys::Keyring& keyring, const AddressChoice& choose) {
     PublicKeyHash owner;
     const auto changed =
         change_wallet(path, database, keyring, [&](keys::WalletFile& file) -> Result<void> {
-            keyring.note_issued(issued_elsewhere);
-            const auto key = keyring.next_to_issue(keys::KeyBranch::receiving);
+            const auto key = choose ? choose() : keyring.next_to_issue(keys::KeyBranch::receiving);
             if (!key) return unexpected{input_error(std::string{to_text(key.error())})};
             file.keys.front().issued = key->index + 1;
             owner = public_key_hash(keyring.public_key(*key));

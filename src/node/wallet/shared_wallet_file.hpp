@@ -22,7 +22,12 @@ using FileStamp = std::array<std::int64_t, 3>;
 /// Returns the path of the database beside a wallet's file.
 [[nodiscard]] std::filesystem::path database_beside(const std::filesystem::path& wallet_file);
 
-/// Returns that path, or one in the spare folder if there is one and the wallet's is not writable.
+/// Returns the path that the database has in a node's folder. The file must have a key.
+[[nodiscard]] std::filesystem::path spare_database(const keys::WalletFile& file,
+                                                   const std::filesystem::path& spare_folder);
+
+/// Returns the path beside the file, or that in the spare folder if there is one and the wallet's
+/// is not writable.
 [[nodiscard]] std::filesystem::path find_database(const std::filesystem::path& path,
                                                   const keys::WalletFile& file,
                                                   const std::filesystem::path& spare_folder);
@@ -39,11 +44,12 @@ using WalletChange = std::function<Result<void>(keys::WalletFile& file)>;
                                                      keys::Keyring& keyring,
                                                      const WalletChange& change = {});
 
-/// Does that in order to hand out a new address, and returns its owner. `issued_elsewhere` is the
-/// number of addresses that a store knows to be issued.
+using AddressChoice = std::function<Result<keys::KeyPath, keys::KeyringError>()>;
+/// Does that in order to hand out a new address, and returns its owner. Without a choice, as
+/// without a chain, it is the keyring's next one.
 [[nodiscard]] Result<PublicKeyHash> issue_address(const std::filesystem::path& path,
                                                   WalletDatabase* database, keys::Keyring& keyring,
-                                                  std::uint32_t issued_elsewhere = 0);
+                                                  const AddressChoice& choose = {});
 
 /// Decrypts the seed of a wallet file, or says why that fails. Takes about half a second, on any
 /// thread.

@@ -62,8 +62,8 @@ PaymentFacts decode_released_payment(Decoder& in) {
     return facts;
 }
 
-Invoice decode_released_invoice(Decoder& in) {
-    Invoice invoice;
+IdempotencyRecord decode_released_invoice(Decoder& in) {
+    IdempotencyRecord invoice;
     invoice.receipt = {in.fixed<TransactionId>("transaction id"), Amount{in.u64("paid")},
                        Amount{in.u64("fee")}};
     invoice.order = in.fixed<Hash256>("order");
@@ -118,7 +118,7 @@ Result<bool> import_released_records(Driver& driver, const PublicKeyHash& wallet
     store.scan(Family::wallet, [&](ByteView key, ByteView value) {
         // A key does not say whose idempotency key it is, but another wallet's never matches.
         if (key.size() == Hash256::size_bytes) {
-            Invoice invoice = stored_value(store, value, decode_released_invoice);
+            IdempotencyRecord invoice = stored_value(store, value, decode_released_invoice);
             invoice.key = Hash256::from(key.first<Hash256::size_bytes>());
             database.put(invoice);
         } else if (key.size() > pending.size() &&

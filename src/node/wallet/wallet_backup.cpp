@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "core/ledger/codec.hpp"
+#include "node/wallet/light_store.hpp"
 #include "node/wallet/shared_wallet_file.hpp"
 #include "system/file_lock.hpp"
 #include "system/files.hpp"
@@ -23,7 +24,17 @@ Path unused_name(const Path& path, std::string_view ending) {
 }
 
 BackupSummary summary_of(const WalletContent& content) {
-    return {content.graph.all().size(), content.labels.size(), content.invoices.size()};
+    return {content.graph.all().size(), content.records.labels.size(),
+            content.records.orders.size(), content.records.requests.size()};
+}
+
+/// Imports the light file beside a wallet or a backup, if there is one.
+Result<void> add_light_records(const Path& path, const keys::WalletFile& file,
+                               WalletDatabase& database) {
+    if (!has_light_file(path)) return {};
+    const auto stored = read_light_file(path, file);
+    if (!stored) return unexpected{stored.error()};
+    return import_light_records(*stored, database);
 }
 
 /// Fills an empty file.
@@ -42,6 +53,8 @@ Result<BackupSummary> draft_backup(const BackupPaths& paths, const Path& draft) 
     }
     auto copy = WalletDatabase::open(draft, {});
     if (!copy) return unexpected{copy.error()};
+    if (const auto added = add_light_records(paths.wallet, *file, *copy); !added)
+        return unexpected{added.error()};
     if (const auto put = copy->put_wallet_file(encoded(*file)); !put)
         return unexpected{put.error()};
     const auto content = copy->read();
@@ -106,9 +119,10 @@ Result<void> add_content(WalletDatabase& database, WalletDatabase& backup,
         if (const auto told = backup.reported(facts.id); told && !database.reported(facts.id))
             database.put(facts.id, *told);
     }
-    for (const auto& [key, invoice] : saved.invoices) database.put(invoice);
-    for (const auto& [subject, label] : saved.labels)
-        if (!content->labels.contains(subject)) database.put(subject, label);
+    WalletRecords records = saved.records;
+    std::erase_if(records.labels,
+                  [&](const auto& each) { return content->records.labels.contains(each.first); });
+    database.put(records);
     for (const TransactionId& id : saved.found) database.put_found(id);
     for (const Hash256& hash : saved.imports) database.put_import(hash);
     WalletProgress progress =
@@ -119,6 +133,19 @@ Result<void> add_content(WalletDatabase& database, WalletDatabase& backup,
 }
 
 }  // namespace
+
+Result<void> merge_database(const Path& other, WalletDatabase& database, keys::Keyring& keyring) {
+    {
+        auto source = WalletDatabase::open_backup(other);
+        const auto content = source ? source->read() : unexpected{source.error()};
+        if (!content) return unexpected{content.error()};
+        if (auto merged = source->merge_keys_into(keyring); !merged) return merged;
+        if (auto added = add_content(database, *source, *content); !added) return added;
+    }
+    std::error_code ignored;  // then it is merged again
+    std::filesystem::rename(other, unused_name(other, "merged"), ignored);
+    return {};
+}
 
 Result<BackupSummary> write_backup(const BackupPaths& paths) {
     const Path draft = unused_name(paths.backup, "draft");
@@ -165,11 +192,19 @@ Result<BackupSummary> recover_from_backup(const BackupPaths& paths) {
         path, path == database_beside(paths.wallet) ? paths.wallet : paths.node_folder);
     if (!database) return unexpected{database.error()};
     keys::Keyring keyring = file->keyring();
+    // The records know nothing of this address, so the next request skips those made since the
+    // backup.
+    if (!had_database)
+        keyring.note_issued(std::max(file->keys.front().used, file->keys.front().issued) + 1);
     if (const auto changed = change_wallet(paths.wallet, &*database, keyring); !changed)
         return unexpected{changed.error()};
     if (const auto added = add_content(*database, *backup, *saved); !added)
         return unexpected{added.error()};
-    BackupSummary summary = summary_of(*saved);
+    if (const auto added = add_light_records(paths.backup, *file, *database); !added)
+        return unexpected{added.error()};
+    const auto all = database->read();
+    if (!all) return unexpected{all.error()};
+    BackupSummary summary = summary_of(has_light_file(paths.backup) ? *all : *saved);
     summary.had_database = had_database;
     summary.damaged = *damaged;
     return summary;

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <optional>
 
-#include "core/base/result.hpp"
+#include "node/wallet/wallet_database.hpp"
 
 namespace bezant::node {
 
@@ -20,6 +20,7 @@ struct BackupSummary {
     std::size_t transactions = 0;
     std::size_t labels = 0;
     std::size_t idempotency_keys = 0;
+    std::size_t requests = 0;
     bool had_database = true;
     std::optional<std::filesystem::path> damaged{};  ///< the new name of a damaged database
 };
@@ -30,5 +31,9 @@ struct BackupSummary {
 /// Adds all that a backup knows to a wallet, whose file and database may be missing. Nothing that
 /// they know is lost. No node may use the wallet; the next one reads the chain again.
 [[nodiscard]] Result<BackupSummary> recover_from_backup(const BackupPaths& paths);
+
+/// Adds all that another database of the same wallet knows, and renames that.
+[[nodiscard]] Result<void> merge_database(const std::filesystem::path& other,
+                                          WalletDatabase& database, keys::Keyring& keyring);
 
 }  // namespace bezant::node

@@ -22,10 +22,20 @@ std::int64_t as_integer(std::uint64_t number) { return static_cast<std::int64_t>
 
 Result<WalletContent> WalletDatabase::read() {
     WalletContent content;
+    database_.run("BEGIN");  // a node may write meanwhile
     const bool is_valid =
-        read_payments(content.graph) && read_remarks(content) && read_progress(content);
+        read_payments(content.graph) && read_records(content) && read_progress(content);
+    database_.run("COMMIT");
     if (!is_valid || database_.failed()) return failure();
     return content;
+}
+
+Result<WalletContent> WalletDatabase::read_for(const BlockHash& genesis) {
+    auto content = read();
+    if (!content || content->progress.genesis.is_zero() || content->progress.genesis == genesis)
+        return content;
+    return unexpected{input_error(path_.string() + " is a database for another network",
+                                  "move it away, or give this wallet another name")};
 }
 
 bool WalletDatabase::read_payments(PaymentGraph& graph) {
@@ -38,7 +48,7 @@ bool WalletDatabase::read_payments(PaymentGraph& graph) {
                            .spent = rows.list(decode_spent_coin),
                            .seen_at = Time{rows.integer()},
                            .seen_height = Height{rows.number()},
-                           .is_given_up = rows.number(1) == 1,
+                           .is_abandoned = rows.number(1) == 1,
                            .offered_at = Time{rows.integer()}};
         const Transaction& transaction = facts.transaction;
         if (facts.id != transaction_id(transaction) ||
@@ -69,23 +79,31 @@ std::optional<Reported> WalletDatabase::reported(const TransactionId& payment) {
     return told;
 }
 
-bool WalletDatabase::read_remarks(WalletContent& content) {
+bool WalletDatabase::read_records(WalletContent& content) {
     Rows invoices{database_, "SELECT key, order_hash, id, paid, fee FROM invoices"};
     while (invoices.step()) {
-        const Invoice invoice{
+        const IdempotencyRecord invoice{
             invoices.fixed<Hash256>(),
             invoices.fixed<Hash256>(),
             {invoices.fixed<TransactionId>(), invoices.amount(), invoices.amount()}};
-        content.invoices.emplace(invoice.key, invoice);
+        content.records.orders.emplace(invoice.key, invoice);
     }
     Rows labels{database_, "SELECT kind, subject, label FROM labels ORDER BY number"};
     while (labels.step()) {
         const auto kind =
             static_cast<LabelKind>(labels.number(std::to_underlying(LabelKind::payee)));
-        std::string& label = content.labels[{kind, labels.fixed<Hash256>().bytes}];
+        std::string& label = content.records.labels[{kind, labels.fixed<Hash256>().bytes}];
         label = labels.text();
     }
-    return invoices.is_valid && labels.is_valid;
+    if (!invoices.is_valid || !labels.is_valid) return false;
+    if (!has_table("requests")) return true;
+    Rows requests{database_, "SELECT owner, amount, standing, time, height FROM requests"};
+    while (requests.step()) {
+        const auto owner = requests.fixed<PublicKeyHash>();
+        content.records.requests[owner] = {requests.amount(), requests.number(1) == 1,
+                                           requests.number(), Height{requests.number()}};
+    }
+    return requests.is_valid;
 }
 
 bool WalletDatabase::read_progress(WalletContent& content) {
@@ -186,7 +204,7 @@ void WalletDatabase::put(const PaymentFacts& payment) {
         .bind(payment.seen_at.microseconds)
         .bind(as_integer(payment.seen_height.value))
         .bind(payment.offered_at.microseconds)
-        .bind(as_integer(payment.is_given_up ? 1 : 0))
+        .bind(as_integer(payment.is_abandoned ? 1 : 0))
         .run();
     for (const Sighting& sighting : payment.sightings) {
         statement("INSERT OR IGNORE INTO sightings VALUES (?, ?, ?, ?, ?)")
@@ -199,7 +217,7 @@ void WalletDatabase::put(const PaymentFacts& payment) {
     }
 }
 
-void WalletDatabase::put(const Invoice& invoice) {
+void WalletDatabase::put(const IdempotencyRecord& invoice) {
     statement("INSERT OR IGNORE INTO invoices VALUES (?, ?, ?, ?, ?)")
         .bind_bytes(invoice.key.view())
         .bind_bytes(invoice.receipt.payment.view())
@@ -215,6 +233,20 @@ void WalletDatabase::put(const LabelSubject& subject, std::string_view label) {
         .bind_bytes(subject.second)
         .bind(label)
         .run();
+}
+
+void WalletDatabase::put(const WalletRecords& records) {
+    for (const auto& [key, record] : records.orders) put(record);
+    for (const auto& [subject, label] : records.labels) put(subject, label);
+    for (const auto& [owner, request] : records.requests) {
+        statement("INSERT OR IGNORE INTO requests VALUES (?, ?, ?, ?, ?)")
+            .bind_bytes(owner.view())
+            .bind(as_integer(request.amount.value))
+            .bind(as_integer(request.is_standing ? 1 : 0))
+            .bind(as_integer(request.time))
+            .bind(as_integer(request.height.value))
+            .run();
+    }
 }
 
 void WalletDatabase::put(const TransactionId& payment, const Reported& reported) {

@@ -10,24 +10,13 @@
 #include <vector>
 
 #include "core/base/uint256.hpp"
-#include "core/books/payment_plan.hpp"
+#include "core/books/wallet_records.hpp"
 #include "core/keys/keyring.hpp"
 #include "system/sqlite/database.hpp"
 
 namespace bezant::node {
 
 inline constexpr std::int64_t wallet_database_version = 1;
-
-/// A payment that was made with an idempotency key.
-struct Invoice {
-    Hash256 key;    ///< hash of the wallet's first owner and the idempotency key
-    Hash256 order;  ///< hash of the payees and amounts
-    Receipt receipt;
-};
-
-/// What a label describes. The numbers are those of the database.
-enum class LabelKind : std::uint8_t { address, payment, payee };
-using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 
 /// How far a wallet has read the chain.
 struct WalletProgress {
@@ -49,9 +38,8 @@ using Reported = std::pair<PaymentStatus, BlockHash>;
 /// All that a wallet's database holds besides the keys.
 struct WalletContent {
     PaymentGraph graph;
-    std::multimap<Hash256, Invoice> invoices;    ///< by key
-    std::map<LabelSubject, std::string> labels;  ///< the latest of each subject
-    std::set<Hash256> imports;                   ///< hashes of released records that it has
+    WalletRecords records;
+    std::set<Hash256> imports;  ///< hashes of released records that it has
     /// The wallet's own payments that it did not make or submit with this database. They may have
     /// had an idempotency key.
     std::set<TransactionId> found;
@@ -59,7 +47,7 @@ struct WalletContent {
 };
 
 /// A wallet's database (docs/formats.md, "Wallet database"). Changes are gathered in a transaction
-/// until `commit`. Other processes may use it at the same time, but only for the keys.
+/// until `commit`. Beside the process that uses the wallet, others read, and change only the keys.
 class WalletDatabase {
 public:
     /// Opens the database, or creates it for the owner of the wallet's file.
@@ -82,6 +70,8 @@ public:
     /// Moves what it can from SQLite's log into the database's own file, without waiting.
     void checkpoint();
     [[nodiscard]] Result<WalletContent> read();
+    /// Does that, and refuses the database of another network.
+    [[nodiscard]] Result<WalletContent> read_for(const BlockHash& genesis);
     [[nodiscard]] std::optional<Reported> reported(const TransactionId& payment);
     /// Adds the keys, the counts and the gap limit of the database to a keyring. Fails if it is
     /// another wallet's.
@@ -95,8 +85,9 @@ public:
     [[nodiscard]] bool is_locked() const { return is_locked_; }
     void put(const keys::AccountKeys& keys);
     void put(const PaymentFacts& payment);
-    void put(const Invoice& invoice);
+    void put(const IdempotencyRecord& invoice);
     void put(const LabelSubject& subject, std::string_view label);
+    void put(const WalletRecords& records);
     void put(const TransactionId& payment, const Reported& reported);
     void put(const WalletProgress& progress);
     void put_found(const TransactionId& payment);
@@ -112,7 +103,7 @@ private:
     [[nodiscard]] Result<void> check_kind();
     [[nodiscard]] Result<void> prepare_tables();
     [[nodiscard]] bool read_payments(PaymentGraph& graph);
-    [[nodiscard]] bool read_remarks(WalletContent& content);
+    [[nodiscard]] bool read_records(WalletContent& content);
     [[nodiscard]] bool read_progress(WalletContent& content);
     [[nodiscard]] sqlite::Statement& statement(const char* text);
     [[nodiscard]] unexpected<Error> failure() const;

@@ -36,8 +36,11 @@ CREATE TABLE progress (one INTEGER PRIMARY KEY, tip BLOB NOT NULL, reach INTEGER
 
 /// Released programs do not know these tables, and do not mind them.
 constexpr std::string_view later_tables = R"(
-CREATE TABLE marks (one INTEGER PRIMARY KEY, work BLOB NOT NULL, reported_tip BLOB NOT NULL);
-CREATE TABLE found (id BLOB PRIMARY KEY) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS marks (one INTEGER PRIMARY KEY, work BLOB NOT NULL,
+    reported_tip BLOB NOT NULL);
+CREATE TABLE IF NOT EXISTS found (id BLOB PRIMARY KEY) WITHOUT ROWID;
+CREATE TABLE IF NOT EXISTS requests (owner BLOB PRIMARY KEY, amount INTEGER NOT NULL,
+    standing INTEGER NOT NULL, time INTEGER NOT NULL, height INTEGER NOT NULL) WITHOUT ROWID;
 )";
 
 /// A relative name could be taken for a URI.
@@ -97,12 +100,13 @@ Result<void> WalletDatabase::prepare_tables() {
     const bool is_new = !has_table("%");
     if (auto known = is_new ? Result<void>{} : check_kind(); !known) return known;
     database_.run("PRAGMA journal_mode = WAL");  // so that readers hold up no write
-    if (has_table("marks") && first_integer(database_, "PRAGMA application_id") == application_id)
+    if (has_table("marks") && has_table("requests") &&
+        first_integer(database_, "PRAGMA application_id") == application_id)
         return {};
     if (auto begun = begin(true); !begun) return begun;
     database_.run(fmt::format("{} {} PRAGMA application_id = {}; PRAGMA user_version = {}",
-                              has_table("%") ? "" : tables, has_table("marks") ? "" : later_tables,
-                              application_id, wallet_database_version));
+                              has_table("%") ? "" : tables, later_tables, application_id,
+                              wallet_database_version));
     return commit();
 }
 

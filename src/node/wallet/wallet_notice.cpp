@@ -40,22 +40,22 @@ std::string_view to_text(Obstacle::Kind kind) {
 }
 
 std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
-    const std::string give_up =
+    const std::string abandon =
         fmt::format("give it up with 'bezant rpc abandontransaction {}' and the node's --data",
                     to_hex_reversed(payment.view()));
     if (obstacle.kind == Obstacle::Kind::expired)
-        return "a payment has waited for two weeks, and is no longer submitted; " + give_up +
+        return "a payment has waited for two weeks, and is no longer submitted; " + abandon +
                "; its payer can then pay the same amount to the same address again";
     if (obstacle.kind == Obstacle::Kind::dust) {
         return fmt::format(
             "peers may refuse a payment with an output below {} BZT; if it is not confirmed, {}, "
             "and pay at least that much to the same address",
-            to_text(keys::dust_limit(obstacle.fee_rate)), give_up);
+            to_text(keys::dust_limit(obstacle.fee_rate)), abandon);
     }
     return fmt::format(
         "peers refuse a payment, because they demand {0} units a byte (is there a newer network "
         "file?); {1}, and pay the same amount to the same address again with a fee rate of {0}",
-        obstacle.fee_rate, give_up);
+        obstacle.fee_rate, abandon);
 }
 
 std::optional<std::string> warning_of(const WalletNotice& notice, std::string_view address_prefix) {

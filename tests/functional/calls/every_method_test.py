@@ -63,7 +63,7 @@ class EveryMethod(WalletNodesTest):
     def test_each_method_that_pays_needs_the_password_and_an_amount_that_is_there(self):
         node = self.rich("ada")
         for method in self.methods(node):
-            if has_parameter(method, "amount"):
+            if has_parameter(method, "amount") and method["name"] != "createrequest":
                 self.assert_refuses(node, method, required(method) | {"amount": 1_000}, -6)
             if has_parameter(method, "idempotency_key"):
                 self.assertEqual(error_of(node, method["name"], required(method) | {"idempotency_key": ""}), WRONG_VALUE)

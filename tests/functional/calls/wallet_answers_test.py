@@ -48,12 +48,12 @@ class WalletAnswers(WalletNodesTest):
         details = [*sent, {"address": self.own, "vout": places[self.own], "label": "club", "abandoned": False,
                            "category": "receive", "amount": 2}]
         shared = {"txid": self.paid, "confirmations": 0, "time": told["time"], "timereceived": told["time"],
-                  "bip125-replaceable": "no", "walletconflicts": [], "comment": "rent"}
+                  "bip125-replaceable": "no", "walletconflicts": [], "comment": "rent", "weighed_confirmations": 0}
         self.assertEqual(told, shared | {"amount": -1, "fee": -FEE, "trusted": True, "status": "waiting", "details": details})
 
         block = self.mine()
         shared |= {"confirmations": 1, "time": block["time"], "timereceived": block["time"], "blockhash": block["hash"],
-                   "blockheight": 11, "blockindex": 1, "blocktime": block["time"]}
+                   "blockheight": 11, "blockindex": 1, "blocktime": block["time"], "weighed_confirmations": 1}
         entries = [each | shared for each in details]
         self.assertEqual(self.get("listtransactions", "*", 3), entries)
         self.assertEqual(self.get("listtransactions", "*", 1, 1), entries[1:2])
@@ -70,7 +70,7 @@ class WalletAnswers(WalletNodesTest):
             "txid": self.paid, "time": time, "category": "send", "received": 9 - FEE, "sent": 10, "fee": FEE,
             "counterparts": [{"address": STRANGER, "amount": 1, "label": ""}],
             "addresses": [{"address": self.own, "amount": 2, "label": "club"}], "status": "confirmed", "confirmations": 1,
-            "blockheight": 11, "walletconflicts": [], "comment": "rent", "to": ""})
+            "blockheight": 11, "walletconflicts": [], "comment": "rent", "to": "", "weighed_confirmations": 1, "undone": False})
         for filters, expected in (({"since": time, "until": time}, [paid]), ({"until": time - 1}, [reward]),
                                   ({"since": time + 1}, []), ({"after": self.paid}, [reward]), ({"skip": 1}, [reward])):
             self.assertEqual(self.named("listtransactions", **filters)["result"], expected, filters)
@@ -136,7 +136,7 @@ class WalletAnswers(WalletNodesTest):
         self.assertIn("was not checked", self.named("sendtoaddress", **order, passphrase="x")["warning"])
         self.assertIn("'estimate_mode'", self.named("sendtoaddress", **order, estimate_mode="economical")["warning"])
         self.get("invalidateblock", self.first)
-        self.assertIn("is lost, and not in the node's mempool", self.named("sendtoaddress", **order)["warning"])
+        self.assertIn("this idempotency key is lost", self.refusal("sendtoaddress", **order))
 
     def test_a_fee_may_come_from_the_only_amount(self):
         order = {"amounts": {STRANGER: 1}, "subtractfeefrom": [STRANGER], "verbose": True}

@@ -92,8 +92,10 @@ class LyingServerTest(LightWalletTest):
         self.assertEqual(self.spendable(), 5)
 
     def test_no_address_is_beyond_the_gap_limit_after_a_reorganisation(self):
+        (self.folder / "mia.bzw").unlink()
+        self.run_good("wallet", "create", "mia.bzw", "--network", "local", "--gap-limit", 5, *PASSWORD)
         self.mia("balance", "--server", self.url)
-        address = [self.run_good("wallet", "address", "mia.bzw").strip() for _ in range(20)][-1]
+        address = [self.run_good("wallet", "address", "mia.bzw").strip() for _ in range(5)][-1]
         self.ask(self.ada, "generatetoaddress", 1, address)
         self.mia("balance")
         self.ask(self.ada, "invalidateblock", self.ask(self.ada, "getbestblockhash"))
@@ -182,6 +184,7 @@ class FailingServerTest(LightWalletTest):
         wait_until(lambda: file.exists() and tip in file.read_bytes(), "the headers are saved")
         self.assertIsNone(command.poll())
         command.kill()
+        self.proxy.changes = {STATUS: lambda _: None}
         self.assert_refused(GOOD, "may have been used", "wallet", "address", "mia.bzw")
         self.proxy.changes = {}
         self.assertEqual(self.spendable(), 5)

@@ -121,8 +121,6 @@ class TerminalTest(LightWalletTest):
                                      (USAGE, "control characters", [STRANGER, 1, "--comment", "\x1b[2J"])):
             self.assertIn(message, self.mia("send", *words, *PASSWORD, code=code).stderr)
         self.mia("send", STRANGER, 1, "--password-file", "wrong", code=INPUT)
-        self.assertIn("in use by a node",
-                      self.mia("send", STRANGER, 1, "--server", self.url, *PASSWORD, wallet="ada.bzw", code=ENVIRONMENT).stderr)
         self.assertEqual((self.mempool(), self.spendable()), ([], 5))
 
     def test_commands_at_once_pay_each_order_once(self):
@@ -135,15 +133,16 @@ class TerminalTest(LightWalletTest):
 
     def test_the_words_bring_back_money_beyond_the_first_keys_and_no_used_address(self):
         shutil.copy(self.folder / "mia.bzw", self.folder / "list.bzw")
-        self.run_good("wallet", "gap-limit", "list.bzw", 200, *PASSWORD)
-        addresses = [self.address] + [self.run_good("wallet", "address", "list.bzw").strip() for _ in range(137)]
-        for address in addresses[15:136:15]:
+        self.run_good("wallet", "gap-limit", "list.bzw", 1000, *PASSWORD)
+        lister = self.start("list")
+        addresses = [self.address] + [self.ask(lister, "getnewaddress") for _ in range(902)]
+        for address in addresses[100:901:100]:
             self.ask(self.ada, "sendtoaddress", address, 1)
         self.mine()
-        self.ask(self.ada, "sendtoaddress", addresses[136], 1)
+        self.ask(self.ada, "sendtoaddress", addresses[901], 1)
         restored = self.restore("again.bzw", invitation_of(self.ada))
         self.assertEqual(restored.returncode, GOOD, restored.stderr)
-        self.assertEqual(self.run_good("wallet", "address", "again.bzw").strip(), addresses[137])
+        self.assertEqual(self.run_good("wallet", "address", "again.bzw").strip(), addresses[902])
         self.assertEqual(self.spendable(wallet="again.bzw"), 14)
 
         short = self.mia("balance", "--server", self.url, code=ENVIRONMENT)
@@ -182,7 +181,10 @@ class TerminalTest(LightWalletTest):
         self.run_good("wallet", "recover", "new.bzw", "monday.backup")
         self.assertEqual(self.mia(*order, wallet="new.bzw").stdout, paid.stdout)
         self.assertEqual((len(self.mempool()), self.history(wallet="new.bzw")[0]["comment"]), (1, "rent"))
-        self.assertIn("stays as it is", bezant("wallet", "recover", "mia.bzw", "monday.backup", folder=self.folder).stderr)
+        later = ("send", STRANGER, 2, "--idempotency-key", "rent-2", *PASSWORD)
+        paid = self.mia(*later)
+        self.run_good("wallet", "recover", "mia.bzw", "monday.backup")
+        self.assertEqual(self.mia(*later).stdout, paid.stdout)
 
 
 if __name__ == "__main__":

@@ -117,6 +117,8 @@ class SmallNetworkTest(WalletNodesTest):
         ben.wait_for("state up_to_date")
         cy = self.member("cy", "--no-advertise")
         cy.wait_for(f"connected: to {ben.address}")
+        self.ask(ada, "generatetoaddress", 1, STRANGER)  # without a block, they would be newcomers
+        self.agree(ada, ben, cy)
         ada.stop()
         cy.wait_for("cannot connect")
         cy.kill()

@@ -5,16 +5,17 @@ import { Code, counted, Form, Money, Note } from "../parts";
 import type { Entry, View } from "../protocol";
 import { ask } from "../wallet";
 
-function timeText(seconds: number): string {
+export function timeText(seconds: number): string {
   const [time, now] = [new Date(1000 * seconds), new Date()];
   const clock = time.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" });
   if (time.toDateString() === now.toDateString()) return `today ${clock}`;
   return `${time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" })} ${clock}`;
 }
 
-function statusText({ status, isDelivered, time, confirmations, weighedConfirmations }: Entry): string {
+function statusText({ status, isDelivered, isUndone, time, confirmations, weighedConfirmations }: Entry): string {
   const weight = weighedConfirmations < Math.min(confirmations, 6) ? `, counted as ${weighedConfirmations}` : "";
   if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}${weight}`;
+  if (isUndone) return "undone, but it may come back";
   if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
   return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
 }
@@ -27,7 +28,7 @@ function titleOf({ note, isReward, isOutgoing, address }: Entry): ReactNode {
 
 function Checks({ height, view }: { height: number; view: View }): ReactNode {
   const { start, checked } = view.progress;
-  const level = view.servers.filter(({ isLevel }) => isLevel).length;
+  const synced = view.servers.filter(({ isSynced }) => isSynced).length;
   const headers = start === 0 ? `all ${counted(checked, "header")}` : `${counted(checked - start, "header")} since block ${start.toLocaleString("en")}`;
   return (
     <>
@@ -35,15 +36,16 @@ function Checks({ height, view }: { height: number; view: View }): ReactNode {
       <ul className="checks">
         <li>the payment is in block {height.toLocaleString("en")}</li>
         <li>the work of {headers}</li>
-        {level > 1 && <li>{level} servers report the same chain</li>}
+        {synced > 1 && <li>{synced} servers report the same chain</li>}
       </ul>
-      {level < 2 && <p>{level === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
+      {synced < 2 && <p>{synced === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
     </>
   );
 }
 
-function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canGiveUp } }: { entry: Entry }): ReactNode {
-  if (status === "lost") return <p>Its block has left the chain, or another payment has spent its coins.</p>;
+function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canAbandon } }: { entry: Entry }): ReactNode {
+  if (status === "lost") return <p>Another payment has spent its coins, or the chain has taken them back.</p>;
+  if (status === "abandoned" && !isOutgoing) return <p>The wallet no longer offers it. It still counts if it is confirmed.</p>;
   if (status === "abandoned") {
     return (
       <p>
@@ -52,10 +54,16 @@ function Unconfirmed({ entry: { id, status, isOutgoing, isDelivered, canGiveUp }
       </p>
     );
   }
-  if (isDelivered && !canGiveUp) return <p>That it is on its way is only the server's word. It counts when this phone has seen it in a block.</p>;
-  if (!isOutgoing) return <p>It counts when this phone has seen it in a block of the chain.</p>;
+  if (isDelivered && !canAbandon) return <p>That it is on its way is only the server's word. It counts when this phone has seen it in a block.</p>;
+  if (!isOutgoing) {
+    return (
+      <Form action="Give it up" look="secondary" submit={() => ask("abandon", { id })}>
+        <p>The wallet offers it to its servers again. It counts when this phone has seen it in a block of the chain, so make no new request for it.</p>
+      </Form>
+    );
+  }
   return (
-    <Form action="Give it up" look="secondary" submit={() => ask("giveUp", { id })}>
+    <Form action="Give it up" look="secondary" submit={() => ask("abandon", { id })}>
       <p>The wallet offers it to its servers for two weeks, whenever this page is open. A server that does not answer may have it already.</p>
       <p>Giving it up frees its money, but cannot stop a server that has it. So do not pay in another way instead.</p>
     </Form>

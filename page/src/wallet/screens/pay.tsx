@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // Paying: the order, then payee, amount and fee, then the password.
 import { useEffect, useState, type ReactNode } from "react";
-import { go, home, replace, screenOf } from "../navigation";
+import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
-import type { Order, Paid, Payee, Quote, View } from "../protocol";
+import type { Entry, Order, Paid, Payee, Quote, View } from "../protocol";
 import { ask } from "../wallet";
-import { EntryCard } from "./entry";
+import { EntryCard, timeText } from "./entry";
 import { Problems } from "./state";
 import { Forgotten } from "./words";
 
@@ -19,15 +19,16 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
     );
   const next = async (typed: Typed): Promise<void> => {
     const read = await ask("payee", { text: typed("to") });
-    const wanted = { address: read.address, amount: typed("amount") || read.amount, note: typed("note") || read.note };
-    await ask("quote", { ...wanted, round: 0 });
+    const kind = read.kind || (read.address === payee?.address ? payee.kind : "");
+    const wanted = { address: read.address, amount: typed("amount") || read.amount, note: typed("note") || read.note, kind };
+    await ask("quote", orderOf(wanted));
     replace({ name: "pay", payee: wanted });
     go(screenOf(wanted));
   };
   return (
     <Page title="Pay">
       {!payee && <p>Scan the payee's code with this phone's camera, or paste a link or an address here.</p>}
-      <Problems view={view} />
+      <Problems view={view} isPaying />
       <Form action="Continue" submit={next}>
         <Field label="Link or address" name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
         <Field label="Amount in BZT" name="amount" inputMode="decimal" value={amount} onChange={({ target }) => setTyped({ amount: target.value, note })} />
@@ -71,19 +72,38 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
   );
 }
 
-function Done({ order, outcome: { paid, isNew, nextRound }, view }: { order: Order; outcome: Paid; view: View }): ReactNode {
+/** It shows no receipt, which the payee could take for that of a new payment. */
+function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view: View }): ReactNode {
+  const isOnce = order.kind === "once";
+  return (
+    <Page title="Pay again?">
+      <p className="warning">
+        Nothing was paid now. You have paid {entry.amount} BZT to this address before, {timeText(entry.time)}.
+        {isOnce && " The payee has asked for one payment only."}
+      </p>
+      <Bill order={order} quote={null} />
+      <Problems view={view} isPaying />
+      <button type="button" className={isOnce ? "secondary" : "primary"} onClick={() => replace({ name: "confirm", order: orderOf(order, true) })}>
+        Pay the same once more
+      </button>
+      <Link press={() => replace({ name: "pay", payee: { address: order.address, amount: "", note: order.note, kind: "" } })}>Pay another amount</Link>
+    </Page>
+  );
+}
+
+function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: Paid; view: View }): ReactNode {
   const entry = view.history.find(({ id }) => id === paid.id) ?? paid;
   const title = entry.status === "waiting" && !entry.isDelivered ? "Signed" : "Paid";
   const hasFailed = entry.status === "lost" || entry.status === "abandoned";
+  if (by === "other" && !hasFailed) return <PaidEarlier order={order} entry={entry} view={view} />;
   return (
-    <Page title={hasFailed ? "Not paid" : isNew ? title : `Already ${title.toLowerCase()}`}>
-      {!isNew && !hasFailed && <p>This wallet has made this payment before, and has not made it again.</p>}
-      <Problems view={view} />
+    <Page title={hasFailed ? "Not paid" : by === "call" ? title : `Already ${title.toLowerCase()}`}>
+      {by === "order" && !hasFailed && <p>This wallet made this payment {timeText(entry.time)}, and has not made it again.</p>}
+      <Problems view={view} isPaying />
       <EntryCard entry={entry} view={view} isOpen />
       <button type="button" className="primary" onClick={() => replace(home)}>
         Done
       </button>
-      {!isNew && <Link press={() => go({ name: "confirm", order: { ...order, round: nextRound } })}>Pay the same once more</Link>}
     </Page>
   );
 }
@@ -125,8 +145,8 @@ export function Confirm({ order, view }: { order: Order; view: View }): ReactNod
   return (
     <Page title="Check this payment">
       <Bill order={order} quote={known} />
-      <Problems view={view} />
-      {known?.isRepeat && <p className="warning">You have paid this amount to this address before.</p>}
+      <Problems view={view} isPaying />
+      {known?.earlier && <p className="warning">You have paid this amount to this address before, {timeText(known.earlier.time)}.</p>}
       {quote === null && <p className="soft">The wallet asks for the fee …</p>}
       {typeof quote === "string" && <Alert>{quote}</Alert>}
       {known && (

@@ -15,11 +15,11 @@ function Servers({ view }: { view: View }): ReactNode {
       <p className="soft small">Each server learns your addresses. It cannot invent a confirmed payment without mining, but it can leave one out; a second server shows that.</p>
       <Problems view={view} />
       <ul className="stack">
-        {view.servers.map(({ url, isLevel }) => (
+        {view.servers.map(({ url, isSynced }) => (
           <li key={url} className="card server">
             <p>
               <Code text={url} />
-              <span className="soft small">{isLevel ? "✓ has this wallet's chain" : "has not shown this wallet's chain"}</span>
+              <span className="soft small">{isSynced ? "✓ has this wallet's chain" : "has not shown this wallet's chain"}</span>
             </p>
             <Form action="Remove" look="secondary" submit={() => ask("removeServer", { url })} />
           </li>

@@ -68,21 +68,22 @@ export function Create({ made }: { made: (words: Words) => void }): ReactNode {
 
 export function Restore({ hasWallet }: { hasWallet: boolean }): ReactNode {
   const restore = async (typed: Typed): Promise<void> => {
-    await ask("restore", { words: typed("words"), passphrase: typed("passphrase"), password: newPassword(typed) });
+    await ask("restore", { words: typed("words"), passphrase: typed("passphrase"), gapLimit: Number(typed("gap")), password: newPassword(typed) });
     askToKeepStorage();
     leave("restore");
   };
   return (
     <Page title="Restore">
-      <p>{hasWallet ? "This wallet's words let you choose a new password. Its notes stay." : "The words bring back your money and its history, but not your notes."}</p>
+      <p>{hasWallet ? "This wallet's words let you choose a new password. Its notes stay." : "The words bring back your money and its history, but not your notes and requests."}</p>
       <Form action="Restore the wallet" submit={restore}>
         <label>
           Your words, in their order
           <textarea name="words" rows={4} required {...verbatim} />
         </label>
         <details>
-          <summary>My words have a passphrase</summary>
+          <summary>My words have a passphrase or a number</summary>
           <Field label="Passphrase, as in the terminal" name="passphrase" {...verbatim} />
+          {!hasWallet && <Field label="Gap limit, if the terminal told you to write one down" name="gap" type="number" min={1} max={10_000} />}
         </details>
         <NewPassword />
       </Form>

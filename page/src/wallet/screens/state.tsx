@@ -29,11 +29,15 @@ function Progress({ view: { state, progress } }: { view: View }): ReactNode {
   );
 }
 
-export function Problems({ view }: { view: View }): ReactNode {
+/** These concern only money that comes in. */
+const ofReceiving = ["cheap_confirmations", "undone", "old_gap_limit"];
+
+export function Problems({ view, isPaying = false }: { view: View; isPaying?: boolean }): ReactNode {
+  const problems = view.problems.filter(({ kind }) => !isPaying || !ofReceiving.includes(kind));
   return (
     <>
       <Progress view={view} />
-      {[...new Set(view.problems.map(({ text }) => text))].map((text) => (
+      {[...new Set(problems.map(({ text }) => text))].map((text) => (
         <Alert key={text}>{sentence(text)}</Alert>
       ))}
     </>
@@ -42,7 +46,7 @@ export function Problems({ view }: { view: View }): ReactNode {
 
 /** Lets a wallet that has used up its keys derive more. */
 export function Unlock({ view }: { view: View }): ReactNode {
-  if (!view.problems.some(({ kind }) => kind === "lacks_keys")) return null;
+  if (!view.problems.some(({ kind }) => kind === "lacks_keys" || kind === "old_gap_limit")) return null;
   return (
     <Form action="Unlock" submit={(typed) => ask("unlock", { password: typed("password") })}>
       <Password />

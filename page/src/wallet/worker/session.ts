@@ -49,9 +49,9 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
     unlock: acting("unlock"),
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
-    receive: acting("receive"),
+    receive: acting("receive", true),
     pay: acting("pay", true),
-    giveUp: acting("giveUp", true),
+    abandon: acting("abandon", true),
   };
 }
 

@@ -107,13 +107,13 @@ Result<light::Network> network_of_servers(std::span<const light::Link> links,
     return network;
 }
 
-light::Memory first_memory(light::Network network, std::span<const light::Link> links,
-                           const keys::Keyring& keyring, light::KeyAge age) {
+light::StoredState first_state(light::Network network, std::span<const light::Link> links,
+                               const keys::Keyring& keyring, light::KeyAge age) {
     const bool is_vouched =
         std::ranges::any_of(links, [](const light::Link& link) { return link.block.has_value(); });
     if (age == light::KeyAge::used && !is_vouched)
         network.checkpoint = light::Checkpoint::of_genesis(network.parameters);
-    return light::new_memory(network, keyring, age);
+    return light::new_state(network, keyring, age);
 }
 
 void explain_trust(const std::string& server) {

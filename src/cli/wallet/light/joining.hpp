@@ -9,7 +9,7 @@
 #include "cli/client/web_client.hpp"
 #include "cli/common/flag_values.hpp"
 #include "core/light/link.hpp"
-#include "core/light/memory.hpp"
+#include "core/light/stored_state.hpp"
 
 namespace bezant::cli {
 
@@ -34,10 +34,11 @@ CLI::Option* add_server_flag(CLI::App& app, std::vector<std::string>& servers, c
                                                         const std::optional<BlockHash>& genesis,
                                                         std::uint32_t wait_seconds);
 
-/// Returns the memory of a wallet that meets these servers. Used keys have all headers checked, so
-/// the work of the checkpoint counts for them only if an invitation vouches for it.
-[[nodiscard]] light::Memory first_memory(light::Network network, std::span<const light::Link> links,
-                                         const keys::Keyring& keyring, light::KeyAge age);
+/// Returns the stored state of a wallet that meets these servers. Used keys have all headers
+/// checked, so the work of the checkpoint counts for them only if an invitation vouches for it.
+[[nodiscard]] light::StoredState first_state(light::Network network,
+                                             std::span<const light::Link> links,
+                                             const keys::Keyring& keyring, light::KeyAge age);
 
 /// Says on standard error what a wallet trusts a new server with.
 void explain_trust(const std::string& server);

@@ -9,8 +9,8 @@
 #include "cli/common/status_line.hpp"
 #include "cli/common/terminal.hpp"
 #include "cli/wallet/light/joining.hpp"
-#include "cli/wallet/light/light_file.hpp"
 #include "cli/wallet/wallet_access.hpp"
+#include "node/wallet/light_store.hpp"
 #include "system/wall_clock.hpp"
 
 namespace bezant::cli {
@@ -25,25 +25,25 @@ constexpr double retrying_seconds = 10;
 constexpr double saving_seconds = 1;
 
 bool has_problem(const light::LightWallet& wallet, const auto& is_meant) {
-    return std::ranges::any_of(wallet.problems(system::time_of_day()), is_meant,
+    return std::ranges::any_of(wallet.source().problems(system::time_of_day()), is_meant,
                                &light::Problem::kind);
 }
 
-bool has_level_server(const light::LightWallet& wallet) {
-    return !wallet.level_servers(system::time_of_day()).empty();
+bool has_synced_server(const light::LightWallet& wallet) {
+    return !wallet.source().synced_servers(system::time_of_day()).empty();
 }
 
 /// Follows the progress of one sync: shows it, and tells whether another attempt is worth the time.
 class SyncProgress {
 public:
     explicit SyncProgress(const light::LightWallet& wallet)
-        : wallet_(wallet), last_(wallet.progress()) {}
+        : wallet_(wallet), last_(wallet.source().progress()) {}
     SyncProgress(const SyncProgress&) = delete;
     SyncProgress& operator=(const SyncProgress&) = delete;
     ~SyncProgress() { line_.clear(); }
 
     void update() {
-        const light::Progress now = wallet_.progress();
+        const light::Progress now = wallet_.source().progress();
         if (now.checked > last_.checked || now.scanned > last_.scanned) {
             advanced_at_ = seconds();
             last_ = {
@@ -77,53 +77,39 @@ private:
     std::optional<double> advanced_at_;
 };
 
-Result<light::Memory> memory_for(const LightFlags& flags, const keys::WalletFile& file,
-                                 const std::vector<light::Link>& links,
-                                 std::optional<light::Memory> first) {
-    if (has_light_file(flags.wallet)) return read_light_file(flags.wallet, file);
+Result<light::StoredState> state_for(const LightFlags& flags, const keys::WalletFile& file,
+                                     const std::vector<light::Link>& links,
+                                     std::optional<light::StoredState> first) {
+    if (node::has_light_file(flags.wallet)) return node::read_light_file(flags.wallet, file);
     if (first) return *std::move(first);
     if (links.empty()) {
         return unexpected{usage_error(
             flags.wallet + " has no server yet",
-            "name one with --server; or, if a node has the wallet, leave out --wallet")};
+            "name a server with --server, or the folder of its node with --data, or start 'bezant "
+            "node --wallet' with it")};
     }
     if (file.keys.front().keys.empty())
         return unexpected{input_error(flags.wallet + " has no keys", "restore it from its words")};
     const auto network = network_of_servers(links, file.genesis, flags.wait_seconds);
     if (!network) return unexpected{network.error()};
-    return first_memory(*network, links, file.keyring(), light::KeyAge::used);
+    return first_state(*network, links, file.keyring(), light::KeyAge::used);
 }
 
 Result<std::vector<system::FileLock>> locks_for(const std::string& wallet, LightDriver::Use use) {
     std::vector<system::FileLock> locks;
     auto own = lock_light_file(wallet);
     if (!own) return unexpected{own.error()};
-    if (use == LightDriver::Use::pay) {
+    if (use == LightDriver::Use::change) {
         auto against_nodes = system::FileLock::to_use(wallet);
         if (!against_nodes) {
-            return unexpected{environment_error(
-                wallet + " is in use by a node, which would spend the same coins",
-                "pay through that node, without --wallet and --server; or stop it")};
+            return unexpected{
+                environment_error(wallet + " is in use by a node, which would spend the same coins",
+                                  "name that node's folder with --data, or stop it")};
         }
         locks.push_back(*std::move(against_nodes));
     }
     locks.push_back(*std::move(own));
     return locks;
-}
-
-/// Returns the keys, with those addresses as handed out that unconfirmed payments pay. A server can
-/// invent such payments, so they take at most half of the gap limit.
-keys::Keyring keys_to_store(const light::LightWallet& wallet) {
-    keys::Keyring keyring = wallet.keyring();
-    const std::uint32_t end = keyring.keys().front().used + keyring.gap_limit() / 2;
-    for (const PaymentFacts* payment : wallet.books().waiting()) {
-        for (const Output& output : payment->transaction.outputs) {
-            const auto path = keyring.path_of(output.owner);
-            if (path && path->branch == keys::KeyBranch::receiving)
-                keyring.note_issued(std::min(path->index + 1, end));
-        }
-    }
-    return keyring;
 }
 
 bool is_offer(const light::Outgoing& request) {
@@ -133,25 +119,37 @@ bool is_offer(const light::Outgoing& request) {
 
 }  // namespace
 
-LightDriver::LightDriver(LightFlags flags, keys::WalletFile file, light::Memory memory,
+Result<system::FileLock> lock_light_file(const std::string& wallet) {
+    constexpr int tries_max = 600;  // each takes a second
+    for (int tries = 0; tries < tries_max; ++tries) {
+        if (auto lock = system::FileLock::to_use(node::light_file_of(wallet))) return lock;
+        if (tries == 0) fmt::print(stderr, "waiting for another command that uses {}\n", wallet);
+    }
+    return unexpected{environment_error("another command still uses " + wallet,
+                                        "end it, or answer its question")};
+}
+
+LightDriver::LightDriver(LightFlags flags, std::unique_ptr<node::LightStore> store,
                          std::vector<system::FileLock> locks)
     : flags_(std::move(flags)),
-      file_(std::move(file)),
       locks_(std::move(locks)),
-      wallet_(std::move(memory), file_.keyring()) {}
+      store_(std::move(store)),
+      wallet_(store_->wallet()) {}
 
 Result<std::unique_ptr<LightDriver>> LightDriver::open(const LightFlags& flags, Use use,
-                                                       std::optional<light::Memory> first) {
+                                                       std::optional<light::StoredState> first) {
     const auto links = links_of(flags.servers);
     if (!links) return unexpected{links.error()};
     auto locks = locks_for(flags.wallet, use);
     if (!locks) return unexpected{locks.error()};
     auto file = node::read_wallet_file(flags.wallet);
     if (!file) return unexpected{file.error()};
-    auto memory = memory_for(flags, *file, *links, std::move(first));
-    if (!memory) return unexpected{memory.error()};
-    auto driver = std::make_unique<LightDriver>(flags, *std::move(file), *std::move(memory),
-                                                *std::move(locks));
+    auto stored = state_for(flags, *file, *links, std::move(first));
+    if (!stored) return unexpected{stored.error()};
+    auto store = node::LightStore::open(flags.wallet, *std::move(file), *std::move(stored),
+                                        flags.node_folder);
+    if (!store) return unexpected{store.error()};
+    auto driver = std::make_unique<LightDriver>(flags, *std::move(store), *std::move(locks));
     if (auto added = driver->add_servers(*links); !added) return unexpected{added.error()};
     return driver;
 }
@@ -166,30 +164,17 @@ Result<std::unique_ptr<LightDriver>> LightDriver::open_fresh(const LightFlags& f
 
 Result<void> LightDriver::add_servers(const std::vector<light::Link>& links) {
     for (const light::Link& link : links) {
-        const std::size_t before = wallet_.memory().servers.size();
-        if (auto added = wallet_.add_server(link); !added) return added;
-        if (wallet_.memory().servers.size() > before) new_servers_.push_back(link.server);
+        const std::size_t before = wallet_.stored().servers.size();
+        if (auto added = wallet_.source().add_server(link); !added) return added;
+        if (wallet_.stored().servers.size() > before) new_servers_.push_back(link.server);
     }
     for (const std::string& server : new_servers_) explain_trust(server);
     return {};
 }
 
-// The keys come first, because the memory counts how many of them a server was asked for.
-Result<void> LightDriver::save() {
-    keys::Keyring keyring = keys_to_store(wallet_);
-    keys::Keyring stored = file_.keyring();
-    if (!stored.merge(keyring.keys(), keyring.gap_limit()) || stored.keys() != file_.keys) {
-        auto file = change_wallet(flags_.wallet, keyring);
-        if (!file) return unexpected{file.error()};
-        file_ = *std::move(file);
-    }
-    if (!wallet_.take_changed()) return {};
-    return write_light_file(flags_.wallet, wallet_.memory());
-}
-
 // A command ends before news could come, so it sends no request that only waits.
 void LightDriver::send_requests(Offers offers) {
-    for (const light::Outgoing& request : wallet_.requests(system::time_of_day())) {
+    for (const light::Outgoing& request : wallet_.source().requests(system::time_of_day())) {
         if (request.is_waiting || (offers == Offers::withhold && is_offer(request))) continue;
         client_.post(request.number, request.server + std::string{light::request_path},
                      request.body);
@@ -198,27 +183,27 @@ void LightDriver::send_requests(Offers offers) {
 
 void LightDriver::take_replies() {
     const auto patience =
-        has_level_server(wallet_) ? patience_with_further_server : patience_with_only_server;
+        has_synced_server(wallet_) ? patience_with_further_server : patience_with_only_server;
     for (const WebClient::Ended& ended : client_.wait(patience)) {
         if (ended.reply) {
-            wallet_.answered(ended.number, *ended.reply, system::time_of_day());
+            wallet_.source().answered(ended.number, *ended.reply, system::time_of_day());
         } else {
-            wallet_.failed(ended.number, ended.reply.error(), system::time_of_day());
+            wallet_.source().failed(ended.number, ended.reply.error(), system::time_of_day());
         }
     }
 }
 
-// The owner's deeds are saved before the first request. All that changes later, servers can tell
+// The owner's changes are saved before the first request. All that changes later, servers can tell
 // again, so saving it now and then is enough.
 Result<void> LightDriver::sync(Offers offers) {
     if (auto saved = save(); !saved) return saved;
     SyncProgress progress{wallet_};
     for (double saved_at = 0;;) {
         send_requests(offers);
-        if (wallet_.is_settled() || client_.is_idle()) {
+        if (wallet_.source().is_settled() || client_.is_idle()) {
             const bool waits = progress.seconds() < flags_.wait_seconds;
-            if (has_level_server(wallet_) || (!waits && !progress.is_worth_retrying())) break;
-            if (waits && client_.is_idle()) wallet_.wake();
+            if (has_synced_server(wallet_) || (!waits && !progress.is_worth_retrying())) break;
+            if (waits && client_.is_idle()) wallet_.source().wake();
         }
         take_replies();
         progress.update();
@@ -232,11 +217,11 @@ Result<void> LightDriver::sync(Offers offers) {
 /// A new URL that serves no wallets of this network is a mistake, and is not remembered.
 Result<void> LightDriver::forget_wrong_servers() {
     std::optional<Error> failure;
-    for (const light::Problem& problem : wallet_.problems(system::time_of_day())) {
+    for (const light::Problem& problem : wallet_.source().problems(system::time_of_day())) {
         if (problem.kind != light::ProblemKind::other_network ||
             std::ranges::count(new_servers_, problem.server) == 0)
             continue;
-        wallet_.remove_server(problem.server);
+        wallet_.source().remove_server(problem.server);
         failure = input_error(problem.text, "the wallet does not remember it");
     }
     if (!failure) return {};
@@ -248,6 +233,8 @@ Result<void> LightDriver::refresh(Offers offers) {
     if (auto synced = sync(offers); !synced) return synced;
     if (auto right = forget_wrong_servers(); !right) return right;
     const bool can_ask = ::isatty(STDIN_FILENO) == 1 && errors_go_to_terminal();
+    if (wallet_.keyring().has_old_gap_limit() && has_secret() && !flags_.password_file.empty())
+        return unlock(offers);
     if (!wallet_.keyring().lacks_keys() || !has_secret() ||
         (flags_.password_file.empty() && !can_ask))
         return {};
@@ -257,23 +244,24 @@ Result<void> LightDriver::refresh(Offers offers) {
 
 Result<void> LightDriver::unlock(Offers offers) {
     if (wallet_.keyring().is_unlocked()) return {};
-    const auto secret = secret_of(file_, flags_.password_file);
+    const auto secret = secret_of(store_->file(), flags_.password_file);
     if (!secret) return unexpected{secret.error()};
     if (const auto unlocked = wallet_.unlock(secret->seed()); !unlocked) {
         return unexpected{
             input_error(std::string{keys::to_text(unlocked.error())},
                         "restore the wallet from its seed phrase with 'bezant wallet restore'")};
     }
-    wallet_.wake();
+    wallet_.source().wake();
     return sync(offers);
 }
 
 void LightDriver::warn() {
     std::fflush(stdout);
-    for (const light::Problem& problem : wallet_.problems(system::time_of_day())) {
+    for (const light::Problem& problem : wallet_.source().problems(system::time_of_day())) {
         std::string text = problem.text;
         if (problem.kind == light::ProblemKind::no_server) text += " with --server";
-        if (problem.kind == light::ProblemKind::lacks_keys) {
+        if (problem.kind == light::ProblemKind::lacks_keys ||
+            problem.kind == light::ProblemKind::old_gap_limit) {
             text += has_secret() ? " (--password-file)"
                                  : "; a watch-only wallet must be exported again with more --keys";
         }
@@ -282,16 +270,17 @@ void LightDriver::warn() {
 }
 
 Result<void> LightDriver::check_up_to_date(std::string_view consequence) {
-    if (wallet_.state(system::time_of_day()) == WalletState::up_to_date) return {};
-    const Error failure = environment_error(
-        fmt::format("the wallet is not up to date, {}", consequence),
-        fmt::format("it knows the payments up to block {}", wallet_.progress().scanned.value));
+    if (wallet_.source().state(system::time_of_day()) == WalletState::up_to_date) return {};
+    const Error failure =
+        environment_error(fmt::format("the wallet is not up to date, {}", consequence),
+                          fmt::format("it knows the payments up to block {}",
+                                      wallet_.source().progress().scanned.value));
     return unexpected{has_problem(wallet_, light::is_lie) ? as_kind(ErrorKind::check, failure)
                                                           : failure};
 }
 
-Result<void> LightDriver::check_level(std::string_view consequence) {
-    return has_level_server(wallet_) ? Result<void>{} : check_up_to_date(consequence);
+Result<void> LightDriver::check_synced(std::string_view consequence) {
+    return has_synced_server(wallet_) ? Result<void>{} : check_up_to_date(consequence);
 }
 
 }  // namespace bezant::cli

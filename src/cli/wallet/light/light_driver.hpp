@@ -7,8 +7,7 @@
 #include <vector>
 
 #include "cli/client/web_client.hpp"
-#include "core/keys/wallet_file.hpp"
-#include "core/light/light_wallet.hpp"
+#include "node/wallet/light_store.hpp"
 #include "system/file_lock.hpp"
 
 namespace bezant::cli {
@@ -19,35 +18,39 @@ struct LightFlags {
     std::vector<std::string> servers{};
     std::string password_file{};
     std::uint32_t wait_seconds = 0;  ///< for a server that is not ready
+    std::string node_folder{};       ///< which may have the wallet's database
 };
+
+/// Waits until no other command uses a wallet's light file, for at most ten minutes.
+[[nodiscard]] Result<system::FileLock> lock_light_file(const std::string& wallet);
 
 /// Runs a light wallet for one command: it has the wallet's files, which no other command uses
 /// meanwhile, and the connections to its servers.
 class LightDriver {
 public:
-    /// A wallet that pays must not be that of a running node.
-    enum class Use : std::uint8_t { look, pay };
-    /// Whether servers are offered the wallet's own payments that they lack.
+    /// A wallet whose records change must not be that of a running node.
+    enum class Use : std::uint8_t { look, change };
+    /// Whether servers are offered the waiting payments that they lack.
     enum class Offers : std::uint8_t { send, withhold };
 
     /// Reads the wallet, and adds the servers of the flags. A wallet without a light file starts
     /// with `first` or, without that, asks them for its network.
     [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open(
-        const LightFlags& flags, Use use, std::optional<light::Memory> first = {});
+        const LightFlags& flags, Use use, std::optional<light::StoredState> first = {});
     /// Does that, and then `refresh`.
     [[nodiscard]] static Result<std::unique_ptr<LightDriver>> open_fresh(
         const LightFlags& flags, Use use, Offers offers = Offers::send);
 
     /// `open` calls this.
-    LightDriver(LightFlags flags, keys::WalletFile file, light::Memory memory,
+    LightDriver(LightFlags flags, std::unique_ptr<node::LightStore> store,
                 std::vector<system::FileLock> locks);
 
     [[nodiscard]] light::LightWallet& wallet() { return wallet_; }
     [[nodiscard]] const std::string& path() const { return flags_.wallet; }
-    [[nodiscard]] bool has_secret() const { return file_.secret.has_value(); }
+    [[nodiscard]] bool has_secret() const { return store_->file().secret.has_value(); }
 
     /// Stores what has changed. When this succeeds, it is on the disk.
-    [[nodiscard]] Result<void> save();
+    [[nodiscard]] Result<void> save() { return store_->save(); }
     /// Saves, and exchanges requests until each server has told all or has failed. Fails only if
     /// the files do; the wallet's state says whether it is up to date.
     [[nodiscard]] Result<void> sync(Offers offers = Offers::send);
@@ -62,7 +65,7 @@ public:
     /// Returns an error unless the wallet is up to date. `consequence` says what that means.
     [[nodiscard]] Result<void> check_up_to_date(std::string_view consequence);
     /// Returns that error if no server has the wallet's chain and has told all its payments.
-    [[nodiscard]] Result<void> check_level(std::string_view consequence);
+    [[nodiscard]] Result<void> check_synced(std::string_view consequence);
 
 private:
     [[nodiscard]] Result<void> add_servers(const std::vector<light::Link>& links);
@@ -71,9 +74,9 @@ private:
     void take_replies();
 
     LightFlags flags_;
-    keys::WalletFile file_;
     std::vector<system::FileLock> locks_;
-    light::LightWallet wallet_;
+    std::unique_ptr<node::LightStore> store_;
+    light::LightWallet& wallet_;
     WebClient client_{light::reply_bytes_max};
     std::vector<std::string> new_servers_;
 };

@@ -12,7 +12,7 @@
 namespace bezant::cli {
 
 Result<std::unique_ptr<LightDriver>> open_to_pay(const LightFlags& flags) {
-    auto driver = LightDriver::open(flags, LightDriver::Use::pay);
+    auto driver = LightDriver::open(flags, LightDriver::Use::change);
     if (!driver) return driver;
     if (!(*driver)->has_secret()) return unexpected{watch_only_error(flags.wallet + " is")};
     if (auto done = (*driver)->refresh(); !done) return unexpected{done.error()};
@@ -20,14 +20,14 @@ Result<std::unique_ptr<LightDriver>> open_to_pay(const LightFlags& flags) {
 }
 
 FeeOrder fee_order_of(const FeeFlags& flags, const light::LightWallet& wallet) {
-    const std::uint64_t advised = wallet.fee_rate(system::time_of_day()).value_or(0);
+    const std::uint64_t advised = wallet.source().fee_rate(system::time_of_day()).value_or(0);
     return {.units_per_byte = flags.fee_rate ? *flags.fee_rate : advised,
             .fee_max = amount_from_text(flags.max_fee).value_or(keys::fee_max_default)};
 }
 
 Result<SendOrder> order_of(const PaymentFlags& flags, const Payee& payee,
                            const light::LightWallet& wallet) {
-    const Parameters& rules = wallet.memory().parameters;
+    const Parameters& rules = wallet.stored().parameters;
     if (auto fits = check_network(payee, rules.genesis_hash); !fits)
         return unexpected{fits.error()};
     const auto owner = owner_of_address(payee.address, rules.address_prefix);
@@ -37,16 +37,18 @@ Result<SendOrder> order_of(const PaymentFlags& flags, const Payee& payee,
         flags.fee_included ? keys::AmountMeaning::spent : keys::AmountMeaning::paid;
     return SendOrder{.outputs = {{amount.value_or(Amount{}), *owner}},
                      .fee = fee_order_of(flags.fee, wallet),
-                     .meaning = amount ? meaning : keys::AmountMeaning::all};
+                     .meaning = amount ? meaning : keys::AmountMeaning::all,
+                     .requested = payee.requested};
 }
 
 unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder& order) {
     using enum SendError;
     driver.warn();
     if (why != key_of_another) {
-        if (auto level = driver.check_level("so nothing was paid"); !level)
-            return unexpected{level.error()};
+        if (auto synced = driver.check_synced("so nothing was paid"); !synced)
+            return unexpected{synced.error()};
     }
+    const UserWallet wallet = driver.wallet().at(system::time_of_day());
     Error error = input_error(std::string{to_text(why)});
     if (why == change_not_held) {
         error.what =
@@ -61,13 +63,19 @@ unexpected<Error> refusal_of(LightDriver& driver, SendError why, const SendOrder
                                    order.fee.units_per_byte, to_text(order.fee.fee_max));
     }
     if (why == dust) {
-        error.advice = fmt::format("the payee must get at least {} BZT",
-                                   to_text(keys::dust_limit(order.fee.units_per_byte)));
+        error.advice =
+            fmt::format("the payee must get at least {} BZT", to_text(wallet.dust_limit()));
+    }
+    if (why == may_be_paid) {
+        error.advice = fmt::format(
+            "if you want a second one, first note what that one was for: bezant wallet comment {} "
+            "TEXT --wallet {}",
+            to_hex_reversed(wallet.may_have_paid(order)->id.view()), driver.path());
     }
     const std::array too_much{insufficient_funds, chain_too_long, change_not_held, too_many_coins};
     if (!order.outputs.empty() && std::ranges::count(too_much, why) > 0) {
-        error.advice = fmt::format("at most {} BZT can be paid now",
-                                   to_text(PaymentPlanner{driver.wallet().books()}.payable(order)));
+        error.advice =
+            fmt::format("at most {} BZT can be paid now", to_text(wallet.planner().payable(order)));
     }
     return unexpected{std::move(error)};
 }
@@ -85,9 +93,9 @@ Result<void> deliver(LightDriver& driver, const TransactionId& payment,
         return done;
     }
     driver.warn();
-    if (driver.wallet().is_delivered(payment)) return {};
+    if (driver.wallet().source().is_delivered(payment)) return {};
     const bool is_refused =
-        std::ranges::count(driver.wallet().problems(system::time_of_day()),
+        std::ranges::count(driver.wallet().source().problems(system::time_of_day()),
                            light::ProblemKind::refuses_payment, &light::Problem::kind) > 0;
     const Error failure = environment_error(
         "no server has said that it took the payment",

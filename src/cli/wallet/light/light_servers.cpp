@@ -8,6 +8,7 @@
 
 #include "cli/wallet/light/joining.hpp"
 #include "cli/wallet/light/light_driver.hpp"
+#include "cli/wallet/wallet_access.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "system/wall_clock.hpp"
 
@@ -18,29 +19,31 @@ namespace {
 struct ServersFlags {
     LightFlags light;
     std::vector<std::string> removed;
+    bool is_json = false;
 };
 
 Result<void> remove_servers(LightDriver& driver, const std::vector<std::string>& urls) {
     for (const std::string& url : urls) {
         const auto link = light::link_from_text(url);
-        if (!link || std::ranges::count(driver.wallet().memory().servers, link->server,
+        if (!link || std::ranges::count(driver.wallet().stored().servers, link->server,
                                         &light::KnownServer::url) == 0) {
             return unexpected{usage_error(fmt::format("{} has no server {}", driver.path(), url),
                                           "without --remove, the command lists its servers")};
         }
-        driver.wallet().remove_server(link->server);
+        driver.wallet().source().remove_server(link->server);
     }
     return {};
 }
 
 /// Returns the names of a server's problems or, without any, whether it has the wallet's chain.
-std::string condition_of(const std::string& server, const light::LightWallet& wallet) {
+std::vector<std::string_view> conditions_of(const std::string& server,
+                                            const light::LightWallet& wallet) {
     const Time now = system::time_of_day();
     std::vector<std::string_view> names;
-    for (const light::Problem& problem : wallet.problems(now))
+    for (const light::Problem& problem : wallet.source().problems(now))
         if (problem.server == server) names.push_back(to_text(problem.kind));
-    if (!names.empty()) return fmt::format("{}", fmt::join(names, " "));
-    return std::ranges::count(wallet.level_servers(now), server) > 0 ? "ok" : "behind";
+    if (!names.empty()) return names;
+    return {std::ranges::count(wallet.source().synced_servers(now), server) > 0 ? "ok" : "behind"};
 }
 
 Result<void> list_servers(const ServersFlags& flags) {
@@ -49,8 +52,15 @@ Result<void> list_servers(const ServersFlags& flags) {
     LightDriver& driver = **opened;
     if (auto removed = remove_servers(driver, flags.removed); !removed) return removed;
     if (auto refreshed = driver.refresh(); !refreshed) return refreshed;
-    for (const light::KnownServer& server : driver.wallet().memory().servers)
-        fmt::print("{}  {}\n", server.url, condition_of(server.url, driver.wallet()));
+    json::array list;
+    std::string text;
+    for (const light::KnownServer& server : driver.wallet().stored().servers) {
+        const auto conditions = conditions_of(server.url, driver.wallet());
+        list.push_back({{"url", server.url},
+                        {"conditions", json::array(conditions.begin(), conditions.end())}});
+        text += fmt::format("{}  {}\n", server.url, fmt::join(conditions, " "));
+    }
+    print_result(flags.is_json, list, text);
     driver.warn();
     return {};
 }
@@ -61,9 +71,8 @@ Command add_wallet_servers(CLI::App& wallet) {
     CLI::App* app =
         wallet.add_subcommand("servers", "List, add and remove the servers of a light wallet");
     const auto flags = std::make_shared<ServersFlags>();
-    app->add_option("--wallet", flags->light.wallet, "Wallet file (.bzw)")
-        ->option_text("FILE")
-        ->required();
+    add_wallet_file(*app, flags->light.wallet)->required();
+    add_json_flag(*app, flags->is_json);
     add_server_flag(*app, flags->light.servers, "Add this server; may be repeated");
     app->add_option("--remove", flags->removed, "Remove this server; may be repeated")
         ->check(allow_server())

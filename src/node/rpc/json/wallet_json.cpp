@@ -26,13 +26,13 @@ std::string_view category_name(PaymentKind kind) {
 }  // namespace
 
 json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books,
-                             const keys::Keyring& keyring, const PaymentNotes& notes) {
+                             const keys::Keyring& keyring, const WalletRecords& records) {
     const auto labelled = [&](const Output& output) {
         return json::object{
             {"address",
              bezant::address_of(output.owner, books.ledger().parameters().address_prefix)},
             {"amount", in_json(output.amount)},
-            {"label", notes.label_of(output.owner)}};
+            {"label", records.label_in(facts, output.owner)}};
     };
     const HistoryItem item = *books.item_of(&facts);
     const WalletPayment& payment = item.payment;
@@ -55,11 +55,29 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
     object["status"] = to_text(item.status);
     object["confirmations"] = item.confirmations;
     object["weighed_confirmations"] = item.weighed_confirmations;
+    object["undone"] = item.is_undone;
     if (item.block) object["blockheight"] = item.block->height.value;
     object["walletconflicts"] = conflicts_of(item);
-    object["comment"] = notes.comment;
-    object["to"] = notes.payee;
+    object["comment"] = records.label({LabelKind::payment, facts.id.bytes});
+    object["to"] = records.label({LabelKind::payee, facts.id.bytes});
     return object;
+}
+
+json::object request_in_json(const RequestReport& report, const light::Link& invitation,
+                             const Parameters& parameters) {
+    const light::Link link = light::link_to(report, invitation, parameters);
+    json::array ids;
+    for (const TransactionId& id : report.payments) ids.emplace_back(shown_hash(id));
+    return {{"address", link.address},
+            {"link", to_text(link)},
+            {"kind", to_text(link.kind)},
+            {"amount", link.amount ? in_json(*link.amount) : json::value()},
+            {"note", report.note},
+            {"time", report.request.time},
+            {"state", to_text(report.state)},
+            {"received", in_json(report.received)},
+            {"waiting", in_json(report.waiting)},
+            {"txids", std::move(ids)}};
 }
 
 json::object balances_in_json(const WalletBooks& books) {

@@ -35,6 +35,7 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> wallet_paying_methods();
 [[nodiscard]] std::vector<Method> wallet_paying_many_methods();
 [[nodiscard]] std::vector<Method> wallet_preparing_methods();
+[[nodiscard]] std::vector<Method> wallet_request_methods();
 [[nodiscard]] std::vector<Method> wallet_secret_methods();
 [[nodiscard]] std::vector<Method> testing_methods();
 [[nodiscard]] std::vector<Method> control_methods();
@@ -61,6 +62,7 @@ inline constexpr std::array method_files{chain_methods,
                                          wallet_history_methods,
                                          wallet_address_methods,
                                          wallet_label_methods,
+                                         wallet_request_methods,
                                          wallet_polling_methods,
                                          wallet_tidying_methods,
                                          wallet_paying_methods,

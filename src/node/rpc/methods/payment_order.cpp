@@ -43,6 +43,9 @@ ErrorCode code_of(SendError error) {
         case nothing_to_merge:
         case not_relayed:
         case cannot_exclude:
+        case lost_key:
+        case above_request:
+        case paid_by_rival:
         case may_be_paid:
         case database_locked:
             return ErrorCode::wallet_error;
@@ -76,10 +79,12 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
                        bool is_repeated) {
     const PaymentFacts* const payment = wallet.live().graph().find(receipt.payment);
     const PaymentStatus status = wallet.books().status_of(payment);
+    const bool is_stuck = status != PaymentStatus::confirmed &&
+                          wallet.state() == WalletState::up_to_date &&
+                          !call.node.participant().mempool().find(payment->id);
     if (const auto obstacle = wallet.obstacle_of(payment->id)) {
         call.afterwards.warn(advice_on(payment->id, *obstacle));
-    } else if (status != PaymentStatus::confirmed && wallet.state() == WalletState::up_to_date &&
-               !call.node.participant().mempool().find(payment->id)) {
+    } else if (is_stuck) {
         call.afterwards.warn(fmt::format(
             "the payment of this idempotency key is {}, and not in the node's mempool; to "
             "pay again with the key, give it up with abandontransaction",
@@ -95,7 +100,8 @@ Answer receipt_in_json(const Call& call, const node::NodeWallet& wallet, const R
     return json::object{{"txid", id},
                         {"amount", in_json(receipt.paid)},
                         {"fee", in_json(receipt.fee)},
-                        {"repeated", is_repeated}};
+                        {"repeated", is_repeated},
+                        {"stuck", is_stuck}};
 }
 
 }  // namespace
@@ -176,6 +182,8 @@ Result<SendOrder, RpcError> order_of(const Call& call, std::vector<Output> outpu
                     .idempotency_key = text_named(arguments, "idempotency_key"),
                     .label = text_named(arguments, "comment"),
                     .payee = text_named(arguments, "comment_to")};
+    if (const auto requested = arguments.find("requested"))
+        order.requested = arguments.amount(*requested);
     if (arguments.find("idempotency_key") && order.idempotency_key.empty())
         return fail(ErrorCode::invalid_parameter,
                     "parameter 'idempotency_key': got an empty string");
@@ -262,11 +270,11 @@ RpcError payment_error(const Call& call, const node::PaymentError& error, const 
     if (const auto* why = std::get_if<SendError>(&error);
         why != nullptr && asks_for_too_much(*why)) {
         refusal.message += fmt::format("; at most {} BZT can be paid now",
-                                       to_text(call.node.wallet()->payable(order)));
+                                       to_text(call.node.wallet()->now().planner().payable(order)));
     }
     if (const auto* why = std::get_if<SendError>(&error);
         why != nullptr && *why == SendError::may_be_paid) {
-        if (const PaymentFacts* const paid = call.node.wallet()->may_have_paid(order)) {
+        if (const PaymentFacts* const paid = call.node.wallet()->now().may_have_paid(order)) {
             refusal.message += fmt::format(
                 "; if you want a second one, first note what that one was for: 'bezant rpc "
                 "setcomment {} TEXT'",

@@ -18,6 +18,11 @@ inline constexpr Parameter fee_rate_parameter{
     "null"};
 inline constexpr Parameter max_fee_parameter{"max_fee", ParameterType::amount,
                                              "highest fee allowed, in BZT", "0.1"};
+inline constexpr Parameter requested_parameter{
+    "requested", ParameterType::amount,
+    "what a [request for one payment](wallet.md#ask-for-money) asks for, in BZT: all earlier "
+    "payments to the address count for it",
+    "null"};
 inline constexpr Parameter passphrase_parameter{
     "passphrase", ParameterType::secret,
     "the wallet's password, which unlocks a locked wallet for this payment only", "null"};

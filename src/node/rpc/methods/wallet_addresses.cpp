@@ -22,11 +22,11 @@ using boost::asio::awaitable;
 constexpr std::string_view address_kind = "bech32m";
 
 /// Hands out an address, with the first argument as its label.
-Answer new_address(const Call& call, node::NodeWallet& wallet) {
-    const auto owner = wallet.issue_address();
+Answer new_address(const Call& call, node::NodeWallet& wallet, UserWallet::AddressUse use) {
+    const auto owner = wallet.issue_address(use);
     if (!owner) return fail(ErrorCode::wallet_keypool_ran_out, to_text(owner.error()));
     const Answer kept =
-        keep_label(wallet, {node::LabelKind::address, owner->bytes}, call.arguments.text(0));
+        keep_label(wallet, {LabelKind::address, owner->bytes}, call.arguments.text(0));
     return kept ? json::value(shown_address(call, *owner)) : kept;
 }
 
@@ -39,8 +39,7 @@ awaitable<Answer> get_label_address(const Call& call) {
     if (const auto known = (*wallet)->address_with(call.arguments.text(0)))
         co_return json::value(shown_address(call, *known));
     if (!(*wallet)->knows_its_addresses()) co_return unexpected{not_up_to_date(**wallet)};
-    (*wallet)->skip_forgotten_addresses();
-    co_return new_address(call, **wallet);
+    co_return new_address(call, **wallet, UserWallet::AddressUse::one_payer);
 }
 
 awaitable<Answer> get_new_address(const Call& call) {
@@ -56,7 +55,7 @@ awaitable<Answer> get_new_address(const Call& call) {
     if (!(*wallet)->knows_its_addresses())
         warn_of_doubt(call, **wallet,
                       "a restored wallet may hand out an address that was paid before");
-    co_return new_address(call, **wallet);
+    co_return new_address(call, **wallet, UserWallet::AddressUse::any);
 }
 
 Answer set_label(const Call& call) {
@@ -64,7 +63,7 @@ Answer set_label(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto owner = owner_named(call.node, call.arguments.text(0));
     if (!owner) return unexpected{owner.error()};
-    return keep_label(**wallet, {node::LabelKind::address, owner->bytes}, call.arguments.text(1));
+    return keep_label(**wallet, {LabelKind::address, owner->bytes}, call.arguments.text(1));
 }
 
 Answer get_addresses_by_label(const Call& call) {
@@ -72,8 +71,8 @@ Answer get_addresses_by_label(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const std::string wanted = call.arguments.text(0);
     json::object addresses;
-    for (const auto& [subject, label] : (*wallet)->live().content().labels) {
-        if (subject.first != node::LabelKind::address || label != wanted) continue;
+    for (const auto& [subject, label] : (*wallet)->records().labels) {
+        if (subject.first != LabelKind::address || label != wanted) continue;
         const PublicKeyHash owner{subject.second};
         addresses[shown_address(call, owner)] =
             json::object{{"purpose", (*wallet)->keyring().path_of(owner) ? "receive" : "send"}};

@@ -45,7 +45,7 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
     if (item.payment.kind == PaymentKind::coinbase) object["generated"] = true;
     object["walletconflicts"] = conflicts_of(item);
     for (const auto& [name, kind] :
-         {std::pair{"comment", node::LabelKind::payment}, {"to", node::LabelKind::payee}})
+         {std::pair{"comment", LabelKind::payment}, {"to", LabelKind::payee}})
         if (const std::string label = wallet.label({kind, item.payment.id.bytes}); !label.empty())
             object[name] = label;
     return object;

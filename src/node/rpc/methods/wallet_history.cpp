@@ -19,11 +19,7 @@ namespace {
 constexpr std::uint32_t listed_max = 10'000;
 
 json::object noted_payment(const node::NodeWallet& wallet, const PaymentFacts& facts) {
-    return payment_in_json(
-        facts, wallet.books(), wallet.keyring(),
-        {.label_of = [&](const PublicKeyHash& owner) { return label_of(wallet, owner); },
-         .comment = wallet.label({node::LabelKind::payment, facts.id.bytes}),
-         .payee = wallet.label({node::LabelKind::payee, facts.id.bytes})});
+    return payment_in_json(facts, wallet.books(), wallet.keyring(), wallet.records());
 }
 
 /// Returns the payment whose id is this argument, if it concerns the wallet.
@@ -108,8 +104,7 @@ Answer set_comment(const Call& call) {
     if (!wallet) return unexpected{wallet.error()};
     const auto payment = payment_named(call, **wallet, 0);
     if (!payment) return unexpected{payment.error()};
-    return keep_label(**wallet, {node::LabelKind::payment, (*payment)->id.bytes},
-                      call.arguments.text(1));
+    return keep_label(**wallet, {LabelKind::payment, (*payment)->id.bytes}, call.arguments.text(1));
 }
 
 constexpr ErrorCase no_such_payment{ErrorCode::invalid_address_or_key,
@@ -123,7 +118,8 @@ constexpr std::string_view own_list =
     "that are paid, without change), each with `address`, `amount` and `label`, "
     "[`status`](wallet.md#what-can-happen-to-a-payment) (`confirmed`, `waiting`, `lost` or "
     "`abandoned`), `confirmations`, [`weighed_confirmations`](wallet.md#cheap-confirmations), "
-    "`blockheight`, `walletconflicts` (ids of its rivals), "
+    "`undone` (it waits again, and no mempool holds it), `blockheight`, `walletconflicts` (ids of "
+    "its rivals), "
     "`comment`, `to`. Waiting payments come first; a lost or abandoned one stands at the height at "
     "which it was first seen. If `label` is given, the list is that of bitcoind: the newest "
     "payment last, and for each an entry as in `details` of gettransaction for every output, "

@@ -59,14 +59,14 @@ void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string
         call.afterwards.warn(fmt::format("{}, because {}", risk, *doubt));
 }
 
-Answer keep_label(node::NodeWallet& wallet, const node::LabelSubject& subject, std::string text) {
+Answer keep_label(node::NodeWallet& wallet, const LabelSubject& subject, std::string text) {
     const auto kept = wallet.set_label(subject, std::move(text));
     if (kept) return json::value(nullptr);
     return fail(ErrorCode::wallet_error, to_text(kept.error()));
 }
 
 std::string label_of(const node::NodeWallet& wallet, const PublicKeyHash& owner) {
-    return wallet.label({node::LabelKind::address, owner.bytes});
+    return wallet.label({LabelKind::address, owner.bytes});
 }
 
 std::optional<RpcError> refuse_account(const Call& call) {

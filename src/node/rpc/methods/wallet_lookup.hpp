@@ -25,7 +25,7 @@ namespace bezant::rpc {
 /// Names a risk in the call's warning, unless the wallet is up to date.
 void warn_of_doubt(const Call& call, const node::NodeWallet& wallet, std::string_view risk);
 /// Stores a label, and answers with null.
-[[nodiscard]] Answer keep_label(node::NodeWallet& wallet, const node::LabelSubject& subject,
+[[nodiscard]] Answer keep_label(node::NodeWallet& wallet, const LabelSubject& subject,
                                 std::string text);
 
 /// The owner's address on the node's network.

@@ -22,7 +22,7 @@ boost::asio::awaitable<Answer> abandon_transaction(const Call& call) {
     const auto wallet = co_await awaited_wallet(call);
     if (!wallet) co_return unexpected{wallet.error()};
     if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
-    const auto given_up = (*wallet)->give_up(call.arguments.hash<TransactionId>(0));
+    const auto given_up = (*wallet)->abandon(call.arguments.hash<TransactionId>(0));
     if (!given_up) {
         co_return fail(given_up.error().kind == ErrorKind::environment
                            ? ErrorCode::wallet_error
@@ -45,6 +45,7 @@ std::vector<Parameter> sending_parameters() {
          {"comment_to", text, "a name of the payee, to keep with the payment", "null"}});
     std::ranges::move(wish_parameters(), std::back_inserter(parameters));
     parameters.push_back(without_effect("avoid_reuse", boolean, "false"));
+    parameters.push_back(requested_parameter);
     return parameters;
 }
 
@@ -78,7 +79,8 @@ std::vector<Method> wallet_paying_methods() {
          sending_parameters(),
          "The id of the payment, or, if `verbose` is true, an object: `txid`, `amount` (paid, in "
          "BZT), `fee` (BZT), `repeated` (whether an earlier call with this idempotency key has "
-         "made it). The node submits the payment again for two weeks, until it is "
+         "made it), `stuck` (whether it is neither confirmed nor in the mempool). The node submits "
+         "the payment again for two weeks, until it is "
          "confirmed or abandoned. If the call returns an error, nothing is paid.",
          sending_errors(),
          "tbzt1example 1.5",

@@ -14,7 +14,7 @@ boost::asio::awaitable<Answer> quote_payment(const Call& call) {
     if (!wallet) co_return unexpected{wallet.error()};
     const auto order = order_of(call);
     if (!order) co_return unexpected{order.error()};
-    const auto choice = (*wallet)->quote(*order);
+    const auto choice = (*wallet)->now().quote(*order);
     if (!choice) co_return unexpected{payment_error(call, choice.error(), *order)};
     co_return json::object{{"amount", in_json(choice->paid)}, {"fee", in_json(choice->fee)}};
 }
@@ -43,19 +43,20 @@ boost::asio::awaitable<Answer> prepare_payment(const Call& call) {
 }  // namespace
 
 std::vector<Method> wallet_preparing_methods() {
+    std::vector<Parameter> parameters = payment_parameters();
+    parameters.push_back(requested_parameter);
     constexpr std::string_view group = "Wallet";
     return {
         {"preparepayment", group,
          "Makes an unsigned payment, which another machine can sign (`bezant wallet sign`). The "
          "wallet may be locked, or have no secrets",
-         payment_parameters(),
+         parameters,
          "An object: `amount` (paid, in BZT), `fee` (BZT), `payment` in hexadecimal digits "
          "([format](formats.md#unsigned-payment)). Its coins are not reserved: another payment may "
          "spend them until sendrawtransaction has accepted the signed payment.",
          payment_errors(), "tbzt1example 1.5", prepare_payment},
         {"quotepayment", group,
-         "Returns the amount and the fee that sendtoaddress would pay, without paying",
-         payment_parameters(),
+         "Returns the amount and the fee that sendtoaddress would pay, without paying", parameters,
          "An object: `amount` (paid, in BZT), `fee` (BZT). sendtoaddress pays the same, unless a "
          "block or another payment comes in between.",
          payment_errors(), "tbzt1example all", quote_payment},

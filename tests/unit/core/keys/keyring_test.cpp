@@ -54,7 +54,7 @@ TEST(Keyring, LockingWipesTheSecret) {
 TEST(Keyring, KnowsItsKeysWhileLockedButNoMore) {
     Keyring keyring = keyring_of(1);
     keyring.lock();
-    const std::uint32_t known = gap_limit_default + reserve_keys;
+    const std::uint32_t known = gap_limit_of_bip44 + reserve_keys;
     EXPECT_EQ(keyring.key_count(), 2 * known);
     for (std::uint32_t i = 0; i < known; ++i) {
         EXPECT_EQ(keyring.next_unused(KeyBranch::receiving), receiving(i));
@@ -78,8 +78,8 @@ TEST(Keyring, UsedKeysMoveTheWindowOnlyForward) {
     EXPECT_TRUE(keyring.mark_used(owner_at(keyring, receiving(2))));
     EXPECT_EQ(keyring.next_unused(KeyBranch::receiving), receiving(6));
     EXPECT_EQ(keyring.next_unused(KeyBranch::change), change(0));
-    EXPECT_EQ(keyring.keys()[0].keys.size(), 6U + gap_limit_default + reserve_keys);
-    EXPECT_EQ(keyring.keys()[1].keys.size(), gap_limit_default + reserve_keys);
+    EXPECT_EQ(keyring.keys()[0].keys.size(), 6U + gap_limit_of_bip44 + reserve_keys);
+    EXPECT_EQ(keyring.keys()[1].keys.size(), gap_limit_of_bip44 + reserve_keys);
     EXPECT_FALSE(keyring.lacks_keys());
 }
 
@@ -129,7 +129,7 @@ TEST(Keyring, DetectsAnInsertedKeyWhenItIsUnlocked) {
     for (const std::size_t branch : {0U, 1U}) {
         AccountKeys keys = keyring.keys();
         keys[branch].keys.back() = keyring_of(2).public_key(receiving(0));
-        Keyring altered{test_account, gap_limit_default, keys};
+        Keyring altered{test_account, gap_limit_of_bip44, keys};
         EXPECT_EQ(error_of(altered.unlock(secret_of(1).seed())), KeyringError::other_seed);
     }
 }

@@ -49,7 +49,7 @@ TEST(Signing, EachInputIsSignedByItsOwnKey) {
 // A machine with a watch-only wallet prepares the payment, and an offline machine signs it.
 TEST(Signing, WorksBetweenAWatchingAndAnOfflineMachine) {
     Keyring offline = keyring_of(1);
-    const Keyring watching{test_account, gap_limit_default, offline.keys()};
+    const Keyring watching{test_account, gap_limit_of_bip44, offline.keys()};
     const std::string text = to_hex_text(payment_of(watching));
     const auto carried = unsigned_payment_from_text(text).value();
     EXPECT_EQ(error_of(sign(carried, watching, genesis)), SigningError::locked);

@@ -40,7 +40,7 @@ protected:
         keys[0].used = 1;
         keys[0].issued = 2;
         keys[1].keys.resize(1);
-        const Keyring keyring{test_account, gap_limit_default, keys};
+        const Keyring keyring{test_account, gap_limit_of_bip44, keys};
         return make_wallet_file(genesis, keyring, secret, password, cheap_lock()).value();
     }
 

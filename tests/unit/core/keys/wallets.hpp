@@ -18,7 +18,7 @@ inline WalletSecret secret_of(Byte who) {
 }
 
 /// Returns an unlocked keyring that differs for each `who`.
-inline Keyring keyring_of(Byte who, std::uint32_t gap_limit = gap_limit_default) {
+inline Keyring keyring_of(Byte who, std::uint32_t gap_limit = gap_limit_of_bip44) {
     Keyring keyring{test_account, gap_limit};
     (void)keyring.unlock(secret_of(who).seed());
     return keyring;

@@ -19,10 +19,10 @@ TEST(Following, AFreshWalletStartsAtTheInvitation) {
     EXPECT_EQ(headers, 100U);
     EXPECT_EQ(world.request_count, 4U);  // status, headers, payments, and the one that waits
 
-    world.node().pay(world.wallet->address_for("tea").value(), bezants(3));
+    world.node().pay(world.wallet->request({.note = "tea"}, world.now).value().owner, bezants(3));
     world.run_for(seconds(2));
     EXPECT_EQ(world.balance(), (WalletBalance{{}, {}, {}, bezants(3)}));
-    EXPECT_EQ(world.wallet->note_of(*world.wallet->books().waiting().at(0)), "tea");
+    EXPECT_EQ(world.wallet->at(world.now).requests().at(0).waiting, bezants(3));
     world.node().mine();
     world.run_for(seconds(2));
     EXPECT_EQ(world.balance(), only_spendable(bezants(3)));
@@ -46,7 +46,8 @@ TEST(Following, ARestoredWalletFindsGenesisCoinsRewardsAndKeysBeyondTheGapLimit)
     world.watch = [&] {
         states.insert(world.state());
         if (world.state() == WalletState::up_to_date) world.expect_recount();
-        EXPECT_LE(world.wallet->progress().scanned, world.wallet->progress().target);
+        EXPECT_LE(world.wallet->source().progress().scanned,
+                  world.wallet->source().progress().target);
     };
     world.settle();
     EXPECT_EQ(world.balance(), (WalletBalance{bezants(15), bezants(10), {}, bezants(2)}));
@@ -80,7 +81,7 @@ TEST(Following, MoreKeysThanARequestNamesAreAllAskedFor) {
         world.node().pay(keys::owner_at(keyring, path), bezants(1));
     world.node().mine();
     const Network network{world.node().parameters, world.node().chain[0]->checkpoint};
-    Memory memory = new_memory(network, keyring, KeyAge::used);
+    StoredState memory = new_state(network, keyring, KeyAge::used);
     world.wallet = std::make_unique<LightWallet>(std::move(memory), std::move(keyring));
     world.use(ada);
     world.settle();
@@ -132,11 +133,11 @@ TEST(Following, AForkThatTakesOverKnowsTheOldBlocksThatWereProvedMeanwhile) {
     world.use(eve);
     world.run_for(seconds(5));
     ASSERT_EQ(world.confirmed().size(), 2U);
-    world.wallet->remove_server(ada);
+    world.wallet->source().remove_server(ada);
     // It would prove the payment once more, so only the wallet's own knowledge is left.
     slow.ignores = [](const Question& asked) { return std::holds_alternative<GetPayments>(asked); };
     world.run_for(seconds(5));
-    ASSERT_EQ(world.wallet->memory().chain.tip().name(), slow.node.tip().name());
+    ASSERT_EQ(world.wallet->stored().chain.tip().name(), slow.node.tip().name());
     EXPECT_EQ(world.balance().spendable, bezants(1));
 }
 
@@ -185,7 +186,7 @@ TEST(Following, ANewBlockChangesNeitherStateNorSumAndStopsNoPayment) {
                 EXPECT_EQ(world.state(), WalletState::up_to_date);
                 EXPECT_EQ(world.problems(), Names{});
                 EXPECT_EQ(sum(), before);
-                EXPECT_TRUE(world.wallet->quote(order_of(bezants(20)), world.now));
+                EXPECT_TRUE(world.wallet->at(world.now).quote(order_of(bezants(20))));
             };
             world.node().mine();
             world.run_for(milliseconds(world.random.between(0, 200)));
@@ -216,7 +217,7 @@ TEST(Following, AfterASleepItIsNotUpToDateUntilItHasAskedAgain) {
         world.node().pay(mine_at(0), bezants(1));
         world.node().mine_to(10);
         world.now = world.now + seconds(3'600);
-        if (steps % 2 == 1) world.wallet->wake();
+        if (steps % 2 == 1) world.wallet->source().wake();
         world.watch = [&] {
             if (world.state() == WalletState::up_to_date) world.expect_recount();
         };
@@ -271,10 +272,10 @@ TEST(Following, WithoutAServerOrNewBlocksItSaysSo) {
     world.settle();
     EXPECT_EQ(world.state(), WalletState::unsure);
     EXPECT_EQ(world.problems(), Names{"old_tip"});
-    world.wallet->remove_server(ada);
+    world.wallet->source().remove_server(ada);
     EXPECT_EQ(world.state(), WalletState::unsure);
     EXPECT_EQ(world.problems(), Names{"no_server"});
-    EXPECT_FALSE(world.wallet->add_server({.server = "Ada/"}));
+    EXPECT_FALSE(world.wallet->source().add_server({.server = "Ada/"}));
 }
 
 TEST(Following, ItsInvitationIsOneThatAServerConfirms) {
@@ -282,7 +283,7 @@ TEST(Following, ItsInvitationIsOneThatAServerConfirms) {
     world.node().mine_to(2'050);
     world.join(KeyAge::used);
     world.settle();
-    EXPECT_EQ(world.wallet->invitation(ada), world.node().invitation(ada, 1'000));
+    EXPECT_EQ(world.wallet->source().invitation(ada), world.node().invitation(ada, 1'000));
 }
 
 }  // namespace

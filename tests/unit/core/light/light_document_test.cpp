@@ -166,19 +166,22 @@ TEST_F(LightDocument, Links) {
     link.amount = Amount{250'000'000};
     link.note = "tea & cake";
     lines += to_text(link) + "\n";
+    link.kind = Link::Kind::standing;
+    lines += to_text(link) + "\n";
     EXPECT_EQ(example("links"), lines) << "\n```example links\n" << lines << "```";
 }
 
 TEST_F(LightDocument, File) {
-    Memory memory{ledger.parameters, bob, Uint256{2}, Height{0}, HeaderChain{ledger.parameters}};
+    StoredState memory{ledger.parameters, bob, Uint256{2}, Height{0},
+                       HeaderChain{ledger.parameters}};
     ASSERT_TRUE(memory.chain.add(header, from_unix_seconds(header.time), ledger.parameters));
     PaymentFacts facts = facts_of(ledger.payment, {}, Height{1}, from_unix_seconds(header.time));
     facts.sightings.insert({Height{1}, 1, checkpoint.hash, header.time});
     memory.servers = {{"http://ada:7434", {21, 20}, Height{1}, {facts.id}}};
     memory.payments[facts.id] = facts;
-    memory.address_notes[bob] = "tea";
+    memory.records.labels[{LabelKind::address, bob.bytes}] = "tea";
 
-    out.raw(memory_magic, "magic");
+    out.raw(light_file_magic, "magic");
     out.u32(1, "format version");
     out.parameters(ledger.parameters);
     out.raw(bob.view(), "first owner");
@@ -215,19 +218,26 @@ TEST_F(LightDocument, File) {
     out.raw(sha256(out.bytes()).view(), "checksum");
     EXPECT_EQ(example("light_wallet_file"), out.lines());
     expect_fields_in_tables(out.lines());
-    EXPECT_EQ(encoded(memory_from_bytes(out.bytes()).value()), encoded(memory));
+    EXPECT_EQ(encoded(stored_state_from_bytes(out.bytes()).value()), encoded(memory));
 
     Bytes second{out.bytes().begin(), out.bytes().end() - Hash256::size_bytes};
-    second[memory_magic.size()] = 2;
+    second[light_file_magic.size()] = 2;
     Encoder more{second};
     constexpr std::uint64_t two_hashes = 0x4000'0000'0000'0000;
     more.fields(two_hashes, two_hashes);
     more.size(1);
     more.u64(two_hashes);
+    memory.records.requests[bob] = {Amount{7}, true, header.time, Height{1}};
+    more.size(1);
+    more.fields(bob, std::uint64_t{7});
+    more.u8(1);
+    more.fields(header.time, std::uint32_t{1});
+    more.u8(0);
     more.raw(sha256(second).view());
     EXPECT_EQ(encoded(memory), second);
+    EXPECT_EQ(stored_state_from_bytes(second).value().records, memory.records);
     for (std::size_t size = 0; size < second.size(); ++size)
-        EXPECT_FALSE(memory_from_bytes(ByteView{second}.first(size)));
+        EXPECT_FALSE(stored_state_from_bytes(ByteView{second}.first(size)));
 }
 
 }  // namespace

@@ -90,20 +90,21 @@ public:
         const Reply reply = node().answer(request_from_bytes(network_request(link)).value());
         keys::Keyring keyring{keys::test_account, small_gap};
         ASSERT_TRUE(keyring.unlock(test_seed()));
-        Memory memory = new_memory(network_in_reply(link, encoded(reply)).value(), keyring, age);
+        StoredState memory =
+            new_state(network_in_reply(link, encoded(reply)).value(), keyring, age);
         flights_.clear();
         wallet = std::make_unique<LightWallet>(std::move(memory), std::move(keyring));
         use(url);
     }
     void use(const std::string& url) {
-        ASSERT_TRUE(wallet->add_server({.server = url}));
+        ASSERT_TRUE(wallet->source().add_server({.server = url}));
         turn();
     }
 
     /// Ends the wallet without warning, and starts it from what was stored.
     void restart(bool unlocks = true) {
         flights_.clear();
-        auto memory = memory_from_bytes(stored_);
+        auto memory = stored_state_from_bytes(stored_);
         ASSERT_TRUE(memory) << to_text(memory.error());
         ASSERT_EQ(encoded(*memory), stored_);
         wallet = std::make_unique<LightWallet>(
@@ -116,14 +117,14 @@ public:
 
     /// Does what a driver does after each change.
     void turn() {
-        const std::vector<Outgoing> requests = wallet->requests(now);
-        if (wallet->take_changed()) {
-            stored_ = encoded(wallet->memory());
+        const std::vector<Outgoing> requests = wallet->source().requests(now);
+        if (wallet->source().take_changed()) {
+            stored_ = encoded(wallet->stored());
             stored_keys_ = wallet->keyring().keys();
         }
         for (const Outgoing& each : requests) send(each);
-        if (wallet->state(now) == WalletState::unsure) {
-            EXPECT_FALSE(wallet->problems(now).empty());
+        if (wallet->source().state(now) == WalletState::unsure) {
+            EXPECT_FALSE(wallet->source().problems(now).empty());
         }
         if (watch) watch();
     }
@@ -131,7 +132,7 @@ public:
     /// Moves one request or reply, or else waits for the next event, but not beyond `end`.
     void step(Time end = Time{INT64_MAX}) {
         std::vector<std::list<Flight>::iterator> ready;
-        Time wake = std::min(end, wallet->next_request_at().value_or(end));
+        Time wake = std::min(end, wallet->source().next_request_at().value_or(end));
         for (auto each = flights_.begin(); each != flights_.end(); ++each) {
             const Time due = due_of(*each);
             if (due <= now) ready.push_back(each);
@@ -151,11 +152,11 @@ public:
     /// Runs as a command in a terminal does.
     void settle() {
         const Time end = now + seconds(300);
-        for (turn(); !wallet->is_settled() && now < end;) step(end);
-        EXPECT_TRUE(wallet->is_settled());
+        for (turn(); !wallet->source().is_settled() && now < end;) step(end);
+        EXPECT_TRUE(wallet->source().is_settled());
     }
 
-    [[nodiscard]] WalletState state() const { return wallet->state(now); }
+    [[nodiscard]] WalletState state() const { return wallet->source().state(now); }
     [[nodiscard]] WalletBalance balance() const { return wallet->books().balance(); }
     [[nodiscard]] PaymentStatus status_of(const TransactionId& id) const {
         return wallet->books().item_of(wallet->books().graph().find(id)).value().status;
@@ -163,7 +164,7 @@ public:
     /// Returns each problem as its kind and its server.
     [[nodiscard]] std::set<std::string> problems() const {
         std::set<std::string> all;
-        for (const Problem& each : wallet->problems(now)) {
+        for (const Problem& each : wallet->source().problems(now)) {
             EXPECT_TRUE(each.text.starts_with(each.server));
             all.insert(std::string{to_text(each.kind)} + (each.server.empty() ? "" : " ") +
                        each.server);
@@ -204,7 +205,7 @@ public:
     /// Expects that history, coins and balance are those of a node's chain and mempool.
     void expect_recount(const std::string& url = ada) {
         const PlainNode& truth = node(url);
-        EXPECT_EQ(wallet->memory().chain.tip().name(), truth.tip().name());
+        EXPECT_EQ(wallet->stored().chain.tip().name(), truth.tip().name());
         EXPECT_EQ(confirmed(), recount(truth, truth.chain.size()));
         const PlainNode::Owners all = owners();
         std::map<OutPoint, std::uint32_t> expected;
@@ -218,7 +219,8 @@ public:
         if (!std::ranges::all_of(wallet->books().waiting(), [&](const PaymentFacts* each) {
                 return std::ranges::count(truth.mempool, each->transaction) > 0;
             })) {
-            EXPECT_TRUE(problems().contains("refuses_payment " + url));
+            EXPECT_TRUE(problems().contains("refuses_payment " + url) ||
+                        problems().contains("undone"));
             return;
         }
         expect_balance(truth, all);
@@ -256,7 +258,7 @@ private:
         Request request = request_from_bytes(outgoing.body).value();
         if (const auto* offer = std::get_if<Submit>(&request.question)) {
             EXPECT_TRUE(
-                memory_from_bytes(stored_)->payments.contains(transaction_id(offer->payment)))
+                stored_state_from_bytes(stored_)->payments.contains(transaction_id(offer->payment)))
                 << "a payment leaves before it is stored";
         }
         // A driver may cancel the request that this one replaces, or let it run.
@@ -281,9 +283,9 @@ private:
             !flight->reply &&
             (host.is_down || (host.ignores && host.ignores(flight->request.question)));
         if (is_unheard || random.chance(lost_in_hundred, 100)) {
-            wallet->failed(flight->outgoing.number, "no reply", now);
+            wallet->source().failed(flight->outgoing.number, "no reply", now);
         } else if (flight->reply) {
-            wallet->answered(flight->outgoing.number, *flight->reply, now);
+            wallet->source().answered(flight->outgoing.number, *flight->reply, now);
         } else {
             Reply reply = host.node.answer(flight->request);
             if (host.lie) host.lie(flight->request.question, reply);

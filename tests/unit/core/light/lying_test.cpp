@@ -69,10 +69,11 @@ struct Lying : testing::Test {
         world.run_for(seconds(60));
         EXPECT_LT(world.request_count, 100U);
         world.expect_recount();
+        const std::size_t undone = world.node().mempool.size();
         ASSERT_TRUE(world.wallet->pay(order_of(bezants(1)), world.now));
         world.settle();
         world.run_for(seconds(1));
-        EXPECT_EQ(world.node().mempool.size(), 1U);
+        EXPECT_EQ(world.node().mempool.size(), undone + 1);
     }
     void expect_of_eve(const std::string& kind) { expect_fault(kind + " " + eve); }
 
@@ -118,10 +119,10 @@ struct LyingOfOldBlocks : Lying {
         Lying::SetUp();
         world.join(KeyAge::used);
         world.settle();
-        world.wallet->remove_server(ada);
+        world.wallet->source().remove_server(ada);
         world.use(eve);
         world.restart();
-        ASSERT_FALSE(world.wallet->memory().chain.hash_at(Height{5}));
+        ASSERT_FALSE(world.wallet->stored().chain.hash_at(Height{5}));
     }
 };
 
@@ -177,7 +178,7 @@ TEST_F(Lying, ACheaperChainAfterARescan) {
     liar().node.cut(0);
     liar().node.pay(mine_at(0), bezants(99));
     liar().node.mine_to(14);
-    world.wallet->rescan();
+    world.wallet->source().rescan();
     expect_fault("weak_chain", false);
 }
 
@@ -189,7 +190,7 @@ TEST_F(Lying, RivalsInABlockAreNotStored) {
     liar().node.mine();
     world.run_for(seconds(5));
     EXPECT_EQ(world.problems(), Names{"invalid_header " + eve});
-    EXPECT_EQ(world.wallet->memory().payments.size(), 1U);
+    EXPECT_EQ(world.wallet->stored().payments.size(), 1U);
 }
 
 TEST_F(Lying, AChainWithoutTheInvitationsBlock) {
@@ -250,7 +251,7 @@ TEST_F(Lying, HeadersThatTrickleStopNoPaymentForLong) {
     world.run_for(seconds(65));
     EXPECT_EQ(world.state(), WalletState::up_to_date);
     EXPECT_EQ(world.problems(), Names{"withholds " + eve});
-    EXPECT_TRUE(world.wallet->is_settled());
+    EXPECT_TRUE(world.wallet->source().is_settled());
 }
 
 TEST_F(Lying, ANewClaimAfterEachBlockStopsFewPayments) {
@@ -350,7 +351,7 @@ TEST_F(Lying, AnInventedPaymentInItsMempoolIsNeitherSpentNorStored) {
     world.join(KeyAge::used, 15, eve);
     world.settle();
     EXPECT_EQ(world.balance(), (WalletBalance{bezants(5), {}, {}, bezants(99)}));
-    EXPECT_EQ(world.wallet->quote(order_of(bezants(6)), world.now).error(),
+    EXPECT_EQ(world.wallet->at(world.now).quote(order_of(bezants(6))).error(),
               SendError::insufficient_funds);
     world.restart();
     EXPECT_EQ(world.balance(), only_spendable(bezants(5)));
@@ -371,7 +372,7 @@ TEST_F(Lying, ALaggingServerIsNamedBesideABetterOne) {
     world.expect_recount();
     EXPECT_EQ(world.state(), WalletState::up_to_date);
     ASSERT_EQ(world.problems(), Names{"lags " + eve});
-    EXPECT_TRUE(world.wallet->problems(world.now)[0].text.contains("12 blocks behind"));
+    EXPECT_TRUE(world.wallet->source().problems(world.now)[0].text.contains("12 blocks behind"));
 
     world.hosts.at(ada).is_down = true;
     world.run_for(seconds(100));
@@ -390,7 +391,7 @@ TEST_F(Lying, AServerThatLeavesPaymentsOutIsNamedBesideAnHonestOne) {
     world.expect_recount();
     EXPECT_EQ(world.state(), WalletState::up_to_date);
     EXPECT_EQ(world.problems(), Names{"leaves_out " + eve});
-    world.wallet->remove_server(ada);
+    world.wallet->source().remove_server(ada);
     world.turn();
     world.restart();
     world.settle();

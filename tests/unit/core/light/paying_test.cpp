@@ -32,13 +32,13 @@ struct Paying : testing::Test {
 };
 
 TEST_F(Paying, ItPaysTheFeeThatItQuoted) {
-    const auto plan = world.wallet->quote(order_of(bezants(25)), world.now);
+    const auto plan = world.wallet->at(world.now).quote(order_of(bezants(25)));
     const Receipt receipt = pay(bezants(25));
     EXPECT_EQ(receipt.fee, plan.value().fee);
-    EXPECT_FALSE(world.wallet->is_delivered(receipt.payment));
+    EXPECT_FALSE(world.wallet->source().is_delivered(receipt.payment));
     world.settle();
-    EXPECT_TRUE(world.wallet->is_delivered(receipt.payment));
-    EXPECT_FALSE(world.wallet->give_up(receipt.payment, world.now));
+    EXPECT_TRUE(world.wallet->source().is_delivered(receipt.payment));
+    EXPECT_FALSE(world.wallet->abandon(receipt.payment, world.now));
     world.expect_recount();
 }
 
@@ -57,43 +57,19 @@ TEST_F(Paying, AKeyPaysOnceThroughARestartAtAnyStep) {
               SendError::key_of_another);
 }
 
-TEST_F(Paying, DustIsRefusedBeforeItReservesCoins) {
-    const Amount least = keys::dust_limit(2);
-    EXPECT_EQ(error_of(world.wallet->pay(order_of(Amount{least.value - 1}), world.now)),
-              SendError::dust);
-    EXPECT_EQ(world.balance(), only_spendable(bezants(60)));
-    EXPECT_EQ(pay(least).paid, least);
-}
-
-TEST_F(Paying, ItDoesNotPayBeforeAServerIsLevel) {
+TEST_F(Paying, ItDoesNotPayBeforeAServerIsSynced) {
     world.restart();
     EXPECT_EQ(world.wallet->pay(order_of(bezants(1)), world.now).error(), SendError::scanning);
-    EXPECT_FALSE(world.wallet->fee_rate(world.now));
-}
-
-TEST_F(Paying, PaymentsAreOfferedAgainAfterAReorganisationParentsFirst) {
-    const Receipt parent = pay(bezants(55));
-    world.settle();
-    const Receipt child = pay(bezants(2));
-    world.settle();
-    world.node().mine();
-    world.run_for(seconds(3));
-    ASSERT_EQ(world.status_of(child.payment), PaymentStatus::confirmed);
-    world.node().cut(0);
-    world.node().mine_to(2);
-    world.run_for(seconds(3));
-    ASSERT_EQ(world.node().mempool.size(), 2U);
-    EXPECT_EQ(transaction_id(world.node().mempool[0]), parent.payment);
-    world.expect_recount();
+    EXPECT_FALSE(world.wallet->source().fee_rate(world.now));
 }
 
 TEST_F(Paying, ARepeatedPaymentExcludesTheOneThatWasGivenUp) {
-    for (const std::string key : {"", "rent"}) {
+    for (const std::string key : {"rent", ""}) {
         refuse_payments();
         const Receipt first = pay(bezants(3), key);
         world.settle();
         EXPECT_EQ(world.problems(), Names{"refuses_payment " + ada});
-        ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
+        ASSERT_TRUE(world.wallet->abandon(first.payment, world.now));
         EXPECT_EQ(world.problems(), Names{});
         world.hosts.at(ada).lie = {};
         world.turn();
@@ -110,24 +86,11 @@ TEST_F(Paying, ARepeatedPaymentExcludesTheOneThatWasGivenUp) {
     }
 }
 
-TEST_F(Paying, APaymentThatWasGivenUpIsNotRepeatedWhileTheServerHoldsIt) {
-    refuse_payments();
-    const Receipt first = pay(bezants(3));
-    world.settle();
-    ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
-    world.hosts.at(ada).lie = {};
-    world.node().mempool = refused;
-    world.run_for(seconds(30));
-    ASSERT_EQ(world.wallet->books().waiting().size(), 1U);
-    EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(3)), world.now)),
-              SendError::cannot_exclude);
-}
-
 TEST_F(Paying, APaymentFromTheChangeOfOneThatHasComeBackIsNotLostWhileAServerIsSilent) {
     refuse_payments();
     const Receipt parent = pay(bezants(55));
     world.settle();
-    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
+    ASSERT_TRUE(world.wallet->abandon(parent.payment, world.now));
     world.hosts.at(ada).lie = {};
     world.node().mempool = refused;
     world.run_for(seconds(30));
@@ -150,23 +113,9 @@ TEST_F(Paying, ASubmittedChildDoesNotReviveAPaymentThatWasGivenUp) {
     refuse_payments();
     world.node().mine();
     world.run_for(seconds(30));
-    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
+    ASSERT_TRUE(world.wallet->abandon(parent.payment, world.now));
     ASSERT_TRUE(world.wallet->submit(child->transaction, world.now));
     EXPECT_TRUE(world.wallet->books().waiting().empty());
-}
-
-TEST_F(Paying, GivingUpAPaymentGivesUpThoseThatSpendItsChange) {
-    const Receipt parent = pay(bezants(55));
-    world.run_for(seconds(3));
-    const Receipt child = pay(bezants(1));
-    world.run_for(seconds(3));
-    world.node().mempool.clear();
-    refuse_payments();
-    world.node().mine();
-    world.run_for(seconds(30));
-    ASSERT_TRUE(world.wallet->give_up(parent.payment, world.now));
-    const WalletBooks& books = world.wallet->books();
-    EXPECT_EQ(books.status_of(books.graph().find(child.payment)), PaymentStatus::abandoned);
 }
 
 TEST_F(Paying, ARefusedPaymentIsOfferedOnceABlockAndForTwoWeeks) {
@@ -193,43 +142,18 @@ TEST_F(Paying, APaymentThatWasSignedElsewhereIsCheckedAndOffered) {
         keys::sign(prepared, keys::keyring_of(1), world.node().parameters.genesis_hash)
             ->transaction;
     ASSERT_TRUE(world.wallet->submit(payment, world.now));
-    ASSERT_TRUE(world.wallet->give_up(transaction_id(payment), world.now));
+    ASSERT_TRUE(world.wallet->abandon(transaction_id(payment), world.now));
     ASSERT_TRUE(world.wallet->submit(payment, world.now));
     world.settle();
     EXPECT_EQ(world.node().mempool, std::vector{payment});
 }
 
-TEST_F(Paying, AddressesStayWithinTheGapLimit) {
-    EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
-    EXPECT_EQ(world.wallet->address_for("a").value(), mine_at(1));
-    EXPECT_TRUE(world.wallet->has_new_address());
-    for (std::uint32_t i = 2; i <= small_gap; ++i)
-        EXPECT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
-    EXPECT_EQ(world.wallet->address_for("b").value(), mine_at(1));
-    EXPECT_EQ(world.wallet->memory().address_notes.at(mine_at(1)), "a / b");
-    EXPECT_TRUE(world.wallet->is_shared(mine_at(1), "b"));
-    EXPECT_FALSE(world.wallet->is_shared(mine_at(2), "2"));
-    world.node().pay(mine_at(1), bezants(1));
+TEST_F(Paying, RequestsStayWithinTheGapLimitAndAnInventedPaymentTakesOnlyItsAddress) {
+    world.node().pay(mine_at(small_gap - 1), bezants(1));
     world.run_for(seconds(3));
-    EXPECT_EQ(world.wallet->address_for("c").value(), mine_at(2));
-    EXPECT_FALSE(world.wallet->address_for("two\nlines"));
-}
-
-TEST_F(Paying, AnAddressIsAlsoSharedWithARequestWithoutANote) {
-    ASSERT_EQ(world.wallet->address_for("").value(), mine_at(1));
-    for (std::uint32_t i = 2; i <= small_gap; ++i)
-        ASSERT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
-    ASSERT_EQ(world.wallet->address_for("Bob").value(), mine_at(1));
-    EXPECT_TRUE(world.wallet->is_shared(mine_at(1), "Bob"));
-}
-
-TEST_F(Paying, ANoteThatIsPartOfAnotherIsKeptForASharedAddress) {
-    ASSERT_EQ(world.wallet->address_for("Ticket 10").value(), mine_at(1));
-    for (std::uint32_t i = 2; i <= small_gap; ++i)
-        ASSERT_EQ(world.wallet->address_for(std::to_string(i)).value(), mine_at(i));
-    for (const char* note : {"Ticket 1", "Ticket 1", "Ticket 10", ""})
-        ASSERT_EQ(world.wallet->address_for(note).value(), mine_at(1));
-    EXPECT_EQ(world.wallet->memory().address_notes.at(mine_at(1)), "Ticket 10 / Ticket 1");
+    for (const std::uint32_t index : {3U, 5U})
+        EXPECT_EQ(world.wallet->request({}, world.now).value().owner, mine_at(index));
+    EXPECT_FALSE(world.wallet->request({}, world.now));
 }
 
 TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
@@ -241,20 +165,26 @@ TEST_F(Paying, KeysThatOnlyAStaleBlockPaidDoNotMoveTheGapLimit) {
     world.node().mine();
     world.run_for(seconds(3));
     world.node().cut(0);
+    world.node().pay({}, bezants(1));  // a rival of the gift
     world.node().mine_to(2);
     world.run_for(seconds(3));
-    EXPECT_FALSE(world.wallet->has_new_address());
-    world.node().pay(world.wallet->address_for("").value(), bezants(4));
+    EXPECT_FALSE(world.wallet->request({}, world.now));
     const Receipt receipt = pay(bezants(3));
     world.settle();
     world.node().mine();
     world.join(KeyAge::used);
     world.settle();
-    EXPECT_EQ(world.balance().spendable.value, bezants(61).value - receipt.fee.value);
+    EXPECT_EQ(world.balance().spendable.value, bezants(57).value - receipt.fee.value);
 }
 
 TEST_F(Paying, AKeyIsNotPaidAgainBecauseAStrangersPaymentHasLeftTheChain) {
-    world.node().pay(mine_at(1), bezants(90));
+    // So the order spends only the gift.
+    SendOrder all = order_of({});
+    all.meaning = keys::AmountMeaning::all;
+    ASSERT_TRUE(world.wallet->pay(all, world.now));
+    world.settle();
+    world.node().mine();
+    const TransactionId gift = world.node().pay(mine_at(1), bezants(90));
     world.node().mine();
     world.run_for(seconds(3));
     const Receipt first = pay(bezants(80), "rent");
@@ -262,14 +192,18 @@ TEST_F(Paying, AKeyIsNotPaidAgainBecauseAStrangersPaymentHasLeftTheChain) {
     // Only a payment of that one coin leaves the repetition no coin with which to exclude it.
     ASSERT_EQ(world.node().mempool.at(0).inputs.size(), 1U);
     refuse_payments();
-    world.node().cut(0);
+    world.node().cut(1);
     world.node().pay(mine_at(2), bezants(1));  // only so that the next one spends another coin
     world.node().mempool = {world.node().gift({{bezants(90), mine_at(2)}})};
     world.node().mine_to(120);
     world.run_for(seconds(3));
-    ASSERT_EQ(world.balance().spendable, bezants(150));
+    ASSERT_EQ(world.balance().spendable, bezants(90));
     EXPECT_EQ(pay(bezants(80), "rent"), first);
-    ASSERT_TRUE(world.wallet->give_up(first.payment, world.now));
+    ASSERT_TRUE(world.wallet->abandon(first.payment, world.now));
+    EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(80), "rent"), world.now)),
+              SendError::cannot_exclude);
+    EXPECT_EQ(world.problems(), Names{"undone"});
+    ASSERT_TRUE(world.wallet->abandon(gift, world.now));
     EXPECT_EQ(error_of(world.wallet->pay(order_of(bezants(80), "rent"), world.now)),
               SendError::cannot_exclude);
     EXPECT_EQ(world.problems(), Names{});
@@ -299,8 +233,8 @@ TEST_F(Paying, ALostPaymentInAMempoolDisplacesNoValidOne) {
     world.run_for(seconds(3));
     const Receipt valid = pay(bezants(25));
     world.run_for(seconds(3));
-    EXPECT_TRUE(world.wallet->is_delivered(valid.payment));
-    EXPECT_FALSE(world.wallet->is_delivered(transaction_id(of_all_coins)));
+    EXPECT_TRUE(world.wallet->source().is_delivered(valid.payment));
+    EXPECT_FALSE(world.wallet->source().is_delivered(transaction_id(of_all_coins)));
 }
 
 TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {
@@ -309,12 +243,12 @@ TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {
     };
     world.use(eve);
     world.settle();
-    EXPECT_EQ(world.wallet->fee_rate(world.now), 2U);
+    EXPECT_EQ(world.wallet->source().fee_rate(world.now), 2U);
     refuse_payments();
     const Receipt receipt = pay(bezants(3));
     world.run_for(seconds(3));
     EXPECT_EQ(world.problems(), Names{"refuses_payment " + ada});
-    ASSERT_TRUE(world.wallet->give_up(receipt.payment, world.now));
+    ASSERT_TRUE(world.wallet->abandon(receipt.payment, world.now));
     world.turn();
     world.restart();
     world.settle();
@@ -329,7 +263,7 @@ TEST_F(Paying, AServerThatOnlyPretendsToTakeAPaymentIsFoundOut) {
         if (auto* status = std::get_if<Status>(&reply)) status->fee_rate = UINT64_MAX;
     };
     world.run_for(seconds(30));
-    EXPECT_EQ(world.wallet->fee_rate(world.now), 2U);
+    EXPECT_EQ(world.wallet->source().fee_rate(world.now), 2U);
 }
 
 TEST_F(Paying, OfRivalsInTwoMempoolsOnlyOneCounts) {

@@ -82,6 +82,9 @@ public:
             block.transactions.push_back(std::move(each));
         test::commit(block);
         test::mine(block.header);
+        append(std::move(block));
+    }
+    void append(Block block) {
         Checkpoint after = tip();
         after.hash = block_hash(block.header);
         after.work = after.work + work_of_target(*target_from_compact(block.header.target));

@@ -40,7 +40,7 @@ public:
         world_.lost_in_hundred = 0;
         for (auto& [url, host] : world_.hosts) host.is_down = false;
         world_.use(ada);
-        world_.wallet->wake();
+        world_.wallet->source().wake();
         for (int round = 0; round < 2; ++round) {
             for (const std::string& url : urls_) world_.node().hear(world_.node(url));
             mine(world_.node());
@@ -68,14 +68,17 @@ private:
     }
 
     void change_ledger(PlainNode& node) {
-        const auto address = [&] { return world_.wallet->address_for(std::to_string(++notes_)); };
+        const auto address = [&] {
+            const auto made = world_.wallet->request({}, world_.now);
+            return made ? made->owner : mine_at(0);
+        };
         switch (random_.below(8)) {
             case 0:
             case 1:
-                node.pay(address().value(), Amount{bezants(1).value + ++notes_});
+                node.pay(address(), Amount{bezants(1).value + ++notes_});
                 return;
             case 2:
-                return mine(node, address().value());
+                return mine(node, address());
             case 3:
                 return reorganise(node);
             case 4:
@@ -103,7 +106,7 @@ private:
         const auto receipt =
             world_.wallet->pay(order_of(Amount{30'000'000 + key}, std::to_string(key)), world_.now);
         if (receipt && random_.chance(1, 4))
-            std::ignore = world_.wallet->give_up(receipt->payment, world_.now);
+            std::ignore = world_.wallet->abandon(receipt->payment, world_.now);
     }
 
     void expect_each_key_paid_once() {
@@ -122,13 +125,13 @@ private:
                 return world_.restart(random_.chance(3, 4));
             case 2:
                 world_.now = world_.now + seconds(random_.between(1, 5'000));
-                if (random_.chance(1, 2)) world_.wallet->wake();
+                if (random_.chance(1, 2)) world_.wallet->source().wake();
                 return;
             case 3:
                 world_.hosts.at(url).is_down = random_.chance(1, 2);
                 return;
             case 4:
-                return world_.wallet->remove_server(url);
+                return world_.wallet->source().remove_server(url);
             default:
                 return world_.use(url);
         }
@@ -137,12 +140,12 @@ private:
     // Whatever is confirmed is on the wallet's chain. If it is up to date, nothing before that
     // chain's last block is missing. No honest server is called a liar.
     void check_moment() {
-        for (const Problem& each : world_.wallet->problems(world_.now)) {
+        for (const Problem& each : world_.wallet->source().problems(world_.now)) {
             EXPECT_FALSE(is_lie(each.kind) || each.kind == ProblemKind::leaves_out ||
                          each.kind == ProblemKind::malformed)
                 << each.text;
         }
-        const auto found = chains_.find(world_.wallet->memory().chain.tip().hash);
+        const auto found = chains_.find(world_.wallet->stored().chain.tip().hash);
         if (found == chains_.end()) return;
         const PlainNode& truth = found->second;
         const std::vector<TransactionId> shown = world_.confirmed();

@@ -91,12 +91,12 @@ protected:
 
     /// Drives a wallet until it only waits for news.
     void settle(light::LightWallet& wallet) {
-        wallet.wake();
-        for (auto all = wallet.requests(node->now()); !all.empty() && !all.front().is_waiting;
-             all = wallet.requests(node->now())) {
+        wallet.source().wake();
+        for (auto all = wallet.source().requests(node->now());
+             !all.empty() && !all.front().is_waiting; all = wallet.source().requests(node->now())) {
             const WalletCall& call = send(all.front().body);
             reply_of(call);
-            wallet.answered(all.front().number, call.body(), node->now());
+            wallet.source().answered(all.front().number, call.body(), node->now());
         }
     }
 };
@@ -207,12 +207,12 @@ TEST_F(ChainAnswers, ALightWalletJoinsByTheInvitationIsPaidAndPays) {
     reply_of(call);
     keys::Keyring keyring{{.coin_type = 1}};
     ASSERT_TRUE(keyring.unlock(SecretBytes<64>{}));
-    light::Memory memory = light::new_memory(light::network_in_reply(link, call.body()).value(),
-                                             keyring, light::KeyAge::fresh);
+    light::StoredState memory = light::new_state(light::network_in_reply(link, call.body()).value(),
+                                                 keyring, light::KeyAge::fresh);
     light::LightWallet wallet{std::move(memory), std::move(keyring)};
-    ASSERT_TRUE(wallet.add_server(link));
+    ASSERT_TRUE(wallet.source().add_server(link));
 
-    hand_in(payment_to(wallet.address_for("").value(), Amount{5'000'000}));
+    hand_in(payment_to(wallet.stored().first_owner, Amount{5'000'000}));
     settle(wallet);
     EXPECT_EQ(wallet.books().balance(), (WalletBalance{{}, {}, {}, Amount{5'000'000}}));
     mine_block();
@@ -220,7 +220,7 @@ TEST_F(ChainAnswers, ALightWalletJoinsByTheInvitationIsPaidAndPays) {
     EXPECT_EQ(wallet.books().balance(), (WalletBalance{Amount{5'000'000}, {}, {}, {}}));
 
     const auto paid = wallet.pay({.outputs = {{Amount{1'000'000}, ben.owner}},
-                                  .fee = {wallet.fee_rate(node->now()).value()}},
+                                  .fee = {wallet.source().fee_rate(node->now()).value()}},
                                  node->now());
     ASSERT_TRUE(paid);
     settle(wallet);

@@ -77,11 +77,11 @@ TEST_F(LiveWalletAlone, ReadsTheChainAgainOnlyForNewKeysWithinTheGapLimit) {
     const keys::AccountKeys all = keyring.keys();
     keys::AccountKeys few = all;
     few.back().keys.resize(2);
-    keyring = keys::Keyring{keys::test_account, keys::gap_limit_default, few};
+    keyring = keys::Keyring{keys::test_account, keys::gap_limit_of_bip44, few};
     host.grow(host.tip(), {}, keys::owner_at(WalletHost::all_keys(), keys::change(2)));
     start();
     EXPECT_NE(live->state(), WalletState::scanning);
-    ASSERT_TRUE(keyring.merge(all, keys::gap_limit_default));
+    ASSERT_TRUE(keyring.merge(all, keys::gap_limit_of_bip44));
     EXPECT_EQ(live->state(), WalletState::scanning);
     live->update(now);
     EXPECT_EQ(live->books().unspent().size(), 2U);
@@ -167,9 +167,9 @@ TEST_F(LiveWalletAlone, StoresAtOnceWhatItsOwnerHasSignedElsewhere) {
     const Transaction own = host.paid_elsewhere(live->books().unspent().front());
     announce(own);
     EXPECT_TRUE(stored().graph.find(transaction_id(own)));
-    EXPECT_TRUE(live->add({.payments = {*known(own)}, .labels = {{{}, "rent"}}}));
-    EXPECT_EQ(live->content().labels.at({}), "rent");
-    EXPECT_EQ(stored().labels, live->content().labels);
+    EXPECT_TRUE(live->add({.payments = {*known(own)}, .records = {.labels = {{{}, "rent"}}}}));
+    EXPECT_EQ(live->content().records.labels.at({}), "rent");
+    EXPECT_EQ(stored().records.labels, live->content().records.labels);
 }
 
 TEST_F(LiveWalletAlone, ReportsADoubleSpendThatPaysItEvenIfOneOfItsCoinsIsUnknown) {
@@ -208,10 +208,10 @@ TEST_F(LiveWalletAlone, AStaleRewardIsLostAtItsHeightAndNoLongerCountsAsReceived
 
 TEST_F(LiveWalletAlone, StoresPaymentsInAnOrderThatIsTheSameInEachRun) {
     start();
-    LiveWallet::Deeds deeds;
+    ChangeSet changes;
     for (std::uint64_t fee = 0; fee < 12; ++fee)
-        deeds.payments.push_back(facts_of(host.strangers_payment(0, {}, fee), {}, {}, Time{1}));
-    EXPECT_TRUE(live->add(deeds));
+        changes.payments.push_back(facts_of(host.strangers_payment(0, {}, fee), {}, {}, Time{1}));
+    EXPECT_TRUE(live->add(changes));
     auto plain = sqlite::Database::open_existing(database_path);
     auto rows = plain.prepare("SELECT hex(id) FROM transactions WHERE seen_at = 1 ORDER BY rowid");
     std::vector<std::string> ids;
@@ -235,9 +235,9 @@ TEST_F(LiveWalletAlone, KeepsTheSignaturesWithTheLowerFullIdAndNoRewardAsASpende
 TEST_F(LiveWalletAlone, EndsTheProgramIfItsDatabaseCannotBeWritten) {
     start();
     sqlite::Database::open_existing(database_path).run("DROP TABLE labels");
-    const LiveWallet::Deeds deeds{.labels = {{{}, "rent"}}};
+    const ChangeSet changes{.records = {.labels = {{{}, "rent"}}}};
     const test::DeathInNewProcess death;
-    EXPECT_EXIT((void)live->add(deeds), testing::ExitedWithCode(4),
+    EXPECT_EXIT((void)live->add(changes), testing::ExitedWithCode(4),
                 "bezant: error: the wallet's database .* cannot be used");
 }
 
@@ -311,7 +311,8 @@ TEST_F(BooksOfMadeUpPayments, LoseOnlyWhatRivalsDisproveWhileTheyAreBehind) {
     const PaymentFacts* const child = spend({{beaten->id, 0}});
     const PaymentFacts* const orphan = spend({{{{9}}, 0}});
     spend({first_coin(0)}, in(host.tip()));
-    for (const PaymentFacts* const each : {ahead, child, orphan})
+    EXPECT_EQ(item(orphan).status, PaymentStatus::waiting) << "its parent may yet come";
+    for (const PaymentFacts* const each : {ahead, child})
         EXPECT_EQ(item(each).status, PaymentStatus::lost);
     live->books().update(true);
     EXPECT_EQ(item(ahead).status, PaymentStatus::waiting) << "its block may yet come";

@@ -120,11 +120,11 @@ private:
         return in_.given_up.contains(id) && !in_.pool.contains(id);
     }
 
-    /// Adds the payments whose coins exist, until there are no more.
+    /// Adds the payments whose coins exist or are of an unknown payment, until there are no more.
     void find_waiting() {
         const auto exists = [&](const Input& input) {
             const TransactionId& parent = input.previous.transaction;
-            return waiting_.contains(parent) ||
+            return waiting_.contains(parent) || !in_.known.contains(parent) ||
                    (heights_.contains(parent) && !is_spent(input.previous));
         };
         for (std::size_t before = SIZE_MAX; before != waiting_.size();) {

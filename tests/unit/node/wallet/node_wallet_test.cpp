@@ -105,14 +105,15 @@ TEST_F(NodeWalletOnAChain, IncomeFromAVanishedRewardIsLostAndFreesTheOtherCoins)
     EXPECT_EQ(host.books().spendable(0), bezants(10));
 }
 
-TEST_F(NodeWalletOnAChain, IncomeIsLostIfItsAncestorHasGoneWithTheStore) {
+TEST_F(NodeWalletOnAChain, IncomeDoesNotCountIfItsAncestorHasGoneWithTheStore) {
     const Transaction parent = host.strangers_payment(0, host.stranger().owner);
     const Transaction income = host.passed_on(parent, 0, WalletHost::address(1));
     host.grow(host.tip(), {parent, income}, {});
     host.lose_store();
     host.restart();
     host.grow(host.tip(), {rival(0)}, {});
-    EXPECT_EQ(host.status_of(transaction_id(income)), PaymentStatus::lost);
+    EXPECT_TRUE(host.item_of(transaction_id(income)).value().is_undone);
+    EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 
 TEST_F(NodeWalletOnAChain, SeesADepositWhoseBlockWasUndoneBeforeItWasRead) {
@@ -125,7 +126,7 @@ TEST_F(NodeWalletOnAChain, SeesADepositWhoseBlockWasUndoneBeforeItWasRead) {
 TEST_F(NodeWalletOnAChain, APaymentThatWasGivenUpWaitsOnlyWhileThePoolHasIt) {
     const TransactionId id = host.hand_in(deposit(0));
     host.evict(id);
-    ASSERT_TRUE(host.wallet().give_up(id));
+    ASSERT_TRUE(host.wallet().abandon(id));
     host.hand_in(deposit(0));
     EXPECT_EQ(host.status_of(id), PaymentStatus::waiting);
     host.evict(id);
@@ -140,7 +141,7 @@ TEST_F(NodeWalletOnAChain, ALostPaymentKeepsItsPlaceAndIsNewsOnlyUntilItsRivalIs
     EXPECT_THAT(host.history(), ElementsAre(later, lost, testing::_));
     EXPECT_EQ(host.books().since(Height{0}).size(), 2U);
     EXPECT_EQ(host.books().since(Height{1}).size(), 1U);
-    ASSERT_TRUE(host.wallet().give_up(lost));
+    ASSERT_TRUE(host.wallet().abandon(lost));
     EXPECT_TRUE(host.item_of(lost)->is_impossible);
 }
 
@@ -189,13 +190,13 @@ TEST_F(NodeWalletOnAChain, ReportsAnIncompleteBalanceWhileKeysAreMissing) {
 
 TEST_F(NodeWalletOnAChain, ReadsTheChainAgainWhenTheGapLimitInItsFileIsRaised) {
     host.wallet().lock();
-    pay_reward_to(90);
-    pay_reward_to(150);
+    pay_reward_to(390);
+    pay_reward_to(850);
     host.unlock();
     host.mine();
     EXPECT_NE(host.books().balance(), host.confirmed_balance());
     keys::WalletFile file = host.file();
-    file.gap_limit = 100;
+    file.gap_limit = 500;
     ASSERT_TRUE(system::write_private_file(host.path(), encoded(file)));
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
@@ -221,7 +222,7 @@ TEST(NodeWallet, ReadsTheChainInPortionsAndOnlyOnce) {
     host.is_lazy = true;
     host.restart();
     EXPECT_THAT(host.wallet().warnings(), ElementsAre(testing::HasSubstr("still being read")));
-    EXPECT_EQ(host.wallet().quote(host.order_of(bezants(1))).error(), SendError::scanning);
+    EXPECT_EQ(host.wallet().now().quote(host.order_of(bezants(1))).error(), SendError::scanning);
     while (host.wallet().state() == WalletState::scanning) continue;
     host.restart();
     EXPECT_NE(host.wallet().live().state(), WalletState::scanning);
@@ -265,7 +266,7 @@ TEST(PaymentGraph, DoesNotDependOnTheOrderOrRepetitionOfFacts) {
                                Time{static_cast<std::int64_t>(random.below(99))}));
         all.back().sightings.insert(
             {.height = height, .block = {{static_cast<Byte>(height.value)}}});
-        all.back().is_given_up = random.chance(1, 30);
+        all.back().is_abandoned = random.chance(1, 30);
     }
     PaymentGraph first;
     for (const PaymentFacts& facts : all) first.add(facts);

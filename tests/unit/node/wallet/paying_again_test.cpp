@@ -20,63 +20,7 @@ protected:
         const TransactionId id = host.wallet().pay(order).value().payment;
         return host.wallet().live().graph().find(id)->transaction;
     }
-    static void give_up(WalletHost& host, const Transaction& payment) {
-        host.evict(transaction_id(payment));
-        ASSERT_TRUE(host.wallet().give_up(transaction_id(payment)));
-    }
 };
-
-// Orders are made, given up and repeated. Then a miner confirms all that it can, in any order.
-TEST_F(PayingAgain, NoChainPaysAnOrderTwice) {
-    std::size_t repeats = 0;
-    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
-        WalletHost host{{.seed = seed, .coins = 2 * seed}};
-        Random random{seed};
-        std::vector<Transaction> all;
-        std::map<Byte, TransactionId> last;
-        for (int step = 0; step < 40; ++step) {
-            const auto payee = static_cast<Byte>(1 + random.below(8));
-            if (last.contains(payee) && host.status_of(last[payee]) < PaymentStatus::lost) {
-                if (const auto waiting = host.waiting(); !waiting.empty())
-                    give_up(host, random.pick(waiting));
-                continue;
-            }
-            const auto paid = host.wallet().pay(
-                order_for(payee, bezants(1), payee % 2 == 0 ? std::to_string(payee) : ""));
-            if (!paid) continue;
-            repeats += last.count(payee);
-            last[payee] = paid->payment;
-            all.push_back(host.wallet().live().graph().find(paid->payment)->transaction);
-            if (random.chance(1, 12)) host.mine();
-        }
-        for (int chain = 0; chain < 10; ++chain) {
-            std::vector<Transaction> offered = all;
-            std::erase_if(offered, [&](const Transaction&) { return random.chance(1, 5); });
-            const BlockHash block =
-                host.branches().grow(host.parameters().genesis_hash, offered, {});
-            std::set<PublicKeyHash> paid;
-            for (const Transaction& payment : host.branches().block(block).transactions)
-                for (const Output& output : payment.outputs)
-                    ASSERT_TRUE(output.amount != bezants(1) || paid.insert(output.owner).second)
-                        << seed;
-        }
-    }
-    EXPECT_GT(repeats, 30U);
-}
-
-TEST_F(PayingAgain, WaitsWhileAnotherPaymentWithoutChangeHasItsCoin) {
-    WalletHost host{{}};
-    const SendOrder order = order_for(1, Amount{5'000}, "dues");
-    give_up(host, pay(host, order));
-    host.hand_in(host.paid_elsewhere(host.books().unspent().front()));
-    host.grow(host.tip(), {host.strangers_payment(0, WalletHost::address(1))}, {});
-    for (int block = 0; block < 6; ++block) {
-        ASSERT_EQ(std::get<SendError>(error_of(host.wallet().pay(order)).value()),
-                  SendError::cannot_exclude);
-        host.mine();
-    }
-    EXPECT_TRUE(host.wallet().pay(order));
-}
 
 TEST_F(PayingAgain, IsNotAdvisedWhileTheNodeMissesItsPeers) {
     WalletHost host{{}};

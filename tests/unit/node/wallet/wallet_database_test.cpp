@@ -26,7 +26,7 @@ protected:
         payment = facts_of(transaction, {{Amount{4}, {{5}}}}, Height{6}, Time{7});
         payment.sightings.insert({Height{8}, 9, {{10}}, 11});
         payment.offered_at = Time{12};
-        payment.is_given_up = true;
+        payment.is_abandoned = true;
     }
 
     /// Returns a locked keyring with so many keys in each branch. The keys are made up.

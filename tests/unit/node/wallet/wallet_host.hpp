@@ -24,11 +24,10 @@ class WalletHost final : private NodeListener {
 public:
     static constexpr std::string_view password = "correct horse";
     /// Maximum number of keys that any test uses.
-    static constexpr std::uint32_t keys_in_time = 1'000;
+    static constexpr std::uint32_t keys_in_time = 1'200;
     static constexpr std::uint32_t stranger_coins = 6;
 
     struct Settings {
-        std::uint64_t seed = 1;
         std::size_t coins = 1;  ///< of 10 BZT, of the wallet's first address in the genesis block
         ParticipantOptions participant{};
         WalletLimits limits{};
@@ -95,11 +94,14 @@ public:
     [[nodiscard]] Result<void> try_restart(const keys::WalletFile& file) {
         restart_without_wallet();
         CHECK(system::write_private_file(path(), encoded(file)), "there is room");
+        return open_wallet(file);
+    }
+    void close_wallet() { wallet_.reset(); }
+    [[nodiscard]] Result<void> open_wallet(const keys::WalletFile& file) {
         auto opened =
             NodeWallet::open(loop_.get_executor(), *driver_, {.path = path(), .file = file},
                              {.spare_folder = folder_.path(),
                               .limits = settings_.limits,
-                              .seed = settings_.seed + ++lives_,
                               .clock = [this] { return now = now + microseconds(1); },
                               .expects_peers = [this] { return expects_peers; }});
         if (!opened) return unexpected{opened.error()};
@@ -164,6 +166,9 @@ public:
     /// Removes a payment from the pool, as an eviction does.
     void evict(const TransactionId& payment) {
         driver_->handle(PaymentExpired{pool().find(payment).value()});
+    }
+    void empty_pool() {
+        while (!waiting().empty()) evict(transaction_id(waiting().front()));
     }
     /// Returns why the pool would refuse this payment now.
     [[nodiscard]] std::optional<Refusal> refusal_of(const Transaction& payment) {
@@ -283,7 +288,6 @@ private:
     NoLinks links_;
     std::unique_ptr<Driver> driver_;
     std::unique_ptr<NodeWallet> wallet_;
-    std::uint64_t lives_ = 0;
 };
 
 }  // namespace bezant::node

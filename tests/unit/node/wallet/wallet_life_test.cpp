@@ -20,8 +20,7 @@ using Rarities = std::map<std::string, std::size_t>;
 class WalletLife {
 public:
     WalletLife(std::uint64_t seed, const MempoolLimits& limits, Rarities& rarities)
-        : host_({.seed = seed,
-                 .coins = 1 + seed % 3,
+        : host_({.coins = 1 + seed % 3,
                  .participant = {.mempool = limits},
                  .limits = {.portion_blocks = 3}}),
           random_(seed),
@@ -104,7 +103,7 @@ private:
         if (!host_.wallet().keyring().is_unlocked()) host_.unlock();
         for (std::uint64_t left = 1 + random_.below(8); left > 0; --left) {
             SendOrder order = host_.order_of({});
-            const std::uint64_t payable = host_.wallet().payable(order).value;
+            const std::uint64_t payable = host_.wallet().now().planner().payable(order).value;
             if (payable <= 2 * least_payment) break;
             const std::uint64_t most = random_.chance(1, 4) ? payable - least_payment : payable / 4;
             order.outputs.front().amount = Amount{least_payment + random_.below(most)};
@@ -132,12 +131,16 @@ private:
     void repeat_an_order() {
         if (orders_.empty()) return;
         const auto& [order, payment] = random_.pick(orders_);
+
         if (given_up_.contains(payment)) return;
         const auto again = host_.wallet().pay(order);
-        EXPECT_TRUE(again && again->payment == payment) << "an idempotency key pays once";
+        EXPECT_TRUE(host_.status_of(payment) == PaymentStatus::lost
+                        ? !again
+                        : again && again->payment == payment)
+            << "an idempotency key pays once";
     }
-    void give_up(const TransactionId& payment) {
-        if (!host_.wallet().give_up(payment)) return;
+    void abandon(const TransactionId& payment) {
+        if (!host_.wallet().abandon(payment)) return;
         ++rarities_["given up"];
         const PaymentGraph& graph = host_.wallet().live().graph();
         Ids gone{payment};
@@ -202,7 +205,7 @@ private:
         if (!waiting.empty()) host_.evict(transaction_id(random_.pick(waiting)));
         if (random_.chance(1, 6)) host_.now = host_.now + pool_time_max;
         if (const auto history = host_.history(); random_.chance(1, 2))
-            give_up(history.at(random_.below(std::min<std::size_t>(history.size(), 4))));
+            abandon(history.at(random_.below(std::min<std::size_t>(history.size(), 4))));
         for (const Transaction& payment : some_of(world_, 3)) offer(payment);
     }
 
@@ -249,7 +252,7 @@ private:
         for (const PaymentFacts& facts : live.graph().all()) {
             inputs.known[facts.id] = facts.transaction;
             // A full pool can evict a payment at once, after the wallet has stored it.
-            if (is_pool_small_ && facts.is_given_up && !is_in_the_world(facts.id))
+            if (is_pool_small_ && facts.is_abandoned && !is_in_the_world(facts.id))
                 given_up_.insert(facts.id);
         }
         inputs.given_up = given_up_;

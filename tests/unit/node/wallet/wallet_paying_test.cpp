@@ -52,15 +52,15 @@ TEST_F(WalletPaying, PaysUntilAllChainsAreFull) {
     for (std::size_t i = 0; i < 3 * MempoolLimits{}.ancestors_max; ++i)
         ASSERT_TRUE(host.pay(Amount{10'000})) << i;
     EXPECT_EQ(error(host.order_of(Amount{10'000})), SendError::chain_too_long);
-    EXPECT_EQ(host.wallet().payable(all()), Amount{});
+    EXPECT_EQ(host.wallet().now().planner().payable(all()), Amount{});
     host.mine();
     EXPECT_TRUE(host.pay(Amount{10'000}));
 }
 
 TEST_F(WalletPaying, PaysItsWholeBalanceWithItsChange) {
     ASSERT_TRUE(host.pay(bezants(5)));
-    const Amount most = host.wallet().payable(all());
-    EXPECT_EQ(host.wallet().quote(all())->paid, most);
+    const Amount most = host.wallet().now().planner().payable(all());
+    EXPECT_EQ(host.wallet().now().quote(all())->paid, most);
     EXPECT_EQ(host.wallet().pay(all())->paid, most);
     EXPECT_EQ(host.books().balance(), WalletBalance{});
     EXPECT_EQ(error(all()), SendError::insufficient_funds);
@@ -112,10 +112,9 @@ TEST_F(WalletPaying, AKeyAndItsCoinsAreFreeAfterThePaymentWasGivenUp) {
     SendOrder order = all();
     order.idempotency_key = "invoice 7";
     const TransactionId first = host.wallet().pay(order)->payment;
-    EXPECT_THAT(host.wallet().give_up(first).error().what,
-                testing::HasSubstr("in this node's mempool"));
+    EXPECT_THAT(host.wallet().abandon(first).error().what, testing::HasSubstr("in a mempool"));
     host.evict(first);
-    ASSERT_TRUE(host.wallet().give_up(first));
+    ASSERT_TRUE(host.wallet().abandon(first));
     host.restart();
     host.unlock();
     EXPECT_EQ(host.pool().size(), 0U);
@@ -131,7 +130,7 @@ TEST_F(WalletPaying, AChildThatWasGivenUpIsNotSentWhenItsParentIsConfirmed) {
     const TransactionId parent = host.pay(bezants(25)).value();
     const TransactionId child = host.pay(bezants(1)).value();
     host.evict(parent);
-    ASSERT_TRUE(host.wallet().give_up(parent));
+    ASSERT_TRUE(host.wallet().abandon(parent));
     host.grow(host.tip(), {transaction_of(parent)}, host.stranger().owner);
     EXPECT_EQ(host.status_of(parent), PaymentStatus::confirmed);
     EXPECT_EQ(host.status_of(child), PaymentStatus::abandoned);
@@ -142,7 +141,7 @@ TEST_F(WalletPaying, APaymentLeavesThePoolAfterTwoWeeksInSpiteOfRestarts) {
     const TransactionId id = host.pay(bezants(25)).value();
     host.now = host.now + pool_time_max - seconds(1);
     host.restart();
-    EXPECT_FALSE(host.wallet().give_up(id));
+    EXPECT_FALSE(host.wallet().abandon(id));
     host.now = host.now + seconds(1);
     host.grow(host.tip(), {}, host.stranger().owner);
     EXPECT_THAT(host.take_warnings(), testing::ElementsAre(testing::HasSubstr("PAYMENT EXPIRED")));
@@ -152,7 +151,7 @@ TEST_F(WalletPaying, APaymentLeavesThePoolAfterTwoWeeksInSpiteOfRestarts) {
     EXPECT_EQ(host.books().balance().spendable, Amount{}) << "others may still confirm it";
     EXPECT_THAT(host.wallet().warnings(), testing::ElementsAre(testing::HasSubstr("two weeks")));
     EXPECT_EQ(error(host.order_of(bezants(1))), SendError::change_not_held);
-    ASSERT_TRUE(host.wallet().give_up(id));
+    ASSERT_TRUE(host.wallet().abandon(id));
     EXPECT_TRUE(host.wallet().warnings().empty());
     EXPECT_EQ(host.books().balance().spendable, bezants(30));
 }
@@ -285,7 +284,7 @@ TEST_F(WalletPaying, PutsChangeAtAnyPosition) {
 
 TEST_F(WalletPaying, SaysWhyAPaymentCannotBeGivenUp) {
     const auto why = [&](const TransactionId& id) {
-        return error_of(host.wallet().give_up(id)).value_or(Error{}).what;
+        return error_of(host.wallet().abandon(id)).value_or(Error{}).what;
     };
     EXPECT_TRUE(why({}).contains("no payment of this id"));
     const TransactionId confirmed = host.pay(bezants(1)).value();

@@ -75,7 +75,7 @@ TEST_F(WalletUpkeep, ItsFileGetsUsedAndDerivedKeysWithoutACall) {
 TEST_F(WalletUpkeep, TakesANewPasswordAndGapLimitFromItsFileAndReadsOnByItself) {
     for (int i = 0; i < 4; ++i) host.mine();
     keys::WalletFile file =
-        keys::make_wallet_file(host.parameters().genesis_hash, keys::keyring_of(7, 30),
+        keys::make_wallet_file(host.parameters().genesis_hash, keys::keyring_of(7, 430),
                                keys::secret_of(7), "another", keys::cheap_lock())
             .value();
     write(file);
@@ -92,10 +92,10 @@ TEST_F(WalletUpkeep, NeitherPaysNorGivesUpWhileItReadsBlocks) {
     NodeWallet& wallet = host.wallet();
     host.is_lazy = true;
     host.grow(host.tip(), {}, {});
-    EXPECT_EQ(error_of(wallet.quote(host.order_of(bezants(1)))), SendError::scanning);
+    EXPECT_EQ(error_of(wallet.now().quote(host.order_of(bezants(1)))), SendError::scanning);
     EXPECT_EQ(std::get<SendError>(error_of(wallet.merge(bezants(10), {1})).value()),
               SendError::scanning);
-    EXPECT_THAT(error_of(wallet.give_up(id)).value().what, HasSubstr("has not read all blocks"));
+    EXPECT_THAT(error_of(wallet.abandon(id)).value().what, HasSubstr("has not read all blocks"));
     ASSERT_TRUE(wallet.unlock(keys::secret_of(7).seed(), seconds(1'000)));
     EXPECT_NE(wallet.live().state(), WalletState::scanning) << "unlocking brings it up to date";
 }
@@ -112,7 +112,7 @@ TEST_F(WalletUpkeep, HasLabelledAndReportedAPaymentWhenTheCallReturns) {
     EXPECT_EQ(wallet.label({LabelKind::payee, id.bytes}), "landlord");
     EXPECT_EQ(host.notices.size(), 1U);
     host.evict(id);
-    ASSERT_TRUE(wallet.give_up(id));
+    ASSERT_TRUE(wallet.abandon(id));
     ASSERT_EQ(host.notices.size(), 2U);
     EXPECT_EQ(host.notices.back().item.status, PaymentStatus::abandoned);
 }
@@ -151,7 +151,7 @@ TEST_F(WalletUpkeep, ReportsThatAPaymentIsAbandonedAgainWhenItExpires) {
     const TransactionId id = host.pay(bezants(1)).value();
     const Transaction payment = host.waiting().front();
     host.evict(id);
-    ASSERT_TRUE(host.wallet().give_up(id));
+    ASSERT_TRUE(host.wallet().abandon(id));
     host.hand_in(payment);
     EXPECT_EQ(host.notices.back().item.status, PaymentStatus::waiting);
     host.now = host.now + pool_time_max;
@@ -177,7 +177,7 @@ TEST_F(WalletUpkeep, AnIdempotencyKeyNamesThePaymentThatWasConfirmedThoughItWasG
     const TransactionId first = host.wallet().pay(order).value().payment;
     const Transaction given_up = host.waiting().front();
     host.evict(first);
-    ASSERT_TRUE(host.wallet().give_up(first));
+    ASSERT_TRUE(host.wallet().abandon(first));
     ASSERT_NE(host.wallet().pay(order).value().payment, first);
     host.grow(host.tip(), {given_up}, {});
     EXPECT_EQ(host.wallet().pay(order).value().payment, first);
@@ -189,7 +189,7 @@ TEST_F(WalletUpkeep, DoesNotPayAgainForAKeyWhileMissingBlocksMayHaveItsPayment) 
     order.idempotency_key = "invoice 7";
     const TransactionId id = host.wallet().pay(order).value().payment;
     host.evict(id);
-    ASSERT_TRUE(host.wallet().give_up(id));
+    ASSERT_TRUE(host.wallet().abandon(id));
     host.lose_store();
     host.restart();
     host.unlock();
@@ -255,7 +255,7 @@ TEST_F(WalletUpkeep, StoresAnIdempotencyKeyAsAHashOfTheWalletsIdAndTheKey) {
     Bytes named;
     Encoder{named}.raw(id.view());
     Encoder{named}.raw(as_bytes(order.idempotency_key));
-    EXPECT_TRUE(host.wallet().live().content().invoices.contains(sha256(named)))
+    EXPECT_TRUE(host.wallet().live().content().records.orders.contains(sha256(named)))
         << "the keys that earlier releases stored must still be found";
 }
 
@@ -263,7 +263,7 @@ TEST_F(WalletUpkeep, GivesUpThePaymentsThatDependOnOneThatIsGivenUp) {
     const TransactionId parent = host.pay(bezants(75)).value();
     const TransactionId child = host.pay(bezants(1)).value();
     host.evict(parent);
-    ASSERT_TRUE(host.wallet().give_up(parent));
+    ASSERT_TRUE(host.wallet().abandon(parent));
     EXPECT_EQ(host.status_of(child), PaymentStatus::abandoned);
 }
 

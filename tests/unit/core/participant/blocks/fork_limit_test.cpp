@@ -43,7 +43,7 @@ struct Paused {
         return blocks().find(block_hash(headers.back())).has_value();
     }
     const BlockTree& blocks() { return world.archive(0).blocks(); }
-    BlockIndex best() { return world[0].chain().best_header(); }
+    [[nodiscard]] BlockIndex best() const { return world[0].chain().best_header(); }
 
     const Parameters rules = with_free_blocks();
     const std::uint32_t free_gap = 100 * rules.block_interval_seconds;

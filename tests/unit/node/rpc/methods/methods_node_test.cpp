@@ -166,7 +166,7 @@ TEST_F(NodeMethods, DiscoverDescribesEveryMethod) {
 TEST_F(NodeMethods, EveryMethodRefusesInvalidArguments) {
     for (const rpc::Method& method : rpc::methods()) {
         EXPECT_EQ(caller.error(method.name, R"({"no such parameter":1})"), -32602) << method.name;
-        EXPECT_EQ(caller.error(method.name, "[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15]"), -32602)
+        EXPECT_EQ(caller.error(method.name, "[1,2,3,4,5,6,7,8,9,10,11,12,13,14,15,16]"), -32602)
             << method.name;
         for (std::size_t i = 0; i < method.parameters.size(); ++i) {
             const std::string name{method.parameters[i].name};

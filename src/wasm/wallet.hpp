@@ -17,8 +17,8 @@ namespace bezant::web::wallet {
 
 /// A wallet file and the light wallet of its keys.
 struct OpenWallet {
-    OpenWallet(keys::WalletFile opened, light::Memory memory, keys::Keyring keyring)
-        : file(std::move(opened)), light(std::move(memory), std::move(keyring)) {}
+    OpenWallet(keys::WalletFile opened, light::StoredState stored, keys::Keyring keyring)
+        : file(std::move(opened)), light(std::move(stored), std::move(keyring)) {}
 
     keys::WalletFile file;  ///< its keys may be older than those of `light`
     light::LightWallet light;
@@ -33,7 +33,8 @@ struct Call {
     /// A wallet must be open.
     [[nodiscard]] OpenWallet& wallet() const;
     [[nodiscard]] light::LightWallet& light() const { return wallet().light; }
-    [[nodiscard]] const Parameters& parameters() const { return light().memory().parameters; }
+    [[nodiscard]] UserWallet decider() const { return light().at(now); }
+    [[nodiscard]] const Parameters& parameters() const { return light().stored().parameters; }
     [[nodiscard]] std::string text(std::string_view name) const { return text_in(request, name); }
 };
 using Answer = Result<json::value>;
@@ -56,13 +57,14 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer read_payee(const Call& call);
 [[nodiscard]] Answer quote(const Call& call);
 [[nodiscard]] Answer pay(const Call& call);
-[[nodiscard]] Answer give_up(const Call& call);
+[[nodiscard]] Answer abandon(const Call& call);
 
 // What the page shows (wallet_view.cpp).
 
 [[nodiscard]] Answer view(const Call& call);
 /// Returns an `Entry` of the history. The payment must concern the wallet.
-[[nodiscard]] json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment,
-                                   Time now);
+[[nodiscard]] json::value entry_of(const Call& call, const PaymentFacts& payment);
+/// Returns a `PaymentRequest`.
+[[nodiscard]] json::value request_of(const Call& call, const RequestReport& report);
 
 }  // namespace bezant::web::wallet

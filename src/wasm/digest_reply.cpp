@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "web/module/digest_reply.hpp"
+#include "wasm/digest_reply.hpp"
 
 #include "study/report/models/model_run.hpp"
 #include "web/run_loader.hpp"

@@ -2,9 +2,9 @@
 // How the wallet on a phone asks for money, and pays.
 #include <algorithm>
 
-#include "class/items.hpp"
 #include "core/ledger/address.hpp"
-#include "web/module/wallet.hpp"
+#include "wasm/wallet.hpp"
+#include "web/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -33,37 +33,37 @@ Result<PublicKeyHash> typed_owner(const Call& call, const std::string& address) 
     return unexpected{input_error(owner.error().text)};
 }
 
-/// The idempotency key is what the order says, so no tab has to tell it to another. Only an owner
-/// who wants to pay the same again raises the round.
-Result<SendOrder> order_of(const Call& call, std::uint64_t round) {
+/// The page draws the key for each order, and keeps it across reloads.
+Result<SendOrder> order_of(const Call& call) {
     const auto owner = typed_owner(call, call.text("address"));
     if (!owner) return unexpected{owner.error()};
     const auto amount = typed_amount(call.text("amount"));
     if (!amount) return unexpected{amount.error()};
     const std::string note = trimmed(call.text("note"));
     if (const auto plain = light::check_note(note); !plain) return unexpected{plain.error()};
+    const bool is_once = call.text("kind") == "once" && !is_true_in(call.request, "mayRepeat");
+    const std::string key = call.text("key");
     return SendOrder{.outputs = {{*amount, *owner}},
                      .fee = {},
-                     .idempotency_key = std::to_string(round) + " " + to_hex(owner->view()) + " " +
-                                        to_text(*amount) + " " + note,
-                     .label = note};
+                     .idempotency_key = key.empty() ? key : std::string{random_key_prefix} + key,
+                     .label = note,
+                     .requested = is_once ? *amount : Amount{}};
 }
-
-std::uint64_t round_of(const Call& call) { return number_in(call.request, "round").value_or(0); }
 
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
     if (error == SendError::scanning)
         return environment_error("the wallet is not up to date", "try again when it is");
     if (error == SendError::insufficient_funds) {
-        const Amount most = PaymentPlanner{call.light().books()}.payable(order);
+        const Amount most = call.decider().planner().payable(order);
         return input_error(
             "this wallet has too little money for the amount and its fee",
             most == Amount{} ? "" : "it can pay at most " + to_text(most) + " BZT now");
     }
+    if (error == SendError::lost_key)
+        return input_error("this payment is lost, so the payee has nothing", "scan the code again");
     if (error == SendError::dust) {
-        return input_error(
-            std::string{to_text(error)},
-            "pay at least " + to_text(keys::dust_limit(order.fee.units_per_byte)) + " BZT");
+        return input_error(std::string{to_text(error)},
+                           "pay at least " + to_text(call.decider().dust_limit()) + " BZT");
     }
     if (error == SendError::change_not_held) {
         return input_error("the money is change of a payment that no server holds",
@@ -72,52 +72,39 @@ Error error_of(SendError error, const Call& call, const SendOrder& order) {
     return input_error(std::string{to_text(error)});
 }
 
-std::optional<Receipt> receipt_of(const Call& call, const SendOrder& order) {
-    return call.light().made_before(order).value_or(std::nullopt);
-}
-
 /// Returns a `Paid`.
-json::value paid_json(const Call& call, const Receipt& receipt, bool is_new) {
-    std::uint64_t round = round_of(call);
-    while (receipt_of(call, *order_of(call, round))) ++round;
+json::value paid_json(const Call& call, const Receipt& receipt, std::string_view by) {
     const PaymentFacts* payment = call.light().books().graph().find(receipt.payment);
     CHECK(payment != nullptr, "a wallet keeps its own payments");
-    return {{"paid", entry_of(call.light(), *payment, call.now)},
-            {"isNew", is_new},
-            {"nextRound", round}};
+    return {{"paid", entry_of(call, *payment)}, {"by", by}};
 }
 
-/// A restored wallet has no idempotency keys, and the same words may pay on another device.
-bool has_paid_the_same(const WalletBooks& books, const SendOrder& order) {
-    bool is_found = false;
-    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
-        const auto item = repeats(order, *payment) ? books.item_of(payment) : std::nullopt;
-        is_found =
-            item && item->payment.kind == PaymentKind::ours && item->status < PaymentStatus::lost;
-        return !is_found;
-    });
-    return is_found;
+/// Unless the order may repeat one, the page asks about an earlier payment of any tab or device.
+std::optional<json::value> paid_before(const Call& call, SendOrder order) {
+    const bool is_once = std::exchange(order.requested, {}) > Amount{};
+    if (const auto own = call.decider().made_before(order).value_or(std::nullopt))
+        return paid_json(call, *own, "order");
+    if (is_true_in(call.request, "mayRepeat")) return std::nullopt;
+    const auto& [amount, payee] = order.outputs.front();
+    const auto other =
+        call.decider().paid_to(payee, is_once ? std::nullopt : std::optional{amount}).newest;
+    if (!other) return std::nullopt;
+    return paid_json(call, *other, "other");
 }
 
 }  // namespace
 
-// The link is an invitation, too, because the payer may have no wallet yet.
 Answer receive(const Call& call) {
-    light::Link link = call.light().invitation(call.text("server"));
+    RequestTerms terms{.note = trimmed(call.text("note")),
+                       .is_standing = is_true_in(call.request, "isStanding")};
     if (!trimmed(call.text("amount")).empty()) {
         const auto amount = typed_amount(call.text("amount"));
         if (!amount) return unexpected{amount.error()};
-        link.amount = *amount;
+        terms.amount = *amount;
     }
-    link.note = trimmed(call.text("note"));
-    const auto owner = call.light().address_for(link.note);
-    if (!owner) return unexpected{owner.error()};
-    link.address = address_of(*owner, call.parameters().address_prefix);
-    return json::value{{"link", to_text(link)},
-                       {"address", link.address},
-                       {"amount", link.amount ? to_text(*link.amount) : ""},
-                       {"note", link.note},
-                       {"isShared", call.light().is_shared(*owner, link.note)}};
+    const auto made = call.light().request(terms, call.now);
+    if (!made) return unexpected{made.error()};
+    return request_of(call, *made);
 }
 
 Answer read_payee(const Call& call) {
@@ -138,17 +125,19 @@ Answer read_payee(const Call& call) {
         return unexpected{owner.error()};
     return json::value{{"address", link->address},
                        {"amount", link->amount ? to_text(*link->amount) : ""},
-                       {"note", link->note}};
+                       {"note", link->note},
+                       {"kind", to_text(link->kind)}};
 }
 
 Answer quote(const Call& call) {
-    auto order = order_of(call, round_of(call));
+    auto order = order_of(call);
     if (!order) return unexpected{order.error()};
-    if (const auto receipt = receipt_of(call, *order)) return paid_json(call, *receipt, false);
+    if (auto paid = paid_before(call, *order)) return *std::move(paid);
     const light::LightWallet& light = call.light();
-    order->fee.units_per_byte = light.fee_rate(call.now).value_or(0);
-    const auto plan = light.quote(*order, call.now);
+    order->fee.units_per_byte = light.source().fee_rate(call.now).value_or(0);
+    const auto plan = call.decider().quote(*order);
     if (!plan) return unexpected{error_of(plan.error(), call, *order)};
+    const auto same = call.decider().paid_to(order->outputs.front().owner, plan->paid).newest;
     Amount total = plan->paid;
     add(total, plan->fee);
     return json::value{{"amount", to_text(plan->paid)},
@@ -156,27 +145,28 @@ Answer quote(const Call& call) {
                        {"total", to_text(total)},
                        {"feeRate", order->fee.units_per_byte},
                        {"isOwn", is_ours(order->outputs.front(), light.keyring())},
-                       {"isRepeat", has_paid_the_same(light.books(), *order)}};
+                       {"earlier", same ? entry_of(call, *light.books().graph().find(same->payment))
+                                        : json::value()}};
 }
 
 Answer pay(const Call& call) {
-    auto order = order_of(call, round_of(call));
+    auto order = order_of(call);
     if (!order) return unexpected{order.error()};
-    if (const auto receipt = receipt_of(call, *order)) return paid_json(call, *receipt, false);
+    if (auto paid = paid_before(call, *order)) return *std::move(paid);
     order->fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
                   .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
     if (auto unlocked = unlock(call); !unlocked) return unlocked;
     const auto receipt = call.light().pay(*order, call.now);
     call.light().lock();
-    if (receipt) return paid_json(call, *receipt, true);
+    if (receipt) return paid_json(call, *receipt, "call");
     if (receipt.error() != SendError::fee_too_high)
         return unexpected{error_of(receipt.error(), call, *order)};
     return unexpected{input_error("the fee has risen, so nothing was paid", "check the new fee")};
 }
 
-Answer give_up(const Call& call) {
+Answer abandon(const Call& call) {
     const auto id = fixed_from_hex_reversed<TransactionId>(call.text("id"));
-    const auto done = call.light().give_up(id.value_or(TransactionId{}), call.now);
+    const auto done = call.light().abandon(id.value_or(TransactionId{}), call.now);
     if (!done) return unexpected{done.error()};
     return {};
 }

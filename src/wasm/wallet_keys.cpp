@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // How the wallet on a phone is made, restored, stored and unlocked.
-#include "class/items.hpp"
 #include "core/crypto/mnemonic.hpp"
-#include "web/module/wallet.hpp"
+#include "wasm/wallet.hpp"
+#include "web/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -47,13 +47,18 @@ Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
 Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge age) {
     const auto network = network_of(call);
     if (!network) return unexpected{network.error()};
-    keys::Keyring keyring{{.coin_type = keys::coin_type_of(network->parameters.address_prefix)}};
+    const auto gap_limit = number_in(call.request, "gapLimit", keys::gap_limit_max).value_or(0);
+    keys::Keyring keyring{{.coin_type = keys::coin_type_of(network->parameters.address_prefix)},
+                          gap_limit > keys::gap_limit_of_bip44
+                              ? static_cast<std::uint32_t>(gap_limit)
+                              : keys::gap_limit_default};
     CHECK(keyring.unlock(secret.seed()), "a keyring without keys takes any seed");
     auto file = sealed_file(call, network->parameters.genesis_hash, keyring, secret);
     if (!file) return unexpected{file.error()};
-    light::Memory memory = light::new_memory(*network, keyring, age);
-    memory.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
-    call.open.emplace(*std::move(file), std::move(memory), std::move(keyring));
+    light::StoredState stored = light::new_state(*network, keyring, age);
+    stored.servers.push_back({.url = light::link_from_text(call.text("link"))->server});
+    call.open.emplace(*std::move(file), std::move(stored), std::move(keyring));
+    if (age == light::KeyAge::used) call.light().apply(changes_of_restoring());
     return {};
 }
 
@@ -97,6 +102,7 @@ Answer read_link(const Call& call) {
                        {"address", link->address},
                        {"amount", link->amount ? to_text(*link->amount) : ""},
                        {"note", link->note},
+                       {"kind", to_text(link->kind)},
                        {"url", link->server + std::string{light::request_path}},
                        {"body", to_hex(light::network_request(*link))}};
 }
@@ -135,21 +141,22 @@ Answer load(const Call& call) {
     call.open.reset();
     if (member_of(call.request, "file").is_null()) return {};
     auto file = keys::wallet_file_from_bytes(hex_member(call, "file"));
-    auto memory = light::memory_from_bytes(hex_member(call, "memory"));
-    if (!file || !memory || !file->secret || file->genesis != memory->parameters.genesis_hash)
+    auto stored = light::stored_state_from_bytes(hex_member(call, "memory"));
+    if (!file || !stored || !file->secret || file->genesis != stored->parameters.genesis_hash)
         return unexpected{damaged_record()};
     const std::vector<PublicKey>& receiving = file->keys.front().keys;
-    if (receiving.empty() || public_key_hash(receiving.front()) != memory->first_owner)
+    if (receiving.empty() || public_key_hash(receiving.front()) != stored->first_owner)
         return unexpected{damaged_record()};
-    call.open.emplace(*file, *std::move(memory), file->keyring());
+    call.open.emplace(*file, *std::move(stored), file->keyring());
     return {};
 }
 
 Answer save(const Call& call) {
     keys::WalletFile& file = call.wallet().file;
     file.keys = call.light().keyring().keys();
+    file.gap_limit = call.light().keyring().gap_limit();
     return json::value{{"file", to_hex(encoded(file))},
-                       {"memory", to_hex(encoded(call.light().memory()))}};
+                       {"memory", to_hex(encoded(call.light().stored()))}};
 }
 
 Answer unlock(const Call& call) {

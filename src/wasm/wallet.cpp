@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Hands each request of page/src/wallet/worker to its function, and drives the light wallet.
-#include "web/module/wallet.hpp"
+#include "wasm/wallet.hpp"
 
 #include <algorithm>
 #include <array>
 
-#include "class/items.hpp"
-#include "web/module/module.hpp"
+#include "wasm/module.hpp"
+#include "web/json_members.hpp"
 #include "web/target.hpp"
 
 namespace bezant::web::wallet {
@@ -22,44 +22,46 @@ namespace {
 Answer take_turn(const Call& call) {
     light::LightWallet& light = call.light();
     json::array requests;
-    for (const light::Outgoing& request : light.requests(call.now)) {
+    for (const light::Outgoing& request : light.source().requests(call.now)) {
         requests.push_back({{"number", request.number},
                             {"url", request.server + std::string{light::request_path}},
                             {"body", to_hex(request.body)},
                             {"isWaiting", request.is_waiting}});
     }
-    if (light.is_settled()) light.lock();
-    const auto next = light.next_request_at();
+    if (light.source().is_settled()) light.lock();
+    const auto next = light.source().next_request_at();
     return json::value{{"requests", std::move(requests)},
-                       {"isChanged", light.take_changed()},
-                       {"isSettled", light.is_settled()},
+                       {"isChanged", light.source().take_changed()},
+                       {"isSettled", light.source().is_settled()},
                        {"nextAt", next ? json::value(next->microseconds / 1'000) : json::value()}};
 }
 
 Answer note_failure(const Call& call) {
-    call.light().failed(number_in(call.request, "number").value_or(0), call.text("why"), call.now);
+    call.light().source().failed(number_in(call.request, "number").value_or(0), call.text("why"),
+                                 call.now);
     return {};
 }
 
 Answer wake(const Call& call) {
-    call.light().wake();
+    call.light().source().wake();
     return {};
 }
 
 Answer add_server(const Call& call) {
     const auto link = light::link_from_text(call.text("link"));
     if (!link) return unexpected{link.error()};
-    if (const auto added = call.light().add_server(*link); !added) return unexpected{added.error()};
+    if (const auto added = call.light().source().add_server(*link); !added)
+        return unexpected{added.error()};
     return {};
 }
 
 Answer remove_server(const Call& call) {
-    call.light().remove_server(call.text("url"));
+    call.light().source().remove_server(call.text("url"));
     return {};
 }
 
 Answer invite(const Call& call) {
-    return json::value(to_text(call.light().invitation(call.text("server"))));
+    return json::value(to_text(call.light().source().invitation(call.text("server"))));
 }
 
 struct Route {
@@ -86,7 +88,7 @@ constexpr auto routes = std::to_array<Route>({
     {"/payee", read_payee},
     {"/quote", quote},
     {"/pay", pay},
-    {"/giveUp", give_up},
+    {"/abandon", abandon},
 });
 
 }  // namespace
@@ -104,7 +106,7 @@ Reply module_reply(std::string_view target, std::string_view body) {
     const json::value request = path == "/answered" ? json::value() : json_or_null(body);
     const wallet::Call call{.open = open, .request = request, .now = Time{} + milliseconds(now)};
     if (path == "/answered") {
-        call.light().answered(number_of(target, "number"), as_bytes(body), call.now);
+        call.light().source().answered(number_of(target, "number"), as_bytes(body), call.now);
         return {.body = "null"};
     }
     const auto route = std::ranges::find(wallet::routes, path, &wallet::Route::path);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "core/books/node_policy.hpp"
-#include "core/light/light_wallet.hpp"
+#include "core/light/synchronizer.hpp"
 
 namespace bezant::light {
 
@@ -25,14 +25,14 @@ struct Hearsay {
 };
 
 // A payment that was given up comes back only if all servers hold it, also those that are silent.
-Hearsay mempool_of(const std::vector<const Session*>& sessions, const Memory& memory) {
+Hearsay mempool_of(const std::vector<const Session*>& sessions, const StoredState& stored) {
     Hearsay all;
     std::map<TransactionId, std::set<const Session*>> holders;
     const auto counts = [&](const TransactionId& id, const Session* holder) {
-        const auto kept = memory.payments.find(id);
-        if (kept == memory.payments.end() || !kept->second.is_given_up) return true;
+        const auto kept = stored.payments.find(id);
+        if (kept == stored.payments.end() || !kept->second.is_abandoned) return true;
         holders[id].insert(holder);
-        return holders[id].size() == memory.servers.size();
+        return holders[id].size() == stored.servers.size();
     };
     for (const Session* session : sessions) {
         for (const Transaction& payment : session->status->waiting)
@@ -47,57 +47,58 @@ Hearsay mempool_of(const std::vector<const Session*>& sessions, const Memory& me
 
 }  // namespace
 
-bool LightWallet::is_level(const Session& session, Time now) const {
-    return session.level && session.status && now - session.level->asked_at <= status_age_max &&
+bool Synchronizer::is_synced(const Session& session, Time now) const {
+    return session.synced && session.status && now - session.synced->asked_at <= status_age_max &&
            std::max(chain().tip().height(), session.status->tip.height).value <=
-               session.level->height.value + spreading_blocks;
+               session.synced->height.value + spreading_blocks;
 }
 
-std::vector<std::string> LightWallet::level_servers(Time now) const {
+std::vector<std::string> Synchronizer::synced_servers(Time now) const {
     std::vector<std::string> urls;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        if (is_level(sessions_[i], now)) urls.push_back(memory_.servers[i].url);
+        if (is_synced(sessions_[i], now)) urls.push_back(stored_.servers[i].url);
     }
     return urls;
 }
 
-WalletState LightWallet::state(Time now) const {
-    const bool has_level = !level_servers(now).empty();
+WalletState Synchronizer::state(Time now) const {
+    const bool has_synced = !synced_servers(now).empty();
     bool is_scanning = false;
     for (const Session& session : sessions_) {
         // A server that keeps failing must not keep the wallet from using the others.
-        if (session.failures > 0 && (has_level || !session.status)) continue;
-        if (is_level(session, now)) continue;
+        if (session.failures > 0 && (has_synced || !session.status)) continue;
+        if (is_synced(session, now)) continue;
         if (session.status && session.status->work > chain().tip().work)
             return WalletState::catching_up;
-        if (has_level) continue;
+        if (has_synced) continue;
         if (!session.status || session.is_status_old) return WalletState::catching_up;
         if (!session.scan && now - session.status_at > status_age_max)
             return WalletState::catching_up;
         // It has the wallet's tip, so only its payments are missing.
         is_scanning = is_scanning || session.scan ||
                       (session.status->tip == chain().tip().name() &&
-                       chain().tip().work >= memory_.least_work);
+                       chain().tip().work >= stored_.least_work);
     }
     if (is_scanning) return WalletState::scanning;
     const auto doubts = own_problems(now);
     const bool has_doubt = std::ranges::any_of(
         doubts, [](const Problem& each) { return each.kind <= ProblemKind::lacks_keys; });
     for (std::size_t i = 0; !has_doubt && i < sessions_.size(); ++i) {
-        if (is_level(sessions_[i], now) && !sessions_[i].problem &&
-            !omission_of(memory_.servers[i]))
+        if (is_synced(sessions_[i], now) && !sessions_[i].problem &&
+            !omission_of(stored_.servers[i]))
             return WalletState::up_to_date;
     }
     return WalletState::unsure;
 }
 
-std::vector<Problem> LightWallet::problems(Time now) const {
+std::vector<Problem> Synchronizer::problems(Time now) const {
     std::vector<Problem> all;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
-        const KnownServer& server = memory_.servers[i];
+        const KnownServer& server = stored_.servers[i];
         if (sessions_[i].problem) all.push_back(*sessions_[i].problem);
         if (auto difference = difference_of(i, now)) all.push_back(*std::move(difference));
-        if (const auto height = omission_of(server))
+        if (const auto height =
+                sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(server))
             all.push_back(
                 problem_of(ProblemKind::leaves_out, server.url, std::to_string(height->value)));
         for (const auto& [id, rule] : sessions_[i].refused) {
@@ -111,15 +112,16 @@ std::vector<Problem> LightWallet::problems(Time now) const {
 }
 
 // Another server may only pretend to hold the payment.
-bool LightWallet::is_refused(const Session& session, const TransactionId& payment, Time now) const {
+bool Synchronizer::is_refused(const Session& session, const TransactionId& payment,
+                              Time now) const {
     const PaymentFacts* facts = books().graph().find(payment);
     return session.refused.contains(payment) &&
            books().status_of(facts) == PaymentStatus::waiting &&
            concerns({}, facts->spent, keyring_) &&
-           (is_level(session, now) || !is_delivered(payment));
+           (is_synced(session, now) || !is_delivered(payment));
 }
 
-std::optional<Problem> LightWallet::difference_of(std::size_t index, Time now) const {
+std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) const {
     const Session& session = sessions_[index];
     const Checkpoint& tip = chain().tip();
     if (!session.status || session.is_status_old || session.status->work > tip.work ||
@@ -130,22 +132,22 @@ std::optional<Problem> LightWallet::difference_of(std::size_t index, Time now) c
         its.height < tip.height() && chain().hash_at(its.height).value_or(its.hash) == its.hash;
     // Of servers that differ for a moment, one is enough.
     if (its.height.value + spreading_blocks >= tip.height().value && its.height <= tip.height() &&
-        !level_servers(now).empty())
+        !synced_servers(now).empty())
         return std::nullopt;
     return problem_of(is_behind ? ProblemKind::lags : ProblemKind::weaker_chain,
-                      memory_.servers[index].url,
+                      stored_.servers[index].url,
                       std::to_string(tip.height().value - its.height.value));
 }
 
-std::optional<Height> LightWallet::omission_of(const KnownServer& server) const {
+std::optional<Height> Synchronizer::omission_of(const KnownServer& server) const {
     const auto was_asked = [&](const Output& coin) {
         const auto path = keyring_.path_of(coin.owner);
         return path && path->index < server.keys.at(static_cast<std::size_t>(path->branch));
     };
-    for (const auto& [id, payment] : memory_.payments) {
+    for (const auto& [id, payment] : stored_.payments) {
         if (server.told.contains(id)) continue;
         for (const Sighting& seen : payment.sightings) {
-            if (seen.height > memory_.born && seen.height <= server.height &&
+            if (seen.height > stored_.born && seen.height <= server.height &&
                 chain().has({seen.height, seen.block}) &&
                 (std::ranges::any_of(payment.transaction.outputs, was_asked) ||
                  std::ranges::any_of(payment.spent, was_asked)))
@@ -155,8 +157,8 @@ std::optional<Height> LightWallet::omission_of(const KnownServer& server) const 
     return std::nullopt;
 }
 
-std::vector<Problem> LightWallet::own_problems(Time now) const {
-    const Parameters& rules = memory_.parameters;
+std::vector<Problem> Synchronizer::own_problems(Time now) const {
+    const Parameters& rules = stored_.parameters;
     const Checkpoint& tip = chain().tip();
     std::vector<Problem> all;
     const auto add = [&](bool is_so, ProblemKind kind, const std::string& detail = {}) {
@@ -166,39 +168,49 @@ std::vector<Problem> LightWallet::own_problems(Time now) const {
         std::ranges::any_of(sessions_, [](const Session& each) { return each.status.has_value(); });
     const std::int64_t age = unix_seconds(now) - tip.recent.context().time;
     add(sessions_.empty(), ProblemKind::no_server);
-    add(is_heard && tip.work < memory_.least_work, ProblemKind::weak_chain);
+    add(is_heard && tip.work < stored_.least_work, ProblemKind::weak_chain);
     // A network with a fixed target is for tests, which make blocks on demand.
     add(is_heard && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
         ProblemKind::old_tip, age_text(age));
     add(chain().firm_height() < tip.height(), ProblemKind::cheap_blocks);
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
+    add(keyring_.has_old_gap_limit(), ProblemKind::old_gap_limit);
     add(books().has_cheap_confirmations(), ProblemKind::cheap_confirmations);
     add(std::ranges::any_of(books().waiting(),
                             [&](const PaymentFacts* payment) {
                                 return payment->sightings.empty() && !is_delivered(payment->id) &&
-                                       now - payment->seen_at > pool_time_max;
+                                       has_expired(*payment, now);
                             }),
         ProblemKind::expired);
+    add(std::ranges::any_of(books().waiting(),
+                            [&](const PaymentFacts* payment) {
+                                return books().item_of(payment)->is_undone &&
+                                       !concerns({}, payment->spent, keyring_) &&
+                                       std::ranges::any_of(sessions_, [&](const Session& each) {
+                                           return each.refused.contains(payment->id);
+                                       });
+                            }),
+        ProblemKind::undone);
     return all;
 }
 
-Progress LightWallet::progress() const {
+Progress Synchronizer::progress() const {
     Progress progress{.checked = chain().tip().height(),
-                      .scanned = memory_.born,
+                      .scanned = stored_.born,
                       .target = chain().tip().height()};
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         const Session& session = sessions_[i];
         if (session.status && session.status->work > chain().tip().work)
             progress.target = std::max(progress.target, session.status->tip.height);
         const Height scanned =
-            session.scan ? Height{session.scan->next.height.value - 1} : memory_.servers[i].height;
+            session.scan ? Height{session.scan->next.height.value - 1} : stored_.servers[i].height;
         progress.scanned = std::max(progress.scanned, scanned);
     }
     return progress;
 }
 
-WalletBooks& LightWallet::books() const {
-    if (ledger_) return ledger_->books();
+LightLedger& Synchronizer::ledger() const {
+    if (ledger_) return *ledger_;
     std::vector<const Session*> heard;
     bool is_behind = true;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
@@ -206,25 +218,40 @@ WalletBooks& LightWallet::books() const {
         // The mempool of a server with less work may have payments that the chain has overruled.
         if (!session.status || session.status->work < chain().tip().work) continue;
         heard.push_back(&session);
-        is_behind = is_behind && !is_scanned(memory_.servers[i]);
+        is_behind = is_behind && !is_scanned(stored_.servers[i]);
     }
-    const auto [waiting, accepted] = mempool_of(heard, memory_);
-    ledger_ = std::make_unique<LightLedger>(memory_, keyring_, waiting, accepted, is_behind, now_);
-    return ledger_->books();
+    const auto [waiting, accepted] = mempool_of(heard, stored_);
+    ledger_ = std::make_unique<LightLedger>(stored_, keyring_, waiting, accepted, is_behind, now_);
+    return *ledger_;
 }
 
-std::string LightWallet::note_of(const PaymentFacts& payment) const {
-    if (const auto own = memory_.payment_notes.find(payment.id); own != memory_.payment_notes.end())
-        return own->second;
-    for (const Output& output : payment.transaction.outputs) {
-        const auto found = memory_.address_notes.find(output.owner);
-        if (found != memory_.address_notes.end()) return found->second;
+// With the lowest advice, one liar could have every payment refused.
+std::optional<std::uint64_t> Synchronizer::fee_rate(Time now) const {
+    // Nodes relay no lower fee rate by default, so a lower advice does not bound the others.
+    constexpr std::uint64_t usual_min = 2;
+    std::set<std::uint64_t> rates;
+    for (const Session& session : sessions_) {
+        if (is_synced(session, now)) rates.insert(session.status->fee_rate);
     }
-    return {};
+    if (rates.empty()) return std::nullopt;
+    const std::uint64_t lowest =
+        std::clamp<std::uint64_t>(*rates.begin(), usual_min, UINT64_MAX / peers_factor_max);
+    const auto above = rates.upper_bound(lowest * peers_factor_max);
+    return above == rates.begin() ? *above : *std::prev(above);
 }
 
-Link LightWallet::invitation(std::string server) const {
-    return invitation_to(std::move(server), memory_.parameters.genesis_hash,
+bool Synchronizer::is_delivered(const TransactionId& payment) const {
+    const PaymentFacts* facts = books().graph().find(payment);
+    return facts != nullptr && (ledger().holds(payment) || books().on_chain(facts) != nullptr);
+}
+
+bool Synchronizer::is_refused(const TransactionId& payment, Time now) const {
+    return std::ranges::any_of(sessions_,
+                               [&](const Session& each) { return is_refused(each, payment, now); });
+}
+
+Link Synchronizer::invitation(std::string server) const {
+    return invitation_to(std::move(server), stored_.parameters.genesis_hash,
                          chain().checkpoint_below(checkpoint_depth));
 }
 

@@ -7,15 +7,15 @@
 #include <string>
 #include <vector>
 
-#include "core/books/payment_plan.hpp"
+#include "core/books/wallet_records.hpp"
 #include "core/light/header_chain.hpp"
 #include "core/light/messages.hpp"
 
 namespace bezant::light {
 
 /// The first eight bytes of the file, built like those of a ledger file.
-inline constexpr std::array<Byte, 8> memory_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
-inline constexpr std::uint32_t memory_version = 2;
+inline constexpr std::array<Byte, 8> light_file_magic{0x89, 'B', 'Z', 'L', '\r', '\n', 0x1a, '\n'};
+inline constexpr std::uint32_t light_file_version = 2;
 
 inline constexpr std::size_t servers_max = 8;
 
@@ -30,17 +30,10 @@ struct KnownServer {
     std::set<TransactionId> told{};  ///< the payments that it has proved
 };
 
-/// A payment that was made with an idempotency key.
-struct PaidOrder {
-    Hash256 key;    ///< hash of the idempotency key
-    Hash256 order;  ///< digest_of the order
-    Receipt receipt;
-};
-
 /// What a light wallet keeps between two starts, besides its keys (docs/formats.md, "Light wallet
-/// file"). It has only what was proved, or what the owner did. The words restore all but the notes,
-/// the idempotency keys and payments that no server has got.
-struct Memory {
+/// file"). It has only what was proved, or what the owner did. The words restore all but the
+/// records, and payments that no server has got.
+struct StoredState {
     Parameters parameters;
     PublicKeyHash first_owner;  ///< tells whose it is
     Uint256 least_work;         ///< a chain with less confirms nothing
@@ -48,9 +41,9 @@ struct Memory {
     HeaderChain chain;
     std::vector<KnownServer> servers{};
     std::map<TransactionId, PaymentFacts> payments{};
-    std::vector<PaidOrder> orders{};
-    std::map<TransactionId, std::string> payment_notes{};
-    std::map<PublicKeyHash, std::string> address_notes{};
+    WalletRecords records{};
+    /// The wallet's database has the records, so they are not encoded. So it is in a terminal.
+    bool is_cache = false;
 };
 
 /// Whether the keys of a wallet can have had money before now.
@@ -59,10 +52,11 @@ enum class KeyAge : std::uint8_t {
     used,   ///< yes: it checks all headers, and asks for all payments
 };
 
-/// Returns the memory of a wallet that joins a network, without a server.
-[[nodiscard]] Memory new_memory(const Network& network, const keys::Keyring& keyring, KeyAge age);
+/// Returns the stored state of a wallet that joins a network, without a server.
+[[nodiscard]] StoredState new_state(const Network& network, const keys::Keyring& keyring,
+                                    KeyAge age);
 
-void encode(Encoder& out, const Memory& memory);
-[[nodiscard]] Result<Memory, DecodeError> memory_from_bytes(ByteView bytes);
+void encode(Encoder& out, const StoredState& stored);
+[[nodiscard]] Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes);
 
 }  // namespace bezant::light

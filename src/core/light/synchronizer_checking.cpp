@@ -2,7 +2,7 @@
 // How a light wallet checks the replies of its servers.
 #include <algorithm>
 
-#include "core/light/light_wallet.hpp"
+#include "core/light/synchronizer.hpp"
 #include "core/rules/transaction_format.hpp"
 
 namespace bezant::light {
@@ -11,7 +11,7 @@ namespace {
 
 /// An honest server stalls when its chain changes between two requests, but not so often in a row.
 constexpr std::uint32_t stalls_max = 5;
-constexpr std::uint32_t broken_links_max = 3;
+constexpr std::uint32_t failed_ancestries_max = 3;
 
 unexpected<Problem> blame(const KnownServer& server, ProblemKind kind,
                           const std::string& detail = {}) {
@@ -47,15 +47,15 @@ bool fit_one_mempool(const std::vector<Transaction>& payments) {
 }
 
 /// Whether a request is for the headers that lead from an old block to a known hash.
-bool asks_for_link(const Question& question) {
+bool asks_for_ancestry(const Question& question) {
     const auto* headers = std::get_if<GetHeaders>(&question);
     return headers != nullptr && headers->count < headers_max;
 }
 
 }  // namespace
 
-LightWallet::Verdict LightWallet::take(Server server, const Question& question, Reply reply,
-                                       Time now) {
+Synchronizer::Verdict Synchronizer::take(Server server, const Question& question, Reply reply,
+                                         Time now) {
     if (const auto* refusal = std::get_if<Refusal>(&reply))
         return take_refusal(server, question, *refusal);
     if (reply.index() != question.index()) return blame(server.known, ProblemKind::malformed);
@@ -65,8 +65,8 @@ LightWallet::Verdict LightWallet::take(Server server, const Question& question, 
         const auto& asked = std::get<GetHeaders>(question);
         if (headers->headers.size() > asked.count)
             return blame(server.known, ProblemKind::malformed);
-        return asks_for_link(question) ? take_old_headers(server, asked.after, *headers)
-                                       : take_headers(server, asked, *headers, now);
+        return asks_for_ancestry(question) ? take_old_headers(server, asked.after, *headers)
+                                           : take_headers(server, asked, *headers, now);
     }
     if (auto* payments = std::get_if<Payments>(&reply))
         return take_payments(server, std::get<GetPayments>(question), std::move(*payments));
@@ -77,8 +77,8 @@ LightWallet::Verdict LightWallet::take(Server server, const Question& question, 
     return {};
 }
 
-LightWallet::Verdict LightWallet::take_refusal(Server server, const Question& question,
-                                               const Refusal& refusal) {
+Synchronizer::Verdict Synchronizer::take_refusal(Server server, const Question& question,
+                                                 const Refusal& refusal) {
     const auto* offered = std::get_if<Submit>(&question);
     if (offered != nullptr && refusal.why == Refusal::Why::payment) {
         server.session.refused[transaction_id(offered->payment)] = refusal.rule;
@@ -86,34 +86,33 @@ LightWallet::Verdict LightWallet::take_refusal(Server server, const Question& qu
     }
     if (refusal.why != Refusal::Why::not_on_chain)
         return blame(server.known, problem_with(refusal));
-    if (asks_for_link(question)) return break_link(server);
+    if (asks_for_ancestry(question)) return fail_ancestry(server);
     server.session.branch.reset();
     server.session.scan.reset();
     return stall(server);
 }
 
 // Once proves nothing: the server's chain may have changed since it sent the payment.
-LightWallet::Verdict LightWallet::break_link(Server server) {
+Synchronizer::Verdict Synchronizer::fail_ancestry(Server server) {
     server.session.scan.reset();
-    if (++server.session.broken_links < broken_links_max) return stall(server);
+    if (++server.session.failed_ancestries < failed_ancestries_max) return stall(server);
     return blame(server.known, ProblemKind::stale_proof);
 }
 
-bool LightWallet::has_forged(const Session& session) const {
-    const LedgerView& ledger = books().ledger();
+bool Synchronizer::has_forged(const Session& session) const {
     return std::ranges::any_of(session.status->waiting, [&](const Transaction& payment) {
-        return !ledger.holds(transaction_id(payment)) && ledger_->is_forged(payment);
+        return !ledger().holds(transaction_id(payment)) && ledger().is_forged(payment);
     });
 }
 
-LightWallet::Verdict LightWallet::stall(Server server) {
+Synchronizer::Verdict Synchronizer::stall(Server server) {
     server.session.is_status_old = true;
     if (++server.session.stalls < stalls_max) return {};
     return blame(server.known, ProblemKind::withholds);
 }
 
-LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& question,
-                                              Status status) {
+Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& question,
+                                                Status status) {
     Session& session = server.session;
     if (status.shared >= question.locator.size() || !fit_one_mempool(status.waiting))
         return blame(server.known, ProblemKind::malformed);
@@ -122,7 +121,7 @@ LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& qu
         for (const Transaction& payment : session.status->waiting)
             session.leaving.emplace(transaction_id(payment), payment);
         for (const TransactionId& id : session.accepted)
-            session.leaving.emplace(id, memory_.payments.at(id).transaction);
+            session.leaving.emplace(id, stored_.payments.at(id).transaction);
     }
     for (const Transaction& payment : status.waiting)
         session.refused.erase(transaction_id(payment));
@@ -137,17 +136,17 @@ LightWallet::Verdict LightWallet::take_status(Server server, const GetStatus& qu
     return {};
 }
 
-LightWallet::Verdict LightWallet::take_headers(Server server, const GetHeaders& question,
-                                               const Headers& reply, Time now) {
+Synchronizer::Verdict Synchronizer::take_headers(Server server, const GetHeaders& question,
+                                                 const Headers& reply, Time now) {
     Session& session = server.session;
-    HeaderChain& extended = session.branch ? *session.branch : memory_.chain;
+    HeaderChain& extended = session.branch ? *session.branch : stored_.chain;
     if (extended.tip().name() != question.after) return {};  // another server was faster
     Result<void, Rejection> valid;
     for (auto header = reply.headers.begin(); valid && header != reply.headers.end(); ++header)
-        valid = extended.add(*header, now, memory_.parameters);
+        valid = extended.add(*header, now, stored_.parameters);
     const Checkpoint tip = extended.tip();
     if (session.branch && tip.work > chain().tip().work) {
-        memory_.chain = *std::move(session.branch);
+        stored_.chain = *std::move(session.branch);
         forget_above(session.fork);
     }
     if (!session.branch) {
@@ -169,11 +168,11 @@ LightWallet::Verdict LightWallet::take_headers(Server server, const GetHeaders& 
     return {};
 }
 
-LightWallet::Verdict LightWallet::take_old_headers(Server server, const BlockName& block,
-                                                   const Headers& reply) {
+Synchronizer::Verdict Synchronizer::take_old_headers(Server server, const BlockName& block,
+                                                     const Headers& reply) {
     if (!server.session.scan) return {};
-    if (!memory_.chain.link(block, reply.headers)) return break_link(server);
-    server.session.broken_links = 0;
+    if (!stored_.chain.link(block, reply.headers)) return fail_ancestry(server);
+    server.session.failed_ancestries = 0;
     // A fork that takes over later must know these hashes, too, if they are below it.
     for (Session& session : sessions_) {
         if (session.branch) (void)session.branch->link(block, reply.headers);
@@ -181,8 +180,8 @@ LightWallet::Verdict LightWallet::take_old_headers(Server server, const BlockNam
     return check_page(server);
 }
 
-LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments& question,
-                                                Payments reply) {
+Synchronizer::Verdict Synchronizer::take_payments(Server server, const GetPayments& question,
+                                                  Payments reply) {
     if (!server.session.scan) return {};
     Scan& scan = *server.session.scan;
     if (reply.payments.empty() && !reply.is_complete)
@@ -191,7 +190,7 @@ LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments
         const Place place{payment.height, payment.proof.position};
         const PaymentFacts facts = facts_of(payment.transaction, {}, {}, {});
         if (!is_proved(payment)) return blame(server.known, ProblemKind::false_proof);
-        if (const auto valid = check_format(payment.transaction, memory_.parameters); !valid) {
+        if (const auto valid = check_format(payment.transaction, stored_.parameters); !valid) {
             return blame(server.known, ProblemKind::invalid_header,
                          std::string{to_text(valid.error().reason)});
         }
@@ -212,7 +211,7 @@ LightWallet::Verdict LightWallet::take_payments(Server server, const GetPayments
 }
 
 // Stops at a payment whose block's hash is not kept; the next request is for the headers after it.
-LightWallet::Verdict LightWallet::check_page(Server server) {
+Synchronizer::Verdict Synchronizer::check_page(Server server) {
     Scan& scan = *server.session.scan;
     for (; !scan.page.empty(); scan.page.pop_front()) {
         ProvenPayment& payment = scan.page.front();
@@ -224,6 +223,11 @@ LightWallet::Verdict LightWallet::check_page(Server server) {
                                       from_unix_seconds(payment.header.time));
         facts.sightings.insert(
             {payment.height, payment.proof.position, *hash, payment.header.time});
+        scan.proved.push_back(std::move(facts));
+    }
+    // Each change rebuilds the books and the file. Batches that double keep a long scan linear.
+    if (!scan.is_last_page && scan.proved.size() < stored_.payments.size()) return {};
+    for (PaymentFacts& facts : std::exchange(scan.proved, {})) {
         server.known.told.insert(facts.id);
         learn(std::move(facts));
     }
@@ -237,7 +241,7 @@ LightWallet::Verdict LightWallet::check_page(Server server) {
     server.known.height = scan.last.height;
     server.session.scan.reset();
     // Earlier payments may count by now, or pay keys that the scan has brought.
-    for (const auto& [id, payment] : memory_.payments) mark_keys_of(payment);
+    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
     learn_genesis();
     change();
     return {};

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The module that simulates one run.
-#include "web/module/digest_reply.hpp"
-#include "web/module/module.hpp"
+#include "wasm/digest_reply.hpp"
+#include "wasm/module.hpp"
 #include "web/run_host.hpp"
 #include "web/start_json.hpp"
 #include "web/target.hpp"

@@ -6,7 +6,7 @@
 #include <new>
 #include <string>
 
-#include "web/module/module.hpp"
+#include "wasm/module.hpp"
 #include "web/run_host.hpp"
 
 extern "C" {

@@ -2,9 +2,9 @@
 // What the wallet on a phone shows: a `View` of page/src/wallet/protocol.ts.
 #include <algorithm>
 
-#include "class/items.hpp"
 #include "core/ledger/address.hpp"
-#include "web/module/wallet.hpp"
+#include "wasm/wallet.hpp"
+#include "web/json_members.hpp"
 
 namespace bezant::web::wallet {
 
@@ -20,7 +20,7 @@ std::string paid_address(const light::LightWallet& light, const PaymentFacts& pa
         return is_ours(output, light.keyring()) != is_outgoing;
     });
     if (paid == outputs.end()) return {};
-    return address_of(paid->owner, light.memory().parameters.address_prefix);
+    return address_of(paid->owner, light.stored().parameters.address_prefix);
 }
 
 /// The change of own payments counts: it comes from confirmed coins, and can be spent.
@@ -33,25 +33,33 @@ json::value balance_json(const WalletBalance& balance) {
 }
 
 json::array servers_json(const light::LightWallet& light, Time now) {
-    const std::vector<std::string> level = light.level_servers(now);
+    const std::vector<std::string> synced = light.source().synced_servers(now);
     json::array servers;
-    for (const light::KnownServer& server : light.memory().servers)
+    for (const light::KnownServer& server : light.stored().servers)
         servers.push_back(
-            {{"url", server.url}, {"isLevel", std::ranges::count(level, server.url) > 0}});
+            {{"url", server.url}, {"isSynced", std::ranges::count(synced, server.url) > 0}});
     return servers;
 }
 
 json::array problems_json(const light::LightWallet& light, Time now) {
     json::array problems;
-    for (const light::Problem& problem : light.problems(now))
+    for (const light::Problem& problem : light.source().problems(now))
         problems.push_back({{"kind", to_text(problem.kind)}, {"text", problem.text}});
     return problems;
 }
 
-json::array history_json(const light::LightWallet& light, std::uint64_t count, Time now) {
+/// Returns a payment's own note, or else that of the first address with one that it pays.
+std::string note_of(const WalletRecords& records, const PaymentFacts& payment) {
+    std::string note = records.label({LabelKind::payment, payment.id.bytes});
+    for (const Output& output : payment.transaction.outputs)
+        if (note.empty()) note = records.label_in(payment, output.owner);
+    return note;
+}
+
+json::array history_json(const Call& call, std::uint64_t count) {
     json::array history;
-    light.books().visit_history(nullptr, [&](const PaymentFacts* payment) {
-        history.push_back(entry_of(light, *payment, now));
+    call.light().books().visit_history(nullptr, [&](const PaymentFacts* payment) {
+        history.push_back(entry_of(call, *payment));
         return history.size() < count;
     });
     return history;
@@ -59,7 +67,25 @@ json::array history_json(const light::LightWallet& light, std::uint64_t count, T
 
 }  // namespace
 
-json::value entry_of(const light::LightWallet& light, const PaymentFacts& payment, Time now) {
+json::value request_of(const Call& call, const RequestReport& report) {
+    const light::Link link =
+        light::link_to(report, call.light().source().invitation({}), call.parameters());
+    json::array ids;
+    for (const TransactionId& id : report.payments) ids.emplace_back(to_hex_reversed(id.view()));
+    return {{"fragment", to_text(link)},
+            {"address", link.address},
+            {"amount", text_unless_zero(report.request.amount)},
+            {"note", link.note},
+            {"kind", to_text(link.kind)},
+            {"time", report.request.time},
+            {"state", to_text(report.state)},
+            {"received", text_unless_zero(report.received)},
+            {"waiting", text_unless_zero(report.waiting)},
+            {"payments", std::move(ids)}};
+}
+
+json::value entry_of(const Call& call, const PaymentFacts& payment) {
+    const light::LightWallet& light = call.light();
     const auto item = light.books().item_of(&payment);
     CHECK(item, "the payments of a history concern the wallet");
     const WalletPayment& meaning = item->payment;
@@ -70,12 +96,14 @@ json::value entry_of(const light::LightWallet& light, const PaymentFacts& paymen
             {"isOutgoing", is_outgoing},
             {"isReward", meaning.kind == PaymentKind::coinbase},
             {"status", to_text(item->status)},
-            {"isDelivered", light.is_delivered(payment.id)},
-            {"canGiveUp", light.check_giving_up(payment.id, now).has_value()},
+            {"isDelivered", light.source().is_delivered(payment.id)},
+            {"canAbandon",
+             item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
+            {"isUndone", item->is_undone},
             {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
             {"fee", text_unless_zero(meaning.fee)},
             {"address", paid_address(light, payment, is_outgoing)},
-            {"note", light.note_of(payment)},
+            {"note", note_of(light.stored().records, payment)},
             {"time", item->time},
             {"confirmations", item->confirmations},
             {"weighedConfirmations", item->weighed_confirmations},
@@ -84,23 +112,28 @@ json::value entry_of(const light::LightWallet& light, const PaymentFacts& paymen
 
 Answer view(const Call& call) {
     const light::LightWallet& light = call.light();
-    const light::Progress progress = light.progress();
+    const light::Progress progress = light.source().progress();
     const std::uint64_t entries = number_in(call.request, "entries").value_or(0);
-    json::array history = history_json(light, entries + 1, call.now);
+    json::array history = history_json(call, entries + 1);
+    const UserWallet decider = call.decider();
+    json::array requests;
+    for (const RequestReport& each : decider.requests()) requests.push_back(request_of(call, each));
     const bool has_older = history.size() > entries;
     if (has_older) history.pop_back();
     return json::value{{"name", call.parameters().name},
-                       {"state", to_text(light.state(call.now))},
+                       {"state", to_text(light.source().state(call.now))},
                        {"problems", problems_json(light, call.now)},
                        {"progress",
-                        {{"start", light.memory().chain.start().value},
+                        {{"start", light.stored().chain.start().value},
                          {"checked", progress.checked.value},
                          {"scanned", progress.scanned.value},
                          {"target", progress.target.value}}},
                        {"balance", balance_json(light.books().balance())},
                        {"servers", servers_json(light, call.now)},
                        {"history", std::move(history)},
-                       {"hasOlder", has_older}};
+                       {"hasOlder", has_older},
+                       {"requests", std::move(requests)},
+                       {"needsKeys", decider.needs_keys_to_request()}};
 }
 
 }  // namespace bezant::web::wallet

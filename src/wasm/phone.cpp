@@ -2,7 +2,7 @@
 // The module of a student's phone. page/src/class/device.ts makes the requests.
 #include "class/phone/phone.hpp"
 
-#include "web/module/module.hpp"
+#include "wasm/module.hpp"
 
 namespace bezant::web {
 

@@ -1,0 +1,142 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <functional>
+
+#include "core/books/orders.hpp"
+#include "core/books/wallet_records.hpp"
+
+namespace bezant {
+
+/// What a source of the chain says besides the books: a node, or the servers of a light wallet.
+struct SourceFacts {
+    WalletState state{};
+    Time now;
+    bool lacks_seen_blocks = false;  ///< the wallet has seen a chain with more work
+    Amount dust_limit{};             ///< mempools refuse smaller amounts
+    /// Returns the wallet's own payments that were not made with these records.
+    std::function<std::vector<TransactionId>()> found;
+    /// Returns whether a mempool holds a payment, and nothing is known to keep it from a block.
+    std::function<bool(const PaymentFacts&)> is_on_its_way;
+};
+
+/// What the owner asks for.
+struct RequestTerms {
+    Amount amount{};  ///< 0 if the payer chooses
+    std::string note{};
+    bool is_standing = false;
+    /// The last request is returned again if it has these terms, and nobody has paid it.
+    bool may_repeat_last = false;
+};
+
+enum class RequestState : std::uint8_t { open, paid_in_part, paid, paid_more_than_once };
+[[nodiscard]] std::string_view to_text(RequestState state);
+
+/// A request, and what the present chain has paid for it.
+struct RequestReport {
+    PublicKeyHash owner;
+    PaymentRequest request;
+    std::string note;
+    RequestState state{};
+    Amount received{};                      ///< with at least one weighed confirmation
+    Amount waiting{};                       ///< with none, also if it is undone
+    std::vector<TransactionId> payments{};  ///< of both sums, newest first
+};
+
+/// The result of a decision, and what must be stored for it.
+template <class Value>
+struct Decided {
+    Value value;
+    ChangeSet changes{};
+};
+
+/// Makes all decisions of a person's wallet, for node, terminal and phone: pay, repeat, abandon,
+/// which address. It changes nothing, and is valid until its books or records change.
+class UserWallet {
+public:
+    UserWallet(WalletBooks& books, const keys::Keyring& keyring, const WalletRecords& records,
+               SourceFacts source)
+        : books_(books), keyring_(keyring), records_(records), source_(std::move(source)) {}
+
+    // Paying (user_wallet_paying.cpp).
+
+    using Payment = Result<Decided<Receipt>, SendError>;
+    /// Returns the payment that was made for an order, unless that is lost or abandoned.
+    [[nodiscard]] Result<std::optional<Receipt>, SendError> made_before(
+        const SendOrder& order) const;
+    struct PaidTo {
+        Amount sum;
+        std::optional<Receipt> newest;
+    };
+    /// Returns what own payments that have not failed give a payee, or only those of one amount. It
+    /// is linear in the history.
+    [[nodiscard]] PaidTo paid_to(const PublicKeyHash& payee, std::optional<Amount> only = {}) const;
+    /// Returns the newest payment that may have been made for this order, although the records
+    /// lack its idempotency key; null if there is none, or the owner has given it a comment.
+    [[nodiscard]] const PaymentFacts* may_have_paid(const SendOrder& order) const;
+    /// Returns the coins that `pay` or `prepare` would choose.
+    [[nodiscard]] PaymentPlanner::Plan quote(const SendOrder& order) const;
+    /// Signs a payment, unless one was made before: then nothing changes. If it repeats one that
+    /// is lost or abandoned, no chain can have both.
+    [[nodiscard]] Payment pay(const SendOrder& order) const;
+    /// Signs what the planner has planned, such as a bump or a merge.
+    [[nodiscard]] Payment sign(const PaymentPlanner::Plan& plan, const SendOrder& order = {}) const;
+    [[nodiscard]] Amount dust_limit() const { return source_.dust_limit; }
+    [[nodiscard]] PaymentPlanner planner() const { return PaymentPlanner{books_}; }
+    /// Makes a payment for another machine to sign. Its coins are not reserved.
+    [[nodiscard]] Result<Decided<keys::UnsignedPayment>, SendError> prepare(
+        const SendOrder& order) const;
+    /// Keeps a signed payment with its waiting ancestors. `spent` is as for facts_of.
+    [[nodiscard]] ChangeSet keep(const Transaction& payment, std::vector<Output> spent) const;
+    /// Abandons a payment that is neither confirmed nor on its way, and all that depend on it. That
+    /// frees their coins, but whoever has the payment can still have it confirmed.
+    [[nodiscard]] Result<ChangeSet> abandon(const TransactionId& payment) const;
+
+    // Receiving (user_wallet_receiving.cpp).
+
+    /// Whether a payment to an address must be that of one payer.
+    enum class AddressUse : std::uint8_t { any, one_payer };
+    /// Returns an address that was neither paid nor handed out, and that the words would find.
+    [[nodiscard]] Result<keys::KeyPath, keys::KeyringError> next_address(AddressUse use) const;
+    /// Returns whether no address is left for a request, and unlocking the wallet would add some.
+    [[nodiscard]] bool needs_keys_to_request() const;
+    /// Makes a request. A standing one is made only once with the same terms.
+    [[nodiscard]] Result<Decided<RequestReport>> request(const RequestTerms& terms) const;
+    /// Returns all requests, newest first. It is linear in the history.
+    [[nodiscard]] std::vector<RequestReport> requests() const;
+
+private:
+    [[nodiscard]] Hash256 key_of(const SendOrder& order) const;
+    [[nodiscard]] std::vector<const IdempotencyRecord*> records_of(const SendOrder& order) const;
+    [[nodiscard]] Random random_for(const SendOrder& order) const;
+    [[nodiscard]] Result<Decided<keys::UnsignedPayment>, SendError> draw_up(
+        const keys::CoinChoice& choice, const SendOrder& order) const;
+    [[nodiscard]] std::optional<keys::KeyPath> next_change_key() const;
+    [[nodiscard]] std::uint32_t restorable_keys(keys::KeyBranch branch) const;
+    [[nodiscard]] PublicKeyHash address_at(std::uint32_t index) const;
+
+    WalletBooks& books_;
+    const keys::Keyring& keyring_;
+    const WalletRecords& records_;
+    SourceFacts source_;
+};
+
+/// A wallet skips up to so many addresses that another device may have handed out. A light wallet
+/// asks for them for ever, so only a shop skips half of its gap.
+[[nodiscard]] constexpr std::uint32_t addresses_to_skip(std::uint32_t gap_limit) {
+    return gap_limit / (gap_limit == keys::gap_limit_default ? 4 : 2);
+}
+
+/// Marks the first address as handed out, so that a restored wallet skips its forgotten requests
+/// even if none was paid.
+[[nodiscard]] inline ChangeSet changes_of_restoring() {
+    return {.issued = keys::KeyPath{keys::KeyBranch::receiving, 0}};
+}
+
+[[nodiscard]] bool has_expired(const PaymentFacts& payment, Time now);
+/// Returns the payments that mempools should have, parents first: all that wait and have not
+/// expired, also those of others, and their ancestors.
+[[nodiscard]] std::vector<WalletBooks::Payment> payments_to_offer(const WalletBooks& books,
+                                                                  Time now);
+
+}  // namespace bezant

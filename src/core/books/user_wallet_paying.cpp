@@ -1,0 +1,266 @@
+// SPDX-License-Identifier: Apache-2.0
+// Whether and how an order is paid.
+#include <algorithm>
+
+#include "core/books/node_policy.hpp"
+#include "core/books/user_wallet.hpp"
+#include "core/crypto/hash.hpp"
+#include "core/keys/signing.hpp"
+
+namespace bezant {
+
+bool has_expired(const PaymentFacts& payment, Time now) {
+    return now >= payment.offered_at + pool_time_max;
+}
+
+std::vector<WalletBooks::Payment> payments_to_offer(const WalletBooks& books, Time now) {
+    std::vector<WalletBooks::Payment> payments = books.waiting();
+    std::erase_if(payments, [&](const PaymentFacts* each) { return has_expired(*each, now); });
+    return books.with_ancestors(std::move(payments));
+}
+
+Hash256 UserWallet::key_of(const SendOrder& order) const {
+    return Sha256{}.update(address_at(0).view()).update(as_bytes(order.idempotency_key)).finish();
+}
+
+/// A key has several payments if earlier ones have failed, or if released stores were merged.
+std::vector<const IdempotencyRecord*> UserWallet::records_of(const SendOrder& order) const {
+    std::vector<const IdempotencyRecord*> all;
+    if (order.idempotency_key.empty()) return all;
+    for (const Hash256& key : {key_of(order), sha256(as_bytes(order.idempotency_key))}) {
+        for (auto [each, end] = records_.orders.equal_range(key); each != end; ++each)
+            all.push_back(&each->second);
+    }
+    return all;
+}
+
+Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrder& order) const {
+    const auto of_key = records_of(order);
+    // Released programs forgot abandoned payments.
+    const auto status_of = [&](const IdempotencyRecord* record) {
+        const PaymentFacts* const payment = books_.graph().find(record->receipt.payment);
+        return payment == nullptr ? PaymentStatus::abandoned : books_.status_of(payment);
+    };
+    const auto best = std::ranges::min_element(of_key, {}, [&](const IdempotencyRecord* record) {
+        return std::tuple{std::max(status_of(record), PaymentStatus::waiting),
+                          record->order != digest_of(order), status_of(record)};
+    });
+    if (best != of_key.end()) {
+        if (status_of(*best) < PaymentStatus::abandoned && (*best)->order != digest_of(order))
+            return unexpected{SendError::key_of_another};
+        if (status_of(*best) < PaymentStatus::lost) return (*best)->receipt;
+        if (source_.lacks_seen_blocks) return unexpected{SendError::scanning};
+    }
+    if (order.requested > Amount{}) {
+        const auto [sum, newest] = paid_to(order.outputs.front().owner);
+        if (sum >= order.requested) return newest;
+    }
+    if (may_have_paid(order) != nullptr) return unexpected{SendError::may_be_paid};
+    return std::nullopt;
+}
+
+UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
+                                       std::optional<Amount> only) const {
+    PaidTo paid;
+    books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        for (const auto& [amount, owner] : payment->transaction.outputs) {
+            if (owner != payee || only.value_or(amount) != amount ||
+                !concerns({}, payment->spent, keyring_) ||
+                books_.status_of(payment) >= PaymentStatus::lost)
+                continue;
+            add(paid.sum, amount);
+            if (!paid.newest)
+                paid.newest = {payment->id, amount, books_.item_of(payment)->payment.fee};
+        }
+        return true;
+    });
+    return paid;
+}
+
+// A known key is no exception: another device may have repeated its failed payment.
+const PaymentFacts* UserWallet::may_have_paid(const SendOrder& order) const {
+    if (order.idempotency_key.empty() || order.idempotency_key.starts_with(random_key_prefix))
+        return nullptr;
+    const PaymentFacts* newest = nullptr;
+    for (const TransactionId& id : source_.found()) {
+        const PaymentFacts* const payment = books_.graph().find(id);
+        if (payment == nullptr || books_.status_of(payment) >= PaymentStatus::lost ||
+            !repeats(order, *payment) || !concerns({}, payment->spent, keyring_))
+            continue;
+        if (newest == nullptr || payment->seen_height > newest->seen_height) newest = payment;
+    }
+    if (newest == nullptr || !records_.label({LabelKind::payment, newest->id.bytes}).empty())
+        return nullptr;
+    const auto is_its_key = [&](const auto& each) {
+        return each.second.receipt.payment == newest->id;
+    };
+    return std::ranges::any_of(records_.orders, is_its_key) ? nullptr : newest;
+}
+
+// The same order in the same state gives the same coins, so the fee that was shown is the one paid.
+// Nobody has seen a key beyond the gap limit, so observers cannot repeat the choice.
+Random UserWallet::random_for(const SendOrder& order) const {
+    const keys::BranchKeys& change = keyring_.keys().back();
+    const std::size_t hidden =
+        std::max(change.used, change.issued) + keyring_.gap_limit(keys::KeyBranch::change);
+    Sha256 hasher;
+    if (!change.keys.empty())
+        hasher.update(change.keys[std::min(hidden, change.keys.size() - 1)].view());
+    const Hash256 hash = hasher.update(digest_of(order).view()).finish();
+    return Random{Decoder{hash.view()}.u64("seed") + books_.free_coins().sum().value};
+}
+
+PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
+    if (source_.state > WalletState::unsure) return unexpected{SendError::scanning};
+    if (order.requested > Amount{}) {
+        const auto& [amount, payee] = order.outputs.front();
+        const Amount paid = paid_to(payee).sum;
+        if (paid >= order.requested ||
+            (paid > Amount{} && amount.value > order.requested.value - paid.value))
+            return unexpected{SendError::above_request};
+    }
+    // The owner was told that she may pay it again, but a mempool holds it after all.
+    const auto is_repeated = [&](const PaymentFacts* payment) {
+        return concerns({}, payment->spent, keyring_) && repeats(order, *payment);
+    };
+    if (std::ranges::any_of(books_.revived(), is_repeated))
+        return unexpected{SendError::cannot_exclude};
+    std::set<TransactionId> of_key;
+    for (const IdempotencyRecord* record : records_of(order))
+        of_key.insert(record->receipt.payment);
+    auto plan = plan_order(order, books_, of_key, source_.state, random_for(order));
+    const auto is_dust = [&](const Output& output) {
+        return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
+               source_.dust_limit;
+    };
+    if (plan && std::ranges::any_of(order.outputs, is_dust)) return unexpected{SendError::dust};
+    return plan;
+}
+
+UserWallet::Payment UserWallet::pay(const SendOrder& order) const {
+    const auto before = made_before(order);
+    if (!before) return unexpected{before.error()};
+    if (*before) return Decided<Receipt>{**before};
+    return sign(quote(order), order);
+}
+
+UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
+                                     const SendOrder& order) const {
+    if (!keyring_.is_unlocked()) return unexpected{SendError::locked};
+    if (source_.state > WalletState::unsure) return unexpected{SendError::scanning};
+    if (!plan) return unexpected{plan.error()};
+    const auto draft = draw_up(*plan, order);
+    if (!draft) return unexpected{draft.error()};
+    const auto done = keys::sign(draft->value, keyring_, books_.ledger().parameters().genesis_hash);
+    CHECK(done && done->is_complete(), "an unlocked wallet signs what it prepared");
+    ChangeSet changes = keep(done->transaction, draft->value.spent);
+    changes.issued = draft->changes.issued;
+    const Receipt receipt{.payment = changes.made->id, .paid = plan->paid, .fee = plan->fee};
+    if (!order.idempotency_key.empty())
+        changes.records.orders.insert({key_of(order), {key_of(order), digest_of(order), receipt}});
+    if (!order.label.empty())
+        changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
+    if (!order.payee.empty())
+        changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
+    return Decided<Receipt>{receipt, std::move(changes)};
+}
+
+Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::prepare(
+    const SendOrder& order) const {
+    const auto plan = quote(order);
+    if (!plan) return unexpected{plan.error()};
+    return draw_up(*plan, order);
+}
+
+/// While a node downloads blocks again, its chain is not the one that the words would meet.
+std::uint32_t UserWallet::restorable_keys(keys::KeyBranch branch) const {
+    return source_.lacks_seen_blocks ? keyring_.keys().at(std::to_underlying(branch)).used
+                                     : books_.restorable_keys(branch);
+}
+
+/// The key is new as long as a wallet from the words would find it; after that, keys are reused.
+std::optional<keys::KeyPath> UserWallet::next_change_key() const {
+    constexpr auto branch = keys::KeyBranch::change;
+    const std::uint32_t paid = restorable_keys(branch);
+    if (const auto fresh = keyring_.next_to_issue(branch);
+        fresh && fresh->index < paid + keyring_.gap_limit(branch))
+        return *fresh;
+    if (paid == keyring_.keys().back().keys.size()) return std::nullopt;
+    return keys::KeyPath{branch, paid};
+}
+
+Result<Decided<keys::UnsignedPayment>, SendError> UserWallet::draw_up(
+    const keys::CoinChoice& choice, const SendOrder& order) const {
+    std::vector<Output> outputs = order.outputs;
+    if (order.meaning != keys::AmountMeaning::paid) outputs.front().amount = choice.paid;
+    ChangeSet changes;
+    if (choice.change > Amount{}) {
+        changes.issued = next_change_key();
+        if (!changes.issued) return unexpected{SendError::no_key_for_change};
+        // A random position, so that the order does not reveal which output is change.
+        Random random{random_for(order).next() + choice.change.value};
+        const auto index = static_cast<std::ptrdiff_t>(random.below(outputs.size() + 1));
+        outputs.insert(outputs.begin() + index,
+                       {choice.change, public_key_hash(keyring_.public_key(*changes.issued))});
+    }
+    auto payment = keys::prepare_payment(choice.coins, std::move(outputs), keyring_,
+                                         books_.ledger().parameters().genesis_hash);
+    // Without change it could be the same transaction as one that was abandoned.
+    while (books_.graph().find(transaction_id(payment.transaction)) != nullptr)
+        ++payment.transaction.lock_height.value;
+    return Decided<keys::UnsignedPayment>{std::move(payment), std::move(changes)};
+}
+
+// An ancestor may be of another device. One that was abandoned and waits again is now needed.
+ChangeSet UserWallet::keep(const Transaction& payment, std::vector<Output> spent) const {
+    std::vector<WalletBooks::Payment> parents;
+    for (const Input& input : payment.inputs) {
+        const PaymentFacts* const parent = books_.graph().find(input.previous.transaction);
+        if (books_.status_of(parent) == PaymentStatus::waiting) parents.push_back(parent);
+    }
+    ChangeSet changes{.made =
+                          facts_of(payment, std::move(spent), books_.next_height(), source_.now)};
+    for (const PaymentFacts* ancestor : books_.with_ancestors(std::move(parents))) {
+        PaymentFacts& kept = changes.payments.emplace_back(*ancestor);
+        if (std::exchange(kept.is_abandoned, false)) kept.offered_at = source_.now;
+    }
+    return changes;
+}
+
+Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
+    const auto refusal = [](std::string_view why) {
+        return unexpected{input_error(std::string{why})};
+    };
+    const PaymentFacts* const first = books_.graph().find(payment);
+    if (!books_.item_of(first)) return refusal("the wallet has no payment of this id");
+    const PaymentStatus status = books_.status_of(first);
+    if (status == PaymentStatus::confirmed || first->transaction.is_coinbase())
+        return refusal("the payment is confirmed, or a reward: it cannot be given up");
+    if (status == PaymentStatus::abandoned) return refusal("the payment was given up already");
+    if (source_.state > WalletState::unsure) return refusal(to_text(SendError::scanning));
+    if (source_.is_on_its_way(*first)) {
+        return refusal(
+            "the payment waits for a block in a mempool, so it cannot be given up for two weeks; "
+            "speed it up with 'bezant wallet bump' or bumppayment");
+    }
+    // Nothing tells since when a missing coin is gone, so exclusion_of must count from now.
+    const bool lacks_coin =
+        status == PaymentStatus::waiting &&
+        !std::ranges::all_of(first->transaction.inputs,
+                             [&](const Input& input) { return books_.exists(input.previous); });
+    ChangeSet changes{.payments = {*first}};
+    std::set<TransactionId> listed{payment};
+    for (std::size_t next = 0; next < changes.payments.size(); ++next) {
+        changes.payments[next].is_abandoned = true;
+        if (lacks_coin)
+            changes.payments[next].seen_height =
+                std::max(changes.payments[next].seen_height, books_.next_height());
+        for (std::uint32_t i = 0; i < changes.payments[next].transaction.outputs.size(); ++i)
+            for (const PaymentFacts* child :
+                 books_.graph().spenders({changes.payments[next].id, i}))
+                if (listed.insert(child->id).second) changes.payments.push_back(*child);
+    }
+    return changes;
+}
+
+}  // namespace bezant

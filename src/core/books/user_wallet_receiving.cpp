@@ -1,0 +1,128 @@
+// SPDX-License-Identifier: Apache-2.0
+// Which address a payer gets, and what has become of requests.
+#include <algorithm>
+
+#include "core/books/user_wallet.hpp"
+
+namespace bezant {
+
+namespace {
+
+/// `smallest` is the smallest of the payments that were received.
+RequestState state_of(const RequestReport& report, Amount smallest) {
+    const std::uint64_t wanted = std::max<std::uint64_t>(report.request.amount.value, 1);
+    if (report.received == Amount{}) return RequestState::open;
+    if (report.received.value < wanted) return RequestState::paid_in_part;
+    return report.received.value - smallest.value < wanted ? RequestState::paid
+                                                           : RequestState::paid_more_than_once;
+}
+
+}  // namespace
+
+std::string_view to_text(RequestState state) {
+    constexpr std::array names{"open", "paid_in_part", "paid", "paid_more_than_once"};
+    return names.at(static_cast<std::size_t>(state));
+}
+
+PublicKeyHash UserWallet::address_at(std::uint32_t index) const {
+    return public_key_hash(keyring_.public_key({keys::KeyBranch::receiving, index}));
+}
+
+// If the records know nothing of the last address, another device or a forgotten past has handed
+// it out, and perhaps the next ones. A server can invent waiting payments, so only the very
+// addresses that they pay are skipped.
+Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse use) const {
+    constexpr auto branch = keys::KeyBranch::receiving;
+    const keys::BranchKeys& known = keyring_.keys().front();
+    std::set<PublicKeyHash> paid;
+    for (const PaymentFacts* payment : books_.waiting())
+        for (const Output& output : payment->transaction.outputs) paid.insert(output.owner);
+    const auto unpaid_from = [&](std::uint32_t first) {
+        while (first < known.keys.size() && paid.contains(address_at(first))) ++first;
+        return first;
+    };
+    std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
+    const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
+    if (use == AddressUse::one_payer && index > 0 &&
+        !records_.requests.contains(address_at(index - 1)) &&
+        records_.label({LabelKind::address, address_at(index - 1).bytes}).empty())
+        index = unpaid_from(
+            std::max(index, std::min(index + skip, known.used + keyring_.gap_limit() / 2)));
+    // The words of an older wallet are restored with the present default.
+    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
+    if (index >=
+        restorable_keys(branch) + (is_older ? keys::gap_limit_default : keyring_.gap_limit()))
+        return unexpected{keys::KeyringError::gap_limit};
+    if (index >= known.keys.size()) return unexpected{keys::KeyringError::no_key_left};
+    return keys::KeyPath{branch, index};
+}
+
+bool UserWallet::needs_keys_to_request() const {
+    const auto path = next_address(AddressUse::one_payer);
+    return !path && path.error() == keys::KeyringError::no_key_left;
+}
+
+Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) const {
+    if (source_.state > WalletState::unsure || source_.lacks_seen_blocks) {
+        return unexpected{environment_error(
+            "the wallet is not up to date, so it cannot know which addresses were paid",
+            "try again when it is")};
+    }
+    if (terms.amount > Amount{} && terms.amount < source_.dust_limit)
+        return unexpected{input_error(std::string{to_text(SendError::dust)},
+                                      "ask for at least " + to_text(source_.dust_limit) + " BZT")};
+    if (terms.is_standing || terms.may_repeat_last) {
+        for (RequestReport& each : requests()) {
+            if (each.request.is_standing == terms.is_standing &&
+                each.request.amount == terms.amount && each.note == terms.note &&
+                (terms.is_standing || each.payments.empty()))
+                return Decided<RequestReport>{std::move(each)};
+            if (!terms.is_standing) break;
+        }
+    }
+    const auto path = next_address(AddressUse::one_payer);
+    if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+    const RequestReport made{
+        .owner = address_at(path->index),
+        .request = {terms.amount, terms.is_standing,
+                    static_cast<std::uint32_t>(unix_seconds(source_.now)), books_.next_height()},
+        .note = terms.note};
+    ChangeSet changes{.issued = *path};
+    changes.records.requests[made.owner] = made.request;
+    if (!terms.note.empty())
+        changes.records.labels[{LabelKind::address, made.owner.bytes}] = terms.note;
+    return Decided<RequestReport>{made, std::move(changes)};
+}
+
+std::vector<RequestReport> UserWallet::requests() const {
+    if (records_.requests.empty()) return {};
+    std::map<PublicKeyHash, RequestReport> reports;
+    std::map<PublicKeyHash, Amount> smallest;
+    for (const auto& [owner, request] : records_.requests)
+        reports[owner] = {owner, request, records_.label({LabelKind::address, owner.bytes})};
+    books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        for (const auto& [amount, owner] : payment->transaction.outputs) {
+            const auto found = reports.find(owner);
+            if (found == reports.end() || found->second.request.is_later_than(*payment)) continue;
+            const HistoryItem item = *books_.item_of(payment);
+            if (!books_.counts(payment) && !item.is_undone) continue;
+            RequestReport& report = found->second;
+            if (report.payments.empty() || report.payments.back() != payment->id)
+                report.payments.push_back(payment->id);
+            add(item.weighed_confirmations > 0 ? report.received : report.waiting, amount);
+            if (item.weighed_confirmations == 0) continue;
+            Amount& least = smallest.try_emplace(owner, amount).first->second;
+            least = std::min(least, amount);
+            report.state = state_of(report, least);
+        }
+        return true;
+    });
+    std::vector<RequestReport> all;
+    for (auto& [owner, report] : reports) all.push_back(std::move(report));
+    std::ranges::sort(all, std::greater{}, [&](const RequestReport& each) {
+        return keyring_.path_of(each.owner).value_or(keys::KeyPath{}).index;
+    });
+    return all;
+}
+
+}  // namespace bezant

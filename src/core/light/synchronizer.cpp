@@ -1,0 +1,242 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/light/synchronizer.hpp"
+
+#include <algorithm>
+
+namespace bezant::light {
+
+namespace {
+
+constexpr Duration rest_max = seconds(32);
+/// A server that cannot hold a waiting request is asked at this interval.
+constexpr Duration polling_interval = seconds(5);
+
+}  // namespace
+
+Synchronizer::Synchronizer(StoredState& stored, keys::Keyring& keyring)
+    : stored_(stored), keyring_(keyring), sessions_(stored_.servers.size()) {
+    const keys::AccountKeys before = keyring_.keys();
+    // The keys may be from an earlier moment than the stored state.
+    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
+    learn_genesis();
+    has_changed_ = keyring_.keys() != before;
+}
+
+std::vector<Outgoing> Synchronizer::requests(Time now) {
+    std::vector<Outgoing> all;
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        Session& session = sessions_[i];
+        watch_claim(server(i), now);
+        // A longer rest means that the clock was set back.
+        const bool rests = now < session.resting_until && session.resting_until - now <= rest_max;
+        if (session.has_lied() || (session.open && !session.is_waiting())) continue;
+        if (rests && !session.status) continue;
+        auto question = next_question(server(i), now);
+        const auto* status = question ? std::get_if<GetStatus>(&*question) : nullptr;
+        const bool only_waits = status != nullptr && status->seen;
+        if (!question || (only_waits && (session.open || rests))) continue;
+        if (only_waits) session.resting_until = now + seconds(1);
+        session.open = {.number = ++requests_,
+                        .question = *question,
+                        .asked_at = now,
+                        .keys = watched_in_mempool()};
+        all.push_back(
+            {.number = requests_,
+             .server = stored_.servers[i].url,
+             .body = encoded(Request{stored_.parameters.genesis_hash, *std::move(question)}),
+             .is_waiting = only_waits});
+    }
+    return all;
+}
+
+void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
+    now_ = now;
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        Session& session = sessions_[i];
+        if (!session.open || session.open->number != request) continue;
+        const bool has_waited = session.is_waiting();
+        const Session::Open open = *std::exchange(session.open, std::nullopt);
+        auto read = reply_from_bytes(reply.size() <= reply_bytes_max ? reply : ByteView{});
+        if (read && std::holds_alternative<Status>(*read)) {
+            session.status_at = open.asked_at;
+            session.status_keys = open.keys;
+        }
+        const Verdict verdict =
+            read ? take(server(i), open.question, *std::move(read), now)
+                 : unexpected{problem_of(ProblemKind::malformed, stored_.servers[i].url)};
+        if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
+    }
+}
+
+void Synchronizer::failed(std::uint64_t request, const std::string& why, Time now) {
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        Session& session = sessions_[i];
+        if (!session.open || session.open->number != request) continue;
+        end_without_answer(session, session.is_waiting(),
+                           problem_of(ProblemKind::silent, stored_.servers[i].url, why), now);
+    }
+}
+
+// Proxies and busy servers end waiting requests. A plain one then shows whether the server is gone.
+void Synchronizer::end_without_answer(Session& session, bool has_waited, Problem problem,
+                                      Time now) {
+    if (!has_waited || problem.kind > ProblemKind::busy)
+        return set_back(session, std::move(problem), now);
+    session.open.reset();
+    session.is_status_old = true;
+    session.resting_until = now + polling_interval;
+}
+
+// A fork that is half checked and a scan that is half done go on after the rest.
+void Synchronizer::set_back(Session& session, Problem problem, Time now) {
+    ledger_.reset();
+    session.resting_until =
+        now + std::min(rest_max, seconds(1) * (1 << std::min(session.failures, 5U)));
+    ++session.failures;
+    session.problem = std::move(problem);
+    session.open.reset();
+    session.status.reset();
+    session.leaving.clear();
+    session.synced.reset();
+    session.stalls = 0;
+    session.offered.clear();
+    session.accepted.clear();
+    if (session.problem->kind == ProblemKind::silent || session.problem->kind == ProblemKind::busy)
+        return;
+    session.branch.reset();
+    session.scan.reset();
+}
+
+std::optional<Time> Synchronizer::next_request_at() const {
+    std::optional<Time> first;
+    for (const Session& session : sessions_) {
+        if (!session.open && !session.has_lied())
+            first = std::min(first.value_or(session.resting_until), session.resting_until);
+    }
+    return first;
+}
+
+bool Synchronizer::is_settled() const {
+    return std::ranges::all_of(sessions_, [](const Session& session) {
+        const bool is_retrying = session.failures > 0 && (!session.status || session.is_ahead);
+        return !session.open || session.is_waiting() || is_retrying;
+    });
+}
+
+void Synchronizer::wake() {
+    for (Session& session : sessions_) {
+        if (const auto* sent =
+                session.open ? std::get_if<Submit>(&session.open->question) : nullptr)
+            session.offered.erase(transaction_id(sent->payment));
+        session.open.reset();
+        session.resting_until = {};
+        session.is_ahead = false;
+        session.is_status_old = true;
+    }
+}
+
+Result<void> Synchronizer::add_server(const Link& link) {
+    if (!link.network.empty() && link.network != fingerprint_of(stored_.parameters.genesis_hash))
+        return unexpected{
+            input_error("the link is for another network than " + stored_.parameters.name,
+                        "make a wallet of its own for that network")};
+    if (const auto plain = link_from_text(link.server);
+        link.server.empty() || !plain || plain->server != link.server)
+        return unexpected{
+            input_error("the link names no server", "give a URL such as http://ada:7434")};
+    if (std::ranges::count(stored_.servers, link.server, &KnownServer::url) > 0) return {};
+    if (stored_.servers.size() == servers_max)
+        return unexpected{
+            input_error("a wallet has at most " + std::to_string(servers_max) + " servers",
+                        "remove one first")};
+    stored_.servers.push_back({.url = link.server});
+    sessions_.emplace_back();
+    change();
+    return {};
+}
+
+void Synchronizer::remove_server(std::string_view url) {
+    const auto found = std::ranges::find(stored_.servers, url, &KnownServer::url);
+    if (found == stored_.servers.end()) return;
+    sessions_.erase(sessions_.begin() + (found - stored_.servers.begin()));
+    stored_.servers.erase(found);
+    change();
+}
+
+// It keeps the work that it has seen, or else a server could now show it a cheaper chain.
+void Synchronizer::rescan() {
+    stored_.least_work = std::max(stored_.least_work, chain().tip().work);
+    stored_.chain = HeaderChain{stored_.parameters};
+    forget_above(Height{0});
+    for (Session& session : sessions_) session = {};
+}
+
+void Synchronizer::follow_keys(bool has_lacked) {
+    change();
+    for (const auto& [id, payment] : stored_.payments) mark_keys_of(payment);
+    learn_genesis();
+    for (Session& session : sessions_) {
+        if (has_lacked) session.synced.reset();
+        if (session.status_keys.front() < keyring_.keys().front().issued)
+            session.is_status_old = true;
+    }
+}
+
+void Synchronizer::change() {
+    has_changed_ = true;
+    ledger_.reset();
+}
+
+void Synchronizer::learn(PaymentFacts facts) {
+    change();
+    mark_keys_of(facts);
+    PaymentFacts& known = stored_.payments.try_emplace(facts.id, facts).first->second;
+    for (const Sighting& seen : facts.sightings) {
+        // Two servers may give one payment of a block different positions.
+        if (std::ranges::count(known.sightings, seen.block, &Sighting::block) == 0)
+            known.sightings.insert(seen);
+    }
+}
+
+// An overdue block must not move the gap limit. Each key that is marked may bring further keys, to
+// which the same payment pays.
+void Synchronizer::mark_keys_of(const PaymentFacts& payment) {
+    const auto counts = [&](const Sighting& seen) {
+        return seen.height <= chain().firm_height() && chain().has({seen.height, seen.block});
+    };
+    if (std::ranges::none_of(payment.sightings, counts)) return;
+    for (std::size_t count = 0; count != keyring_.key_count();) {
+        count = keyring_.key_count();
+        for (const Output& output : payment.transaction.outputs) keyring_.mark_used(output.owner);
+    }
+}
+
+void Synchronizer::learn_genesis() {
+    const Block& genesis = stored_.parameters.genesis;
+    if (!concerns(genesis.transactions.front(), {}, keyring_)) return;
+    PaymentFacts facts = facts_of(genesis.transactions.front(), {}, Height{0},
+                                  from_unix_seconds(genesis.header.time));
+    facts.sightings.insert({Height{0}, 0, stored_.parameters.genesis_hash, genesis.header.time});
+    learn(std::move(facts));
+}
+
+// Called when the blocks above this height have been replaced.
+void Synchronizer::forget_above(Height height) {
+    change();
+    stored_.born = std::min(stored_.born, height);
+    for (std::size_t i = 0; i < sessions_.size(); ++i) {
+        stored_.servers[i].height = std::min(stored_.servers[i].height, height);
+        Session& session = sessions_[i];
+        if (session.open && !std::holds_alternative<Submit>(session.open->question))
+            session.open.reset();
+        session.branch.reset();
+        session.scan.reset();
+        session.synced.reset();
+        session.failed_ancestries = 0;
+        session.is_status_old = true;
+        if (session.shared.height > height)
+            session.shared = {Height{0}, stored_.parameters.genesis_hash};
+    }
+}
+
+}  // namespace bezant::light

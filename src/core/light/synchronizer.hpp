@@ -1,0 +1,164 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "core/books/user_wallet.hpp"
+#include "core/light/light_ledger.hpp"
+#include "core/light/link.hpp"
+#include "core/light/session.hpp"
+
+namespace bezant::light {
+
+/// A request for the driver to POST to `request_path` of a server. It replaces an open one to the
+/// same server, which the driver may cancel.
+struct Outgoing {
+    std::uint64_t number = 0;
+    std::string server;
+    Bytes body;
+    bool is_waiting = false;  ///< the server may hold it for `wait_max`
+};
+
+/// How far a wallet is from being up to date, in blocks.
+struct Progress {
+    Height checked;  ///< the tip of its headers
+    Height scanned;  ///< up to here it has the payments of all its keys
+    Height target;   ///< the highest tip that a server claims
+};
+
+/// A light wallet's source of the chain (Nakamoto 2008, section 8). It checks the headers of its
+/// servers, follows the chain with most work, counts a payment as confirmed only with a Merkle
+/// proof, and offers waiting payments. It decides nothing for the owner.
+///
+/// A deterministic state machine: it owns no clock, socket or file. After each change its driver
+/// does this, in this order:
+///   1. takes `requests`;
+///   2. if `take_changed`, stores state and keys so that they survive a crash;
+///   3. sends the requests, and gives each one's end to `answered` or `failed`;
+///   4. begins again at `next_request_at`, if nothing else happens before.
+class Synchronizer {
+public:
+    /// Both must outlive it, and be of one wallet (StoredState::first_owner).
+    Synchronizer(StoredState& stored, keys::Keyring& keyring);
+    Synchronizer(const Synchronizer&) = delete;
+    Synchronizer& operator=(const Synchronizer&) = delete;
+    ~Synchronizer() = default;
+
+    // For the driver (synchronizer.cpp).
+
+    [[nodiscard]] std::vector<Outgoing> requests(Time now);
+    void answered(std::uint64_t request, ByteView reply, Time now);
+    /// Says that a request has no reply. `why` is a few words, such as "connection refused".
+    void failed(std::uint64_t request, const std::string& why, Time now);
+    /// Returns when a server is to be asked again after a rest; nothing if none rests.
+    [[nodiscard]] std::optional<Time> next_request_at() const;
+    /// Whether each server has told all that it knows, or has failed. Ask after `requests`.
+    [[nodiscard]] bool is_settled() const;
+    /// Forgets the open requests and all rests, as after sleep or a change of the network.
+    void wake();
+
+    /// Returns whether state or keys have changed since the last call.
+    [[nodiscard]] bool take_changed() { return std::exchange(has_changed_, false); }
+
+    /// Adds the server of a link, unless it is there. Fails for another network, and for too many.
+    [[nodiscard]] Result<void> add_server(const Link& link);
+    void remove_server(std::string_view url);
+    /// Checks all headers again, and asks for all payments.
+    void rescan();
+
+    /// Notes that the books are out of date, and that state or keys must be stored.
+    void change();
+    /// Does that after keys were added or handed out, and lets servers be asked for them. If
+    /// the wallet `has_lacked` keys, no server is synced until then.
+    void follow_keys(bool has_lacked = false);
+
+    // What it knows (synchronizer_view.cpp).
+
+    [[nodiscard]] WalletState state(Time now) const;
+    /// Returns all that the owner should know. It is not empty if the state is `unsure`.
+    [[nodiscard]] std::vector<Problem> problems(Time now) const;
+    [[nodiscard]] Progress progress() const;
+    /// Returns the servers that have the wallet's chain, and have told all their payments.
+    [[nodiscard]] std::vector<std::string> synced_servers(Time now) const;
+    /// Returns balance, coins and history. Valid until anything else of the wallet is called.
+    [[nodiscard]] WalletBooks& books() const { return ledger().books(); }
+    [[nodiscard]] LightLedger& ledger() const;
+    /// Returns an invitation for others, with a checkpoint that this wallet has checked.
+    [[nodiscard]] Link invitation(std::string server) const;
+    /// Returns the highest fee rate that a synced server advises, unless that is more than
+    /// `peers_factor_max` times the lowest; nothing if none is synced.
+    [[nodiscard]] std::optional<std::uint64_t> fee_rate(Time now) const;
+    /// Whether a server has this payment in its mempool, or has proved it.
+    [[nodiscard]] bool is_delivered(const TransactionId& payment) const;
+    /// Whether a server refuses it, and is believed.
+    [[nodiscard]] bool is_refused(const TransactionId& payment, Time now) const;
+
+private:
+    /// One server, as the wallet remembers it and as it knows it now.
+    struct Server {
+        KnownServer& known;
+        Session& session;
+    };
+    using Verdict = Result<void, Problem>;
+
+    [[nodiscard]] Server server(std::size_t index) {
+        return {stored_.servers[index], sessions_[index]};
+    }
+    [[nodiscard]] const HeaderChain& chain() const { return stored_.chain; }
+    void set_back(Session& session, Problem problem, Time now);
+    void end_without_answer(Session& session, bool has_waited, Problem problem, Time now);
+    /// Adds facts that are true, and marks the keys as used that a block shows to be so.
+    void learn(PaymentFacts facts);
+    void mark_keys_of(const PaymentFacts& payment);
+    void learn_genesis();
+    void forget_above(Height height);
+
+    // Questions (synchronizer_asking.cpp).
+    [[nodiscard]] std::optional<Question> next_question(Server server, Time now);
+    void watch_claim(Server server, Time now);
+    [[nodiscard]] std::optional<Question> closing_question(Server server, Time now);
+    [[nodiscard]] GetStatus status_question(const Session& session, bool waits) const;
+    [[nodiscard]] std::optional<Question> headers_question(Session& session) const;
+    [[nodiscard]] std::optional<Question> payments_question(Server server);
+    [[nodiscard]] std::optional<Scan> next_scan(Server server);
+    [[nodiscard]] std::optional<Question> offer(Session& session, Time now) const;
+    [[nodiscard]] KeyCounts watched() const;
+    [[nodiscard]] KeyCounts watched_in_mempool() const;
+    [[nodiscard]] std::vector<PublicKeyHash> owners_between(KeyCounts first, KeyCounts end) const;
+    [[nodiscard]] bool is_scanned(const KnownServer& server) const;
+
+    // Replies (synchronizer_checking.cpp).
+    [[nodiscard]] Verdict take(Server server, const Question& question, Reply reply, Time now);
+    [[nodiscard]] Verdict take_refusal(Server server, const Question& question,
+                                       const Refusal& refusal);
+    [[nodiscard]] Verdict take_status(Server server, const GetStatus& question, Status status);
+    [[nodiscard]] Verdict take_headers(Server server, const GetHeaders& question,
+                                       const Headers& reply, Time now);
+    [[nodiscard]] Verdict take_old_headers(Server server, const BlockName& block,
+                                           const Headers& reply);
+    [[nodiscard]] Verdict take_payments(Server server, const GetPayments& question, Payments reply);
+    [[nodiscard]] Verdict check_page(Server server);
+    [[nodiscard]] static Verdict stall(Server server);
+    [[nodiscard]] static Verdict fail_ancestry(Server server);
+    [[nodiscard]] bool has_forged(const Session& session) const;
+
+    [[nodiscard]] bool is_synced(const Session& session, Time now) const;
+    [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;
+    [[nodiscard]] std::optional<Height> omission_of(const KnownServer& server) const;
+    [[nodiscard]] std::vector<Problem> own_problems(Time now) const;
+    [[nodiscard]] bool is_refused(const Session& session, const TransactionId& payment,
+                                  Time now) const;
+
+    StoredState& stored_;
+    keys::Keyring& keyring_;
+    std::vector<Session> sessions_;  ///< by server
+    std::uint64_t requests_ = 0;
+    Time now_;  ///< of the last reply
+    bool has_changed_ = false;
+    mutable std::unique_ptr<LightLedger> ledger_;  ///< null while it is out of date
+};
+
+}  // namespace bezant::light

@@ -1,0 +1,83 @@
+// SPDX-License-Identifier: Apache-2.0
+// Requests for money.
+#include "node/rpc/json/wallet_json.hpp"
+#include "node/rpc/methods/groups.hpp"
+#include "node/rpc/methods/wallet_lookup.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+/// Returns the node's invitation or, if it serves no wallets, a link that names only the network.
+light::Link own_invitation(const Call& call) {
+    const light::Link bare{
+        .server = {},
+        .network = light::fingerprint_of(call.node.archive().parameters().genesis_hash)};
+    if (call.wallets == nullptr) return light::Link{bare};
+    return light::link_from_text(call.wallets->invitations().front()).value_or(bare);
+}
+
+boost::asio::awaitable<Answer> create_request(const Call& call) {
+    const RequestTerms terms{.amount = call.arguments.has(0) ? call.arguments.amount(0) : Amount{},
+                             .note = call.arguments.text(1),
+                             .is_standing = call.arguments.flag(2),
+                             .may_repeat_last = call.arguments.flag(3)};
+    if (const auto plain = light::check_note(terms.note); !plain)
+        co_return fail(ErrorCode::invalid_parameter, "parameter 'note': " + to_text(plain.error()));
+    const auto wallet = co_await awaited_wallet(call);
+    if (!wallet) co_return unexpected{wallet.error()};
+    if ((*wallet)->state() > WalletState::unsure) co_return unexpected{not_up_to_date(**wallet)};
+    const auto made = (*wallet)->request(terms);
+    if (!made) co_return fail(ErrorCode::wallet_error, to_text(made.error()));
+    if (!(*wallet)->knows_its_addresses())
+        warn_of_doubt(call, **wallet, "another device may have used this address");
+    co_return request_in_json(*made, own_invitation(call), call.node.archive().parameters());
+}
+
+Answer list_requests(const Call& call) {
+    const auto wallet = wallet_to_show(call);
+    if (!wallet) return unexpected{wallet.error()};
+    const light::Link invitation = own_invitation(call);
+    json::array list;
+    for (const RequestReport& each : (*wallet)->now().requests())
+        list.emplace_back(request_in_json(each, invitation, call.node.archive().parameters()));
+    return list;
+}
+
+}  // namespace
+
+std::vector<Method> wallet_request_methods() {
+    using enum ParameterType;
+    return {
+        {"createrequest",
+         "Wallet",
+         "Makes a request for money, with an address of its own",
+         {{"amount", amount, "amount in BZT; without it, the payer chooses", "null"},
+          {"note", text,
+           "what it is for, in one line of at most 200 bytes; it becomes the label of the address",
+           "\"\""},
+          {"standing", boolean, "whether it is to be paid many times", "false"},
+          {"repeat_last", boolean,
+           "whether to return the last request if that has these terms, and nobody has paid it",
+           "false"}},
+         "The request, as listrequests lists it.",
+         {no_wallet,
+          {ErrorCode::invalid_parameter, "the note is too long, or has control characters"},
+          {ErrorCode::wallet_error,
+           "the node lacks blocks, no address is left, or the wallet cannot be written"}},
+         "20 'dues of Mia'",
+         create_request},
+        {"listrequests",
+         "Wallet",
+         "Lists the wallet's requests for money, newest first",
+         {},
+         "A list of objects: `address`, `link`, `kind` (`once` or `standing`), `amount` (BZT, or "
+         "null), `note`, `time`, [`state`](wallet.md#ask-for-money) (`open`, `paid_in_part`, "
+         "`paid` or `paid_more_than_once`), `received` and `waiting` (BZT with and without a "
+         "weighed confirmation), `txids`.",
+         {no_wallet},
+         "",
+         list_requests}};
+}
+
+}  // namespace bezant::rpc

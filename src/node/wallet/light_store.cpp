@@ -1,0 +1,207 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "node/wallet/light_store.hpp"
+
+#include <fmt/format.h>
+
+#include "system/files.hpp"
+#include "system/private_file.hpp"
+
+namespace bezant::node {
+
+namespace {
+
+/// Returns whether a released item is new to the database, which then remembers it. So the owner
+/// can change it later, while its file stays.
+bool is_new_import(ByteView subject, std::string_view text, const WalletContent& content,
+                   WalletDatabase& database) {
+    const Hash256 hash =
+        tagged_hasher("bezant/light import").update(subject).update(as_bytes(text)).finish();
+    database.put_import(hash);
+    return !content.imports.contains(hash);
+}
+
+/// A node reads blocks itself: a light wallet's may be a liar's.
+PaymentFacts without_blocks(PaymentFacts facts) {
+    facts.sightings.clear();
+    return facts;
+}
+
+/// Whether a block had this payment of others to the wallet. If that is undone, the other source
+/// cannot tell it again.
+bool was_received(const PaymentFacts& payment, const keys::Keyring& keyring) {
+    return !payment.sightings.empty() && !payment.transaction.is_coinbase() &&
+           !concerns({}, payment.spent, keyring) && concerns(payment.transaction, {}, keyring);
+}
+
+}  // namespace
+
+std::filesystem::path light_file_of(const std::filesystem::path& wallet) {
+    return system::resolve_links(wallet) += ".light";
+}
+
+bool has_light_file(const std::filesystem::path& wallet) {
+    return system::is_taken(light_file_of(wallet));
+}
+
+Result<light::StoredState> read_light_file(const std::string& wallet,
+                                           const keys::WalletFile& keys) {
+    const std::string path = light_file_of(wallet);
+    const auto bytes = system::read_file(path, std::size_t{256} << 20U);
+    if (!bytes) return unexpected{bytes.error()};
+    auto stored = light::stored_state_from_bytes(*bytes);
+    if (!stored && stored.error().reason == DecodeReason::bad_version)
+        return unexpected{input_error(path + " is from a newer program", "upgrade this one")};
+    if (!stored) {
+        return unexpected{
+            input_error(fmt::format("{} is damaged: {}", path, to_text(stored.error())),
+                        "move it away, and name a server with --server: the money comes back")};
+    }
+    const std::vector<PublicKey>& known = keys.keys.front().keys;
+    const char* const advice = "move it away, and name a server with --server";
+    if (known.empty() || stored->first_owner != public_key_hash(known.front())) {
+        return unexpected{
+            input_error(fmt::format("{} belongs to another wallet than {}", path, wallet), advice)};
+    }
+    if (stored->parameters.genesis_hash != keys.genesis) {
+        return unexpected{input_error(fmt::format("{} is for network {}, and {} for another", path,
+                                                  stored->parameters.name, wallet),
+                                      advice)};
+    }
+    return *std::move(stored);
+}
+
+Result<void> write_light_file(const std::string& wallet, const light::StoredState& stored) {
+    return system::write_private_file(system::resolve_links(light_file_of(wallet)), encoded(stored),
+                                      system::Existing::replace, wallet);
+}
+
+Result<void> import_light_records(const light::StoredState& stored, WalletDatabase& database) {
+    if (stored.is_cache) return {};
+    auto content = database.read_for(stored.parameters.genesis_hash);
+    if (!content) return unexpected{content.error()};
+    if (auto begun = database.begin(true); !begun) return begun;
+    WalletRecords records{.orders = stored.records.orders, .requests = stored.records.requests};
+    for (const auto& [subject, note] : stored.records.labels) {
+        const std::string label = content->records.label(subject);
+        if (note.empty() || !is_new_import(subject.second, note, *content, database) ||
+            label == note)
+            continue;
+        records.labels[subject] = label.empty() ? note : fmt::format("{} / {}", label, note);
+    }
+    database.put(records);
+    std::set<TransactionId> with_key;
+    for (const auto& [key, record] : records.orders) with_key.insert(record.receipt.payment);
+    for (const auto& [id, payment] : stored.payments) {
+        if (!payment.sightings.empty() && !payment.is_abandoned && !with_key.contains(id)) continue;
+        if (!is_new_import(id.view(), payment.is_abandoned ? "\nabandoned" : "", *content,
+                           database))
+            continue;
+        if (content->graph.find(id) == nullptr && !with_key.contains(id)) database.put_found(id);
+        if (payment.is_abandoned) content->graph.overrule(without_blocks(payment));
+        content->graph.add(without_blocks(payment));
+        database.put(*content->graph.find(id));
+    }
+    return database.commit();
+}
+
+std::vector<PaymentFacts> received_payments(const light::StoredState& stored,
+                                            const keys::Keyring& keyring, Time now) {
+    std::vector<PaymentFacts> all;
+    for (const auto& [id, payment] : stored.payments)
+        if (was_received(payment, keyring))
+            all.emplace_back(without_blocks(payment)).offered_at = now;
+    return all;
+}
+
+Result<std::unique_ptr<LightStore>> LightStore::open(const std::string& path, keys::WalletFile file,
+                                                     light::StoredState stored,
+                                                     const std::filesystem::path& node_folder) {
+    auto store = std::make_unique<LightStore>();
+    store->path_ = path;
+    store->database_path_ = find_database(path, file, node_folder);
+    store->file_ = std::move(file);
+    if (auto loaded = store->load(std::move(stored)); !loaded) return unexpected{loaded.error()};
+    return store;
+}
+
+// The keys and the network tell whose database a new one is.
+Result<void> LightStore::open_database(keys::Keyring& keyring) {
+    if (database_) return {};
+    const bool is_new = !system::is_taken(database_path_);
+    auto database = WalletDatabase::open(database_path_, path_);
+    if (!database) return unexpected{database.error()};
+    database_ = *std::move(database);
+    if (auto durable = database_->make_durable(); !durable) return durable;
+    if (!is_new) return database_->merge_keys_into(keyring);
+    if (auto begun = database_->begin(true); !begun) return begun;
+    database_->put(keyring.keys());
+    database_->put(WalletProgress{.tip = {}, .reach = {}, .genesis = file_.genesis});
+    return database_->commit();
+}
+
+Result<void> LightStore::load(light::StoredState stored) {
+    keys::Keyring keyring = file_.keyring();
+    Result<WalletContent> content;
+    const bool was_cache = stored.is_cache;
+    if (system::is_taken(database_path_) ||
+        (!was_cache && (stored.records != WalletRecords{} || !stored.payments.empty()))) {
+        if (auto opened = open_database(keyring); !opened) return opened;
+        if (auto imported = import_light_records(stored, *database_); !imported) return imported;
+        content = database_->read_for(file_.genesis);
+        if (!content) return unexpected{content.error()};
+    }
+    std::set<TransactionId> made;
+    for (const PaymentFacts& payment : content->graph.all()) {
+        if (!concerns({}, payment.spent, keyring) && !stored.payments.contains(payment.id)) {
+            if (!was_received(payment, keyring) ||
+                database_->reported(payment.id).value_or(Reported{}).first == PaymentStatus::lost)
+                continue;
+            stored.payments.emplace(payment.id, payment);
+        }
+        PaymentFacts& kept =
+            stored.payments.try_emplace(payment.id, without_blocks(payment)).first->second;
+        copy_decision(payment, kept);
+        if (concerns({}, payment.spent, keyring)) kept.spent = payment.spent;
+        if (!content->found.contains(payment.id)) made.insert(payment.id);
+    }
+    stored.records = std::move(content->records);
+    stored.is_cache = true;
+    payments_ = std::move(content->graph);
+    wallet_.emplace(std::move(stored), std::move(keyring), std::move(made));
+    // A released program must not go on with records that are no longer the wallet's.
+    if (!was_cache) wallet_->source().change();
+    return {};
+}
+
+Result<void> LightStore::store(const ChangeSet& changes) {
+    if (!changes.made && changes.payments.empty() && changes.records == WalletRecords{}) return {};
+    keys::Keyring keyring = wallet_->keyring();
+    if (auto opened = open_database(keyring); !opened) return opened;
+    if (auto begun = database_->begin(true); !begun) return begun;
+    for (const PaymentFacts& payment : changes.payments) {
+        if (payments_.find(payment.id) == nullptr && concerns({}, payment.spent, keyring))
+            database_->put_found(payment.id);
+        database_->put(*payments_.overrule(without_blocks(payment)));
+    }
+    if (changes.made) database_->put(*payments_.overrule(*changes.made));
+    database_->put(changes.records);
+    return database_->commit();
+}
+
+// The keys come first, because the light file counts how many of them a server was asked for.
+Result<void> LightStore::save() {
+    keys::Keyring keyring = file_.keyring();
+    if (!keyring.merge(wallet_->keyring().keys(), wallet_->keyring().gap_limit()) ||
+        keyring.keys() != file_.keys || keyring.gap_limit() != file_.gap_limit) {
+        keyring = wallet_->keyring();
+        auto file = change_wallet(path_, database_ ? &*database_ : nullptr, keyring);
+        if (!file) return unexpected{file.error()};
+        file_ = *std::move(file);
+    }
+    for (const ChangeSet& changes : wallet_->take_applied())
+        if (auto stored = store(changes); !stored) return stored;
+    if (!wallet_->source().take_changed()) return {};
+    return write_light_file(path_, wallet_->stored());
+}
+
+}  // namespace bezant::node
