@@ -62,11 +62,26 @@ Result<std::optional<Receipt>, SendError> UserWallet::made_before(const SendOrde
 UserWallet::PaidTo UserWallet::paid_to(const PublicKeyHash& payee,
                                        std::optional<Amount> only) const {
     PaidTo paid;
+    // Of waiting payments that conflict, also through ancestors, only one can be confirmed.
+    std::map<OutPoint, const PaymentFacts*> spenders;
+    const auto claims_coins = [&](const PaymentFacts* payment) {
+        if (books_.status_of(payment) == PaymentStatus::confirmed) return true;
+        decltype(spenders) needed;
+        for (const PaymentFacts* each : books_.with_ancestors({payment})) {
+            for (const Input& input : each->transaction.inputs) {
+                const auto other = spenders.find(input.previous);
+                if (other != spenders.end() && other->second != each) return false;
+                needed.emplace(input.previous, each);
+            }
+        }
+        spenders.merge(needed);
+        return true;
+    };
     books_.visit_history(nullptr, [&](const PaymentFacts* payment) {
         for (const auto& [amount, owner] : payment->transaction.outputs) {
             if (owner != payee || only.value_or(amount) != amount ||
                 !concerns({}, payment->spent, keyring_) ||
-                books_.status_of(payment) >= PaymentStatus::lost)
+                books_.status_of(payment) >= PaymentStatus::lost || !claims_coins(payment))
                 continue;
             add(paid.sum, amount);
             if (!paid.newest)
@@ -112,12 +127,11 @@ Random UserWallet::random_for(const SendOrder& order) const {
 
 PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     if (source_.state > WalletState::unsure) return unexpected{SendError::scanning};
+    std::optional<Amount> rest;
     if (order.requested > Amount{}) {
-        const auto& [amount, payee] = order.outputs.front();
-        const Amount paid = paid_to(payee).sum;
-        if (paid >= order.requested ||
-            (paid > Amount{} && amount.value > order.requested.value - paid.value))
-            return unexpected{SendError::above_request};
+        const Amount paid = paid_to(order.outputs.front().owner).sum;
+        if (paid >= order.requested) return unexpected{SendError::above_request};
+        if (paid > Amount{}) rest = Amount{order.requested.value - paid.value};
     }
     // The owner was told that she may pay it again, but a mempool holds it after all.
     const auto is_repeated = [&](const PaymentFacts* payment) {
@@ -129,6 +143,7 @@ PaymentPlanner::Plan UserWallet::quote(const SendOrder& order) const {
     for (const IdempotencyRecord* record : records_of(order))
         of_key.insert(record->receipt.payment);
     auto plan = plan_order(order, books_, of_key, source_.state, random_for(order));
+    if (plan && rest && plan->paid > *rest) return unexpected{SendError::above_request};
     const auto is_dust = [&](const Output& output) {
         return (order.meaning == keys::AmountMeaning::paid ? output.amount : plan->paid) <
                source_.dust_limit;

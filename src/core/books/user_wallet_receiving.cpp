@@ -42,17 +42,15 @@ Result<keys::KeyPath, keys::KeyringError> UserWallet::next_address(AddressUse us
         return first;
     };
     std::uint32_t index = unpaid_from(std::max(known.used, known.issued));
+    // The words of an older wallet are restored with the present default.
+    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
+    const std::uint32_t gap = is_older ? keys::gap_limit_default : keyring_.gap_limit();
     const std::uint32_t skip = addresses_to_skip(keyring_.gap_limit());
     if (use == AddressUse::one_payer && index > 0 &&
         !records_.requests.contains(address_at(index - 1)) &&
         records_.label({LabelKind::address, address_at(index - 1).bytes}).empty())
-        index = unpaid_from(
-            std::max(index, std::min(index + skip, known.used + keyring_.gap_limit() / 2)));
-    // The words of an older wallet are restored with the present default.
-    const bool is_older = use == AddressUse::one_payer && keyring_.has_old_gap_limit();
-    if (index >=
-        restorable_keys(branch) + (is_older ? keys::gap_limit_default : keyring_.gap_limit()))
-        return unexpected{keys::KeyringError::gap_limit};
+        index = unpaid_from(std::max(index, std::min(index + skip, known.used + gap / 2)));
+    if (index >= restorable_keys(branch) + gap) return unexpected{keys::KeyringError::gap_limit};
     if (index >= known.keys.size()) return unexpected{keys::KeyringError::no_key_left};
     return keys::KeyPath{branch, index};
 }

@@ -76,6 +76,15 @@ class OneWalletTest(LightWalletTest):
         self.mia("recover", "copy", wallet="new.bzw")
         self.assertNotIn(self.json("request", wallet="new.bzw")["address"], later)
 
+    def test_a_recovered_wallet_with_the_old_gap_limit_skips_beyond_ten_open_requests(self):
+        self.run_good("wallet", "create", "old.bzw", "--network", "local", "--gap-limit", 20, *PASSWORD)
+        for _ in range(10):
+            self.mia("request", "--server", self.url, wallet="old.bzw")
+        self.mia("backup", "copy", wallet="old.bzw")
+        later = [self.json("request", wallet="old.bzw")["address"] for _ in range(3)]
+        self.mia("recover", "copy", wallet="new.bzw")
+        self.assertNotIn(self.json("request", wallet="new.bzw")["address"], later)
+
     def test_a_wallet_with_the_old_gap_limit_says_that_it_may_miss_money(self):
         self.words = self.run_good("wallet", "create", "old.bzw", "--network", "local", "--gap-limit", 20, *PASSWORD)
         self.restore("new.bzw", self.url)
@@ -101,6 +110,15 @@ class OneWalletTest(LightWalletTest):
         self.assertIn(f"wallet comment {paid}", self.mia(*order, code=INPUT).stderr)
         self.mia("comment", paid, "April")
         self.assertFalse(self.json(*order)["repeated"])
+
+    def test_a_database_beside_the_wallet_does_not_hide_that_in_the_folder_of_its_node(self):
+        node = self.start_her_node()
+        first, owner = self.json("request")["address"], self.ask(node, "getaddressinfo", self.address)["owner"]
+        node.stop()
+        (self.folder / "mia.bzw.db").rename(node.folder / f"data/wallet-{owner[:16]}.db")
+        second = self.json("request", "--server", self.url)["address"]
+        self.start_her_node()
+        self.assertEqual([each["address"] for each in self.json("requests")], [second, first])
 
     def test_every_command_takes_the_flag_at_any_place(self):
         self.mia("balance", "--server", self.url)

@@ -168,6 +168,30 @@ TEST_P(EachDevice, ARequestThatWasPaidInPartsIsNotPaidAgainAsAWhole) {
     EXPECT_EQ(host.waiting().size(), 2U);
 }
 
+// A phone pays no rest: after any payment it asks its owner.
+TEST_P(EachDevice, TwoConflictingPaymentsOfAPartCountOnceForARequest) {
+    const TransactionId first = pay(Owner::order(1, bezants(1)));
+    ASSERT_TRUE(owner.abandon(first));
+    host.evict(pay(Owner::order(1, bezants(1))));
+    host.hand_in(owner.seen.at(first));
+    SendOrder rest = Owner::order(1, bezants(1), "random-1");
+    rest.requested = bezants(2);
+    ASSERT_EQ(status_of(first), "waiting");
+    if (GetParam() == Owner::Kind::phone) return;
+    EXPECT_THAT(error_of(owner.pay(rest)).value_or("paid"),
+                testing::HasSubstr("could still be confirmed"));
+}
+
+TEST_P(EachDevice, TheWholeBalanceIsNotPaidAsTheRestOfARequest) {
+    pay(Owner::order(1, bezants(1)));
+    SendOrder all = Owner::order(1, Amount{}, "random-1");
+    all.meaning = keys::AmountMeaning::all;
+    all.requested = bezants(3);
+    std::ignore = owner.pay(all);
+    owner.restart();
+    EXPECT_EQ(host.waiting().size(), 1U);
+}
+
 TEST_P(EachDevice, HundredsOfRequestsShareNoAddressAndTheWordsFindTheLast) {
     std::vector<PublicKeyHash> all;
     while (all.size() < 300) all.push_back(owner.request({.amount = bezants(1)}));
