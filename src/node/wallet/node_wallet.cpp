@@ -211,7 +211,7 @@ void NodeWallet::tend_pool() {
     for (const PaymentFacts* payment : offered) {
         if (!pool.find(payment->id)) std::ignore = submit(payment->transaction);
         if (const auto obstacle = tended_state_ == WalletState::up_to_date
-                                      ? refusal_by_peers(*payment)
+                                      ? obstacle_of_offered(*payment)
                                       : std::nullopt)
             note_stuck(*payment, *obstacle, stuck_);
     }

@@ -102,10 +102,27 @@ std::optional<Obstacle> NodeWallet::obstacle_of(const TransactionId& payment) co
     const PaymentFacts* const facts = live_->graph().find(payment);
     if (told == stuck_.end() || books().status_of(facts) != PaymentStatus::waiting)
         return std::nullopt;
-    if (told->second.kind != Obstacle::Kind::expired) return refusal_by_peers(*facts);
+    if (told->second.kind != Obstacle::Kind::expired) return obstacle_of_offered(*facts);
     if (state() != WalletState::up_to_date || driver_.participant().mempool().find(payment))
         return std::nullopt;
     return told->second;
+}
+
+/// The wallet keeps strangers' payments from which its own descend, but its owner sees only her
+/// own.
+std::optional<Obstacle> NodeWallet::obstacle_of_offered(const PaymentFacts& payment) const {
+    const auto lacks_coin = [&](const PaymentFacts* each) {
+        return !books().ledger().holds(each->id) &&
+               std::ranges::any_of(each->transaction.inputs, [&](const Input& input) {
+                   return !books().exists(input.previous) &&
+                          !books().ledger().holds(input.previous.transaction);
+               });
+    };
+    if (!books().ledger().holds(payment.id) && state() == WalletState::up_to_date &&
+        books().item_of(&payment) &&
+        std::ranges::any_of(books().with_ancestors({&payment}), lacks_coin))
+        return Obstacle{Obstacle::Kind::missing_coin};
+    return refusal_by_peers(payment);
 }
 
 void NodeWallet::note_stuck(const PaymentFacts& payment, const Obstacle& obstacle,

@@ -35,7 +35,7 @@ std::string why_lost(const HistoryItem& item) {
 }  // namespace
 
 std::string_view to_text(Obstacle::Kind kind) {
-    constexpr std::array names{"expired", "fee_too_low", "dust"};
+    constexpr std::array names{"expired", "fee_too_low", "dust", "missing_coin"};
     return names.at(static_cast<std::size_t>(kind));
 }
 
@@ -46,6 +46,10 @@ std::string advice_on(const TransactionId& payment, const Obstacle& obstacle) {
     if (obstacle.kind == Obstacle::Kind::expired)
         return "a payment has waited for two weeks, and is no longer submitted; " + abandon +
                "; its payer can then pay the same amount to the same address again";
+    if (obstacle.kind == Obstacle::Kind::missing_coin)
+        return "a payment spends a coin that has left the chain, but may come back; ask the payer "
+               "to open her wallet, and only if that calls the payment lost, " +
+               abandon;
     if (obstacle.kind == Obstacle::Kind::dust) {
         return fmt::format(
             "peers may refuse a payment with an output below {} BZT; if it is not confirmed, {}, "

@@ -12,9 +12,10 @@ namespace bezant::node {
 /// Why a waiting payment is stuck.
 struct Obstacle {
     enum class Kind : std::uint8_t {
-        expired,      ///< it has waited too long, and is no longer submitted
-        fee_too_low,  ///< for peers
-        dust,         ///< an output is too small for peers
+        expired,       ///< it has waited too long, and is no longer submitted
+        fee_too_low,   ///< for peers
+        dust,          ///< an output is too small for peers
+        missing_coin,  ///< neither chain nor mempool has one of its coins, and no rival is known
     };
     Kind kind{};
     std::uint64_t fee_rate = 0;  ///< that they demand, for each byte

@@ -116,6 +116,19 @@ TEST_F(NodeWalletOnAChain, IncomeDoesNotCountIfItsAncestorHasGoneWithTheStore) {
     EXPECT_EQ(host.books().balance(), host.confirmed_balance());
 }
 
+TEST_F(NodeWalletOnAChain, IncomeWhoseAncestorHasGoneDoesNotWaitInSilence) {
+    const Transaction parent = host.strangers_payment(0, host.stranger().owner);
+    const Transaction income = host.passed_on(parent, 0, WalletHost::address(1));
+    host.grow(host.tip(), {parent, income}, {});
+    host.lose_store();
+    host.restart();
+    host.grow(host.tip(), {}, {});
+    ASSERT_EQ(host.wallet().stuck().size(), 1U);
+    EXPECT_EQ(host.wallet().stuck().at(transaction_id(income)).kind, Obstacle::Kind::missing_coin);
+    host.grow(host.tip(), {parent}, {});
+    EXPECT_TRUE(host.wallet().stuck().empty());
+}
+
 TEST_F(NodeWalletOnAChain, SeesADepositWhoseBlockWasUndoneBeforeItWasRead) {
     host.is_lazy = true;
     host.grow(host.tip(), {deposit(0)}, {});
