@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""A node on the network local whose processor time and memory a benchmark measures."""
+"""A node, by default on the network local, whose processor time and memory a benchmark measures."""
 import os
 import subprocess
 from pathlib import Path
@@ -18,7 +18,7 @@ class Node:
         self.program, self.folder = program, str(folder)
         self.process = subprocess.Popen(
             [program, "node", "--data", self.folder, "--listen", "127.0.0.1:0", "--rpc-listen", "127.0.0.1:0",
-             "--log-file", f"{folder}.log", "--until-input-ends", *flags], stdin=subprocess.PIPE)
+             "--log-file", f"{folder}.log", "--until-input-ends", *flags], stdin=subprocess.PIPE, stdout=subprocess.DEVNULL)
 
     def call(self, *words: object) -> str:
         return subprocess.check_output([self.program, "rpc", "--data", self.folder, "--wait", "60", *map(str, words)], text=True)

@@ -12,12 +12,13 @@ namespace {
 using bezant::Bytes;
 using bezant::ByteView;
 
-Bytes written(const bezant::Parameters& parameters, const std::vector<bezant::Block>& blocks) {
+Bytes written(const bezant::Parameters& parameters,
+              const std::vector<bezant::LedgerBlock>& blocks) {
     Bytes file;
     bezant::LedgerWriter writer{
         parameters, static_cast<std::uint32_t>(blocks.size()),
         [&](ByteView piece) { file.insert(file.end(), piece.begin(), piece.end()); }};
-    for (const bezant::Block& block : blocks) writer.add(block);
+    for (const bezant::LedgerBlock& block : blocks) writer.add(block.block, block.certificate);
     writer.finish();
     return file;
 }
@@ -35,14 +36,14 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         expect_within(reader.error(), size);
         return 0;
     }
-    std::vector<bezant::Block> blocks;
+    std::vector<bezant::LedgerBlock> blocks;
     while (reader->blocks_left() > 0) {
         auto next = reader->next_block();
         if (!next) {
             expect_within(next.error(), size);
             return 0;
         }
-        blocks.push_back(std::move(next->block));
+        blocks.push_back(*std::move(next));
     }
     const Bytes again = written(reader->parameters(), blocks);
     const bool is_whole = reader->check_trailer().has_value();

@@ -140,6 +140,8 @@ export interface World {
   hashesPerBlock: number;
   /** Whether miners search nonces. Otherwise the simulator draws when they find a block. */
   isSearched: boolean;
+  /** So many of the first participants sign the blocks; 0 if these are mined. */
+  signers: number;
   /** Name of the attack; empty if there is none. */
   attack: string;
   /** Only of an eclipse: the participant whose connections the attacker wants. */

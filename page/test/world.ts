@@ -63,6 +63,7 @@ export function sceneOf({ events, attacker, attack = "", result, ...content }: S
     world: {
       scenario: "test",
       description: "",
+      signers: 0,
       seed: 1,
       participants,
       links: [

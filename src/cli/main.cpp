@@ -18,6 +18,7 @@ constexpr auto program_commands = std::to_array<AddCommand>({
     add_show,
     add_up,
     add_network,
+    add_signers,
     add_node,
     add_replay,
     add_rpc,

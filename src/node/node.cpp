@@ -55,7 +55,8 @@ DriverOptions driver_options(const NodeOptions& options, const Acceptors& accept
                          .store_folder = store_folder(options).string(),
                          .hashes_per_second = options.hashes_per_second,
                          .hurries_when_overdue = options.hurries_when_overdue,
-                         .role = options.role};
+                         .role = options.role,
+                         .signing = {options.folder, options.signing_key}};
     chosen.has_met_other_miner = [&log] {
         log.of(LogCategory::node)
             .warn(
@@ -97,8 +98,16 @@ Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& ex
         if (auto made = system::make_private_folder(folder); !made) return unexpected{made.error()};
     const auto identity = load_or_make_key(options.folder / "identity.key");
     if (!identity) return unexpected{identity.error()};
-    const auto miner = load_or_make_key(options.folder / "miner.key");
+    const bool signs = !options.signing_key.empty();
+    const auto miner = signs ? load_signing_key(options.signing_key)
+                             : load_or_make_key(options.folder / "miner.key");
     if (!miner) return unexpected{miner.error()};
+    std::optional<system::FileLock> signing_lock;
+    if (signs) {
+        auto lock = system::FileLock::to_use(system::resolve_links(options.signing_key));
+        if (!lock) return unexpected{lock.error()};
+        signing_lock.emplace(*std::move(lock));
+    }
     // The participant needs the actual port. But a folder that is in use is the better message.
     const auto acceptors = open_acceptors(executor, options.listen_at);
     auto driver = Driver::open(executor, options.parameters, SigningKey::from_seed(*miner),
@@ -106,6 +115,7 @@ Result<std::unique_ptr<Node>> Node::start(const boost::asio::any_io_executor& ex
     if (!driver) return unexpected{driver.error()};
     std::unique_ptr<Node> node{
         new Node{executor, options, log, *identity, *std::move(driver), std::move(stopped)}};
+    if (signing_lock) node->signing_lock_.emplace(*std::move(signing_lock));
     if (!acceptors) return unexpected{acceptors.error()};
     node->network_->accept_at(*acceptors);
     if (auto begun = node->begin(options); !begun) return unexpected{begun.error()};

@@ -19,6 +19,7 @@
 #include "node/peers/tls_context.hpp"
 #include "node/running_node.hpp"
 #include "node/wallet/node_wallet.hpp"
+#include "system/file_lock.hpp"
 
 namespace bezant::node {
 
@@ -39,6 +40,7 @@ struct NodeOptions {
     /// File for the record of what enters the participant.
     std::optional<std::filesystem::path> record{};
     unsigned mining_threads = 0;
+    std::filesystem::path signing_key{};  ///< takes the place of miner.key
     std::optional<WalletSource> wallet{};
     bool index = false;                     ///< keep an index of transactions and addresses
     Duration ban_length = seconds(86'400);  ///< 0: misconduct only ends the connection
@@ -125,6 +127,7 @@ private:
     Duration ban_length_;
     std::function<void()> stopped_;
     TlsContext tls_;
+    std::optional<system::FileLock> signing_lock_;
     std::unique_ptr<Driver> driver_;
     BanList bans_;
     NodeLog log_;

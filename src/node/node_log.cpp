@@ -171,7 +171,9 @@ void NodeLog::write(const TipMoved& notice) const {
 }
 
 void NodeLog::write(const BlockMined& notice) const {
-    log_.of(LogCategory::mining).info("mined block {}", name_of_block(notice.block));
+    log_.of(LogCategory::mining)
+        .info("{} block {}", archive_.parameters().is_signed() ? "proposed" : "mined",
+              name_of_block(notice.block));
 }
 
 void NodeLog::write(const BlockRefused& notice) const {
@@ -231,6 +233,7 @@ void NodeLog::note_status(const NodeStatus& status) {
     same_states_ = status.state == seen_state_ ? std::min(same_states_ + 1, patience) : 1;
     seen_state_ = status.state;
     const bool is_news = !logged_ || logged_->state != status.state ||
+                         logged_->stop != status.stop ||
                          logged_->has_early_blocks != status.has_early_blocks;
     if (!is_news || same_states_ < patience) return;
     spdlog::logger& log = log_.of(LogCategory::node);

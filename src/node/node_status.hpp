@@ -7,14 +7,22 @@
 #include <string_view>
 
 #include "core/participant/participant.hpp"
+#include "core/participant/signing/signed_chain.hpp"
 
 namespace bezant::node {
 
 /// Whether a node has the network's newest block, or why it may not (docs/operations.md).
-enum class NodeState : std::uint8_t { up_to_date, catching_up, alone, old_tip, clock_differs };
+enum class NodeState : std::uint8_t {
+    up_to_date,
+    catching_up,
+    alone,
+    old_tip,
+    clock_differs,
+    stopped
+};
 
 inline constexpr auto node_state_names = std::to_array<std::string_view>(
-    {"up_to_date", "catching_up", "alone", "old_tip", "clock_differs"});
+    {"up_to_date", "catching_up", "alone", "old_tip", "clock_differs", "stopped"});
 
 [[nodiscard]] inline std::string_view to_text(NodeState state) {
     return node_state_names.at(static_cast<std::size_t>(state));
@@ -33,7 +41,16 @@ struct NodeStatus {
     bool needs_operator = false;
     /// Whether the advice is about blocks of its own chain that are ahead of its clock.
     bool has_early_blocks = false;
+    SigningStop stop = SigningStop::none;
+
+    /// Whether blocks are not signed, but those that the node has are not in doubt.
+    [[nodiscard]] bool only_waits() const { return stop >= SigningStop::split; }
 };
+
+[[nodiscard]] std::string_view to_text(SigningStop stop);
+
+/// What status_of returns on a signed network.
+[[nodiscard]] NodeStatus signed_status_of(const Participant& participant, Time now, NodeRole role);
 
 /// Derives the status. It reads the newest thousand headers, and all that are ahead of the clock.
 [[nodiscard]] NodeStatus status_of(const Participant& participant, const Archive& archive, Time now,

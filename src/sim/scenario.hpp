@@ -44,6 +44,7 @@ struct NetworkSettings {
     std::uint32_t retarget_blocks = 2'016;             ///< in a period of the schedule `retarget`
     std::optional<Amount> subsidy{};                   ///< of the first block
     std::optional<std::uint32_t> halving_blocks{};
+    std::uint32_t signers = 0;  ///< so many of the first participants sign blocks; 0: all mine
 };
 
 /// Who is connected to whom. Key prefix: topology.

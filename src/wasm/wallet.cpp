@@ -60,6 +60,20 @@ Answer remove_server(const Call& call) {
     return {};
 }
 
+/// A request to pay never asks for consent: the owner expects to press a button there.
+Answer consider_handover(const Call& call) {
+    const auto link = light::link_from_text(call.text("link"));
+    call.light().source().consider(link && link->address.empty() ? link->epoch : "");
+    return {};
+}
+
+Answer accept_handover(const Call& call) {
+    const auto undone = static_cast<std::size_t>(number_in(call.request, "undone").value_or(0));
+    if (const auto accepted = call.light().source().accept_handover(undone); !accepted)
+        return unexpected{accepted.error()};
+    return {};
+}
+
 Answer invite(const Call& call) {
     return json::value(to_text(call.light().source().invitation(call.text("server"))));
 }
@@ -83,6 +97,8 @@ constexpr auto routes = std::to_array<Route>({
     {"/view", view},
     {"/addServer", add_server},
     {"/removeServer", remove_server},
+    {"/consider", consider_handover},
+    {"/accept", accept_handover},
     {"/invite", invite},
     {"/receive", receive},
     {"/payee", read_payee},

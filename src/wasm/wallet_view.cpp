@@ -56,6 +56,17 @@ std::string note_of(const WalletRecords& records, const PaymentFacts& payment) {
     return note;
 }
 
+json::value handover_json(const Call& call) {
+    const auto terms = call.light().source().handover();
+    if (!terms) return {};
+    json::array signers;
+    for (const PublicKey& key : terms->signers) signers.emplace_back(to_hex(key.view()));
+    json::array undone;
+    for (const TransactionId& id : terms->undone)
+        undone.push_back(entry_of(call, *call.light().books().graph().find(id)));
+    return {{"signers", std::move(signers)}, {"undone", std::move(undone)}};
+}
+
 json::array history_json(const Call& call, std::uint64_t count) {
     json::array history;
     call.light().books().visit_history(nullptr, [&](const PaymentFacts* payment) {
@@ -100,6 +111,7 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
             {"canAbandon",
              item->status == PaymentStatus::waiting && call.decider().abandon(payment.id)},
             {"isUndone", item->is_undone},
+            {"isFinal", item->is_final},
             {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
             {"fee", text_unless_zero(meaning.fee)},
             {"address", paid_address(light, payment, is_outgoing)},
@@ -118,6 +130,7 @@ Answer view(const Call& call) {
     const UserWallet decider = call.decider();
     json::array requests;
     for (const RequestReport& each : decider.requests()) requests.push_back(request_of(call, each));
+    const auto proof = light.source().proof();
     const bool has_older = history.size() > entries;
     if (has_older) history.pop_back();
     return json::value{{"name", call.parameters().name},
@@ -132,6 +145,8 @@ Answer view(const Call& call) {
                        {"servers", servers_json(light, call.now)},
                        {"history", std::move(history)},
                        {"hasOlder", has_older},
+                       {"handover", handover_json(call)},
+                       {"proof", proof ? to_hex(file_with(*proof)) : ""},
                        {"requests", std::move(requests)},
                        {"needsKeys", decider.needs_keys_to_request()}};
 }

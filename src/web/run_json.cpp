@@ -93,6 +93,7 @@ json::object world_in_json(const sim::ObservedWorld& world, const sim::Graph& gr
                         {"links", links_of(scenario, graph)},
                         {"hashRate", hash_rate_of(scenario)},
                         {"hashesPerBlock", hashes_per_block(parameters.first_target())},
+                        {"signers", parameters.signers.size()},
                         {"isSearched", parameters.proof_of_work == ProofOfWork::searched},
                         {"attack", is_attacked ? sim::to_text(scenario.attack.kind) : ""}};
     if (scenario.attack.kind == sim::AttackKind::eclipse)

@@ -109,8 +109,10 @@ std::vector<std::string> Node::words_of_member() {
     std::vector<std::string> all{
         "node",      "--core-files", "--log",  world_.is_verbose ? "debug" : "info",
         "--network", world_.network, "--data", disk.folder() / "data"};
-    if (world_.plan.parameters.schedule != TargetSchedule::bounded ||
-        hash_rate > world_.plan.hash_rate)
+    if (world_.plan.parameters.is_signed())
+        all.insert(all.end(), {"--sign", disk.folder() / "key/own.key"});
+    else if (world_.plan.parameters.schedule != TargetSchedule::bounded ||
+             hash_rate > world_.plan.hash_rate)
         all.insert(all.end(), {"--hash-rate", fmt::to_string(hash_rate)});
     if (plan.wallet) all.insert(all.end(), {"--wallet", disk.folder() / "wallet/my.bzw"});
     is_indexing_ = plan.serves_wallets;

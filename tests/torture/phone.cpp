@@ -46,6 +46,9 @@ Phone::Phone(World& world, std::size_t number, std::function<void(Phone&)> on_ch
 }
 
 void Phone::drive() {
+    wallet_->source().consider(world_.forced_epoch);
+    if (const auto terms = wallet_->source().handover())
+        CHECK(wallet_->source().accept_handover(terms->undone.size()), "nothing has changed");
     std::vector<light::Outgoing> requests;
     if (!is_asleep()) requests = wallet_->source().requests(now());
     if (wallet_->source().take_changed()) {
@@ -99,7 +102,7 @@ void Phone::keep_sending(Lane& lane) {
 
 void Phone::join() {
     const Lane& lane = luck().pick(lanes_);
-    const light::Link link{.server = lane.url};
+    const light::Link link{.server = lane.url, .epoch = world_.forced_epoch};
     const auto reply = ask_server(*std::make_shared<Socket>(host), lane.address,
                                   light::network_request(link), [] { return true; });
     const auto network = light::network_in_reply(link, reply.value_or(Bytes{}));

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 #include "cli/network/network_file.hpp"
+#include "core/base/hex.hpp"
 #include "core/ledger/address.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "system/files.hpp"
@@ -104,21 +105,10 @@ void find_loose_coins(Plan& plan) {
     }
 }
 
-Parameters create_network(const Plan& plan, std::int64_t interval, std::string_view first_peer,
-                          std::string_view schedule, const std::filesystem::path& file) {
-    std::vector<std::string> words{"network",
-                                   "create",
-                                   file,
-                                   "--block-seconds",
-                                   fmt::to_string(interval),
-                                   "--hash-rate",
-                                   fmt::to_string(plan.hash_rate),
-                                   "--schedule",
-                                   std::string{schedule},
-                                   "--port",
-                                   fmt::to_string(peer_port),
-                                   "--peer",
-                                   std::string{first_peer}};
+Parameters create_network(const Plan& plan, std::vector<std::string> words,
+                          const std::string& first_peer, const std::filesystem::path& file) {
+    words.insert(words.begin(), {"network", "create", file, "--port", fmt::to_string(peer_port),
+                                 "--peer", first_peer});
     std::vector<PublicKeyHash> owners(24, outsider().owner);
     for (std::size_t node = 0; node < plan.nodes.size(); ++node)
         owners.insert(owners.end(), 3,
@@ -131,6 +121,12 @@ Parameters create_network(const Plan& plan, std::int64_t interval, std::string_v
 }
 
 }  // namespace
+
+SigningKey signing_key(std::size_t number) {
+    SecretSeed seed;
+    std::ranges::fill(seed.writable(), static_cast<Byte>(number));
+    return SigningKey::from_seed(seed);
+}
 
 const test::Person& outsider() {
     static const test::Person person{"outsider"};
@@ -187,10 +183,21 @@ Plan draw_term(Random random, const std::filesystem::path& file) {
     // All are on a LAN, or have public addresses of one campus, or share one.
     const bool is_public = random.chance(1, 2);
     const bool is_old_file = random.stream("schedule").chance(1, 4);
-    plan.parameters = create_network(plan, interval, is_public ? "11.1.0.1" : "10.1.0.1",
-                                     is_old_file ? "realtime" : "bounded", file);
+    std::vector<std::string> rules{"--block-seconds", fmt::to_string(interval),
+                                   "--hash-rate",     fmt::to_string(plan.hash_rate),
+                                   "--schedule",      is_old_file ? "realtime" : "bounded"};
+    Random club = random.stream("signers");
+    const bool is_signed = club.chance(1, 3);
+    if (is_signed) {
+        const std::size_t signers = 1 + club.index_below(4);
+        plan.nodes.resize(std::max<std::size_t>(3, signers + 1));
+        rules.clear();
+        for (std::size_t i = 0; i < signers; ++i)
+            rules.insert(rules.end(), {"--signer", to_hex(signing_key(i).public_key().view())});
+    }
+    plan.parameters = create_network(plan, rules, is_public ? "11.1.0.1" : "10.1.0.1", file);
     find_loose_coins(plan);
-    const bool fills_pools = random.chance(1, 8);
+    const bool fills_pools = !is_signed && random.chance(1, 8);
     if (fills_pools)
         plan.coins_to_fill_pools.assign(plan.loose_coins.begin() + 10, plan.loose_coins.end());
     plan.coin_of_customer = plan.loose_coins[9];
@@ -200,14 +207,14 @@ Plan draw_term(Random random, const std::filesystem::path& file) {
         node.is_behind_nat = is_public && i >= 2 && random.chance(2, 3);
         node.address = (is_public && !node.is_behind_nat ? 0x0b01'0001 : 0x0a01'0001) + i;
         node.has_small_pool = fills_pools && (i == 0 || random.chance(1, 2));
-        node.has_mining_thread = true;
-        node.has_shopkeeper = i == 2;
+        node.has_mining_thread = !is_signed;
+        node.has_shopkeeper = !is_signed && i == 2;
         if (i == 0 || node.has_shopkeeper || random.chance(1, 2))
             node.wallet = wallet_of(i, plan.parameters);
     }
     plan.length = seconds(400 * interval);
     plan.block_gap = seconds(10 * interval);
-    plan.payment_gap = seconds(100 + 30 * interval);
+    plan.payment_gap = seconds(is_signed ? 60 + interval : 100 + 30 * interval);
     return plan;
 }
 

@@ -68,6 +68,8 @@ struct Plan {
 };
 
 [[nodiscard]] const test::Person& outsider();
+/// Returns the key whose seed is 32 times this byte.
+[[nodiscard]] SigningKey signing_key(std::size_t number);
 
 /// Derives the keys that all seeds share, which takes longer than some seeds.
 void prepare_keys();

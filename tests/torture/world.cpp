@@ -135,7 +135,11 @@ void run_seed(std::uint64_t seed, bool is_term, const std::filesystem::path& fol
     Audit audit{world};
     PhoneOwners& phones = *new PhoneOwners{world};
     std::optional<Shopkeeper> keeper;
-    is_term ? live_term(world, keeper.emplace(world)) : mine_during_faults(world);
+    if (rules.is_signed()) {
+        live_signed_term(world);
+    } else {
+        is_term ? live_term(world, keeper.emplace(world)) : mine_during_faults(world);
+    }
     const Time healed_at = now();
     heal(world);
     for (std::size_t i = 0; i < world.users.size(); ++i)

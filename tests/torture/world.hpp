@@ -22,6 +22,7 @@ struct World {
     std::function<void(World&, Node&)> disturb_start{};
     /// Returns an address of a light wallet for some of the payments, and else nothing.
     std::function<std::optional<PublicKeyHash>()> address_of_phone = [] { return std::nullopt; };
+    std::string forced_epoch{};  ///< that the members of a club have agreed on
     bool is_healed = false;
     Time next_meeting{};  ///< of a term; users do nothing before it
     std::vector<const Thread*> users{};

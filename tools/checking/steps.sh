@@ -113,6 +113,10 @@ step_python() { build release "bezant python" "${with_python[@]}" && run_tests r
 step_page() { install_npm_packages page && build release bezant && run_tests release; }
 step_views() { step_page; }
 step_phone() { build_with_pages && run_tests check; }
+step_signing() {
+    build check test_participant "${with_python[@]}" && run_tests check &&
+        with_seeds 5000 logged build/check/tests/test_participant --gtest_filter='TwinSigners.*'
+}
 step_class() { step_phone; }
 step_site() {
     install_npm_packages page && build release "bezant site" && run_tests release || return

@@ -84,7 +84,7 @@ function Facts({ run, names, select, block }: Props & { block: Block }): ReactNo
             {run.world.isSearched ? (
               <code title={block.target}>{shortened(block.target)}</code>
             ) : (
-              "not checked: this run draws the times of blocks, and searches no nonces"
+              `not checked: this run ${run.world.signers > 0 ? "has signers" : "draws the times of blocks"}, and searches no nonces`
             )}
           </dd>
           <dt>previous</dt>

@@ -4,6 +4,7 @@ import { shortened } from "../chain/owners";
 import { counted } from "../texts";
 import { amountText } from "../moment";
 import { useAnswer } from "./answer";
+import { Keys } from "./keys";
 import { isReward, paymentOf, unitsOf, type WholeBlock } from "./node";
 import { PaymentLine } from "./payment_line";
 import { linkToAddress, linkToBlock, linkToPayment } from "./selection";
@@ -34,9 +35,10 @@ export function BlockDetails({ state, hash }: { state: NodeState; hash: string }
   );
 }
 
-function standingOf({ confirmations, height }: WholeBlock): string {
+function standingOf({ confirmations, height, signed_by }: WholeBlock): string {
   if (confirmations < 0) return "It is not on the best chain: other blocks took its place.";
   if (height === 0) return "Every node of this network begins with it.";
+  if (signed_by) return "It is signed, and final.";
   return `It is on the best chain and has ${counted(confirmations, "confirmation")}.`;
 }
 
@@ -54,11 +56,19 @@ function Facts({ block }: { block: WholeBlock }): ReactNode {
       <dd>{dateText(time)}</dd>
       {height > 0 && (
         <>
-          <dt>miner</dt>
+          <dt>{block.signed_by ? "proposer" : "miner"}</dt>
           <dd>
             <a href={linkToAddress(miner)} title={miner}>
               <code>{shortened(miner)}</code>
             </a>
+          </dd>
+        </>
+      )}
+      {block.signed_by && (
+        <>
+          <dt>signed by</dt>
+          <dd>
+            <Keys keys={block.signed_by} />
           </dd>
         </>
       )}
@@ -108,7 +118,7 @@ function Payments({ block }: { block: WholeBlock }): ReactNode {
       )}
       {rewards.map(({ txid }) => (
         <p key={txid} className="small">
-          <a href={linkToPayment(txid, block.hash)}>{block.height === 0 ? "The first coins" : "What the miner gets"}</a>
+          <a href={linkToPayment(txid, block.hash)}>{block.height === 0 ? "The first coins" : `What the ${block.signed_by ? "proposer" : "miner"} gets`}</a>
         </p>
       ))}
     </section>

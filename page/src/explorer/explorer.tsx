@@ -73,10 +73,11 @@ function Standing({ state, isSilent }: Watched): ReactNode {
   const { blocks, headers } = state.chain;
   const notes = {
     up_to_date: "",
-    catching_up: `catching up: ${Math.floor((100 * blocks) / headers)} %`,
+    catching_up: state.chain.signers ? "catching up" : `catching up: ${Math.floor((100 * blocks) / headers)} %`,
     alone: lacksPeers(state.chain) ? "no peer" : "",
     old_tip: "no new blocks",
     clock_differs: "a clock is wrong",
+    stopped: "signing has stopped",
   };
   return (
     <>

@@ -42,7 +42,9 @@ export interface ChainInfo {
   difficulty: number;
   time: number;
   supply: number;
-  state: "up_to_date" | "catching_up" | "alone" | "old_tip" | "clock_differs";
+  state: "up_to_date" | "catching_up" | "alone" | "old_tip" | "clock_differs" | "stopped";
+  /** Only on a signed network; the first proposes. */
+  signers?: string[];
   advice: string;
 }
 
@@ -60,6 +62,7 @@ interface BlockFacts {
   nextblockhash?: string;
   size: number;
   miner: string;
+  signed_by?: string[];
   /** These two are missing if the block was never on the best chain. */
   fees?: number;
   issued?: number;

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { counted } from "../texts";
 import { amountText } from "../moment";
 import type { NodeStart } from "../protocol";
+import { Keys } from "./keys";
 import { lacksPeers, unitsOf, type Activity, type ChainInfo } from "./node";
 import { agoText } from "./texts";
 import type { NodeState } from "./watch";
@@ -26,12 +27,12 @@ export function Summary({ start, state }: { start: NodeStart; state: NodeState }
         <dl className="values">
           <dt>peers</dt>
           <dd>{activity.peers === 0 ? "none" : `${activity.peers} connected`}</dd>
-          <dt>mining</dt>
-          <dd>{miningText(activity)}</dd>
+          <dt>{chain.signers ? "signers" : "mining"}</dt>
+          <dd>{chain.signers ? <Keys keys={chain.signers} /> : miningText(activity)}</dd>
           <dt>all money</dt>
           <dd>{amountText(unitsOf(chain.supply))} BZT</dd>
           <dt>work</dt>
-          <dd>{counted(Math.round(chain.difficulty * hashesOfDifficultyOne), "hash", "hashes")} for a block</dd>
+          <dd>{chain.signers ? "none" : `${counted(Math.round(chain.difficulty * hashesOfDifficultyOne), "hash", "hashes")} for a block`}</dd>
           <dt>program</dt>
           <dd>Bezant {start.version}</dd>
         </dl>
@@ -46,17 +47,19 @@ const titles: Record<ChainInfo["state"], string> = {
   alone: "The node is alone",
   old_tip: "The node gets no new blocks",
   clock_differs: "A clock is wrong",
+  stopped: "Signing has stopped",
 };
 
 const sentenceOf = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
 
 function titleOf({ chain }: NodeState): string {
   const isNew = chain.blocks === 0 && (chain.state === "up_to_date" || chain.state === "alone");
-  return isNew && !lacksPeers(chain) ? "No block has been mined yet" : titles[chain.state];
+  return isNew && !chain.signers && !lacksPeers(chain) ? "No block has been mined yet" : titles[chain.state];
 }
 
 function storyOf({ chain, activity, at }: NodeState): ReactNode {
   const { blocks, headers, time } = chain;
+  if (chain.signers) return `It has ${counted(blocks, "block")}. The signers make one whenever a payment waits.`;
   if (chain.state === "catching_up")
     return `It has ${blocks.toLocaleString("en")} of the ${headers.toLocaleString("en")} blocks that its peers told it of.`;
   if (lacksPeers(chain) || chain.state === "old_tip" || chain.state === "clock_differs")

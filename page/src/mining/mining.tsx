@@ -25,7 +25,11 @@ export function Mining(props: ViewProps): ReactNode {
     return (
       <section className="card message">
         <h2>In this run nobody tries nonces</h2>
-        <p>To save time, the simulator draws when each miner would find a block. In the classroom they really search.</p>
+        <p>
+          {run.world.signers > 0
+            ? "A block is final when more than two thirds of the signers have signed it. In the classroom, miners search."
+            : "To save time, the simulator draws when each miner would find a block. In the classroom they really search."}
+        </p>
         <button type="button" onClick={() => restart({ scenario: "classroom", settings: [], actions: [] })}>
           Run the classroom
         </button>

@@ -72,8 +72,9 @@ export function reachText({ run, moment }: Scene): string {
   return `${groupText(run.world, others.flat())} cannot reach ${rest}.`;
 }
 
-export function roundBegins(round: number): Story {
-  return { title: `Round ${round} begins`, text: "First there is time to pay. Then the miners search for the next block." };
+export function roundBegins({ run }: Scene, round: number): Story {
+  const next = run.world.signers > 0 ? "the signers agree on" : "the miners search for";
+  return { title: `Round ${round} begins`, text: `First there is time to pay. Then ${next} the next block.` };
 }
 
 export function paymentSpreads({ run, moment }: Scene, number: PaymentNumber): Story {
@@ -93,6 +94,7 @@ export function notPaid({ run }: Scene, who: ParticipantNumber, detail: string):
 }
 
 export function mining({ run }: Scene, miners: ParticipantNumber[]): Story {
+  if (run.world.signers > 0) return { title: "The signers take their turn", text: "The first signer proposes a block when payments wait. It is final once more than two thirds have signed it." };
   const who = miners.length === run.world.participants.length ? "Everyone" : groupText(run.world, miners);
   return {
     title: `${who} ${who === "Everyone" || miners.length === 1 ? "mines" : "mine"}`,
@@ -107,7 +109,7 @@ export function blockSpreads({ run, moment, names }: Scene, number: BlockNumber)
   const holders = arrivalsOf(run, { kind: "block", number }, moment.events).filter(({ refused }) => !refused).length;
   const reward = miner === null ? "" : ` ${nameOf(run.world, miner)} gets ${shortAmount(totalOf(created))} BZT in each chain that has it.`;
   return {
-    title: miner === null ? `Block ${names[number]} has appeared` : `${nameOf(run.world, miner)} found block ${names[number]}`,
+    title: miner === null ? `Block ${names[number]} has appeared` : `${nameOf(run.world, miner)} ${run.world.signers > 0 ? "proposed" : "found"} block ${names[number]}`,
     text: `It contains ${counted(payments.length, "payment")}.${reward} ${soManyHave(run, holders)} it. Each checks a block before building on it.`,
     retell: (later) => blockSpreads(later, number),
   };
@@ -206,9 +208,10 @@ export function restarted(scene: Scene, who: ParticipantNumber): Story {
 /** While honest participants cannot all reach each other. */
 export function partition(scene: Scene, parts: number, branches: number): Story {
   const ledgers = `Participants follow different branches, so there are ${numberText(branches)} ledgers now.`;
+  const apart = scene.run.world.signers > 0 ? "A part without the proposer and a quorum of signers must wait." : "No part hears what another one pays or mines.";
   return {
     title: parts === 2 ? "The network is cut in two" : `The network is cut in ${numberText(parts)} parts`,
-    text: `${reachText(scene)} ${branches > 1 ? ledgers : "No part hears what another one pays or mines."}`,
+    text: `${reachText(scene)} ${branches > 1 ? ledgers : apart}`,
   };
 }
 

@@ -86,7 +86,7 @@ function topical(scene: Scene, topic: Topic, heads: BlockNumber[]): Story | null
     case "roundsOver":
       return stories.roundsOver();
     case "round":
-      return topic.round === 1 ? null : stories.roundBegins(topic.round);
+      return topic.round === 1 ? null : stories.roundBegins(scene, topic.round);
     case "notPaid":
       return stories.notPaid(scene, topic.who, topic.detail);
     case "paid":

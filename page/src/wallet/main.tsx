@@ -7,6 +7,7 @@ import { openRoot } from "../root";
 import { home, replace, screenOf, useScreen, type Screen } from "./navigation";
 import { Alert, errorText, failureText, Page } from "./parts";
 import type { Opened, Standing, Words } from "./protocol";
+import { Handover } from "./screens/handover";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
 import { Receive, Request, Requests } from "./screens/receive";
@@ -36,6 +37,7 @@ function Stopped({ text, hasLink = false }: { text: string; hasLink?: boolean })
 
 function OpenScreen({ screen, standing, server }: { screen: Screen; standing: Standing & { kind: "open" }; server: string }): ReactNode {
   const { view } = standing;
+  if (view.handover) return <Handover terms={view.handover} view={view} />;
   switch (screen.name) {
     case "pay":
       return <Pay key={screen.payee?.address} payee={screen.payee} view={view} />;
@@ -65,6 +67,7 @@ function useUpLink({ address, amount, note, kind, network }: Opened, isReady: bo
   useLayoutEffect(() => {
     if (!isReady || isUsed.current) return;
     isUsed.current = true;
+    if (link.includes("epoch=")) void ask("consider", { link });
     const plain = `#network=${network}`;
     if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind }) : home, plain);
   }, [address, amount, note, kind, network, isReady]);

@@ -14,6 +14,8 @@ export interface Entry {
   canAbandon: boolean;
   /** Its block has left the chain, and no server has it now. */
   isUndone: boolean;
+  /** Its block is signed. */
+  isFinal: boolean;
   /** Without the fee. */
   amount: string;
   /** Empty unless this wallet pays it. */
@@ -41,6 +43,10 @@ export interface View {
   /** The newest entries, as many as were asked for. */
   history: Entry[];
   hasOlder: boolean;
+  /** The forced handover that the opened link names, until the owner decides. */
+  handover: { signers: string[]; undone: Entry[] } | null;
+  /** The file that proves a conflict of the signers, in hexadecimal; empty without one. */
+  proof: string;
   /** Newest first. */
   requests: PaymentRequest[];
   /** The next request needs the password. */
@@ -113,6 +119,9 @@ export interface Requests {
   remove: [Nothing, null];
   addServer: [{ link: string }, null];
   removeServer: [{ url: string }, null];
+  consider: [{ link: string }, null];
+  /** With the number of undone payments that the owner has seen. */
+  accept: [{ undone: number }, null];
   invite: [{ server: string }, string];
   receive: [{ amount: string; note: string; isStanding: boolean }, PaymentRequest];
   payee: [{ text: string }, Payee];

@@ -60,6 +60,7 @@ export function largeRun(): Part {
     world: {
       scenario: "ten thousand",
       description: "",
+      signers: 0,
       seed: 1,
       participants: numbered<ParticipantNumber, ParticipantNumber>(everybody).map((who) => ({
         name: `${who}`,

@@ -114,7 +114,7 @@ const claims: Record<string, Claim> = {
     const isFork = one.previous === other.previous && w.branches().some((tip) => w.chain(tip).includes(s.block));
     return isFork && foundBy(w, name, w.block(second)) && isTime(gap, (other.found ?? 0) - (one.found ?? 0)) && isCause(w.at(other.found ?? 0), s.block, w.who(name), cause);
   },
-  "{*} found block {B}": (w, s, name, block) => foundBy(w, name, about(w, s, block)),
+  "{*} (?:found|proposed) block {B}": (w, s, name, block) => foundBy(w, name, about(w, s, block)),
   "{*} found it at {T}": (w, s, name, time) => foundBy(w, name, s.block) && isTime(time, w.all("mined").find(({ block }) => block === s.block)?.at ?? NaN),
   "It appeared at {T}": (w, s) => !end(w).all("mined").some(({ block }) => block === s.block),
   "Block {B} has appeared": (w, s, block) => w.holders(about(w, s, block)).length + wasRefused(w, s.block).length > 0,
@@ -188,6 +188,11 @@ const rules = new Set([
   "Without a bank, they must agree who owns what",
   "First there is time to pay",
   "Then the miners search for the next block",
+  "Then the signers agree on the next block",
+  "The signers take their turn",
+  "The first signer proposes a block when payments wait",
+  "It is final once more than two thirds have signed it",
+  "A part without the proposer and a quorum of signers must wait",
   "Each checks it before passing it on",
   "A miner looks for a number that gives its new block a hash below the target",
   "Only trying helps, so luck and computing power decide",

@@ -110,6 +110,7 @@ void test("the cards are true in a storm, with fast blocks, and where participan
     ["classroom", "network.hashes_per_block=1000"],
     ["classroom", "workload.payments_per_round=0"],
     ["classroom", "attack.kind=inflate", "topology=star", "attack.attacker=0"],
+    ["signed"],
     ["discovery", "participants=12", "workload.duration=10min"],
   ];
   for (const [scenario, ...settings] of worlds) checkCards(...(await simulate({ scenario, settings, actions: [] })));

@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// The founder of a network, who uses the terminal: the commands of docs/phone.md.
+// The founder of a network, who uses the terminal: the commands of docs/light.md.
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -33,6 +33,18 @@ export class Founder {
     await founder.run(["network", "create", "chess-club.toml", "--owner", "ada.bzw=1000", "--block-seconds", "1", ...hashRate, ...password]);
     await founder.serve(host, "--wallet", "ada.bzw", "--mine", "1", ...hashRate);
     return founder;
+  }
+
+  /** Makes a network whose blocks ada.key signs. */
+  async createSigned(): Promise<void> {
+    await this.run(["network", "create", "chess-club.toml", "--owner", "ada.bzw=1000", "--signer", "ada.key", ...password]);
+  }
+
+  /** Forces a handover, and gives the new invitation. */
+  async force(...flags: string[]): Promise<string> {
+    const [epoch] = /(?<=accept )\w{32}/.exec(await this.run(["signers", "force", "--yes", ...flags])) ?? [];
+    assert.ok(epoch);
+    return `${this.invitation}&epoch=${epoch}`;
   }
 
   async serve(host: string, ...flags: string[]): Promise<void> {

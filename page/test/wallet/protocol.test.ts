@@ -15,6 +15,7 @@ import { Founder } from "./founder";
 const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
+  consider: [], accept: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -43,6 +44,23 @@ function pay(module: Module, address: string, amount: string): Paid {
   return paid;
 }
 
+/** A server forces a handover, and the owner of a new wallet accepts it. */
+async function acceptHandover(module: Module, founder: Founder): Promise<void> {
+  await founder.createSigned();
+  await founder.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key");
+  module.ask("load");
+  module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
+  module.ask("consider", { link: await founder.force("--signer", "ada.key") });
+  await syncUntil(module, ({ handover }) => handover !== null);
+  module.ask("accept", { undone: 0 });
+}
+
+async function joiningBy(module: Module, link: string): Promise<object> {
+  const reply = await post(module.ask("link", { link }));
+  assert.ok(typeof reply !== "string");
+  return { link, reply: toHex(reply), password, salt: randomHex(16), nonce: randomHex(24) };
+}
+
 void test("the wallet's module answers each request with the members and kinds of wallet/protocol.ts", async (context) => {
   const founder = await Founder.start("127.0.0.1");
   context.after(founder.end);
@@ -54,9 +72,7 @@ void test("the wallet's module answers each request with the members and kinds o
   const syncUntilOneIs = (wanted: Entry["status"]): Promise<void> =>
     syncUntil(module, ({ state, history }) => state === "up_to_date" && history.some(({ status }) => status === wanted));
 
-  const reply = await post(module.ask("link", { link }));
-  assert.ok(typeof reply !== "string");
-  const joining = { link, reply: toHex(reply), password, salt: randomHex(16), nonce: randomHex(24) };
+  const joining = await joiningBy(module, link);
   module.ask("network", joining);
   module.ask("create", { ...joining, entropy: randomHex(16) });
   await syncUntil(module, ({ state }) => state === "up_to_date");
@@ -89,6 +105,9 @@ void test("the wallet's module answers each request with the members and kinds o
   module.ask("removeServer", { url: server });
   module.ask("wake");
   await syncUntil(module, ({ problems }) => problems.length > 0);
+  const signer = new Founder();
+  context.after(() => signer.end());
+  await acceptHandover(module, signer);
 
   const failures: unknown[] = [];
   for (const { arguments: [name], result, error } of asked.mock.calls) {

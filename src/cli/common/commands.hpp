@@ -26,6 +26,7 @@ using AddCommand = Command (*)(CLI::App& program);
 [[nodiscard]] Command add_show(CLI::App& program);
 [[nodiscard]] Command add_up(CLI::App& program);
 [[nodiscard]] Command add_network(CLI::App& program);
+[[nodiscard]] Command add_signers(CLI::App& program);
 [[nodiscard]] Command add_node(CLI::App& program);
 [[nodiscard]] Command add_wallet(CLI::App& program);
 [[nodiscard]] Command add_replay(CLI::App& program);

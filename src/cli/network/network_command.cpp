@@ -12,6 +12,7 @@
 #include "cli/common/command.hpp"
 #include "cli/common/flag_values.hpp"
 #include "cli/network/chosen_network.hpp"
+#include "cli/signers/signer_list.hpp"
 #include "cli/wallet/new_wallet.hpp"
 #include "cli/wallet/wallet_access.hpp"
 #include "core/base/hex.hpp"
@@ -36,6 +37,7 @@ struct FoundingFlags {
     std::string schedule = "bounded";
     std::string subsidy = "10";
     std::vector<std::string> owners;
+    std::vector<std::string> signers;
     std::vector<std::string> peers;
     std::string password_file;
 };
@@ -43,11 +45,11 @@ struct FoundingFlags {
 /// The wallets of first owners, by the names of their files.
 using NewWallets = std::map<std::string, NewWallet>;
 
-void print_fact(std::string_view label, std::string_view value) {
-    fmt::print("  {:<12}  {}\n", label, value);
-}
-
 void explain_blocks(const Parameters& rules) {
+    if (rules.is_signed()) {
+        print_fact("blocks", "one whenever payments wait; final once it is signed");
+        return print_signers(rules.signers);
+    }
     const double hashes =
         work_of_target(target_from_compact(rules.first_target()).value()).to_double();
     const std::uint32_t interval = rules.block_interval_seconds;
@@ -82,10 +84,13 @@ void explain_blocks(const Parameters& rules) {
 
 void explain_money(const Parameters& rules) {
     constexpr std::size_t shown_max = 20;
-    print_fact("subsidy",
-               fmt::format("{} BZT a block, halved every {} blocks; can be spent after {} blocks",
-                           to_text(rules.initial_subsidy), rules.halving_interval,
-                           rules.coinbase_maturity));
+    print_fact(
+        "subsidy",
+        rules.is_signed()
+            ? "none; the proposer gets the fees"
+            : fmt::format("{} BZT a block, halved every {} blocks; can be spent after {} blocks",
+                          to_text(rules.initial_subsidy), rules.halving_interval,
+                          rules.coinbase_maturity));
     print_fact("all money", to_text(maximum_supply(rules)) + " BZT");
     const std::vector<Output>& owners = rules.genesis.transactions.front().outputs;
     for (std::size_t i = 0; i < std::min(owners.size(), shown_max); ++i) {
@@ -111,9 +116,12 @@ Result<void> explain_network(const std::string& name) {
                rate == 0 ? "none"
                          : fmt::format("{} BZT a byte; no output below {} BZT",
                                        to_text(Amount{rate}), to_text(keys::dust_limit(rate))));
-    print_fact("ports",
-               fmt::format("{} for peers, {} for calls, {} for mining programs",
-                           network->peer_port(), network->call_port(), network->mining_port()));
+    print_fact(
+        "ports",
+        fmt::format("{} for peers, {} for calls{}", network->peer_port(), network->call_port(),
+                    network->parameters.is_signed()
+                        ? ""
+                        : fmt::format(", {} for mining programs", network->mining_port())));
     print_fact("folder", "~/.bezant/" + network->data_folder().filename().string());
     if (!network->file || network->file->peers.empty())
         print_fact("first peer", "none; a node names one with --connect");
@@ -183,6 +191,9 @@ Result<NetworkFile> file_from(const FoundingFlags& flags, NewWallets& wallets) {
         if (!peer) return unexpected{as_kind(ErrorKind::usage, peer.error())};
         file.peers.push_back(*peer);
     }
+    const auto signers = signers_named(flags.signers, MissingKey::make);
+    if (!signers) return unexpected{signers.error()};
+    file.signers = signers->list;
     return file;
 }
 
@@ -236,7 +247,9 @@ Result<void> found_network(const FoundingFlags& flags) {
     if (auto explained = explain_network(flags.path); !explained) return explained;
     fmt::print("\nWhoever has {0} can join: bezant node --network {0}{1}\n", flags.path,
                flags.peers.empty() ? " --connect HOST" : "");
-    if (file->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
+    if (rules->is_signed())
+        fmt::print("Each signer runs such a node, with --sign and the file of her key.\n");
+    if (rules->schedule == TargetSchedule::bounded) warn_of_high_floor(flags.hash_rate);
     return {};
 }
 
@@ -294,6 +307,14 @@ Command add_network(CLI::App& program) {
     CLI::App* create =
         app->add_subcommand("create", "Write the file of a new network, whose clock starts now");
     add_founding_flags(*create, *flags);
+    CLI::Option* const signer = add_signer_flag(
+        *create, flags->signers,
+        "Blocks are signed, and not mined: by the key in this file, which is made if it is "
+        "missing, or by this public key; may be repeated, the proposer first");
+    for (std::string key : keys_for_mining()) {
+        std::ranges::replace(key, '_', '-');
+        signer->excludes(key == "hashes-per-block" ? "--hash-rate" : "--" + key);
+    }
     create->footer(
         "Example: bezant network create club.toml --block-seconds 30 --peer ada.example");
     CLI::App* show = app->add_subcommand("show", "Explain the rules of a network");

@@ -54,7 +54,14 @@ public:
         for (const auto& [key, node] : table) {
             if (const auto taken = take(key.str(), node); !taken) return unexpected{taken.error()};
         }
-        for (const char* key : {"name", "start", "hashes_per_block"}) {
+        for (const std::string& key : keys_for_mining()) {
+            if (!file_.signers.empty() && table.contains(key))
+                return error_at(*table.get(key),
+                                fmt::format("a network with signers has no {}", key),
+                                "remove the line");
+        }
+        for (const char* key :
+             {"name", "start", file_.signers.empty() ? "hashes_per_block" : "signers"}) {
             if (table.contains(key)) continue;
             return unexpected{input_error(fmt::format("it lacks the key {}", key),
                                           "'bezant network create' writes a network file")};
@@ -95,6 +102,9 @@ private:
                 .read_into(file_.*number->member, key, node);
         }
         if (key == "owner") return take_owners(node);
+        if (key == "signers")
+            return need(take_signers(node),
+                        "a list of 1 to 16 different public keys, each of 64 hexadecimal digits");
         if (key == "peers") return need(node.is_array(), R"(a list such as ["ada.example"])");
         if (key == "name") return toml_value::text().read_into(file_.name, key, node);
         if (key == "genesis") return need(node.is_string(), "a string in quotes");
@@ -112,6 +122,16 @@ private:
         const auto subsidy = amount_from_text(amount_text_in(&node));
         file_.subsidy = subsidy.value_or(Amount{});
         return need(subsidy.has_value(), R"(an amount of BZT such as "2.5")");
+    }
+
+    bool take_signers(const toml::node& node) {
+        if (!node.is_array()) return false;
+        for (const toml::node& each : *node.as_array()) {
+            const auto key = fixed_from_hex<PublicKey>(each.value_or(std::string{}));
+            if (!key) return false;
+            file_.signers.push_back(*key);
+        }
+        return is_valid_list(file_.signers);
     }
 
     Result<void> take_owners(const toml::node& node) {
@@ -137,7 +157,7 @@ private:
 
     static Result<void> unknown(std::string_view key, const toml::node& node) {
         std::vector<std::string> keys{"name",    "start", "schedule", "subsidy",
-                                      "genesis", "peers", "owner"};
+                                      "genesis", "peers", "owner",    "signers"};
         for (const NetworkNumber& number : network_numbers) keys.emplace_back(number.key);
         return error_at(node, fmt::format("a network file has no key {}", key),
                         suggest_key(key, keys,
@@ -150,8 +170,15 @@ private:
 
 }  // namespace
 
+std::vector<std::string> keys_for_mining() {
+    std::vector<std::string> keys{"schedule", "subsidy"};
+    for (const NetworkNumber& number : network_numbers)
+        if (number.is_for_mining()) keys.emplace_back(number.key);
+    return keys;
+}
+
 std::string weakness_of(const NetworkFile& file) {
-    if (file.schedule == TargetSchedule::bounded) return {};
+    if (file.schedule == TargetSchedule::bounded || !file.signers.empty()) return {};
     return fmt::format(
         "this network's difficulty rule {}. A new file of 'bezant network create' has a safer "
         "rule, and --owner carries balances over",
@@ -178,7 +205,8 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
     Parameters rules = built_in_parameters("test").value();
     rules.name = file.name;
     rules.schedule = file.schedule;
-    const CompactTarget first = sim::target_of_hashes(file.hashes_per_block);
+    const CompactTarget first =
+        sim::target_of_hashes(file.signers.empty() ? file.hashes_per_block : 1);
     rules.target_limit = sim::target_limit_of(file.schedule, first);
     rules.block_interval_seconds = static_cast<std::uint32_t>(file.block_seconds);
     rules.half_life_seconds =
@@ -191,6 +219,10 @@ Result<Parameters> parameters_of(const NetworkFile& file) {
     rules.initial_subsidy = file.subsidy;
     rules.halving_interval = static_cast<std::uint32_t>(file.halving_blocks);
     rules.coinbase_maturity = static_cast<std::uint32_t>(file.maturity_blocks);
+    if (!file.signers.empty()) {
+        rules.target_limit = first;
+        set_signers(rules, file.signers);
+    }
     set_genesis(rules, static_cast<std::uint32_t>(file.start), first, file.owners);
     const auto wrong = invalid_field(rules);
     if (wrong == "name" || built_in_parameters(file.name)) {
@@ -234,18 +266,28 @@ std::string text_of(const NetworkFile& file, const Parameters& parameters) {
     std::string text = fmt::format(
         "# A network of Bezant. To join it: bezant node --network FILE\n\n"
         "# Port, minimum fee and peers may be changed. Any other change makes another network.\n"
-        "name = \"{}\"\ngenesis = \"{}\"\n\n# When the schedule of its blocks begins\nstart = {}\n"
-        "# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
-        file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start),
-        to_text(file.subsidy));
-    if (file.schedule != TargetSchedule::asert) {
+        "name = \"{}\"\ngenesis = \"{}\"\n\n# When the schedule of its blocks begins\nstart = {}\n",
+        file.name, to_hex_reversed(parameters.genesis_hash.view()), date_of(file.start));
+    if (parameters.is_signed()) {
+        text +=
+            "# Who signs the first blocks. A program that does not know this key is too old: "
+            "upgrade it\nsigners = [\n";
+        for (const PublicKey& key : file.signers)
+            text += fmt::format("  \"{}\",\n", to_hex(key.view()));
+        text += "]\n";
+    } else {
+        text += fmt::format("# New money in each of the first blocks, in BZT\nsubsidy = \"{}\"\n",
+                            to_text(file.subsidy));
+    }
+    if (!parameters.is_signed() && file.schedule != TargetSchedule::asert) {
         text += fmt::format(
             "# The difficulty rule. A program that does not know it is too old: upgrade it\n"
             "schedule = \"{}\"\n",
             file.schedule == TargetSchedule::bounded ? "bounded" : "realtime");
     }
     for (const NetworkNumber& number : network_numbers)
-        text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);
+        if (!parameters.is_signed() || !number.is_for_mining())
+            text += fmt::format("# {}\n{} = {}\n", number.meaning, number.key, file.*number.member);
     std::vector<std::string> peers;
     for (const node::PeerName& peer : file.peers) peers.push_back('"' + peer.text() + '"');
     text += fmt::format("# Nodes to connect to\npeers = [{}]\n", fmt::join(peers, ", "));

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "core/base/result.hpp"
+#include "core/ledger/certificate.hpp"
 #include "core/ledger/parameters.hpp"
 #include "core/rules/realtime.hpp"
 #include "node/peers/peer_name.hpp"
@@ -27,6 +28,7 @@ struct NetworkFile {
     std::uint64_t halving_blocks = 1'050'000;
     std::uint64_t maturity_blocks = 10;
     std::vector<Output> owners;
+    Signers signers;  ///< with them, no key about mining is allowed
 
     // What may change without making it another network
     std::uint64_t port = 7'433;
@@ -41,6 +43,10 @@ struct NetworkNumber {
     std::uint64_t low;
     std::uint64_t high;
     std::string_view meaning;
+
+    [[nodiscard]] bool is_for_mining() const {
+        return member != &NetworkFile::port && member != &NetworkFile::least_fee_rate;
+    }
 };
 
 inline constexpr std::array<NetworkNumber, 7> network_numbers{{
@@ -58,6 +64,9 @@ inline constexpr std::array<NetworkNumber, 7> network_numbers{{
     {"least_fee_rate", &NetworkFile::least_fee_rate, 0, 1'000'000,
      "Least fee for each byte that nodes relay, in units of 0.00000001 BZT"},
 }};
+
+/// Returns the keys that a signed network does not have.
+[[nodiscard]] std::vector<std::string> keys_for_mining();
 
 /// What `network show` and a node's log say of a file with an older schedule; otherwise empty.
 [[nodiscard]] std::string weakness_of(const NetworkFile& file);

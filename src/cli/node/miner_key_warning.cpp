@@ -27,8 +27,9 @@ void MinerKeyWarning::warn_of_coins() {
     has_warned_ = true;
     log_.of(node::LogCategory::mining)
         .warn(
-            "coins belong to this node's miner.key, and are lost if that file is: move them to a "
-            "wallet with 'bezant rpc collectrewards ADDRESS'");
+            "coins belong to this node's {}, and are lost if that file is: move them to a "
+            "wallet with 'bezant rpc collectrewards ADDRESS'",
+            participant_.signed_chain() != nullptr ? "signing key" : "miner.key");
 }
 
 }  // namespace bezant::cli

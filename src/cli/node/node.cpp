@@ -206,6 +206,13 @@ void warn_of_risks(const NetworkFile& file, const node::NodeOptions& options, no
                    const node::Log& log) {
     spdlog::logger& chain = log.of(node::LogCategory::chain);
     if (const auto weakness = weakness_of(file); !weakness.empty()) return chain.warn(weakness);
+    if (const SignedChain* const signing = node.participant().signed_chain();
+        signing != nullptr && signing->record()) {
+        const PublicKey& key = node.participant().public_key();
+        if (!position_in(signing->epochs().current().signers, key))
+            chain.warn("the key {} of --sign does not sign until a handover names it",
+                       short_keys({key}));
+    }
     if (options.mining_threads != 0 && options.role == node::NodeRole::member &&
         node.participant().chain().height() == Height{0}) {
         chain.warn(
@@ -249,6 +256,8 @@ ExitCode run_node(CLI::App& app, NodeFlags& flags) {
     if (rpc && *stratum_server) rpc->workers = &(*stratum_server)->workers();
     const auto wallet_server = start_wallet_server(loop, **node, servers->wallets, **log);
     if (!wallet_server) return print_failure(wallet_server.error());
+    // NOLINTNEXTLINE(misc-const-correctness): the node changes its listeners
+    NewInvitations new_invitations{**node, wallet_server->get()};
     if (rpc) rpc->wallets = wallet_server->get();
     const auto service = start_rpc(loop, **node, rpc, servers->access, **log);
     if (!service) return print_failure(service.error());

@@ -62,9 +62,11 @@ Result<std::vector<NetworkAddress>> addresses_in_clear(const char* flag,
                     fmt::format("add {}, or listen at 127.0.0.1", remote_flag))};
 }
 
-/// Whether the difficulty follows the miners, as it must where anyone may join.
+/// Whether blocks are signed or the difficulty follows the miners, as it must where anyone may
+/// join.
 bool is_for_many_machines(const Parameters& parameters) {
-    return parameters.schedule == TargetSchedule::asert || counts_gaps(parameters.schedule);
+    return parameters.schedule == TargetSchedule::asert || counts_gaps(parameters.schedule) ||
+           parameters.is_signed();
 }
 
 /// Where a node listens by default.
@@ -96,7 +98,18 @@ Result<void> add_role(const NodeFlags& flags, const ChosenNetwork& network, Node
             usage_error("--only-node: anyone may mine on the network " + options.parameters.name,
                         "leave the flag out, or create a network of your own")};
     }
-    if (options.parameters.schedule == TargetSchedule::bounded && !options.dial.empty())
+    const bool is_signed = options.parameters.is_signed();
+    if (is_signed && (flags.mining_threads != 0 || flags.hash_rate != 0 || flags.stratum ||
+                      !flags.stratum_listen.empty()))
+        return unexpected{
+            usage_error("the blocks of this network are signed, and nobody mines",
+                        "leave out --mine, --hash-rate and --stratum; a signer adds --sign KEY")};
+    if (!is_signed && !flags.signing_key.empty())
+        return unexpected{usage_error("--sign: the blocks of this network are mined",
+                                      "use --mine, or create a network with --signer")};
+    options.signing_key = flags.signing_key;
+    if ((is_signed || options.parameters.schedule == TargetSchedule::bounded) &&
+        !options.dial.empty())
         options.role = node::NodeRole::newcomer;
     if (flags.only_node) options.role = node::NodeRole::only_node;
     return {};
@@ -174,6 +187,9 @@ void add_general_flags(CLI::App& app, NodeFlags& flags) {
         ->envname(data_variable);
     option("--wallet", flags.wallet_file, "FILE",
            "Wallet file (.bzw) of this node: it shows the wallet's balance and pays from it");
+    option("--sign", flags.signing_key, "FILE",
+           "Sign the blocks of a signed network with this key. Its record of votes, FILE.votes, "
+           "must stay with it");
     app.add_flag("--index", flags.index,
                  "Keep an index of all transactions and addresses, so that calls can look them up");
     option("--pool-size", flags.pool_megabytes, "MEGABYTES",

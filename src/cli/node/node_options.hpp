@@ -34,6 +34,7 @@ struct NodeFlags {
     std::uint32_t ban_seconds = 86'400;
     unsigned mining_threads = 0;
     double hash_rate = 0;
+    std::string signing_key;
     std::string wallet_file;
     bool index = false;
     std::size_t pool_megabytes = MempoolLimits{}.bytes_max / 1'000'000;

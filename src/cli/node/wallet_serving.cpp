@@ -129,4 +129,15 @@ Result<std::unique_ptr<serving::WalletServer>> start_wallet_server(
     return *std::move(server);
 }
 
+NewInvitations::NewInvitations(node::RunningNode& node, const serving::WalletServer* server)
+    : node_(node), archive_(node.archive()), server_(server) {
+    if (server != nullptr && archive_.parameters().is_signed()) node.add_listener(*this);
+}
+
+void NewInvitations::noticed(const Notice& notice, Time /*now*/) {
+    const auto* moved = std::get_if<TipMoved>(&notice);
+    if (moved != nullptr && hands_over(archive_.blocks()[moved->change.to].header))
+        print_wallet_invitation(server_->invitations(), read_wallet_page().has_value());
+}
+
 }  // namespace bezant::cli

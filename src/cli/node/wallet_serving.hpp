@@ -19,4 +19,21 @@ namespace bezant::cli {
     boost::asio::io_context& loop, node::RunningNode& node,
     std::optional<serving::WalletServerOptions> options, const node::Log& log);
 
+/// Prints the invitation again after each handover, because it names the epoch.
+class NewInvitations final : public node::NodeListener {
+public:
+    /// The server may be null. Both must outlive this object.
+    NewInvitations(node::RunningNode& node, const serving::WalletServer* server);
+    ~NewInvitations() override { node_.remove_listener(*this); }
+
+    void noticed(const Notice& notice, Time now) override;
+    void peer_connected(const node::PeerReport& /*peer*/) override {}
+    void peer_gone(const node::PeerReport& /*peer*/) override {}
+
+private:
+    node::RunningNode& node_;
+    const Archive& archive_;
+    const serving::WalletServer* server_;
+};
+
 }  // namespace bezant::cli

@@ -27,16 +27,15 @@ std::string name_of(const Archive& archive, TransactionIndex payment) {
 }
 
 std::string_view name_of(TimerKind kind) {
-    constexpr std::array<std::string_view, 7> names{
-        "announce_payments", "request_timeout", "ping",          "refresh_template",
-        "fee_floor",         "tend_peers",      "send_addresses"};
+    constexpr std::array<std::string_view, 9> names{
+        "announce_payments", "request_timeout", "ping", "refresh_template", "fee_floor",
+        "tend_peers",        "send_addresses",  "sign", "fetch_signed"};
     return names[static_cast<std::size_t>(kind)];
 }
 
 std::string words_of(const Timer& timer) {
     const std::string_view name = name_of(timer.kind);
-    if (timer.kind == TimerKind::refresh_template || timer.kind == TimerKind::tend_peers)
-        return std::string{name};
+    if (!timer.has_peer()) return std::string{name};
     return fmt::format("{} of peer {}", name, timer.peer.value);
 }
 
@@ -112,6 +111,11 @@ struct EventWords {
     std::string operator()(const BlockSetAside& event) const {
         return fmt::format("block {}: {}", event.is_aside ? "invalidated" : "reconsidered",
                            name_of(archive, event.block));
+    }
+    std::string operator()(const SigningInput& event) const {
+        constexpr std::array names{"conflict", "record", "consent", "change",
+                                   "force",    "resume", "evidence"};
+        return fmt::format("signing: {}", names.at(static_cast<std::size_t>(event.kind)));
     }
     std::string operator()(const LedgerTimeSet& event) const {
         if (!event.time) return "time of the ledger released";

@@ -61,7 +61,7 @@ report::SpendingTransaction IndexedLedger::spending(Place place) const {
 
 report::ShownBlock IndexedLedger::shown_block(Height height) const {
     const Block& block = blocks()[height.value];
-    report::ShownBlock shown{height, block.header, {}, sums(height)};
+    report::ShownBlock shown{height, block.header, {}, sums(height), voters(height)};
     for (Place place{height, 0}; place.position < block.transactions.size(); ++place.position)
         shown.transactions.push_back(spending(place));
     return shown;

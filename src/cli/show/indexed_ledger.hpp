@@ -46,6 +46,9 @@ public:
     [[nodiscard]] std::uint32_t confirmations(Height height) const {
         return account().height.value - height.value + 1;
     }
+    [[nodiscard]] Signers voters(Height height) const {
+        return checked_.voters.contains(height) ? checked_.voters.at(height) : Signers{};
+    }
     [[nodiscard]] bool is_spent(const OutPoint& coin) const { return spent_.contains(coin); }
 
     /// The coins that a transaction spends, one for each input; none for a coinbase.

@@ -109,7 +109,8 @@ private:
                                     .median_time = median_time(times),
                                     .work = ledger_.work(height),
                                     .next = {},
-                                    .sums = ledger_.sums(height)};
+                                    .sums = ledger_.sums(height),
+                                    .signed_by = ledger_.voters(height)};
         if (height != ledger_.account().height)
             standing.next = block_hash(ledger_.blocks()[height.value + 1].header);
         return standing;

@@ -118,9 +118,10 @@ private:
             const Block& block = blocks[height];
             const std::size_t payments = block.transactions.size() - 1;
             out_ << fmt::format(
-                "  {:>6}  {}  {} {:>12}\n", height, short_hash(block_hash(block.header).view()),
+                "  {:>6}  {}  {} {:>12}{}\n", height, short_hash(block_hash(block.header).view()),
                 report::padded(miner_name(block), width),
-                payments == 0 ? "no payments" : counted(payments, "payment", "payments"));
+                payments == 0 ? "no payments" : counted(payments, "payment", "payments"),
+                ledger_.parameters().is_signed() && hands_over(block.header) ? ", a handover" : "");
         }
     }
 
@@ -148,8 +149,10 @@ private:
 
     void print_depth(Height height) const {
         fields_.text("depth", fmt::format("{}: the chain ends with block {}",
-                                          counted(ledger_.confirmations(height), "confirmation",
-                                                  "confirmations"),
+                                          ledger_.parameters().is_signed()
+                                              ? "final"
+                                              : counted(ledger_.confirmations(height),
+                                                        "confirmation", "confirmations"),
                                           ledger_.account().height.value));
     }
 

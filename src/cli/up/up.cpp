@@ -56,6 +56,7 @@ std::optional<std::string> why_unsuitable(const sim::Scenario& scenario) {
         return "its workload is a stream, and nodes need rounds";
     if (scenario.network.proof_of_work != ProofOfWork::searched)
         return "its proof of work is sampled, and nodes need a real one";
+    if (scenario.network.signers > 0) return "its blocks are signed, and these nodes mine";
     if (scenario.discovery.on) return "its participants discover their peers, and nodes need links";
     if (scenario.attack.kind != sim::AttackKind::none) return "it has an attack";
     if (!scenario.faults.empty() || scenario.chaos.until > Duration{} ||

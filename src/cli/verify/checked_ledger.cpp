@@ -13,7 +13,9 @@
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
 #include "core/chain/ledger_verification.hpp"
+#include "core/rules/signer_files.hpp"
 #include "core/text/shell_word.hpp"
+#include "node/driver/signing_files.hpp"
 #include "node/store/folder_state.hpp"
 #include "node/store/index/index_reader.hpp"
 #include "node/store/store_verification.hpp"
@@ -87,7 +89,21 @@ ByteSource copying(ByteSource source, Bytes& copy) {
     return source;
 }
 
-std::vector<Block> blocks_in_file(ByteView checked_file) {
+void keep_voters(CheckedLedger& checked, const std::optional<Certificate>& certificate) {
+    if (certificate && checked.account.epochs)
+        checked.voters[certificate->decision.block.height] =
+            checked.account.epochs->voters_of(*certificate);
+}
+
+/// Without a whole file, no forced handover counts, and the check says so.
+Consent consent_in(const std::filesystem::path& data) {
+    const auto file =
+        system::read_file(node::SigningFiles{data}.path_of(SigningInput::Kind::consent),
+                          node::signing_file_bytes_max);
+    return content_in<Consent>(file.value_or(Bytes{})).value_or(Consent{});
+}
+
+std::vector<Block> blocks_in_file(ByteView checked_file, CheckedLedger& checked) {
     auto reader = LedgerReader::open(checked_file);
     CHECK(reader, "a file that was checked can be read");
     std::vector<Block> blocks{reader->parameters().genesis};
@@ -95,18 +111,20 @@ std::vector<Block> blocks_in_file(ByteView checked_file) {
         auto entry = reader->next_block();
         CHECK(entry, "the blocks of a file that was checked can be read");
         blocks.push_back(std::move(entry->block));
+        keep_voters(checked, entry->certificate);
     }
     return blocks;
 }
 
-std::vector<Block> blocks_in_store(const store::StoredLedger& ledger,
-                                   const LedgerAccount& checked) {
+std::vector<Block> blocks_in_store(const store::StoredLedger& ledger, CheckedLedger& kept) {
+    const LedgerAccount& checked = kept.account;
     std::vector<Block> blocks;
     for (BlockHash hash = checked.tip; hash != checked.parameters.genesis_hash;
          hash = blocks.back().header.previous) {
         auto block = ledger.block(hash);
         CHECK(block, "a store that was checked has the blocks of its chain");
         blocks.push_back(*std::move(block));
+        if (checked.epochs) keep_voters(kept, ledger.certificate(hash));
     }
     blocks.push_back(checked.parameters.genesis);
     std::ranges::reverse(blocks);
@@ -130,7 +148,7 @@ Result<CheckedLedger, ExitCode> check_ledger_file(const std::string& path, KeptB
     if (file->error()) return unreadable(*file->error());
     if (!checked) return unexpected{print_file_violation(path, checked.error())};
     checked->extent = fmt::format("{} bytes", report::grouped(file->bytes_read()));
-    if (kept == KeptBlocks::all) checked->blocks = blocks_in_file(bytes);
+    if (kept == KeptBlocks::all) checked->blocks = blocks_in_file(bytes, *checked);
     return *std::move(checked);
 }
 
@@ -155,14 +173,15 @@ Result<CheckedLedger, ExitCode> check_ledger_folder(const std::filesystem::path&
     if (const auto read = database.read_all(); !read)
         return unexpected{print_failure(read.error())};
     auto checked = timed([&](SignatureVerifier& signatures) {
-        return store::verify_store(**ledger, signatures, show_progress);
+        return store::verify_store(**ledger, signatures, show_progress,
+                                   consent_in(is_data_folder ? path : path / "..").handovers);
     });
     if (!checked)
         return unexpected{print_violation(folder, checked.error(), ExitCode::check_failed)};
     checked->extent =
         store::IndexReader{database}.tip() ? "every record and index" : "every record";
     checked->was_torn = database.was_torn();
-    if (kept == KeptBlocks::all) checked->blocks = blocks_in_store(**ledger, checked->account);
+    if (kept == KeptBlocks::all) checked->blocks = blocks_in_store(**ledger, *checked);
     return *std::move(checked);
 }
 

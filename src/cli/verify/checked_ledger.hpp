@@ -18,6 +18,7 @@ struct CheckedLedger {
     double seconds = 0;
     bool was_torn = false;      ///< whether a store's last write is incomplete, and was ignored
     std::vector<Block> blocks;  ///< by height, if they were to be kept
+    std::map<Height, Signers> voters;  ///< of the kept blocks that are signed
 };
 
 enum class KeptBlocks : std::uint8_t { none, all };

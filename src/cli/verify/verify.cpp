@@ -10,7 +10,10 @@
 #include "cli/network/chosen_network.hpp"
 #include "cli/verify/checked_ledger.hpp"
 #include "core/base/hex.hpp"
+#include "core/rules/signer_files.hpp"
+#include "node/driver/signing_files.hpp"
 #include "study/report/text_style.hpp"
+#include "system/files.hpp"
 
 namespace bezant::cli {
 
@@ -25,7 +28,17 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
     line("genesis", to_hex_reversed(account.parameters.genesis_hash.view()));
     line("height", report::grouped(account.height.value));
     line("tip", to_hex_reversed(account.tip.view()));
-    line("work", fmt::format("2^{:.2f} hashes expected", std::log2(account.work.to_double())));
+    if (account.epochs) {
+        line("signers", short_keys(account.parameters.signers));
+        for (const auto& [decision, votes] : account.epochs->handovers())
+            line("", fmt::format("{} after block {}{}", short_keys(decision.next),
+                                 decision.block.height.value,
+                                 decision.is_forced()
+                                     ? ", FORCED: epoch " + epoch_name(epoch_after(decision))
+                                     : ""));
+    }
+    if (!account.epochs)
+        line("work", fmt::format("2^{:.2f} hashes expected", std::log2(account.work.to_double())));
     line("transactions", report::grouped(account.transactions));
     line("supply", fmt::format("{} BZT in {}", to_text(account.supply),
                                report::counted(account.coins, "coin", "coins")));
@@ -35,7 +48,36 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
                                      "  intact, from the first byte to the last"));
 }
 
+/// A pipe can be read only once, so it counts as a ledger.
+bool is_proof_of_conflict(const std::string& path) {
+    std::error_code ignored;
+    if (!std::filesystem::is_regular_file(path, ignored)) return false;
+    auto file = system::InputFile::open(path);
+    FileMagic magic{};
+    return file && file->read(magic) == magic.size() && magic == ConflictProof::magic;
+}
+
+Result<void> verify_proof(const std::string& path) {
+    const auto bytes = system::read_file(path, node::signing_file_bytes_max);
+    if (!bytes) return unexpected{bytes.error()};
+    const auto proof = content_in<ConflictProof>(*bytes);
+    if (!proof)
+        return unexpected{input_error(
+            fmt::format("{} is not a whole proof of a conflict: {}", path, to_text(proof.error())),
+            "ask for it again")};
+    const Signers culprits = proof->culprits();
+    if (culprits.empty())
+        return unexpected{check_error(
+            path + " proves nothing: its certificates are false, or do not contradict each other")};
+    fmt::print("  network       {}\n  genesis       {}\n", proof->parameters.name,
+               to_hex_reversed(proof->parameters.genesis_hash.view()));
+    for (const PublicKey& key : culprits) fmt::print("  signed both   {}\n", to_hex(key.view()));
+    fmt::print("  proved: {}\n", conflict_text(culprits, proof->conflict));
+    return {};
+}
+
 ExitCode verify(const std::string& path) {
+    if (is_proof_of_conflict(path)) return exit_code_of(verify_proof(path));
     std::set_new_handler([] {
         exit_without_memory("verify keeps all unspent coins in memory; use a machine with more");
     });
@@ -54,7 +96,8 @@ Command add_verify(CLI::App& program) {
         "verify", "Check every block, signature and sum of a ledger, in a file or a node's folder");
     const auto path = std::make_shared<std::string>();
     const auto network = std::make_shared<std::string>();
-    app->add_option("file", *path, "Ledger file (.bzt), or data folder of a node");
+    app->add_option("file", *path,
+                    "Ledger file (.bzt), data folder of a node, or proof of a conflict (.bzc)");
     app->add_option("--network", *network,
                     "Check the default folder of this network's node instead")
         ->option_text("NAME|FILE")

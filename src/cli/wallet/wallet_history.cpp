@@ -66,6 +66,7 @@ std::string state_text(const json::value& item) {
     if (status == "waiting") return "not confirmed yet";
     if (status == "lost") return "LOST: it cannot be confirmed on this chain";
     if (status == "abandoned") return "given up";
+    if (member_of(item, "final") == json::value(true)) return "final";
     const auto count = count_in(item, "confirmations");
     // An older node does not weigh them.
     const auto weighed = item.as_object().contains("weighed_confirmations")
@@ -96,8 +97,9 @@ std::string remark_in(const json::value& object, std::string_view name) {
 void print_for_people(const json::value& item) {
     const std::string gain = gain_text(item, {});
     const std::string category = text_in(item, "category");
+    const char* const earned = member_of(item, "final") == json::value(true) ? "fees, " : "mined, ";
     const char* const source =
-        member_of(item, "blockheight") == json::value(0) ? "as a first owner, " : "mined, ";
+        member_of(item, "blockheight") == json::value(0) ? "as a first owner, " : earned;
     fmt::print("{}  {:>16} BZT  {}{}{}{}\n", time_text(item),
                gain.starts_with('-') ? gain : '+' + gain, category == "generate" ? source : "",
                state_text(item), remark_in(item, "comment"), remark_in(item, "to"));

@@ -44,10 +44,15 @@ std::optional<keys::SpentCoin> largest_free(const std::vector<OutPoint>& coins,
 }
 
 /// Counts from the block that spends the coin or, if its creator has left the chain, from when the
-/// payment was made.
+/// payment was made. Signed blocks measure no time, so there the creator may always come back,
+/// unless it is a coinbase whose height is taken.
 std::uint32_t blocks_without(const OutPoint& coin, const PaymentFacts& failed,
                              const WalletBooks& books) {
-    Height since = failed.seen_height;
+    Height since = books.are_blocks_final() ? books.next_height() : failed.seen_height;
+    const PaymentFacts* const creator = books.graph().find(coin.transaction);
+    if (books.are_blocks_final() && has_failed(creator, books) &&
+        creator->transaction.is_coinbase())
+        since = creator->transaction.lock_height;
     for (const PaymentFacts* spender : books.graph().spenders(coin))
         if (const Sighting* const block = books.on_chain(spender)) since = block->height;
     return books.next_height().value - std::min(since, books.next_height()).value;

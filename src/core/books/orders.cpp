@@ -53,6 +53,36 @@ Result<std::vector<keys::SpentCoin>, SendError> coins_to_exclude_repeats(
     return coins;
 }
 
+/// A proposer's fees vanish if a forced handover undoes their block, and so does each payment that
+/// has spent one. So a plan with fees is made again from the largest coins.
+keys::CoinChoice without_needless_fees(keys::CoinChoice plan, const SendOrder& order,
+                                       WalletBooks& books, Random& random) {
+    const auto is_fee = [&](const keys::SpentCoin& each) {
+        const Transaction& creator = books.graph().find(each.coin.transaction)->transaction;
+        return creator.is_coinbase() && creator.lock_height > Height{0};
+    };
+    if (std::ranges::none_of(plan.coins, is_fee)) return plan;
+    PaymentPlanner planner{books};
+    std::vector<keys::SpentCoin> others;
+    for (const keys::SpentCoin& coin : books.free_coins()) {
+        if (is_fee(coin)) break;
+        others.push_back(coin);
+    }
+    for (const keys::SpentCoin& coin : books.free_change())
+        if (books.ledger().holds(coin.coin.transaction)) others.push_back(coin);
+    std::ranges::stable_sort(others, std::greater{},
+                             [](const auto& each) { return each.output.amount; });
+    std::vector<keys::SpentCoin> largest;
+    Amount sum;
+    for (const keys::SpentCoin& coin : others) {
+        if (sum.value >= plan.paid.value + plan.fee.value) break;
+        largest.push_back(coin);
+        add(sum, coin.output.amount);
+    }
+    auto other = planner.choose(order, random, largest);
+    return other && planner.fits_pool(*other) ? *std::move(other) : plan;
+}
+
 }  // namespace
 
 Hash256 digest_of(const SendOrder& order) {
@@ -92,6 +122,9 @@ PaymentPlanner::Plan plan_order(const SendOrder& order, WalletBooks& books,
         if (!required) return unexpected{required.error()};
         Random draws = random;
         auto plan = planner.choose(order, draws, *required);
+        if (plan && required->empty() && books.are_blocks_final() &&
+            order.meaning != keys::AmountMeaning::all)
+            return without_needless_fees(*std::move(plan), order, books, draws);
         if (plan && !required->empty() && !planner.fits_pool(*plan))
             plan = unexpected{SendError::chain_too_long};
         if (plan || required->empty() || !of_any_amount) return plan;

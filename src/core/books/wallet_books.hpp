@@ -18,6 +18,9 @@ namespace bezant {
 /// From so many weighed confirmations on, a wallet that is up to date relies on a block.
 inline constexpr std::uint32_t safe_confirmations = 6;
 
+/// The weighed confirmations of a signed block: more than anybody waits for.
+inline constexpr std::uint32_t signed_confirmations = 1'000'000;
+
 /// What the owner reads while WalletBooks::has_cheap_confirmations.
 inline constexpr std::string_view cheap_confirmations_warning =
     "the blocks of a payment to you took much less work than usual, so it is easy to take back; "
@@ -82,6 +85,12 @@ public:
                                      bool with_immature) const;
     /// Returns for how many confirmations so many of the newest blocks count, by their work.
     [[nodiscard]] std::uint32_t weighed(std::uint32_t confirmations) const;
+    /// Returns how many blocks satisfy a caller who asks for so many confirmations: a signed one is
+    /// enough.
+    [[nodiscard]] std::uint32_t blocks_for(std::uint32_t confirmations) const {
+        return are_blocks_final() ? std::min(confirmations, 1U) : confirmations;
+    }
+    [[nodiscard]] bool are_blocks_final() const { return ledger_.parameters().is_signed(); }
     /// Returns the fewest confirmations that weigh so much; more than any payment has if none do.
     [[nodiscard]] std::uint32_t confirmations_to_weigh(std::uint32_t weight) const;
     /// Returns whether a payment of others weighs less than its confirmations, and than

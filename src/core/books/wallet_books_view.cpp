@@ -47,6 +47,7 @@ Amount WalletBooks::received_by(const PublicKeyHash& owner, std::uint32_t confir
 }
 
 std::uint32_t WalletBooks::weighed(std::uint32_t confirmations) const {
+    if (are_blocks_final()) return blocks_for(confirmations) * signed_confirmations;
     return weighed_confirmations(confirmations, ledger_.work_of_newest(confirmations),
                                  ledger_.usual_work());
 }
@@ -133,6 +134,7 @@ std::optional<HistoryItem> WalletBooks::item_of(Payment payment) const {
         item.time = block->time;
         item.confirmations = next_height().value - block->height.value;
         item.weighed_confirmations = weighed(item.confirmations);
+        item.is_final = are_blocks_final();
     } else {
         item.rivals = verdict_of(payment)->rivals;
         item.is_undone =

@@ -55,6 +55,7 @@ struct HistoryItem {
     /// Transactions that spend the coins of this payment or of a lost ancestor, and coinbases of
     /// stale blocks that it depends on.
     std::vector<TransactionId> rivals{};
+    bool is_final = false;       ///< its block is signed
     bool is_undone = false;      ///< it waits again after a block had it, and no mempool holds it
     bool is_impossible = false;  ///< it is lost, or would be if it were not abandoned
 };

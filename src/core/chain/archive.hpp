@@ -22,6 +22,7 @@
 #include "core/chain/tables/fact_tables.hpp"
 #include "core/chain/tables/index_set.hpp"
 #include "core/chain/tables/violation_table.hpp"
+#include "core/ledger/certificate.hpp"
 #include "core/ledger/parameters.hpp"
 #include "core/rules/block_rules.hpp"
 #include "core/rules/reason.hpp"
@@ -114,7 +115,14 @@ public:
     /// does not match the header's merkle root, and does not keep it.
     Result<void, Rejection> add_body(BlockIndex block, std::span<const BodyPart> parts);
 
+    /// Keeps a checked certificate of a block, unless it has one.
+    void add_certificate(BlockIndex block, const Certificate& certificate);
+
     // Reading.
+
+    /// Returns a block's certificate, from memory or the storage. Genesis and mined blocks have
+    /// none.
+    [[nodiscard]] std::optional<Certificate> certificate(BlockIndex block) const;
 
     /// Whether the block's transactions are known, in memory or in the storage.
     [[nodiscard]] bool has_body(BlockIndex block) const;
@@ -141,8 +149,8 @@ public:
         return facts_.bodies.bytes_of(block);
     }
 
-    /// A copy of the block with all its transactions; its body must be in memory.
-    [[nodiscard]] Block assemble(BlockIndex block) const { return facts_.assemble(block); }
+    /// A copy of the block with all its transactions; its body must be known.
+    [[nodiscard]] Block assemble(BlockIndex block) const;
 
     /// The coins after this block, which must have been found valid.
     [[nodiscard]] CoinsAtTip coins_at(BlockIndex tip) const { return facts_.coins_at(tip); }
@@ -220,7 +228,10 @@ public:
 
     /// Says that the block's body can now be read from the storage, and so can the coins that it
     /// spends, if it is an ancestor of the stored tip.
-    void note_stored(BlockIndex block) { stored_bodies_.insert(block.value); }
+    void note_stored(BlockIndex block) {
+        stored_bodies_.insert(block.value);
+        certificates_.erase(block);
+    }
     /// Says that the storage now has the coins as they are after this valid block.
     void note_stored_tip(BlockIndex tip) { stored_tip_ = tip; }
     [[nodiscard]] BlockIndex stored_tip() const { return stored_tip_; }
@@ -318,6 +329,7 @@ private:
     std::vector<GenesisOutput> genesis_outputs_;  ///< by owner; empty with a storage
     std::map<BlockIndex, Outline> outlines_;  ///< of blocks whose bodies `forget_settled` forgot
     std::uint64_t payments_settled_ = 0;
+    std::map<BlockIndex, Certificate> certificates_;  ///< that are not in the storage
 };
 
 }  // namespace bezant

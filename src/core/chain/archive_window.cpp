@@ -34,14 +34,31 @@ void Archive::resume_above(BlockIndex tip) {
     forget_buried(facts_.blocks[tip].height, {});
 }
 
+Block Archive::assemble(BlockIndex block) const {
+    if (is_loaded(block) || !has_storage()) return facts_.assemble(block);
+    auto stored = stored_->block(facts_.blocks[block].hash);
+    CHECK(stored, "a storage keeps the blocks that it was given");
+    return *std::move(stored);
+}
+
+void Archive::add_certificate(BlockIndex block, const Certificate& certificate) {
+    if (!stored_bodies_.contains(block.value)) certificates_.try_emplace(block, certificate);
+}
+
+std::optional<Certificate> Archive::certificate(BlockIndex block) const {
+    if (const auto found = certificates_.find(block); found != certificates_.end())
+        return found->second;
+    if (!parameters_.is_signed() || !has_storage()) return std::nullopt;
+    return stored_->certificate(facts_.blocks[block].hash);
+}
+
 void Archive::load(BlockIndex block) {
     if (is_loaded(block)) return;
     CHECK(has_body(block), "only known bodies are loaded");
-    const auto stored = stored_->block(facts_.blocks[block].hash);
-    CHECK(stored, "a storage keeps the blocks that it was given");
+    const Block stored = assemble(block);
     std::vector<TransactionIndex> body;
-    body.reserve(stored->transactions.size());
-    for (const Transaction& transaction : stored->transactions)
+    body.reserve(stored.transactions.size());
+    for (const Transaction& transaction : stored.transactions)
         body.push_back(add_transaction(transaction));
     facts_.add_body(block, std::move(body));
 }

@@ -4,12 +4,15 @@
 #include <vector>
 
 #include "core/base/hex.hpp"
+#include "core/ledger/parameters_codec.hpp"
 #include "core/rules/block_rules.hpp"
 
 namespace bezant {
 
-ChainVerification::ChainVerification(const Parameters& parameters, SignatureVerifier& signatures)
-    : signatures_(signatures), recent_(parameters) {
+ChainVerification::ChainVerification(const Parameters& parameters, SignatureVerifier& signatures,
+                                     std::vector<Certificate> accepted)
+    : signatures_(signatures), recent_(parameters), accepted_(std::move(accepted)) {
+    if (parameters.is_signed()) account_.epochs.emplace(parameters);
     coins_.connect(genesis_effect(parameters.genesis));
     account_.parameters = parameters;
     account_.tip = parameters.genesis_hash;
@@ -17,7 +20,27 @@ ChainVerification::ChainVerification(const Parameters& parameters, SignatureVeri
     add_work(parameters.genesis.header);
 }
 
-Result<BlockEffect, LedgerViolation> ChainVerification::add(const Block& block) {
+/// Says what is wrong with the next block's certificate, if anything is.
+std::string_view ChainVerification::fault_of(const Block& block,
+                                             const std::optional<Certificate>& certificate) const {
+    if (!account_.epochs) return {};
+    if (!certificate) return "it is missing";
+    if (account_.height == Height{0} && !commits_to_rules(account_.parameters))
+        return "the signers are not those of the genesis block";
+    const Decision& decision = certificate->decision;
+    if (!is_bound(block, decision) || decision.block.height != next(account_.height) ||
+        !account_.epochs->may_decide(decision))
+        return "it is for another block or epoch";
+    if (!account_.epochs->certifies(*certificate)) return "its votes are false, or too few";
+    if (decision.is_forced() &&
+        std::ranges::count(accepted_, decision, &Certificate::decision) == 0)
+        return "it is a forced handover, which counts only in the data folder of a node that has "
+               "accepted it";
+    return {};
+}
+
+Result<BlockEffect, LedgerViolation> ChainVerification::add(
+    const Block& block, const std::optional<Certificate>& certificate) {
     const Height height = next(account_.height);
     if (block.header.previous != account_.tip) {
         return unexpected(violation(block, height,
@@ -29,6 +52,10 @@ Result<BlockEffect, LedgerViolation> ChainVerification::add(const Block& block) 
     }
     auto effect = check_block(block, recent_.context(), coins_, account_.parameters, signatures_);
     if (!effect) return unexpected(violation(block, height, effect.error()));
+    if (const std::string_view fault = fault_of(block, certificate); !fault.empty())
+        return unexpected{LedgerViolation{
+            height, block_hash(block.header), {}, "certificate", std::string{fault}}};
+    if (account_.epochs && certificate) account_.epochs->add(*certificate);
     coins_.connect_for_good(*effect);
     account_.height = height;
     account_.tip = block_hash(block.header);

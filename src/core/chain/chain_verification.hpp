@@ -10,6 +10,7 @@
 #include "core/chain/recent_headers.hpp"
 #include "core/chain/tip_coins.hpp"
 #include "core/ledger/parameters.hpp"
+#include "core/rules/epochs.hpp"
 #include "core/rules/header_rules.hpp"
 #include "core/rules/signature_verifier.hpp"
 
@@ -25,6 +26,7 @@ struct LedgerAccount {
     std::uint64_t coins = 0;         ///< number of unspent coins
     Amount supply;                   ///< sum of the unspent coins
     Amount fees;                     ///< of all payments
+    std::optional<Epochs> epochs{};  ///< of a signed network
 };
 
 /// The first violation found in a ledger.
@@ -40,12 +42,15 @@ struct LedgerViolation {
 /// memory, and a hash of eight bytes for each spent one.
 class ChainVerification {
 public:
-    /// Starts at the genesis block. `signatures` must outlive the object.
-    ChainVerification(const Parameters& parameters, SignatureVerifier& signatures);
+    /// Starts at the genesis block. `signatures` must outlive the object. A forced handover counts
+    /// only if it is among `accepted`.
+    ChainVerification(const Parameters& parameters, SignatureVerifier& signatures,
+                      std::vector<Certificate> accepted = {});
 
     /// Checks the next block, and returns what it does to the ledger, or its violation. After a
     /// violation, no other block may be added.
-    Result<BlockEffect, LedgerViolation> add(const Block& block);
+    Result<BlockEffect, LedgerViolation> add(const Block& block,
+                                             const std::optional<Certificate>& certificate = {});
 
     /// The coins after the last block.
     [[nodiscard]] const TipCoins& coins() const { return coins_; }
@@ -57,12 +62,15 @@ public:
 private:
     [[nodiscard]] static LedgerViolation violation(const Block& block, Height height,
                                                    const Rejection& rejection);
+    [[nodiscard]] std::string_view fault_of(const Block& block,
+                                            const std::optional<Certificate>& certificate) const;
     void add_work(const BlockHeader& header);
 
     SignatureVerifier& signatures_;
     TipCoins coins_;
     RecentHeaders recent_;
     LedgerAccount account_;
+    std::vector<Certificate> accepted_;
 };
 
 }  // namespace bezant

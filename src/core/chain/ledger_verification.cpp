@@ -28,7 +28,8 @@ Result<LedgerAccount, LedgerViolation> verify_ledger(
     for (Height height{1}; reader->blocks_left() > 0; height = next(height)) {
         const auto entry = reader->next_block();
         if (!entry) return unexpected(unread_block(entry.error(), height));
-        if (auto added = chain.add(entry->block); !added) return unexpected(added.error());
+        if (auto added = chain.add(entry->block, entry->certificate); !added)
+            return unexpected(added.error());
         if (progress) progress(height, reader->block_count());
     }
     if (auto checked = reader->check_trailer(); !checked)

@@ -95,6 +95,8 @@ public:
     [[nodiscard]] TipChange set_aside(BlockIndex block);
     /// Undoes `set_aside` for this block, its ancestors and its descendants.
     [[nodiscard]] TipChange reconsider(BlockIndex block);
+    /// Makes a connected block the tip and the best header, whatever its work. For signed networks.
+    [[nodiscard]] TipChange move_to(BlockIndex block);
     /// Restores a tip, and the result of `blocks_set_aside`.
     void resume(BlockIndex tip, std::vector<BlockIndex> set_aside);
     [[nodiscard]] const std::vector<BlockIndex>& blocks_set_aside() const { return set_aside_; }

@@ -23,6 +23,17 @@ TipChange LocalChain::reconsider(BlockIndex block) {
     return choose_anew(tip_);
 }
 
+TipChange LocalChain::move_to(BlockIndex block) {
+    CHECK(is_connected(block), "only a connected block becomes the tip");
+    TipChange change;
+    change.from = std::exchange(tip_, block);
+    best_header_ = block;
+    contenders_ = {block};
+    archive_.prepare_tip(tip_);
+    fill_branches(change);
+    return change;
+}
+
 void LocalChain::resume(BlockIndex tip, std::vector<BlockIndex> set_aside) {
     height_left_ = height();
     tip_ = tip;

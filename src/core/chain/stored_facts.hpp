@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "core/ledger/block.hpp"
+#include "core/ledger/certificate.hpp"
 #include "core/rules/block_rules.hpp"
 #include "core/rules/coin_view.hpp"
 
@@ -27,6 +28,11 @@ public:
     [[nodiscard]] virtual std::optional<Coin> coin(const OutPoint& outpoint) const = 0;
     /// The block if it is stored.
     [[nodiscard]] virtual std::optional<Block> block(const BlockHash& hash) const = 0;
+    /// The certificate of a stored block, if the network is signed.
+    [[nodiscard]] virtual std::optional<Certificate> certificate(const BlockHash& /*hash*/) const {
+        return std::nullopt;
+    }
+
     /// The coins that this block spent, in the order of the inputs, if it is the stored tip or its
     /// ancestor.
     [[nodiscard]] virtual std::optional<std::vector<SpentCoin>> spent_by(

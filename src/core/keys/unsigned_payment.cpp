@@ -3,7 +3,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
-#include "core/keys/file_frame.hpp"
+#include "core/ledger/file_frame.hpp"
 
 namespace bezant::keys {
 

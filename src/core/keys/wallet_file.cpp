@@ -2,7 +2,7 @@
 #include "core/keys/wallet_file.hpp"
 
 #include "core/base/check.hpp"
-#include "core/keys/file_frame.hpp"
+#include "core/ledger/file_frame.hpp"
 
 namespace bezant::keys {
 

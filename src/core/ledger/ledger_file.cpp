@@ -32,6 +32,13 @@ std::uint64_t least_head_bytes(ByteView head, const DecodeError& error) {
     return std::uint64_t{error.offset} + in.u32("genesis length");
 }
 
+/// So an older program asks for an update, and does not suspect damage.
+constexpr std::uint32_t signed_ledger_version = 2;
+
+std::uint32_t version_for(const Parameters& parameters) {
+    return parameters.is_signed() ? signed_ledger_version : ledger_file_version;
+}
+
 }  // namespace
 
 ByteSource memory_source(ByteView bytes) {
@@ -50,19 +57,21 @@ LedgerWriter::LedgerWriter(const Parameters& parameters, std::uint32_t block_cou
     Bytes bytes;
     Encoder out{bytes};
     out.raw(ledger_file_magic);
-    out.u32(ledger_file_version);
+    out.u32(version_for(parameters));
     encode(out, parameters);
     out.u32(block_count);
     write(bytes);
 }
 
-void LedgerWriter::add(const Block& block) {
+void LedgerWriter::add(const Block& block, const std::optional<Certificate>& certificate) {
     CHECK(blocks_left_ > 0, "a ledger file contains as many blocks as announced");
     --blocks_left_;
     Bytes bytes;
     Encoder out{bytes};
-    out.u32(static_cast<std::uint32_t>(encoded_size(block)));
+    const Bytes votes = certificate ? encoded(*certificate) : Bytes{};
+    out.u32(static_cast<std::uint32_t>(encoded_size(block) + votes.size()));
     encode(out, block);
+    out.raw(votes);
     write(bytes);
 }
 
@@ -99,10 +108,12 @@ Result<LedgerReader, DecodeError> LedgerReader::open(ByteSource file) {
 void LedgerReader::decode_head(Decoder& in) {
     if (!begins_as_ledger_file(in.rest())) in.fail(DecodeReason::bad_magic, "magic");
     (void)in.raw(ledger_file_magic.size(), "magic");
-    if (in.u32("format version") != ledger_file_version) {
-        in.fail(DecodeReason::bad_version, "format version");
-    }
+    const std::uint32_t format = in.u32("format version");
+    Decoder refusing = in;
+    refusing.fail(DecodeReason::bad_version, "format version");
+    if (format != ledger_file_version && format != signed_ledger_version) in = refusing;
     parameters_ = decode_parameters(in);
+    if (!in.error() && format != version_for(parameters_)) in = refusing;
     block_count_ = in.u32("block count");
     if (file_.size && in.offset() + block_count_ * least_block_bytes > *file_.size) {
         in.fail(DecodeReason::too_many, "block count");
@@ -118,12 +129,14 @@ Result<LedgerBlock, DecodeError> LedgerReader::next_block() {
     skip(length_bytes);
     const ByteView bytes = peek(length);
     if (bytes.size() < length) return in_file({DecodeReason::truncated, 0, "block"});
-    auto block = block_from_bytes(bytes);
-    if (!block) return in_file(block.error());
-    const std::size_t offset = offset_;
+    Decoder content{bytes};
+    LedgerBlock entry{
+        .height = Height{blocks_read_ + 1}, .offset = offset_, .block = decode_block(content)};
+    if (parameters_.is_signed()) entry.certificate = decode_certificate(content);
+    if (const auto end = content.finish(); !end) return in_file(end.error());
     skip(length);
-    return LedgerBlock{
-        .height = Height{++blocks_read_}, .offset = offset, .block = *std::move(block)};
+    ++blocks_read_;
+    return entry;
 }
 
 Result<void, DecodeError> LedgerReader::check_trailer() {

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "core/crypto/hash.hpp"
+#include "core/ledger/certificate.hpp"
 #include "core/ledger/codec.hpp"
 #include "core/ledger/parameters.hpp"
 
@@ -43,7 +44,8 @@ public:
     LedgerWriter(const Parameters& parameters, std::uint32_t block_count, ByteSink sink);
 
     /// Writes the next block, from height 1 on. There must be exactly `block_count` calls.
-    void add(const Block& block);
+    /// A signed network needs its certificate.
+    void add(const Block& block, const std::optional<Certificate>& certificate = {});
 
     /// Writes the checksum, after the last block.
     void finish();
@@ -61,6 +63,7 @@ struct LedgerBlock {
     Height height;           ///< by its position in the file; the block itself may claim another
     std::size_t offset = 0;  ///< of its first byte in the file
     Block block;
+    std::optional<Certificate> certificate{};  ///< on a signed network
 };
 
 /// Reads a ledger file piece by piece. It keeps only the parameters and one block in memory, and

@@ -45,6 +45,15 @@ std::optional<Amount> issued_after(std::uint64_t blocks, const Parameters& param
 
 }  // namespace
 
+void set_signers(Parameters& parameters, Signers signers) {
+    parameters.signers = std::move(signers);
+    parameters.proof_of_work = ProofOfWork::none;
+    parameters.schedule = TargetSchedule::fixed;
+    parameters.initial_subsidy = {};
+    parameters.coinbase_maturity = 1;
+    parameters.future_seconds_max = UINT32_MAX;
+}
+
 Amount subsidy_at(Height height, const Parameters& parameters) {
     CHECK(parameters.halving_interval > 0, "the halving interval is not zero");
     if (height.value == 0) return Amount{};

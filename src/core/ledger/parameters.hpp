@@ -32,7 +32,11 @@ enum class TargetSchedule : std::uint8_t {
 enum class ProofOfWork : std::uint8_t {
     searched,  ///< yes: miners search for nonces
     sampled,   ///< no: simulations draw the times of blocks at random and ignore hashes
+    none,      ///< no: the blocks are signed
 };
+
+/// The keys that sign blocks. The first one proposes them.
+using Signers = std::vector<PublicKey>;
 
 /// All settings in which the rules of two networks may differ. They are a value and passed as an
 /// argument, so several networks can exist in one process.
@@ -57,11 +61,18 @@ struct Parameters {
     /// A block's time may be this far ahead of a participant's clock.
     std::uint32_t future_seconds_max = 0;
 
+    Signers signers{};  ///< those of the first epoch; none if blocks are mined
+
+    [[nodiscard]] bool is_signed() const { return !signers.empty(); }
+
     /// The target of the genesis block, from which every schedule starts.
     [[nodiscard]] CompactTarget first_target() const { return genesis.header.target; }
 
     friend bool operator==(const Parameters&, const Parameters&) = default;
 };
+
+/// Makes a network a signed one: without work, subsidy, waiting for fees, or a limit on times.
+void set_signers(Parameters& parameters, Signers signers);
 
 /// Returns what the coinbase of a block at this height may claim in addition to the fees. It is
 /// zero at height 0, whose allocation is part of the parameters. From height 1 on it is the initial

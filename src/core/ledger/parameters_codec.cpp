@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/ledger/parameters_codec.hpp"
+#include "core/ledger/certificate.hpp"
 
 #include <algorithm>
 #include <array>
@@ -9,6 +10,16 @@ namespace bezant {
 namespace {
 
 constexpr std::string_view lower_case_and_digits = "abcdefghijklmnopqrstuvwxyz0123456789";
+
+/// Stands in the place of the schedule, so that older programs refuse a signed network.
+constexpr std::uint8_t signed_schedule = 128;
+
+bool has_rules_of_signers(const Parameters& parameters) {
+    if (!parameters.is_signed()) return true;
+    Parameters expected = parameters;
+    set_signers(expected, parameters.signers);
+    return expected == parameters && is_valid_list(parameters.signers);
+}
 
 bool is_word(std::string_view text, std::size_t bytes_max, std::string_view also = "") {
     return !text.empty() && text.size() <= bytes_max && std::ranges::all_of(text, [&](char letter) {
@@ -33,7 +44,7 @@ struct FieldCheck {
 };
 
 // The checks are in the order of the fields. Each looks at its own field and those before it.
-constexpr std::array<FieldCheck, 10> field_checks{{
+constexpr std::array<FieldCheck, 11> field_checks{{
     {"name", [](const Parameters& p) { return is_word(p.name, network_name_bytes_max, "-_"); }},
     {"address prefix",
      [](const Parameters& p) { return is_word(p.address_prefix, address_prefix_bytes_max); }},
@@ -52,6 +63,7 @@ constexpr std::array<FieldCheck, 10> field_checks{{
          return p.transaction_bytes_max >= transaction_bytes_min &&
                 p.transaction_bytes_max <= p.block_bytes_max;
      }},
+    {"signer", has_rules_of_signers},
     {genesis_field, is_genesis},
 }};
 
@@ -86,7 +98,8 @@ namespace {
 void encode_rules(Encoder& out, const Parameters& parameters) {
     out.text(parameters.name);
     out.text(parameters.address_prefix);
-    out.u8(static_cast<std::uint8_t>(parameters.schedule));
+    out.u8(parameters.is_signed() ? signed_schedule
+                                  : static_cast<std::uint8_t>(parameters.schedule));
     out.u32(parameters.target_limit.value);
     out.u32(parameters.block_interval_seconds);
     out.u32(parameters.half_life_seconds);
@@ -96,6 +109,7 @@ void encode_rules(Encoder& out, const Parameters& parameters) {
     out.u32(parameters.block_bytes_max);
     out.u32(parameters.transaction_bytes_max);
     out.u32(parameters.future_seconds_max);
+    if (parameters.is_signed()) encode(out, parameters.signers);
 }
 
 Bytes bytes_of_rules(const Parameters& parameters) {
@@ -125,6 +139,13 @@ void set_genesis(Parameters& parameters, std::uint32_t time, CompactTarget first
     parameters.genesis_hash = block_hash(parameters.genesis.header);
 }
 
+bool commits_to_rules(const Parameters& parameters) {
+    Parameters again = parameters;
+    set_genesis(again, parameters.genesis.header.time, parameters.first_target(),
+                parameters.genesis.transactions.front().outputs);
+    return again.genesis_hash == parameters.genesis_hash;
+}
+
 void encode(Encoder& out, const Parameters& parameters) {
     encode_rules(out, parameters);
     out.u32(static_cast<std::uint32_t>(encoded_size(parameters.genesis)));
@@ -143,7 +164,8 @@ Parameters decode_parameters(Decoder& in) {
     set(parameters.name, "name", in.text(network_name_bytes_max, "name"));
     set(parameters.address_prefix, "address prefix",
         in.text(address_prefix_bytes_max, "address prefix"));
-    set(parameters.schedule, "schedule", TargetSchedule{in.u8("schedule")});
+    const std::uint8_t schedule = in.u8("schedule");
+    if (schedule != signed_schedule) set(parameters.schedule, "schedule", TargetSchedule{schedule});
     set(parameters.target_limit, "target limit", CompactTarget{in.u32("target limit")});
     set_u32(parameters.block_interval_seconds, "block interval");
     set_u32(parameters.half_life_seconds, "half life");
@@ -153,6 +175,10 @@ Parameters decode_parameters(Decoder& in) {
     set_u32(parameters.block_bytes_max, "block bytes");
     set_u32(parameters.transaction_bytes_max, "transaction bytes");
     set_u32(parameters.future_seconds_max, "future seconds");
+    if (schedule == signed_schedule) {
+        parameters.proof_of_work = ProofOfWork::none;
+        set(parameters.signers, "signer", decode_signers(in));
+    }
     Block genesis = decode_genesis(in);
     parameters.genesis_hash = block_hash(genesis.header);
     set(parameters.genesis, genesis_field, std::move(genesis));

@@ -32,4 +32,7 @@ void encode(Encoder& out, const Parameters& parameters);
 void set_genesis(Parameters& parameters, std::uint32_t time, CompactTarget first,
                  std::span<const Output> allocation);
 
+/// Whether the genesis block of valid parameters is the one that set_genesis gives them.
+[[nodiscard]] bool commits_to_rules(const Parameters& parameters);
+
 }  // namespace bezant

@@ -9,18 +9,10 @@ Checkpoint Checkpoint::of_genesis(const Parameters& parameters) {
             .recent = RecentHeaders{parameters}};
 }
 
-void encode(Encoder& out, const BlockName& block) { out.fields(block.height.value, block.hash); }
-
 void encode(Encoder& out, const Checkpoint& checkpoint) {
     out.raw(checkpoint.hash.view());
     encode_work(out, checkpoint.work);
     checkpoint.recent.encode(out);
-}
-
-BlockName decode_block_name(Decoder& in) {
-    const BlockName block{Height{in.u32("height")}, in.fixed<BlockHash>("block hash")};
-    if (block.height.value > INT32_MAX) in.fail(DecodeReason::bad_value, "height");
-    return block;
 }
 
 Checkpoint decode_checkpoint(Decoder& in) {

@@ -3,16 +3,11 @@
 
 #include "core/base/uint256.hpp"
 #include "core/chain/recent_headers.hpp"
+#include "core/ledger/certificate.hpp"
 
 namespace bezant::light {
 
-/// A block by its place in a chain.
-struct BlockName {
-    Height height;
-    BlockHash hash;
-
-    friend bool operator==(const BlockName&, const BlockName&) = default;
-};
+using bezant::BlockName;
 
 /// All that is needed to check the headers after a block, without those before it.
 struct Checkpoint {
@@ -26,9 +21,7 @@ struct Checkpoint {
     [[nodiscard]] BlockName name() const { return {height(), hash}; }
 };
 
-void encode(Encoder& out, const BlockName& block);
 void encode(Encoder& out, const Checkpoint& checkpoint);
-[[nodiscard]] BlockName decode_block_name(Decoder& in);
 [[nodiscard]] Checkpoint decode_checkpoint(Decoder& in);
 
 void encode_work(Encoder& out, const Uint256& work);

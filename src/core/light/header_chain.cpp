@@ -6,7 +6,7 @@
 #include <numeric>
 
 #include "core/books/usual_work.hpp"
-#include "core/light/list_codec.hpp"
+#include "core/ledger/list_codec.hpp"
 
 namespace bezant::light {
 

@@ -72,6 +72,8 @@ bool read_field(Link& link, std::string_view name, std::string_view text) {
         link.network = fingerprint_in(*value, network_bytes).value_or("");
         return !link.network.empty();
     }
+    if (name == "epoch")
+        return !(link.epoch = fingerprint_in(*value, checkpoint_bytes).value_or("")).empty();
     if (name == "block") return (link.block = block_in(*value)).has_value();
     if (name == "amount")
         return (link.amount = amount_from_text(*value)).value_or(Amount{}) > Amount{};
@@ -107,13 +109,6 @@ Result<std::string> server_in(std::string_view url) {
     return scheme + "://" + rest;
 }
 
-bool commits_to_rules(const Parameters& parameters) {
-    Parameters again = parameters;
-    set_genesis(again, parameters.genesis.header.time, parameters.first_target(),
-                parameters.genesis.transactions.front().outputs);
-    return again.genesis_hash == parameters.genesis_hash;
-}
-
 }  // namespace
 
 Fingerprint fingerprint_of(const BlockHash& genesis) {
@@ -128,6 +123,12 @@ Link invitation_to(std::string server, const BlockHash& genesis, const Checkpoin
     return {.server = std::move(server),
             .network = fingerprint_of(genesis),
             .block = Link::Block{checkpoint.height(), to_hex(hash.view().first(checkpoint_bytes))}};
+}
+
+Link invitation_to(std::string server, const BlockHash& genesis, const Epochs& epochs) {
+    return {.server = std::move(server),
+            .network = fingerprint_of(genesis),
+            .epoch = epochs.handovers().empty() ? "" : epoch_name(epochs.current().id)};
 }
 
 Link link_to(const RequestReport& report, Link invitation, const Parameters& parameters) {
@@ -153,6 +154,7 @@ std::string to_text(const Link& link) {
     add("network", link.network);
     if (link.block)
         add("block", std::to_string(link.block->height.value) + "." + link.block->checkpoint);
+    add("epoch", link.epoch);
     add("kind", std::string{to_text(link.kind)});
     add("to", link.address);
     if (link.amount) add("amount", to_text(*link.amount));
@@ -201,7 +203,7 @@ Result<void> check_note(std::string_view note) {
 
 Bytes network_request(const Link& link) {
     return encoded(Request{
-        .genesis = {},
+        .genesis = {{1}},
         .question = GetNetwork{link.block ? std::optional{link.block->height} : std::nullopt}});
 }
 
@@ -221,7 +223,8 @@ Result<Network> network_in_reply(const Link& link, ByteView reply) {
     if (!link.network.empty() && link.network != fingerprint_of(genesis))
         return failure(ProblemKind::other_network);
     if (!commits_to_rules(network->parameters)) return failure(ProblemKind::other_rules);
-    if (network->checkpoint.height() == Height{0})
+    network->invited_epoch = link.epoch;
+    if (network->checkpoint.height() == Height{0} || network->parameters.is_signed())
         network->checkpoint = Checkpoint::of_genesis(network->parameters);
     if (link.block && link.block != invitation_to({}, genesis, network->checkpoint).block)
         return failure(ProblemKind::lacks_checkpoint);

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/light/messages.hpp"
+#include "core/rules/epochs.hpp"
 
 namespace bezant {
 struct RequestReport;
@@ -37,6 +38,7 @@ struct Link {
     std::optional<Amount> amount{};
     std::string note{};
     Kind kind{};
+    Fingerprint epoch{};  ///< the name of a signed network's epoch, unless it is the first
 
     friend bool operator==(const Link&, const Link&) = default;
 };
@@ -49,6 +51,9 @@ inline constexpr std::size_t note_bytes_max = 200;
 [[nodiscard]] Fingerprint fingerprint_of(const BlockHash& genesis);
 [[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
                                  const Checkpoint& checkpoint);
+/// The same for a signed network.
+[[nodiscard]] Link invitation_to(std::string server, const BlockHash& genesis,
+                                 const Epochs& epochs);
 
 /// Returns the link of a request. It is an invitation, too, because the payer may have no wallet.
 [[nodiscard]] Link link_to(const RequestReport& report, Link invitation,

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "core/ledger/list_codec.hpp"
 #include "core/ledger/parameters_codec.hpp"
-#include "core/light/list_codec.hpp"
 
 namespace bezant::light {
 
@@ -34,18 +34,30 @@ struct FieldWriter {
         write_owners(out, question.owners);
         write_flag(out, question.seen.has_value());
         if (question.seen) out.fields(question.seen->tip, question.seen->waiting);
+        if (!question.shown) return;
+        out.fields(question.shown->epoch);
+        write_list(out, question.shown->certificates);
     }
     void operator()(const Status& reply) const {
         encode(out, reply.tip);
         encode_work(out, reply.work);
         out.fields(reply.shared, reply.fee_rate);
         write_list(out, reply.waiting);
+        if (!reply.signing) return;
+        write_flag(out, reply.signing->handovers.has_value());
+        if (reply.signing->handovers) write_list(out, *reply.signing->handovers);
+        write_list(out, reply.signing->evidence);
+        write_optional(out, reply.signing->awaited);
+        write_flag(out, reply.signing->is_disputed);
     }
     void operator()(const GetHeaders& question) const {
         encode(out, question.after);
         out.size(question.count);
     }
-    void operator()(const Headers& reply) const { write_list(out, reply.headers); }
+    void operator()(const Headers& reply) const {
+        write_list(out, reply.headers);
+        if (reply.certificate) encode(out, *reply.certificate);
+    }
     void operator()(const GetPayments& question) const {
         out.fields(question.first.height.value, question.first.position);
         encode(out, question.last);
@@ -80,6 +92,7 @@ GetStatus read_get_status(Decoder& in) {
                        .seen = {}};
     if (read_flag(in, "waits"))
         question.seen = {in.fixed<BlockHash>("seen tip"), in.fixed<Hash256>("seen payments")};
+    if (in.left() > 0) question.shown = {in.fixed<EpochId>("epoch"), decode_evidence(in)};
     return question;
 }
 
@@ -122,6 +135,13 @@ Refusal read_refusal(Decoder& in) {
     return {why, std::move(rule)};
 }
 
+std::optional<Status::Signing> read_signing(Decoder& in) {
+    if (in.left() == 0) return std::nullopt;
+    return Status::Signing{read_optional(in, "has handovers", decode_handovers),
+                           decode_evidence(in), read_optional(in, "is late", decode_signers),
+                           read_flag(in, "is disputed")};
+}
+
 Reply read_reply_fields(Decoder& in) {
     switch (in.u8("kind")) {
         case 0:
@@ -132,9 +152,11 @@ Reply read_reply_fields(Decoder& in) {
                 .work = decode_work(in),
                 .shared = in.u8("shared"),
                 .fee_rate = in.u64("fee rate"),
-                .waiting = read_list(in, "payment count", waiting_max, decode_transaction)};
+                .waiting = read_list(in, "payment count", waiting_max, decode_transaction),
+                .signing = read_signing(in)};
         case 2:
-            return Headers{read_list(in, "header count", headers_max, decode_header)};
+            return Headers{read_list(in, "header count", headers_max, decode_header),
+                           in.left() > 0 ? std::optional{decode_certificate(in)} : std::nullopt};
         case 3:
             return Payments{read_list(in, "payment count", proofs_max, read_proven_payment),
                             read_flag(in, "complete")};

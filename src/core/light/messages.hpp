@@ -45,6 +45,7 @@ struct GetNetwork {
 struct Network {
     Parameters parameters;
     Checkpoint checkpoint;
+    std::string invited_epoch{};  ///< from the link; a server does not send it
 };
 
 /// Asks for the tip, and for the payments in the mempool that pay these owners or spend their
@@ -61,6 +62,13 @@ struct GetStatus {
     std::vector<BlockName> locator;  ///< blocks of the wallet's chain, newest first, genesis last
     std::vector<PublicKeyHash> owners;
     std::optional<Seen> seen;  ///< if set, the server waits until the status differs from it
+
+    /// What a wallet of a signed network knows.
+    struct Shown {
+        EpochId epoch;
+        std::vector<Certificate> certificates;
+    };
+    std::optional<Shown> shown{};
 };
 struct Status {
     BlockName tip;
@@ -68,6 +76,15 @@ struct Status {
     std::uint8_t shared = 0;     ///< index of the locator's first block that is on its chain
     std::uint64_t fee_rate = 0;  ///< for the next block, in units a byte
     std::vector<Transaction> waiting;
+
+    /// The reply to GetStatus::shown.
+    struct Signing {
+        std::optional<std::vector<Certificate>> handovers{};  ///< all, unless it is in that epoch
+        std::vector<Certificate> evidence{};
+        std::optional<Signers> awaited{};  ///< if payments have waited too long
+        bool is_disputed = false;          ///< a named peer of the server follows a forced handover
+    };
+    std::optional<Signing> signing{};
 };
 
 /// Asks for the headers that follow a block of the server's chain: so many, or all up to its tip.
@@ -77,6 +94,7 @@ struct GetHeaders {
 };
 struct Headers {
     std::vector<BlockHeader> headers;
+    std::optional<Certificate> certificate{};  ///< of the last one, on a signed network
 };
 
 /// Asks for the transactions that pay these owners or spend their coins, in the chain's order: from
@@ -122,7 +140,7 @@ struct Refusal {
 
 using Question = std::variant<GetNetwork, GetStatus, GetHeaders, GetPayments, Submit>;
 struct Request {
-    BlockHash genesis;  ///< a server ignores it in GetNetwork
+    BlockHash genesis;  ///< in GetNetwork, any but zeros says that the wallet knows signed networks
     Question question;
 };
 /// The reply to a question has the same index, unless it is a refusal.

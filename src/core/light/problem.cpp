@@ -28,10 +28,19 @@ constexpr auto wordings = std::to_array<Wording>({
      "invitation, or use another server"},
     {"early_block", "@ has a block from the future; set this device's clock if it is wrong"},
     {"withholds", "@ does not deliver the chain that it claims to have; add another server"},
+    {"other_signers",
+     "@ follows signers that this wallet has not accepted; only if your club has announced new "
+     "ones, open its new invitation, or give that to 'bezant signers accept'"},
+    {"other_chain",
+     "@ lacks signed blocks that this wallet knows of; tell whoever runs it, or use another "
+     "server"},
     {"too_little_work",
      "@ sent a block with too little work, and is no longer believed; use another server"},
     {"invalid_header",
      "@ sent a block that breaks a rule (%), and is no longer believed; use another server"},
+    {"false_certificate",
+     "@ sent a block that the signers have not signed, and is no longer believed; use another "
+     "server"},
     {"false_proof",
      "@ sent a payment with a false proof, and is no longer believed; use another server"},
     {"forged_payment",
@@ -47,7 +56,13 @@ constexpr auto wordings = std::to_array<Wording>({
     {"refuses_payment",
      "@ refuses a payment (%); the wallet offers it again after each block, until "
      "you give it up"},
+    {"waits_for_signers", "@ says that payments wait for the signature of %; tell whoever runs it"},
+    {"disputed",
+     "@ says that a peer follows other signers; ask your club for its newest invitation before you "
+     "rely on a payment"},
     {"no_server", "this wallet has no server; open an invitation"},
+    {"conflict",
+     "%, so this wallet counts no further block; tell your club, which must name new signers"},
     {"weak_chain",
      "the chain has too little work, less than the invitation names or the wallet has seen, so no "
      "payment counts as confirmed; use another server"},
@@ -59,6 +74,9 @@ constexpr auto wordings = std::to_array<Wording>({
      "only after the next usual block"},
     {"lacks_keys",
      "the wallet has used up its keys and may miss payments; unlock it with its password"},
+    {"old_conflict",
+     "%, who can no longer decide alone; make sure that your club follows the same signers as this "
+     "wallet"},
     {"old_gap_limit",
      "an older program made this wallet, so it may miss money that another device with its words "
      "has asked for; unlock it once with its password"},

@@ -20,9 +20,12 @@ enum class ProblemKind : std::uint8_t {
     lacks_checkpoint,
     early_block,  ///< its chain is ahead of this device's clock
     withholds,    ///< it does not deliver the chain that it claims
+    other_signers,
+    other_chain,
     // It has sent something that no honest server sends, and is no longer believed.
     too_little_work,
     invalid_header,
+    false_certificate,
     false_proof,
     forged_payment,
     stale_proof,
@@ -31,13 +34,17 @@ enum class ProblemKind : std::uint8_t {
     weaker_chain,
     leaves_out,
     refuses_payment,
+    waits_for_signers,
+    disputed,
     // Of the wallet as a whole.
     no_server,
+    conflict,
     weak_chain,  ///< the best chain has less work than the invitation's
     old_tip,
     cheap_blocks,
     lacks_keys,
     // The wallet can be up to date with these.
+    old_conflict,
     old_gap_limit,
     cheap_confirmations,
     undone,

@@ -64,6 +64,9 @@ struct Session {
     bool lacks_our_tip = false;         ///< when it gave its status
     std::optional<HeaderChain> branch;  ///< its fork, for as long as that has not more work
     Height fork;                        ///< where the branch began
+    /// Its checked epochs. While they differ from the wallet's, its headers go to `branch`.
+    std::optional<Epochs> epochs;
+    bool needs_consent = false;  ///< its branch becomes an Offer
     std::optional<Scan> scan;
     std::optional<Synced> synced;  ///< the last one
 

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/light/stored_state.hpp"
 
-#include "core/keys/file_frame.hpp"
+#include "core/ledger/file_frame.hpp"
+#include "core/ledger/list_codec.hpp"
 #include "core/ledger/parameters_codec.hpp"
 #include "core/light/link.hpp"
-#include "core/light/list_codec.hpp"
 
 namespace bezant::light {
 
@@ -96,6 +96,27 @@ void read_orders_and_notes(Decoder& in, WalletRecords& records) {
     }
 }
 
+void write_finality(Encoder& out, const Finality& finality) {
+    write_list(out, finality.epochs.handovers());
+    out.text(finality.invited);
+    write_optional(out, finality.tip);
+    write_flag(out, finality.conflict.has_value());
+    if (!finality.conflict) return;
+    encode(out, finality.conflict->one);
+    encode(out, finality.conflict->other);
+}
+
+Finality read_finality(Decoder& in, const Parameters& parameters) {
+    const auto epochs = Epochs{parameters}.replaced_by(decode_handovers(in));
+    if (!epochs) in.fail(DecodeReason::bad_value, "vote");
+    Finality finality{epochs.value_or(Epochs{parameters}),
+                      in.text(EpochId::size_bytes, "invited epoch"),
+                      read_optional(in, "has tip", decode_certificate)};
+    if (read_flag(in, "has conflict"))
+        finality.conflict = {decode_certificate(in), decode_certificate(in)};
+    return finality;
+}
+
 void write_requests(Encoder& out, const WalletRecords& records) {
     out.size(records.requests.size());
     for (const auto& [owner, request] : records.requests) {
@@ -117,17 +138,21 @@ void read_requests(Decoder& in, WalletRecords& records) {
 
 StoredState new_state(const Network& network, const keys::Keyring& keyring, KeyAge age) {
     const auto start = age == KeyAge::fresh ? std::optional{network.checkpoint} : std::nullopt;
-    return {.parameters = network.parameters,
-            .first_owner = public_key_hash(keyring.public_key({keys::KeyBranch::receiving, 0})),
-            .least_work = network.checkpoint.work,
-            .born = start ? start->height() : Height{0},
-            .chain = HeaderChain{network.parameters, start}};
+    return {
+        .parameters = network.parameters,
+        .first_owner = public_key_hash(keyring.public_key({keys::KeyBranch::receiving, 0})),
+        .least_work = network.checkpoint.work,
+        .born = start ? start->height() : Height{0},
+        .chain = HeaderChain{network.parameters, start},
+        .finality = network.parameters.is_signed()
+                        ? std::optional{Finality{Epochs{network.parameters}, network.invited_epoch}}
+                        : std::nullopt};
 }
 
 void encode(Encoder& out, const StoredState& stored) {
     Bytes bytes;
     Encoder body{bytes};
-    keys::begin_file(body, light_file_magic, light_file_version);
+    begin_file(body, light_file_magic, light_file_version);
     encode(body, stored.parameters);
     body.fields(stored.first_owner, stored.born.value);
     encode_work(body, stored.least_work);
@@ -146,14 +171,14 @@ void encode(Encoder& out, const StoredState& stored) {
     stored.chain.encode_weights(body);
     write_requests(body, records);
     write_flag(body, stored.is_cache);
-    keys::end_file(body, bytes);
+    if (stored.finality) write_finality(body, *stored.finality);
+    end_file(body, bytes);
     out.raw(bytes);
 }
 
 Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
     Decoder in{bytes};
-    const std::uint32_t version =
-        keys::read_beginning(in, bytes, light_file_magic, light_file_version);
+    const std::uint32_t version = read_beginning(in, bytes, light_file_magic, light_file_version);
     const Parameters parameters = decode_parameters(in);
     if (const auto error = in.error()) return unexpected{*error};
     const auto first_owner = in.fixed<PublicKeyHash>("first owner");
@@ -177,7 +202,8 @@ Result<StoredState, DecodeError> stored_state_from_bytes(ByteView bytes) {
         read_requests(in, stored.records);
         stored.is_cache = read_flag(in, "cache");
     }
-    if (const auto end = keys::read_end(in, bytes); !end) return unexpected{end.error()};
+    if (parameters.is_signed()) stored.finality = read_finality(in, parameters);
+    if (const auto end = read_end(in, bytes); !end) return unexpected{end.error()};
     return stored;
 }
 

@@ -10,6 +10,7 @@
 #include "core/books/wallet_records.hpp"
 #include "core/light/header_chain.hpp"
 #include "core/light/messages.hpp"
+#include "core/rules/signer_files.hpp"
 
 namespace bezant::light {
 
@@ -30,6 +31,16 @@ struct KnownServer {
     std::set<TransactionId> told{};  ///< the payments that it has proved
 };
 
+/// Why a wallet of a signed network believes its chain.
+struct Finality {
+    Epochs epochs;
+    std::string invited{};  ///< the epoch of its invitation, until it has reached it
+    std::optional<Certificate> tip{};
+    std::optional<Equivocation> conflict{};
+
+    [[nodiscard]] bool is_halted() const { return conflict && epochs.is_stopped_by(*conflict); }
+};
+
 /// What a light wallet keeps between two starts, besides its keys (docs/formats.md, "Light wallet
 /// file"). It has only what was proved, or what the owner did. The words restore all but the
 /// records, and payments that no server has got.
@@ -44,6 +55,7 @@ struct StoredState {
     WalletRecords records{};
     /// The wallet's database has the records, so they are not encoded. So it is in a terminal.
     bool is_cache = false;
+    std::optional<Finality> finality{};  ///< on a signed network
 };
 
 /// Whether the keys of a wallet can have had money before now.

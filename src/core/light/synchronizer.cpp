@@ -11,6 +11,12 @@ constexpr Duration rest_max = seconds(32);
 /// A server that cannot hold a waiting request is asked at this interval.
 constexpr Duration polling_interval = seconds(5);
 
+bool has_new_payments(const Question& question, const Status& status) {
+    const auto* asked = std::get_if<GetStatus>(&question);
+    return asked != nullptr && asked->seen && !status.waiting.empty() &&
+           asked->seen->waiting == digest_of({});
+}
+
 }  // namespace
 
 Synchronizer::Synchronizer(StoredState& stored, keys::Keyring& keyring)
@@ -64,6 +70,11 @@ void Synchronizer::answered(std::uint64_t request, ByteView reply, Time now) {
         const Verdict verdict =
             read ? take(server(i), open.question, *std::move(read), now)
                  : unexpected{problem_of(ProblemKind::malformed, stored_.servers[i].url)};
+        // The block of a payment that waits on a signed network is due at once.
+        if (verdict && stored_.finality && session.status &&
+            (!session.accepted.empty() || has_new_payments(open.question, *session.status)))
+            session.resting_until =
+                std::min(session.resting_until, open.asked_at + milliseconds(50));
         if (!verdict) end_without_answer(session, has_waited, verdict.error(), now);
     }
 }
@@ -163,10 +174,13 @@ void Synchronizer::remove_server(std::string_view url) {
     change();
 }
 
-// It keeps the work that it has seen, or else a server could now show it a cheaper chain.
+// It keeps the work that it has seen, or else a server could now show it a cheaper chain. Signed
+// headers stay.
 void Synchronizer::rescan() {
-    stored_.least_work = std::max(stored_.least_work, chain().tip().work);
-    stored_.chain = HeaderChain{stored_.parameters};
+    if (!stored_.finality) {
+        stored_.least_work = std::max(stored_.least_work, chain().tip().work);
+        stored_.chain = HeaderChain{stored_.parameters};
+    }
     forget_above(Height{0});
     for (Session& session : sessions_) session = {};
 }

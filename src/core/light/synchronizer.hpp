@@ -29,6 +29,12 @@ struct Progress {
     Height target;   ///< the highest tip that a server claims
 };
 
+/// What the owner of a wallet is asked to accept.
+struct HandoverTerms {
+    Signers signers;
+    std::vector<TransactionId> undone;  ///< her payments whose blocks are given up
+};
+
 /// A light wallet's source of the chain (Nakamoto 2008, section 8). It checks the headers of its
 /// servers, follows the chain with most work, counts a payment as confirmed only with a Merkle
 /// proof, and offers waiting payments. It decides nothing for the owner.
@@ -96,7 +102,25 @@ public:
     /// Whether a server refuses it, and is believed.
     [[nodiscard]] bool is_refused(const TransactionId& payment, Time now) const;
 
+    // Signed networks (synchronizer_signing.cpp).
+
+    /// Fetches the chain of the epoch with this name, which the owner has given. That changes
+    /// nothing that needs her consent. An empty name ends it.
+    void consider(const std::string& epoch);
+    /// Returns nothing until that chain is checked, and if no consent is needed.
+    [[nodiscard]] std::optional<HandoverTerms> handover() const;
+    /// Follows that chain, unless it undoes more payments than the owner has seen.
+    [[nodiscard]] Result<void> accept_handover(std::size_t undone);
+    [[nodiscard]] std::optional<ConflictProof> proof() const;
+
 private:
+    /// A checked chain that waits for the owner's consent.
+    struct Offer {
+        HeaderChain chain;
+        Finality finality;
+        Height fork;
+    };
+
     /// One server, as the wallet remembers it and as it knows it now.
     struct Server {
         KnownServer& known;
@@ -145,6 +169,18 @@ private:
     [[nodiscard]] static Verdict fail_ancestry(Server server);
     [[nodiscard]] bool has_forged(const Session& session) const;
 
+    // Certificates (synchronizer_signing.cpp).
+    [[nodiscard]] GetStatus::Shown shown() const;
+    [[nodiscard]] Verdict take_epochs(Server server, const GetStatus& question,
+                                      const Status& status);
+    void look_for_conflict(std::vector<Certificate> known, std::span<const Certificate> given);
+    [[nodiscard]] std::optional<ProblemKind> objection_to(const Epochs& theirs,
+                                                          const GetStatus& question,
+                                                          const Status& status) const;
+    [[nodiscard]] Verdict take_signed_headers(Server server, const GetHeaders& question,
+                                              const Headers& reply);
+    [[nodiscard]] Verdict end_branch(Server server, const Certificate& tip);
+
     [[nodiscard]] bool is_synced(const Session& session, Time now) const;
     [[nodiscard]] std::optional<Problem> difference_of(std::size_t index, Time now) const;
     [[nodiscard]] std::optional<Height> omission_of(const KnownServer& server) const;
@@ -156,6 +192,8 @@ private:
     keys::Keyring& keyring_;
     std::vector<Session> sessions_;  ///< by server
     std::uint64_t requests_ = 0;
+    std::string considered_;
+    std::optional<Offer> offer_;
     Time now_;  ///< of the last reply
     bool has_changed_ = false;
     mutable std::unique_ptr<LightLedger> ledger_;  ///< null while it is out of date

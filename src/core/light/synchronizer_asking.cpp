@@ -35,7 +35,8 @@ void Synchronizer::watch_claim(Server server, Time now) {
 std::optional<Question> Synchronizer::next_question(Server server, Time now) {
     Session& session = server.session;
     if (!session.status || session.is_status_old) return status_question(session, false);
-    if (session.status->work > chain().tip().work) return headers_question(session);
+    if (session.status->work > chain().tip().work || session.needs_consent)
+        return headers_question(session);
     session.branch.reset();
     if (chain().has(session.status->tip)) session.shared = session.status->tip;
     if (auto question = payments_question(server)) return question;
@@ -84,6 +85,7 @@ GetStatus Synchronizer::status_question(const Session& session, bool waits) cons
             replaced < owners_max / 20)
             question.owners[replaced++] = owner;
     }
+    if (stored_.finality) question.shown = shown();
     if (!waits) return question;
     std::vector<TransactionId> ids;
     for (const Transaction& payment : session.status->waiting)
@@ -93,8 +95,10 @@ GetStatus Synchronizer::status_question(const Session& session, bool waits) cons
 }
 
 std::optional<Question> Synchronizer::headers_question(Session& session) const {
-    if (session.lacks_our_tip && !session.branch) {
-        session.branch = chain().cut_at(session.shared.height);
+    const bool has_other_epoch = session.epochs && session.epochs->current().id !=
+                                                       stored_.finality.value().epochs.current().id;
+    if ((session.lacks_our_tip || has_other_epoch) && !session.branch) {
+        session.branch = session.lacks_our_tip ? chain().cut_at(session.shared.height) : chain();
         session.fork = session.branch->tip().height();
     }
     const Checkpoint& tip = (session.branch ? *session.branch : chain()).tip();

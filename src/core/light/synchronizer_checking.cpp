@@ -65,6 +65,8 @@ Synchronizer::Verdict Synchronizer::take(Server server, const Question& question
         const auto& asked = std::get<GetHeaders>(question);
         if (headers->headers.size() > asked.count)
             return blame(server.known, ProblemKind::malformed);
+        if (stored_.finality && !asks_for_ancestry(question))
+            return take_signed_headers(server, asked, *headers);
         return asks_for_ancestry(question) ? take_old_headers(server, asked.after, *headers)
                                            : take_headers(server, asked, *headers, now);
     }
@@ -116,6 +118,9 @@ Synchronizer::Verdict Synchronizer::take_status(Server server, const GetStatus& 
     Session& session = server.session;
     if (status.shared >= question.locator.size() || !fit_one_mempool(status.waiting))
         return blame(server.known, ProblemKind::malformed);
+    if (auto followed = stored_.finality ? take_epochs(server, question, status) : Verdict{};
+        !followed)
+        return followed;
     if (session.status && session.status->tip != status.tip) {
         session.offered.clear();
         for (const Transaction& payment : session.status->waiting)

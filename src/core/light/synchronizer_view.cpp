@@ -95,7 +95,15 @@ std::vector<Problem> Synchronizer::problems(Time now) const {
     std::vector<Problem> all;
     for (std::size_t i = 0; i < sessions_.size(); ++i) {
         const KnownServer& server = stored_.servers[i];
-        if (sessions_[i].problem) all.push_back(*sessions_[i].problem);
+        if (const auto& problem = sessions_[i].problem;
+            problem && problem->kind != ProblemKind::conflict)
+            all.push_back(*problem);
+        const auto& status = sessions_[i].status;
+        if (status && status->signing && status->signing->is_disputed)
+            all.push_back(problem_of(ProblemKind::disputed, server.url));
+        if (status && status->signing && status->signing->awaited)
+            all.push_back(problem_of(ProblemKind::waits_for_signers, server.url,
+                                     short_keys(*status->signing->awaited)));
         if (auto difference = difference_of(i, now)) all.push_back(*std::move(difference));
         if (const auto height =
                 sessions_[i].scan && !sessions_[i].synced ? std::nullopt : omission_of(server))
@@ -134,8 +142,9 @@ std::optional<Problem> Synchronizer::difference_of(std::size_t index, Time now) 
     if (its.height.value + spreading_blocks >= tip.height().value && its.height <= tip.height() &&
         !synced_servers(now).empty())
         return std::nullopt;
-    return problem_of(is_behind ? ProblemKind::lags : ProblemKind::weaker_chain,
-                      stored_.servers[index].url,
+    const ProblemKind forked =
+        stored_.finality ? ProblemKind::other_chain : ProblemKind::weaker_chain;
+    return problem_of(is_behind ? ProblemKind::lags : forked, stored_.servers[index].url,
                       std::to_string(tip.height().value - its.height.value));
 }
 
@@ -168,6 +177,9 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
         std::ranges::any_of(sessions_, [](const Session& each) { return each.status.has_value(); });
     const std::int64_t age = unix_seconds(now) - tip.recent.context().time;
     add(sessions_.empty(), ProblemKind::no_server);
+    if (const auto& own = stored_.finality; own && own->conflict)
+        add(true, own->is_halted() ? ProblemKind::conflict : ProblemKind::old_conflict,
+            conflict_text(own->epochs.culprits_of(*own->conflict), *own->conflict));
     add(is_heard && tip.work < stored_.least_work, ProblemKind::weak_chain);
     // A network with a fixed target is for tests, which make blocks on demand.
     add(is_heard && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
@@ -251,6 +263,9 @@ bool Synchronizer::is_refused(const TransactionId& payment, Time now) const {
 }
 
 Link Synchronizer::invitation(std::string server) const {
+    if (stored_.finality)
+        return invitation_to(std::move(server), stored_.parameters.genesis_hash,
+                             stored_.finality->epochs);
     return invitation_to(std::move(server), stored_.parameters.genesis_hash,
                          chain().checkpoint_below(checkpoint_depth));
 }

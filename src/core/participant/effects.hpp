@@ -144,6 +144,12 @@ public:
     /// Stores a valid block, so that it survives restarts. The block must be on disk before
     /// anything is sent that follows from it.
     virtual void store(BlockIndex block) = 0;
+    /// Replaces the file of this kind. It must be on disk after the blocks of earlier events, and
+    /// before any later effect.
+    virtual void keep(const SigningInput& /*file*/) {
+        CHECK(false, "the driver of a signed network keeps its files");
+    }
+
     virtual void mine(const MiningJob& job) = 0;
     virtual void stop_mining() = 0;
     virtual void charge(Verification work) = 0;

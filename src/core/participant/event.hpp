@@ -28,11 +28,18 @@ enum class TimerKind : std::uint8_t {
     fee_floor,          ///< tell a peer the current fee floor of the pool
     tend_peers,         ///< check whether to dial more peers
     send_addresses,     ///< send the addresses gathered for a peer
+    sign,               ///< propose a block, or vote
+    fetch_signed,       ///< ask another peer for signed blocks
 };
 
 struct Timer {
     TimerKind kind{};
-    PeerId peer;  ///< unused for refresh_template and tend_peers
+    PeerId peer;
+
+    [[nodiscard]] bool has_peer() const {
+        return kind != TimerKind::refresh_template && kind != TimerKind::tend_peers &&
+               kind < TimerKind::sign;
+    }
 
     friend auto operator<=>(const Timer&, const Timer&) = default;
 };
@@ -115,9 +122,29 @@ struct LedgerTimeSet {
     std::optional<Time> time;
 };
 
+/// What a driver gives a participant of a signed network
+/// (core/participant/signing/signed_chain.hpp). It is encoded, because it comes from files and goes
+/// into records. The driver checks it first: wrong bytes have no effect.
+struct SigningInput {
+    enum class Kind : std::uint8_t {
+        // What Effects::keep was given last comes back in this order, after each start.
+        conflict,  ///< a ConflictProof
+        record,    ///< a VoteRecord, which makes the participant a signer
+        consent,   ///< a Consent, also a new one
+        // Orders of the operator.
+        change,    ///< a SignerChange to be proposed
+        force,     ///< the Signers of a forced handover
+        resume,    ///< no bytes: sign again, although the record was in doubt
+        evidence,  ///< certificates that a light wallet has shown
+    };
+
+    Kind kind{};
+    Bytes bytes{};
+};
+
 using Event = std::variant<Started, PeerConnected, PeerDisconnected, MessageArrived, TimerFired,
                            MiningSwitched, NonceFound, BlockGranted, PaymentOrdered,
                            PaymentSubmitted, DialFailed, AddressesGiven, BlockSubmitted,
-                           PaymentExpired, BlockSetAside, LedgerTimeSet>;
+                           PaymentExpired, BlockSetAside, LedgerTimeSet, SigningInput>;
 
 }  // namespace bezant

@@ -55,6 +55,8 @@ void on_timer(Turn& turn, TimerKind kind, Peer& peer) {
             return;
         case TimerKind::refresh_template:
         case TimerKind::tend_peers:
+        case TimerKind::sign:
+        case TimerKind::fetch_signed:
             return;
     }
 }

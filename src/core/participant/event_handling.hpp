@@ -25,6 +25,7 @@ void on_event(Turn& turn, const BlockSubmitted& event);
 void on_event(Turn& turn, const PaymentExpired& event);
 void on_event(Turn& turn, const BlockSetAside& event);
 void on_event(Turn& turn, const LedgerTimeSet& event);
+inline void on_event(Turn& /*turn*/, const SigningInput& /*for_signed_networks*/) {}
 
 /// Ends the turn: removes the peers that were disconnected, and requests from others what they had
 /// been asked for.

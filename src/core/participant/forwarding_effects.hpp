@@ -17,6 +17,7 @@ public:
     void disconnect(PeerId peer, Misconduct why) override { target_.disconnect(peer, why); }
     void set_timer(Timer timer, Time at) override { target_.set_timer(timer, at); }
     void store(BlockIndex block) override { target_.store(block); }
+    void keep(const SigningInput& file) override { target_.keep(file); }
     void mine(const MiningJob& job) override { target_.mine(job); }
     void stop_mining() override { target_.stop_mining(); }
     void charge(Verification work) override { target_.charge(work); }

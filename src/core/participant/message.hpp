@@ -17,6 +17,7 @@
 #include "core/ledger/transaction.hpp"
 #include "core/participant/addresses/network_address.hpp"
 #include "core/participant/messages/message_kind.hpp"
+#include "core/participant/signing/signing_messages.hpp"
 #include "core/rules/reason.hpp"
 
 namespace bezant {
@@ -305,11 +306,22 @@ struct ClockMessage {
     friend bool operator==(const ClockMessage&, const ClockMessage&) = default;
 };
 
+/// Only signed networks know this kind.
+struct SigningMessage {
+    static constexpr MessageKind kind = MessageKind::signing;
+
+    explicit SigningMessage(SigningContent given) : content(std::move(given)) {}
+
+    Boxed<SigningContent> content;
+
+    friend bool operator==(const SigningMessage&, const SigningMessage&) = default;
+};
+
 using Message =
     std::variant<Hello, Ping, Pong, Inventory, GetData, NotFound, PaymentMessage, GetHeaders,
                  Headers, BlockMessage, NewHeaders, Malformed, CompactBlock, GetMissingTransactions,
                  MissingTransactions, FeeFloor, SendCompact, GetCompactBlock, GetAddresses,
-                 Addresses, NewBlock, NewPayment, NewCompactBlock, ClockMessage>;
+                 Addresses, NewBlock, NewPayment, NewCompactBlock, ClockMessage, SigningMessage>;
 
 /// Returns the kind that the message has on the wire.
 [[nodiscard]] inline MessageKind kind_of(const Message& message) {

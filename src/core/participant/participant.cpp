@@ -29,6 +29,7 @@ Participant::Participant(Archive& archive, std::unique_ptr<const Signer> key,
                                                 std::move(remembered))) {
     for (const BlockIndex block : stored) take_stored_block(*state_, block);
     start_wallet(*state_, stored);
+    if (state_->is_signed) state_->signed_chain->recall();
 }
 
 Participant::~Participant() = default;
@@ -37,7 +38,11 @@ Participant& Participant::operator=(Participant&&) noexcept = default;
 
 void Participant::handle(const Event& event, Time now, Effects& effects) {
     Turn turn{*state_, now, effects};
-    visit_inline([&](const auto& kind) { on_event(turn, kind); }, event);
+    if (state_->is_signed) [[unlikely]] {
+        state_->signed_chain->handle(turn, event);
+    } else {
+        visit_inline([&](const auto& kind) { on_event(turn, kind); }, event);
+    }
     if (state_->peers_dropped) remove_dropped_peers(turn);
     if (state_->tip_held_back) announce_held_tip(turn);
 }
@@ -72,6 +77,7 @@ bool Participant::is_catching_up() const {
 }
 
 bool Participant::lacks_blocks() const {
+    if (state_->is_signed) return state_->signed_chain->lacks_blocks();
     const BlockTree& blocks = state_->archive.blocks();
     const BlockIndex best = chain().best_header();
     const auto has_more_work = [&](BlockIndex block) {
@@ -127,10 +133,14 @@ std::uint32_t Participant::score_of(PeerId peer) const {
 Time Participant::ledger_time(Time now) const { return state_->ledger_time(now); }
 
 void Participant::resume(BlockIndex tip, std::vector<BlockIndex> set_aside) {
-    state_->chain.resume(tip, std::move(set_aside));
+    if (!state_->is_signed) return state_->chain.resume(tip, std::move(set_aside));
+    (void)state_->chain.move_to(tip);
+    state_->signed_chain->recall();
 }
 
 const LocalChain& Participant::chain() const { return state_->chain; }
+const SignedChain* Participant::signed_chain() const { return state_->signed_chain.get(); }
+
 const Mempool& Participant::mempool() const { return state_->pool; }
 const Wallet& Participant::wallet() const { return state_->wallet; }
 

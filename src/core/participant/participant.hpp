@@ -24,6 +24,7 @@
 namespace bezant {
 
 struct ParticipantState;
+class SignedChain;
 
 /// How new blocks are relayed.
 enum class BlockRelay : std::uint8_t {
@@ -164,6 +165,8 @@ public:
     void resume(BlockIndex tip, std::vector<BlockIndex> set_aside);
 
     [[nodiscard]] const LocalChain& chain() const;
+    /// Null unless the network is signed.
+    [[nodiscard]] const SignedChain* signed_chain() const;
     [[nodiscard]] const Mempool& mempool() const;
     /// With a storage, the wallet lacks its coins from before the start until the first PayOrder,
     /// `balance` or `spendable`, which reads all stored coins.

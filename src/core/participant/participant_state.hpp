@@ -25,6 +25,7 @@
 #include "core/participant/payments/refused_payments.hpp"
 #include "core/participant/peers/outbound.hpp"
 #include "core/participant/peers/peers.hpp"
+#include "core/participant/signing/signed_chain.hpp"
 #include "core/participant/wallet.hpp"
 
 namespace bezant {
@@ -69,6 +70,7 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     // Every event reads these members, so they share four cache lines
     // (core/participant/prefetching.cpp).
     Archive& archive;
+    bool is_signed = archive.parameters().is_signed();
     bool peers_dropped = false;  ///< some peers must be removed at the end of the turn
     bool tip_held_back =
         false;  ///< the tip was not announced (core/participant/blocks/block_announcer.hpp)
@@ -115,6 +117,8 @@ struct alignas(2 * cache_line_bytes) ParticipantState {
     AddressExchange exchange;
 
     std::optional<Time> set_ledger_time;  ///< see LedgerTimeSet
+    std::unique_ptr<SignedChain> signed_chain =
+        is_signed ? std::make_unique<SignedChain>(*this) : nullptr;
 
 private:
     static AddressBook empty_book(const ParticipantOptions& options, const Random& random);

@@ -83,6 +83,7 @@ CompactTarget easiest_target(const ParentContext& parent, std::uint32_t time,
 }
 
 std::int64_t earliest_time(const ParentContext& parent, const Parameters& parameters) {
+    if (parameters.is_signed()) return 0;
     if (counts_gaps(parameters.schedule)) return parent.time;
     return std::int64_t{parent.median_time_past} + 1;
 }

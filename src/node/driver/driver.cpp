@@ -24,6 +24,8 @@ constexpr Duration unsynced_time_max = seconds(1);
 
 /// How often the mining threads' work is considered again while it is withheld.
 constexpr Duration withheld_work_retry = milliseconds(200);
+constexpr Duration known_peers_patience = seconds(10);
+
 /// Memory of blocks and coins that requests may read before unused facts are forgotten.
 constexpr std::size_t loaded_bytes_max = forgetting_bytes_min / 4;
 /// Memory of a coin whose transaction is not in memory (core/chain/tables/coin_table.hpp).
@@ -78,6 +80,11 @@ Driver::~Driver() { miner_.set_threads(0); }
 
 Result<void> Driver::open_participant(std::unique_ptr<store::StoredLedger> ledger,
                                       const SigningKey& miner_key) {
+    if (parameters_.is_signed()) {
+        auto files = options_.signing.read(miner_key.public_key());
+        if (!files) return unexpected{files.error()};
+        kept_files_ = *std::move(files);
+    }
     ParticipantStart start{.signer = std::make_unique<SigningKey>(miner_key),
                            .options = options_.participant,
                            .seed = system::fresh_number(),
@@ -118,7 +125,11 @@ ReadAhead::Hooks Driver::read_ahead_hooks() {
 
 void Driver::begin(PeerLinks& links) {
     links_ = &links;
+    if (parameters_.is_signed() && options_.role != NodeRole::only_node &&
+        participant().addresses().size() > 0)
+        await_known_peers();
     handle(Started{});
+    for (const SigningInput& file : std::exchange(kept_files_, {})) handle(file);
 }
 
 void Driver::save_addresses() {
@@ -155,6 +166,32 @@ void Driver::carry_out(const Event& event) {
     pause_.note(headers + chain.height().value, now_);
     steer_miner();
     if (participant_->is_unsynced()) flush_later();
+    if (parameters_.is_signed()) steer_proposer();
+}
+
+void Driver::await_known_peers() {
+    awaits_known_peers_ = true;
+    pause_timer_.expires_after(real(known_peers_patience));
+    pause_timer_.async_wait([this, alive = lifetime_.watch()](const auto& cancelled) {
+        if (cancelled || !*alive) return;
+        awaits_known_peers_ = false;
+        steer_proposer();
+    });
+}
+
+/// A lone signer may have been put back from a backup. So it first hears a named peer, or else
+/// gives known ones time to connect. A named peer that has dialled in looks like any other, and
+/// gets that time, too.
+void Driver::steer_proposer() {
+    const SignedChain& chain = *participant().signed_chain();
+    const bool has_heard = chain.has_heard_peer();
+    if (options_.role == NodeRole::newcomer && has_heard &&
+        (!chain.signs_alone() || chain.has_heard_named_peer() ||
+         (has_met_first_peer_ && !awaits_known_peers_)))
+        options_.role = NodeRole::member;
+    if (options_.role != NodeRole::newcomer && (has_heard || !awaits_known_peers_) &&
+        !participant().is_mining())
+        handle(MiningSwitched{true});
 }
 
 void Driver::flush() {
@@ -325,6 +362,11 @@ void Driver::disconnect(PeerId peer, Misconduct why) {
 void Driver::set_timer(Timer timer, Time at) { timers_.set(timer, at - now_); }
 
 void Driver::store(BlockIndex block) { participant_->store(block); }
+void Driver::keep(const SigningInput& file) {
+    if (const auto written = options_.signing.write(file); !written)
+        database().exit_after(written.error());
+}
+
 void Driver::mine(const MiningJob& job) {
     job_ = job;
     is_job_begun_ = false;
@@ -336,7 +378,7 @@ void Driver::stop_mining() {
 
 // Another newcomer is no proof of the network, and neither is a part of its chain.
 NodeRole Driver::role() const {
-    if (options_.role != NodeRole::newcomer) return options_.role;
+    if (options_.role != NodeRole::newcomer || parameters_.is_signed()) return options_.role;
     const bool has_peers = participant().has_peers();
     const bool has_joined = participant().chain().height() > Height{0}
                                 ? has_peers || !participant().lacks_blocks()
@@ -345,7 +387,8 @@ NodeRole Driver::role() const {
 }
 
 void Driver::note_first_peer(bool is_itself) {
-    has_met_first_peer_ = true;
+    if (!std::exchange(has_met_first_peer_, true) && parameters_.is_signed() && !is_itself)
+        await_known_peers();
     if (is_itself && options_.role == NodeRole::newcomer) options_.role = NodeRole::member;
 }
 

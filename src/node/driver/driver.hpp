@@ -15,6 +15,7 @@
 #include "node/driver/mining_threads.hpp"
 #include "node/driver/peer_ports.hpp"
 #include "node/driver/read_ahead.hpp"
+#include "node/driver/signing_files.hpp"
 #include "node/driver/stored_participant.hpp"
 #include "node/driver/timer_queue.hpp"
 #include "node/lifetime.hpp"
@@ -41,6 +42,7 @@ struct DriverOptions {
     std::function<void()> has_met_other_miner = [] {};
     /// Where to record what enters the participant; by default nothing is recorded.
     std::optional<RecordOptions> record{};
+    SigningFiles signing{};  ///< only for a signed network
 };
 
 /// Drives a participant in the real world: gives it the time, timers, mining threads and a disk,
@@ -135,6 +137,8 @@ private:
     [[nodiscard]] std::optional<CoinIndex> load_coin(const OutPoint& outpoint);
     void make_room();
     void steer_miner();
+    void await_known_peers();
+    void steer_proposer();
     void flush_later();
     void write_begins();
     void notify_listeners();
@@ -147,6 +151,7 @@ private:
     void disconnect(PeerId peer, Misconduct why) override;
     void set_timer(Timer timer, Time at) override;
     void store(BlockIndex block) override;
+    void keep(const SigningInput& file) override;
     void mine(const MiningJob& job) override;
     void stop_mining() override;
     void charge(Verification work) override;
@@ -162,8 +167,10 @@ private:
     TimerQueue timers_;
     std::vector<NodeListener*> listeners_;
     HeldNotices notices_;
+    std::vector<SigningInput> kept_files_;  ///< until the participant has begun
 
     bool has_met_first_peer_ = false;
+    bool awaits_known_peers_ = false;
     bool handling_ = false;
     Time now_;  ///< of the current event
     boost::asio::steady_timer sync_timer_;

@@ -98,8 +98,8 @@ Result<void> StoredParticipant::recall(ParticipantStart start) {
     for (const BlockIndex block : *stored) stored_.insert(block.value);
     participant_.emplace(archive_, std::move(start.signer), start.options, Random{start.seed},
                          *stored, std::move(start.peers));
-    if (auto aside = storage_.load_set_aside())
-        participant_->resume(archive_.stored_tip(), *std::move(aside));
+    if (const auto aside = storage_.load_set_aside(); aside || archive_.parameters().is_signed())
+        participant_->resume(archive_.stored_tip(), aside.value_or(std::vector<BlockIndex>{}));
     return {};
 }
 

@@ -7,16 +7,6 @@
 
 namespace bezant::node {
 
-namespace {
-
-/// Returns whether the timer belongs to this peer. Two kinds belong to no peer.
-bool is_of(const Timer& timer, PeerId peer) {
-    return timer.peer == peer && timer.kind != TimerKind::refresh_template &&
-           timer.kind != TimerKind::tend_peers;
-}
-
-}  // namespace
-
 TimerQueue::TimerQueue(const boost::asio::any_io_executor& executor, Fired fired)
     : fired_(std::move(fired)), alarm_(executor) {}
 
@@ -28,7 +18,9 @@ void TimerQueue::set(const Timer& timer, Duration delay) {
 }
 
 void TimerQueue::forget(PeerId peer) {
-    std::erase_if(waiting_, [peer](const Waiting& waiting) { return is_of(waiting.timer, peer); });
+    std::erase_if(waiting_, [peer](const Waiting& waiting) {
+        return waiting.timer.has_peer() && waiting.timer.peer == peer;
+    });
 }
 
 void TimerQueue::arm() {

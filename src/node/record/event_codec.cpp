@@ -27,6 +27,7 @@ enum class EventKind : std::uint8_t {
     payment_expired = 13,
     block_set_aside = 14,
     ledger_time_set = 15,
+    signing_input = 16,
 };
 
 void begin(Encoder& out, EventKind kind, Time at) {
@@ -108,6 +109,12 @@ public:
         out_.raw(archive_.blocks()[event.block].hash.view());
         out_.u8(event.is_aside ? 1 : 0);
     }
+    void operator()(const SigningInput& event) {
+        begin(EventKind::signing_input);
+        out_.u8(static_cast<std::uint8_t>(event.kind));
+        put_bytes(out_, event.bytes);
+    }
+
     void operator()(const LedgerTimeSet& event) {
         begin(EventKind::ledger_time_set);
         put_optional(out_, event.time,
@@ -139,7 +146,7 @@ Event read_message(Decoder& in, Archive& archive) {
 
 Event read_timer(Decoder& in) {
     const std::uint8_t kind = in.u8("timer kind");
-    if (kind > static_cast<std::uint8_t>(TimerKind::send_addresses))
+    if (kind > static_cast<std::uint8_t>(TimerKind::fetch_signed))
         in.fail(DecodeReason::bad_value, "timer kind");
     return TimerFired{{.kind = static_cast<TimerKind>(kind), .peer = PeerId{in.u32("peer")}}};
 }
@@ -180,6 +187,13 @@ Event read_block_set_aside(Decoder& in, const Archive& archive) {
     return BlockSetAside{.block = block.value_or(genesis_index), .is_aside = flag(in, "on")};
 }
 
+Event read_signing_input(Decoder& in) {
+    const auto kind =
+        in.number("input kind", static_cast<std::uint64_t>(SigningInput::Kind::evidence));
+    const ByteView bytes = in.raw(in.size("input length", 1), "input");
+    return SigningInput{static_cast<SigningInput::Kind>(kind), {bytes.begin(), bytes.end()}};
+}
+
 Event read_event(EventKind kind, Decoder& in, Archive& archive) {
     switch (kind) {
         case EventKind::started:
@@ -212,6 +226,8 @@ Event read_event(EventKind kind, Decoder& in, Archive& archive) {
             return PaymentExpired{read_known_payment(in, archive)};
         case EventKind::block_set_aside:
             return read_block_set_aside(in, archive);
+        case EventKind::signing_input:
+            return read_signing_input(in);
         case EventKind::ledger_time_set:
             return flag(in, "on") ? LedgerTimeSet{decode_time(in)} : LedgerTimeSet{};
     }

@@ -28,6 +28,7 @@ public:
     void set_timer(Timer /*timer*/, Time /*at*/) override {}
     void store(BlockIndex /*block*/) override {}
     void mine(const MiningJob& /*job*/) override {}
+    void keep(const SigningInput& /*file*/) override {}
     void stop_mining() override {}
     void charge(Verification /*work*/) override {}
     void notice(const Notice& /*notice*/) override {}

@@ -171,6 +171,8 @@ Dispatcher::Task<Answer> Dispatcher::run(const Method& method, const json::value
         named_in_bitcoind_order(method.parameters, method.bitcoind_order, given, is_version_1);
     const auto arguments = bind_arguments(method.parameters, named ? *named : given);
     if (!arguments) co_return unexpected{arguments.error()};
+    if (const auto fits = check_kind_of_network(method, node_); !fits)
+        co_return unexpected{fits.error()};
     afterwards.warning = arguments->warning();
     const Call call{node_,  *arguments, statistics_,  afterwards, mining_,
                     watch_, workers_,   is_version_1, wallets_};

@@ -81,6 +81,11 @@ struct Method {
     std::vector<std::string_view> bitcoind_order{};
 };
 
+/// Refuses a method that needs mining on a signed network, and one that needs signers on a mined
+/// one.
+[[nodiscard]] Result<void, RpcError> check_kind_of_network(const Method& method,
+                                                           const node::RunningNode& node);
+
 /// All methods, sorted by name.
 [[nodiscard]] const std::vector<Method>& methods();
 

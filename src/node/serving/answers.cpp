@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "core/ledger/list_codec.hpp"
 #include "core/light/link.hpp"
 #include "node/rpc/fee_estimate.hpp"
 
@@ -31,6 +32,8 @@ Answers::Answers(node::RunningNode& node, PoolIndex& pool_index)
       pool_index_(pool_index) {}
 
 light::Reply Answers::answer(const light::Request& request) {
+    if (archive_.parameters().is_signed() && request.genesis.is_zero())
+        return light::Refusal{Why::unknown_version};
     if (const auto* question = std::get_if<light::GetNetwork>(&request.question))
         return reply_to(*question);
     if (request.genesis != archive_.parameters().genesis_hash)
@@ -60,6 +63,31 @@ light::Checkpoint Answers::recent_checkpoint() const {
     return checkpoint_at(Height{top - std::min(top, light::checkpoint_depth)});
 }
 
+light::Link Answers::invitation(std::string server) const {
+    const BlockHash& genesis = archive_.parameters().genesis_hash;
+    if (const SignedChain* const chain = participant_.signed_chain())
+        return light::invitation_to(std::move(server), genesis, chain->epochs());
+    return light::invitation_to(std::move(server), genesis, recent_checkpoint());
+}
+
+// A wallet may know that this node is from a backup, or that the signers have forked.
+light::Status::Signing Answers::reply_to(const light::GetStatus::Shown& shown) {
+    if (!std::ranges::all_of(shown.certificates, [this](const Certificate& each) {
+            return is_on_chain(each.decision.block);
+        })) {
+        SigningInput input{SigningInput::Kind::evidence};
+        Encoder out{input.bytes};
+        write_list(out, shown.certificates);
+        node_.handle(input);
+    }
+    const SignedChain& chain = *participant_.signed_chain();
+    light::Status::Signing reply{.evidence = chain.evidence(shown.certificates)};
+    if (shown.epoch != chain.epochs().current().id) reply.handovers = chain.epochs().handovers();
+    if (chain.is_late(node_.now())) reply.awaited = chain.awaited();
+    reply.is_disputed = chain.stop(node_.now()) == SigningStop::other_signers;
+    return reply;
+}
+
 light::Reply Answers::reply_to(const light::GetNetwork& question) const {
     if (!question.checkpoint) return light::Network{archive_.parameters(), recent_checkpoint()};
     if (*question.checkpoint > participant_.chain().height())
@@ -68,6 +96,8 @@ light::Reply Answers::reply_to(const light::GetNetwork& question) const {
 }
 
 light::Reply Answers::reply_to(const light::GetStatus& question) {
+    const bool is_signed = question.shown && archive_.parameters().is_signed();
+    auto signing = is_signed ? std::optional{reply_to(*question.shown)} : std::nullopt;
     const auto shared = std::ranges::find_if(
         question.locator, [this](const light::BlockName& block) { return is_on_chain(block); });
     if (shared == question.locator.end()) return light::Refusal{Why::not_on_chain};
@@ -76,7 +106,8 @@ light::Reply Answers::reply_to(const light::GetStatus& question) {
                          .work = tip.work,
                          .shared = static_cast<std::uint8_t>(shared - question.locator.begin()),
                          .fee_rate = fee_rate(),
-                         .waiting = {}};
+                         .waiting = {},
+                         .signing = std::move(signing)};
     for (const TransactionIndex payment : pool_index_.find(question.owners))
         status.waiting.push_back(archive_.transactions()[payment].transaction);
     return status;
@@ -102,6 +133,7 @@ light::Reply Answers::reply_to(const light::GetHeaders& question) const {
     reply.headers.reserve(count);
     for (std::uint32_t i = 1; i <= count; ++i)
         reply.headers.push_back(archive_.blocks()[chain.block_at(Height{after + i})].header);
+    reply.certificate = archive_.certificate(chain.block_at(Height{after + count}));
     return reply;
 }
 

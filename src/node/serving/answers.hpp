@@ -3,6 +3,7 @@
 
 #include <optional>
 
+#include "core/light/link.hpp"
 #include "core/light/messages.hpp"
 #include "node/running_node.hpp"
 #include "node/serving/payment_prover.hpp"
@@ -23,6 +24,7 @@ public:
 
     /// Returns the checkpoint `light::checkpoint_depth` below the tip, or that of genesis.
     [[nodiscard]] light::Checkpoint recent_checkpoint() const;
+    [[nodiscard]] light::Link invitation(std::string server) const;
 
 private:
     [[nodiscard]] light::Reply reply_to(const light::GetNetwork& question) const;
@@ -31,6 +33,7 @@ private:
     [[nodiscard]] light::Reply reply_to(const light::GetPayments& question);
     [[nodiscard]] light::Reply reply_to(const light::Submit& question);
 
+    [[nodiscard]] light::Status::Signing reply_to(const light::GetStatus::Shown& shown);
     [[nodiscard]] bool is_on_chain(const light::BlockName& block) const;
     [[nodiscard]] light::Checkpoint checkpoint_at(Height height) const;
     [[nodiscard]] std::uint64_t fee_rate();

@@ -13,7 +13,6 @@ Result<std::unique_ptr<WalletServer>> WalletServer::start(boost::asio::io_contex
     CHECK(node.index() != nullptr, "a node that serves wallets keeps an index");
     auto service = std::make_unique<WalletService>(loop.get_executor(), node, options.files);
     std::unique_ptr<WalletServer> server{new WalletServer};
-    server->genesis_ = node.archive().parameters().genesis_hash;
     server->urls_ = options.urls;
     server->service_ = service.get();
     auto http = system::HttpServer::start(loop, std::move(service),
@@ -37,10 +36,8 @@ WalletServer::Counts WalletServer::counts() const {
 }
 
 std::vector<std::string> WalletServer::invitations() const {
-    const light::Checkpoint checkpoint = service_->answers().recent_checkpoint();
     std::vector<std::string> links = urls_(address());
-    for (std::string& link : links)
-        link = to_text(light::invitation_to(link, genesis_, checkpoint));
+    for (std::string& link : links) link = to_text(service_->answers().invitation(link));
     return links;
 }
 

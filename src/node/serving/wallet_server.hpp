@@ -39,7 +39,6 @@ public:
 private:
     WalletServer() = default;
 
-    BlockHash genesis_;
     decltype(WalletServerOptions::urls) urls_;
     std::unique_ptr<system::HttpServer> server_;
     const WalletService* service_ = nullptr;  ///< belongs to the server

@@ -420,6 +420,8 @@ void Database::fail(const Damage& damage) const {
     end_program(handle_->options, damaged(handle_->folder, damage));
 }
 
+void Database::exit_after(const Error& error) const { end_program(handle_->options, error); }
+
 void Database::exit_after_failed_write() const {
     const int error = handle_->files->first_error();
     end_program(handle_->options, error_of_system(error == 0 ? EIO : error, handle_->folder));

@@ -135,6 +135,8 @@ public:
     [[noreturn]] void fail(const std::string& what) const { fail(Damage{what}); }
     /// Reports to the operator that a write failed, and ends the program.
     [[noreturn]] void exit_after_failed_write() const;
+    /// The same for a file without which the store must not go on.
+    [[noreturn]] void exit_after(const Error& error) const;
 
 private:
     struct Handle;

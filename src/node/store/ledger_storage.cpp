@@ -119,6 +119,8 @@ void LedgerStorage::put_blocks(Database::Batch& batch, std::span<const BlockInde
     for (const BlockIndex block : appended) {
         const BlockNode& node = archive_.blocks()[block];
         batch.put(Family::blocks, node.hash.view(), bytes_of_block(archive_, block));
+        if (const auto certificate = archive_.certificate(block))
+            batch.put(Family::blocks, certificate_key(node.hash), encoded(*certificate));
         batch.put(Family::block_index, sequence_key(sequence++),
                   bytes_of(BlockRecord{.header = node.header, .sums = archive_.sums(block)}));
     }

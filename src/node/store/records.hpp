@@ -21,6 +21,8 @@ namespace bezant::store {
 inline constexpr std::uint32_t format_version = 1;
 /// The version of a store in which blocks were set aside: its tip need not have the most work.
 inline constexpr std::uint32_t format_version_with_set_aside = 2;
+/// Older programs would take the parameters of a signed network for damage.
+inline constexpr std::uint32_t format_version_with_signers = 3;
 
 /// The record of a block without its transactions. It is enough to know the block without reading
 /// them.

@@ -19,8 +19,8 @@ namespace {
 class StoreCheck {
 public:
     StoreCheck(const StoredLedger& ledger, const Parameters& parameters,
-               SignatureVerifier& signatures)
-        : ledger_(ledger), chain_(parameters, signatures) {
+               SignatureVerifier& signatures, const std::vector<Certificate>& accepted)
+        : ledger_(ledger), chain_(parameters, signatures, accepted) {
         ledger.each_block([this](std::uint64_t, const BlockRecord& record) {
             records_.emplace(block_hash(record.header), record);
         });
@@ -46,7 +46,7 @@ public:
         if (!block) return unexpected{violation(hash, "block", "it is missing")};
         if (block_hash(block->header) != hash)
             return unexpected{violation(hash, "block", "its content does not match its hash")};
-        const auto effect = chain_.add(*block);
+        const auto effect = chain_.add(*block, ledger_.certificate(hash));
         if (!effect) return unexpected{effect.error()};
         supply_.value += effect->issued.value - effect->destroyed.value;
         if (!is_recorded(*effect, records_.find(hash)->second.sums))
@@ -130,9 +130,10 @@ private:
 
 Result<LedgerAccount, LedgerViolation> verify_store(
     const StoredLedger& ledger, SignatureVerifier& signatures,
-    const std::function<void(Height, std::uint32_t block_count)>& progress) {
+    const std::function<void(Height, std::uint32_t block_count)>& progress,
+    const std::vector<Certificate>& accepted) {
     const Parameters parameters = ledger.parameters();
-    StoreCheck check{ledger, parameters, signatures};
+    StoreCheck check{ledger, parameters, signatures, accepted};
     const auto path = check.path(parameters.genesis_hash, ledger.tip());
     if (!path) return unexpected{path.error()};
     Height height{0};

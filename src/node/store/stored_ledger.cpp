@@ -60,7 +60,8 @@ bool StoredLedger::is_new() const { return !database_.get(Family::meta, meta_for
 
 std::optional<Error> StoredLedger::format_error() const {
     const auto format = database_.get(Family::meta, meta_format());
-    if (format == format_bytes() || format == format_bytes(format_version_with_set_aside))
+    if (format == format_bytes() || format == format_bytes(format_version_with_set_aside) ||
+        format == format_bytes(format_version_with_signers))
         return std::nullopt;
     return open_error(ErrorKind::input, database_.folder(),
                       "has a format that this version of Bezant does not know: update Bezant, "
@@ -85,7 +86,8 @@ std::optional<Error> StoredLedger::create(const Parameters& parameters) {
     std::move(coins).write_to(batch);
     batch.put(Family::meta, meta_tip(), genesis.view());
     batch.put(Family::meta, meta_parameters(), encoded(parameters));
-    batch.put(Family::meta, meta_format(), format_bytes());
+    batch.put(Family::meta, meta_format(),
+              format_bytes(parameters.is_signed() ? format_version_with_signers : format_version));
     if (database_.write(std::move(batch))) return std::nullopt;
     return open_error(ErrorKind::environment, database_.folder(),
                       "cannot be written: check the free space on the disk");
@@ -109,6 +111,16 @@ std::optional<Coin> StoredLedger::coin(const OutPoint& outpoint) const {
 
 std::optional<Block> StoredLedger::block(const BlockHash& hash) const {
     return read(Family::blocks, hash.view(), decode_block);
+}
+
+Bytes certificate_key(const BlockHash& block) {
+    Bytes key;
+    Encoder{key}.fields(block, Byte{'c'});
+    return key;
+}
+
+std::optional<Certificate> StoredLedger::certificate(const BlockHash& hash) const {
+    return read(Family::blocks, certificate_key(hash), decode_certificate);
 }
 
 std::optional<Bytes> StoredLedger::block_bytes(const BlockHash& hash) const {

@@ -29,6 +29,7 @@ public:
 
     [[nodiscard]] std::optional<Coin> coin(const OutPoint& outpoint) const override;
     [[nodiscard]] std::optional<Block> block(const BlockHash& hash) const override;
+    [[nodiscard]] std::optional<Certificate> certificate(const BlockHash& hash) const override;
     [[nodiscard]] std::optional<std::vector<SpentCoin>> spent_by(
         const BlockHash& hash) const override;
     void each_coin(const std::function<bool(const OutPoint& outpoint, const Coin& coin)>& visit)
@@ -61,6 +62,9 @@ private:
 
     Database database_;
 };
+
+/// The key of a block's certificate in the family `blocks`.
+[[nodiscard]] Bytes certificate_key(const BlockHash& block);
 
 /// Keys of the family `meta`.
 [[nodiscard]] ByteView meta_format();

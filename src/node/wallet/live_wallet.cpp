@@ -147,8 +147,9 @@ void LiveWallet::step_back(BlockIndex block, Time now) {
                            now);
     }
     content_.progress.tip = stale.header.previous;
-    // The wallet does not wait for blocks that the operator has set aside.
-    if (driver_.participant().chain().is_set_aside(block)) {
+    // The wallet does not wait for blocks that the operator has set aside. Signed ones leave in no
+    // other way.
+    if (driver_.participant().chain().is_set_aside(block) || books_.are_blocks_final()) {
         content_.progress.reach = Height{stale.height.value - 1};
         content_.progress.work = driver_.archive().blocks()[stale.parent].work;
     }
@@ -170,7 +171,11 @@ std::size_t LiveWallet::step_forward(Height height, Time now) {
     content_.progress.tip = stored.hash;
     const BlockNode& block =
         driver_.archive().blocks()[driver_.archive().blocks().ancestor(ledger_.tip(), height)];
-    if (block.work >= content_.progress.work) {
+    // A forced handover gives up the blocks that were lost with a store.
+    const SignedChain* const signing = driver_.participant().signed_chain();
+    if (block.work >= content_.progress.work ||
+        (signing != nullptr && signing->epochs().is_forced_from(height) &&
+         !signing->epochs().is_forced_from(next(height)))) {
         content_.progress.reach = height;
         content_.progress.work = block.work;
     }

@@ -154,6 +154,8 @@ void NodeWallet::update() {
 }
 
 void NodeWallet::watch() {
+    // An idle signed chain brings no block after which waiting payments would be judged.
+    if (books().are_blocks_final() && !books().waiting().empty()) is_pool_due_ = true;
     if (state() != tended_state_ || driver_.participant().fee_floors_of_peers() != tended_floors_)
         is_pool_due_ = true;
     if (is_pool_due_ || database_->is_locked()) following_.begin();

@@ -136,6 +136,7 @@ private:
     [[nodiscard]] std::optional<Obstacle> refusal_by_peers(const PaymentFacts& payment,
                                                            bool by_all = false) const;
     [[nodiscard]] std::optional<Obstacle> obstacle_of_offered(const PaymentFacts& payment) const;
+    [[nodiscard]] bool has_missed_blocks(const PaymentFacts& payment) const;
     [[nodiscard]] bool is_reasonable(std::uint64_t fee_rate) const;
     void note_stuck(const PaymentFacts& payment, const Obstacle& obstacle, const Stuck& before);
     [[nodiscard]] std::optional<std::string> audit_warning() const;

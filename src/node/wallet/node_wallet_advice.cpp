@@ -19,8 +19,13 @@ WalletState NodeWallet::state() const {
     if (driver_.participant().lacks_blocks())
         return std::max(live_->state(), WalletState::catching_up);
     const NodeStatus node = node_status();
-    const bool is_unsure =
-        node.needs_operator || (node.state == NodeState::alone && options_.expects_peers());
+    const SignedChain* const signing = driver_.participant().signed_chain();
+    // A payment made now could take the coins of a final one that this node does not have.
+    if (node.stop == SigningStop::conflict ||
+        (signing != nullptr && signing->signs_alone() && driver_.role() == NodeRole::newcomer))
+        return std::max(live_->state(), WalletState::catching_up);
+    const bool is_unsure = (node.needs_operator && !node.only_waits()) ||
+                           (node.state == NodeState::alone && options_.expects_peers());
     return std::max(live_->state(), is_unsure ? WalletState::unsure : WalletState::up_to_date);
 }
 
@@ -31,7 +36,7 @@ std::optional<std::string> NodeWallet::doubt() const {
     if (present == WalletState::scanning)
         return fmt::format("{}blocks are still being read, now at height {}", start,
                            live_->scanned_height().value);
-    if (present == WalletState::catching_up)
+    if (present == WalletState::catching_up && driver_.participant().lacks_blocks())
         return start + "the node has not downloaded all blocks yet; " + node_status().advice;
     if (live_->state() == WalletState::up_to_date) return start + node_status().advice;
     return start +
@@ -46,6 +51,7 @@ bool NodeWallet::knows_its_addresses() const {
 std::vector<std::string> NodeWallet::warnings() const {
     std::vector<std::string> all;
     if (auto text = doubt()) all.push_back(*std::move(text));
+    if (const NodeStatus node = node_status(); node.only_waits()) all.push_back(node.advice);
     if (books().has_cheap_confirmations()) all.emplace_back(cheap_confirmations_warning);
     if (keyring_.lacks_keys() && live_->state() != WalletState::scanning) {
         all.emplace_back(
@@ -150,11 +156,16 @@ std::uint64_t NodeWallet::missed_fee_rate() const {
     return std::ranges::count(tended_floors_, missed, fee_rate_to_reach) > 0 ? missed : 0;
 }
 
+bool NodeWallet::has_missed_blocks(const PaymentFacts& payment) const {
+    constexpr std::uint32_t missed_blocks_max = 6;
+    if (books().are_blocks_final()) return options_.clock() - payment.seen_at >= signing_patience;
+    return books().next_height().value >= payment.seen_height.value + missed_blocks_max;
+}
+
 /// Says why peers refuse a payment of the wallet. One that some of them take is stuck only when it
 /// has missed several blocks: the others may be the miners.
 std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment,
                                                      bool by_all) const {
-    constexpr std::uint32_t missed_blocks_max = 6;
     constexpr std::uint64_t kilobyte = 1'000;
     if (!concerns({}, payment.spent, keyring_)) return std::nullopt;
     const MempoolLimits& own = driver_.participant().mempool().limits();
@@ -174,8 +185,7 @@ std::optional<Obstacle> NodeWallet::refusal_by_peers(const PaymentFacts& payment
         // The least fee of a network file also sets the dust limit.
         if (own.dust_limit > Amount{} && smallest < keys::dust_limit(rate))
             return Obstacle{Obstacle::Kind::dust, rate};
-        if (by_all || books().next_height().value < payment.seen_height.value + missed_blocks_max)
-            break;
+        if (by_all || !has_missed_blocks(payment)) break;
     }
     return std::nullopt;
 }

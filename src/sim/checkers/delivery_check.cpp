@@ -8,7 +8,14 @@
 namespace bezant::sim {
 
 void DeliveryCheck::started(ParticipantId who, std::span<const BlockIndex> stored) {
+    // A signer's record has the proposal after its stored blocks.
+    const BlockIndex proposal =
+        archive_.parameters().is_signed()
+            ? archive_.blocks()[stored.empty() ? genesis_index : stored.back()].first_child
+            : no_block;
+    const bool has_proposal = proposal != no_block && has(who, proposal);
     known_[who] = {};
+    if (has_proposal) add_block(who, proposal);
     for (const BlockIndex block : stored) add_block(who, block);
 }
 
@@ -22,6 +29,11 @@ void DeliveryCheck::arriving(ParticipantId who, const Message& message) {
         for (const Prefilled& each : compact->prefilled) add(who, each.transaction);
     } else if (const auto* missing = std::get_if<MissingTransactions>(&message)) {
         for (const Transaction& transaction : missing->transactions) add(who, transaction);
+    } else if (const auto* signing = std::get_if<SigningMessage>(&message)) {
+        if (const auto* answer = std::get_if<SignedBlocks>(&*signing->content))
+            for (const SignedBlock& each : answer->blocks)
+                add_block(who,
+                          archive_.blocks().find(each.certificate.decision.block.hash).value());
     }
 }
 

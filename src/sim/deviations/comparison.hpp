@@ -29,9 +29,11 @@ struct EndedRun {
 [[nodiscard]] inline std::vector<Deviation> deviations_of(
     const EndedRun& run, const std::optional<AttackOutcome>& attack) {
     std::vector<Deviation> all;
-    for (const auto& found :
-         {compare_workload_payments(run), compare_user_payments(run), compare_block_interval(run),
-          compare_hash_shares(run), run.census.faults.wrong_parts(), compare_length(run)})
+    const bool is_mined = run.scenario.network.signers == 0;
+    for (const auto& found : {compare_workload_payments(run), compare_user_payments(run),
+                              is_mined ? compare_block_interval(run) : std::nullopt,
+                              is_mined ? compare_hash_shares(run) : std::nullopt,
+                              run.census.faults.wrong_parts(), compare_length(run)})
         if (found) all.push_back(*found);
     if (attack) all.insert(all.end(), attack->deviations.begin(), attack->deviations.end());
     return all;

@@ -36,6 +36,7 @@ bool Convergence::is_reached(bool is_fault_to_come) {
     const Agreement& agreement = engine_.agreement();
     const bool has_changed = std::exchange(changes_, agreement.changes()) != agreement.changes();
     if (has_changed || is_fault_to_come) changed_at_ = engine_.timeline().now();
+    if (engine_.archive().parameters().is_signed()) return has_signed_all();
     if (phase_ == Phase::mining) {
         if (do_all_agree() || agreement.best_height().value > above_->value + round_blocks_max)
             enter(Phase::waiting);
@@ -49,6 +50,21 @@ bool Convergence::is_reached(bool is_fault_to_come) {
         enter(Phase::breaking_tie);
     }
     return false;
+}
+
+/// Signers make no block without a payment, and have no tie to break. Payments that they have not
+/// signed in a quiet minute stay.
+bool Convergence::has_signed_all() {
+    if (phase_ != Phase::mining) enter(Phase::mining);
+    if (!engine_.is_quiet() || engine_.agreement().tips() > 1) return false;
+    for (ParticipantId who = 0; who < engine_.size(); ++who) {
+        const Participant* const participant = engine_.participant(who);
+        if (participant != nullptr && participant->mempool().size() > 0 &&
+            engine_.timeline().now() - changed_at_ < seconds(60))
+            return false;
+    }
+    enter(Phase::waiting);
+    return true;
 }
 
 bool Convergence::do_all_agree() const {

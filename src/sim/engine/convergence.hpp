@@ -33,6 +33,7 @@ private:
     enum class Phase { mining, breaking_tie, waiting };
 
     void enter(Phase phase);
+    [[nodiscard]] bool has_signed_all();
     /// Whether all share a tip that is high enough.
     [[nodiscard]] bool do_all_agree() const;
 

@@ -46,6 +46,10 @@ struct RelevanceOf {
     Relevance operator()(const GetCompactBlock&) const { return always; }
     Relevance operator()(const GetMissingTransactions&) const { return always; }
     Relevance operator()(const MissingTransactions&) const { return always; }
+    Relevance operator()(const SigningMessage& message) const {
+        const auto* status = std::get_if<SigningStatus>(&*message.content);
+        return status != nullptr && status->handovers ? receiver_behind : always;
+    }
     Relevance operator()(const Malformed&) const { return always; }
 };
 

@@ -167,6 +167,7 @@ void Engine::set_skew(ParticipantId who, Duration skew) {
 
 /// With real proof of work, the participant's effects say when it mines.
 void Engine::miner_switched(ParticipantId who, bool on) {
+    if (archive_.parameters().is_signed()) return;
     mining_->switched(who, on);
     if (archive_.parameters().proof_of_work == ProofOfWork::searched) return;
     if (on) return listener_.mining_started(who, nullptr, timeline_.now());

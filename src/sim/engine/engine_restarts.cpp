@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // How participants start and stop.
+#include "core/participant/signing/vote_record.hpp"
 #include "sim/engine/engine.hpp"
 
 namespace bezant::sim {
@@ -13,6 +14,13 @@ void Engine::start(ParticipantId who) {
     seat_actor(who);
     schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who, Started{},
                          machine.incarnation);
+    if (who < scenario_.network.signers) {
+        Bytes record = machine.storage->vote_record;
+        if (record.empty()) record = file_with(VoteRecord{archive_.parameters().signers[who]});
+        schedule<LocalEvent>(timeline_.now(), EventKind::started, who, who,
+                             SigningInput{SigningInput::Kind::record, std::move(record)},
+                             machine.incarnation);
+    }
     if (mining_on_) {
         schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who,
                               MiningSwitched{true});

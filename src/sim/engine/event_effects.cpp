@@ -51,8 +51,18 @@ void Engine::EventEffects::set_timer(Timer timer, Time at) {
 void Engine::EventEffects::store(BlockIndex block) {
     const auto appended = machine().storage->disk.append(block);
     CHECK(appended, "simulated disks have room");
-    if (stored_) return;
-    stored_ = true;
+    if (!std::exchange(stored_, true)) wait_for_disk();
+}
+
+void Engine::EventEffects::keep(const SigningInput& file) {
+    CHECK(file.kind == SigningInput::Kind::record, "honest signers have no conflict");
+    MachineStorage& storage = *machine().storage;
+    storage.disk.sync_first(storage.disk.appended());
+    storage.vote_record = file.bytes;
+    wait_for_disk();
+}
+
+void Engine::EventEffects::wait_for_disk() {
     const CostSettings& cost = engine_.scenario_.cost;
     moment_ = moment_ + Duration{engine_.disk_random_.between(cost.disk_sync_min.microseconds,
                                                               cost.disk_sync_max.microseconds)};

@@ -16,6 +16,7 @@ public:
     void disconnect(PeerId peer, Misconduct why) override;
     void set_timer(Timer timer, Time at) override;
     void store(BlockIndex block) override;
+    void keep(const SigningInput& file) override;
     void mine(const MiningJob& job) override;
     void stop_mining() override;
     void charge(Verification work) override;
@@ -34,6 +35,7 @@ private:
     [[nodiscard]] Machine& machine() { return engine_.machines_[who_]; }
 
     void schedule_sync();
+    void wait_for_disk();
 
     Engine& engine_;
     ParticipantId who_;

@@ -17,6 +17,7 @@ struct MachineStorage {
     Inbox inbox;
     SimulatedDisk disk;
     Time peers_stored_at;  ///< when it last wrote its address book
+    Bytes vote_record;     ///< of a signer that has voted
 };
 
 /// The simulated computer of a participant. It fills one cache line, which every event reads.

@@ -12,10 +12,11 @@ namespace {
 bool history_may_be_asked_for(const Scenario& scenario) {
     const bool chaos_crashes = scenario.chaos.until > Duration{} && scenario.chaos.crashes;
     return scenario.workload.kind == WorkloadKind::rounds || chaos_crashes ||
-           scenario.churn.until > Duration{} || scenario.participant.fork_choice != nullptr ||
-           scenario.own.fork_choice || scenario.own.workload ||
-           std::ranges::any_of(scenario.faults,
-                               [](const Fault& fault) { return fault.kind == FaultKind::restart; });
+           scenario.network.signers > 0 || scenario.churn.until > Duration{} ||
+           scenario.participant.fork_choice != nullptr || scenario.own.fork_choice ||
+           scenario.own.workload || std::ranges::any_of(scenario.faults, [](const Fault& fault) {
+               return fault.kind == FaultKind::restart;
+           });
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "core/ledger/parameters_codec.hpp"
 #include "core/rules/bounded.hpp"
 #include "core/rules/realtime.hpp"
+#include "sim/workload/keys.hpp"
 
 namespace bezant::sim {
 
@@ -111,7 +112,16 @@ Parameters parameters_of(const Scenario& scenario, std::span<const PublicKeyHash
         settings.hashes_per_block =
             static_cast<std::uint64_t>(std::clamp<Wide>(hashes, 1, UINT64_MAX));
     }
-    return network_parameters(settings, owners, others);
+    Parameters parameters = network_parameters(settings, owners, others);
+    if (settings.signers == 0) return parameters;
+    Signers signers;
+    for (ParticipantId who = 0; who < settings.signers; ++who)
+        signers.push_back(Keys{scenario.seed}.of_participant(who).public_key());
+    set_signers(parameters, std::move(signers));
+    const Block genesis = parameters.genesis;
+    set_genesis(parameters, genesis.header.time, genesis.header.target,
+                genesis.transactions.front().outputs);
+    return parameters;
 }
 
 }  // namespace bezant::sim

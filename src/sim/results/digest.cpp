@@ -38,6 +38,10 @@ public:
     /// The second word tells it from a submission.
     void operator()(const PaymentExpired& event) { words(event.payment.value, 0U); }
     void operator()(const BlockSetAside& event) { words(event.block.value, event.is_aside, 0U); }
+    void operator()(const SigningInput& event) {
+        words(static_cast<std::uint8_t>(event.kind), 0U, 0U, 0U);
+        mixer_.bytes(ByteView{event.bytes});
+    }
     void operator()(const LedgerTimeSet& event) {
         words(static_cast<std::uint64_t>(event.time.value_or(Time{}).microseconds));
     }
@@ -107,6 +111,9 @@ public:
         transactions(message.transactions);
     }
     void operator()(const FeeFloor& message) { words(message.fee_per_kilobyte.value); }
+    void operator()(const SigningMessage& message) {
+        mixer_.bytes(ByteView{encoded(*message.content)});
+    }
     void operator()(const ClockMessage& message) {
         words(static_cast<std::uint64_t>(message.time.microseconds),
               static_cast<std::uint8_t>(message.role));

@@ -60,6 +60,32 @@ void need_participants(Checks& checks, const Scenario& scenario,
     }
 }
 
+void check_signers(Checks& checks, const Scenario& scenario) {
+    if (scenario.network.signers == 0) return;
+    checks.need(scenario.network.signers <= scenario.participants, "network.signers",
+                "there are fewer participants", "lower it");
+    const auto refuse = [&](bool is_so, std::string_view key) {
+        checks.need(!is_so, key, "this needs mining, but network.signers lets blocks be signed",
+                    "leave it out, as the scenario 'signed' does, or set network.signers = 0");
+    };
+    for (const char* key : {"network.proof_of_work", "network.hashes_per_block", "network.schedule",
+                            "network.block_interval_seconds", "network.half_life_seconds",
+                            "network.retarget_blocks", "network.subsidy", "network.halving_blocks",
+                            "network.coinbase_maturity", "mining.hash_rate", "mining.shares",
+                            "mining.miners", "mining.switchers", "topology.hash_rate_attribute",
+                            "participant.template_interval", "participant.block_relay"})
+        refuse(is_key_set(scenario, key), key);
+    refuse(scenario.model == Model::relay, "model");
+    refuse(scenario.attack.kind != AttackKind::none, "attack.kind");
+    refuse(!scenario.hash_rate_changes.empty(), "hash_rate");
+    refuse(std::ranges::count(scenario.actions, ActionKind::mine, &Action::kind) > 0, "action");
+    refuse(scenario.own.fork_choice || scenario.participant.fork_choice != nullptr, "fork_choice");
+    checks.need(
+        scenario.workload.kind == WorkloadKind::rounds || scenario.workload.duration > Duration{},
+        "workload.duration", "signers make no block without a payment, so the stream may never end",
+        "give it a duration");
+}
+
 bool searches_nonces(const Scenario& scenario) {
     return scenario.model == Model::ledger &&
            scenario.network.proof_of_work == ProofOfWork::searched;
@@ -327,6 +353,7 @@ Result<void> check_scenario(const Scenario& scenario) {
                 "make it less than 1");
     checks.need(scenario.cost.disk_sync_min <= scenario.cost.disk_sync_max, "cost.disk_sync_min",
                 "it is above disk_sync_max", "make it at most disk_sync_max");
+    check_signers(checks, scenario);
     check_mining(checks, scenario);
     check_relay(checks, scenario);
     check_discovery(checks, scenario);

@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "core/ledger/certificate.hpp"
 #include "sim/mining/hash_rate.hpp"
 #include "sim/scenario/key_fields.hpp"
 #include "sim/scenario/scenario_values.hpp"
@@ -65,6 +66,9 @@ std::vector<KeyEntry> network_keys() {
     return {
         entry("network.rules", networks(), FIELD(network.rules),
               "The built-in network whose rules apply; the keys below change some of them."),
+        entry("network.signers", whole_number(0, signers_max), FIELD(network.signers),
+              "So many of the first participants sign the blocks, and nobody mines; 0: blocks are "
+              "mined."),
         entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
               "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
               "exact distribution."),

@@ -64,7 +64,8 @@ void UserActions::hand_over(const Action& action) {
 }
 
 bool UserActions::mine(ParticipantId who) {
-    const bool can_mine = hash_rates(scenario_)[who].per_million_seconds > 0;
+    const bool can_mine =
+        scenario_.network.signers == 0 && hash_rates(scenario_)[who].per_million_seconds > 0;
     if (!can_mine || std::ranges::find(miners_, who) != miners_.end()) return can_mine;
     miners_.push_back(who);
     did_all_mine_ = engine_.is_mining();

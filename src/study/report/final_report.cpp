@@ -132,11 +132,13 @@ struct AuditRow {
     Amount amount;
 };
 
-void print_audit(std::ostream& out, const TextStyle& style, const sim::Summary& summary) {
+void print_audit(std::ostream& out, const TextStyle& style, const sim::Summary& summary,
+                 bool is_signed) {
     const auto& ledger = summary.ledger;
     const std::array<AuditRow, 5> rows{{
         {"given out by the genesis block", ledger.allocated},
-        {fmt::format("mined since, in {}", counted(summary.blocks.main_chain, "block", "blocks")),
+        {fmt::format("{} since, in {}", is_signed ? "issued" : "mined",
+                     counted(summary.blocks.main_chain, "block", "blocks")),
          checked_subtract(ledger.issued, ledger.allocated).value_or(Amount{})},
         {"all the money there should be", ledger.issued},
         {fmt::format("sum of {}", counted(ledger.coin_count, "unspent coin", "unspent coins")),
@@ -230,7 +232,8 @@ void print_compact_blocks(std::ostream& out, const TextStyle& style,
     out << compact_row("then fetched whole", compact.fetched_whole, "");
 }
 
-void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summary& summary) {
+void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summary& summary,
+                      bool is_signed) {
     const auto& payments = summary.transactions;
     const bool agreed = summary.agreement.tips == 1;
     out << '\n' << heading(style, "Outcome");
@@ -242,12 +245,12 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summ
     out << fmt::format("  {}: {} confirmed, {} pending, {} rejected\n",
                        counted(payments.created, "payment", "payments"), payments.confirmed,
                        payments.pending, payments.rejected);
-    out << fmt::format("  {} mined: {} in the main chain, {} stale{}\n",
-                       counted(summary.blocks.mined, "block", "blocks"), summary.blocks.main_chain,
-                       summary.blocks.stale,
-                       summary.blocks.invalid == 0
-                           ? std::string{}
-                           : fmt::format(", {} invalid", summary.blocks.invalid));
+    out << fmt::format(
+        "  {} {}: {} in the main chain, {} {}{}\n",
+        counted(summary.blocks.mined, "block", "blocks"), is_signed ? "proposed" : "mined",
+        summary.blocks.main_chain, summary.blocks.stale, is_signed ? "without a quorum" : "stale",
+        summary.blocks.invalid == 0 ? std::string{}
+                                    : fmt::format(", {} invalid", summary.blocks.invalid));
     out << fmt::format("  block propagation time: median {}, 90th percentile {}\n",
                        sim::span_text(summary.propagation.p50),
                        sim::span_text(summary.propagation.p90));
@@ -268,11 +271,11 @@ void print_final_report(std::ostream& out, const TextStyle& style, const People&
                         const sim::ObservedWorld& world, const sim::Summary& summary) {
     print_chain(out, style, world, people);
     print_balances(out, style, people, summary);
-    print_audit(out, style, summary);
-    print_lost(out, style, world, people, summary);
+    print_audit(out, style, summary, world.archive().parameters().is_signed());
+    if (!world.archive().parameters().is_signed()) print_lost(out, style, world, people, summary);
     print_counts(out, style, summary);
     if (summary.compact_blocks) print_compact_blocks(out, style, *summary.compact_blocks);
-    print_conclusion(out, style, summary);
+    print_conclusion(out, style, summary, world.archive().parameters().is_signed());
 }
 
 namespace {

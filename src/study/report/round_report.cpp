@@ -102,6 +102,11 @@ void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*r
         print_block(world, block);
         print_rivals(world, block);
     }
+    if (chain.empty() && world.archive().parameters().is_signed())
+        out_ << wrapped(style_, "  Waiting  ",
+                        "No block has reached everybody. One needs a payment, the proposer, and "
+                        "more than two thirds of the signers.",
+                        Tone::accent);
     print_refusals();
     print_incidents();
     print_reason_for_more(world, chain);
@@ -135,6 +140,11 @@ void RoundReport::print_spread(const sim::ObservedWorld& world, BlockIndex block
     // The way of a block is known only in a simulated network.
     const std::string way =
         hops == 0 ? "" : fmt::format(", the farthest {} away", counted(hops, "hop", "hops"));
+    if (world.archive().parameters().is_signed()) {
+        Duration first = slowest;
+        for (const auto& moment : history->reached) first = std::min(first, moment.value_or(first));
+        fields_.text("waited", span_text(first) + " for the votes of a quorum");
+    }
     fields_.text("spread", fmt::format("{} had it after {}{}", who, span_text(slowest), way));
 }
 
@@ -184,7 +194,7 @@ void RoundReport::print_incidents() {
 /// longer than before, which usually takes one block.
 void RoundReport::print_reason_for_more(const sim::ObservedWorld& world,
                                         std::span<const BlockIndex> chain) {
-    if (chain.size() < 2) return;
+    if (chain.size() < 2 || world.archive().parameters().is_signed()) return;
     const BlockTree& blocks = world.archive().blocks();
     const bool forked = std::ranges::any_of(mined_, [&](BlockIndex block) {
         return !is_refused(block) && !blocks.is_ancestor(block, world.common_tip());

@@ -12,7 +12,8 @@ Bytes ledger_file_of(const Archive& archive, BlockIndex tip) {
                             bytes.insert(bytes.end(), part.begin(), part.end());
                         }};
     for (Height at{1}; at.value <= height; at = next(at)) {
-        writer.add(archive.assemble(archive.blocks().ancestor(tip, at)));
+        const BlockIndex block = archive.blocks().ancestor(tip, at);
+        writer.add(archive.assemble(block), archive.certificate(block));
     }
     writer.finish();
     return bytes;

@@ -49,6 +49,8 @@ TEST(RunDigest, DependsOnEveryFieldOfAnEvent) {
         BlockSetAside{BlockIndex{9}, true},
         BlockSetAside{BlockIndex{9}, false},
         LedgerTimeSet{Time{77}},
+        SigningInput{SigningInput::Kind::resume},
+        SigningInput{SigningInput::Kind::record, {1}},
         DialFailed{address},
         DialFailed{elsewhere},
         AddressesGiven{{address}},

@@ -42,6 +42,7 @@ inline std::string text_of(const Event& event) {
         std::string operator()(const PaymentExpired&) { return "expired payment"; }
         std::string operator()(const BlockSetAside&) { return "block set aside"; }
         std::string operator()(const LedgerTimeSet&) { return "time set"; }
+        std::string operator()(const SigningInput&) { return "signing input"; }
         std::string operator()(const BlockSubmitted&) { return "handed-in block"; }
     };
     return std::visit(Writer{}, event);

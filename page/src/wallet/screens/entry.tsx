@@ -12,7 +12,8 @@ export function timeText(seconds: number): string {
   return `${time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" })} ${clock}`;
 }
 
-function statusText({ status, isDelivered, isUndone, time, confirmations, weighedConfirmations }: Entry): string {
+function statusText({ status, isDelivered, isUndone, isFinal, time, confirmations, weighedConfirmations }: Entry): string {
+  if (isFinal) return `${timeText(time)} · final`;
   const weight = weighedConfirmations < Math.min(confirmations, 6) ? `, counted as ${weighedConfirmations}` : "";
   if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}${weight}`;
   if (isUndone) return "undone, but it may come back";
@@ -26,7 +27,7 @@ function titleOf({ note, isReward, isOutgoing, address }: Entry): ReactNode {
   return isReward ? "New money" : "Received";
 }
 
-function Checks({ height, view }: { height: number; view: View }): ReactNode {
+function Checks({ height, isFinal, view }: { height: number; isFinal: boolean; view: View }): ReactNode {
   const { start, checked } = view.progress;
   const synced = view.servers.filter(({ isSynced }) => isSynced).length;
   const headers = start === 0 ? `all ${counted(checked, "header")}` : `${counted(checked - start, "header")} since block ${start.toLocaleString("en")}`;
@@ -35,10 +36,10 @@ function Checks({ height, view }: { height: number; view: View }): ReactNode {
       <p>This phone has checked:</p>
       <ul className="checks">
         <li>the payment is in block {height.toLocaleString("en")}</li>
-        <li>the work of {headers}</li>
+        <li>{isFinal ? "the signers have signed the chain with that block" : `the work of ${headers}`}</li>
         {synced > 1 && <li>{synced} servers report the same chain</li>}
       </ul>
-      {synced < 2 && <p>{synced === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
+      {synced < 2 && !isFinal && <p>{synced === 1 ? "Only one server reports this chain." : "No server reports this chain now."}</p>}
     </>
   );
 }
@@ -83,7 +84,7 @@ export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; i
         <span className="soft small">{statusText(entry)}</span>
       </summary>
       <div className="soft small">
-        {status === "confirmed" && height !== null ? <Checks height={height} view={view} /> : <Unconfirmed entry={entry} />}
+        {status === "confirmed" && height !== null ? <Checks height={height} isFinal={entry.isFinal} view={view} /> : <Unconfirmed entry={entry} />}
         {fee && <p>Fee: {fee} BZT</p>}
         {address && (
           <p>

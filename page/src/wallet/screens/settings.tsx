@@ -25,7 +25,7 @@ function Servers({ view }: { view: View }): ReactNode {
           </li>
         ))}
       </ul>
-      <Form key={view.servers.length} action="Add the server" look="secondary" submit={(typed) => ask("addServer", { link: typed("link") })}>
+      <Form key={view.servers.length} action="Add the server" look="secondary" submit={(typed) => ask("addServer", { link: typed("link") }).then(() => ask("consider", { link: typed("link") }))}>
         <Field label="Invitation or URL of another server" name="link" inputMode="url" required {...verbatim} />
       </Form>
       <p className="soft small">The page itself loads only from its own server. While that is off, keep it open.</p>

@@ -40,6 +40,11 @@ export function Problems({ view, isPaying = false }: { view: View; isPaying?: bo
       {[...new Set(problems.map(({ text }) => text))].map((text) => (
         <Alert key={text}>{sentence(text)}</Alert>
       ))}
+      {view.proof && !isPaying && (
+        <a className="button" download="conflict.bzc" href={`data:application/octet-stream,${view.proof.replace(/../g, "%$&")}`}>
+          Save the proof
+        </a>
+      )}
     </>
   );
 }

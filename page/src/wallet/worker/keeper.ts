@@ -16,6 +16,8 @@ const idleMilliseconds = 20_000;
 
 export class Keeper {
   entries = entriesStep;
+  /** The link whose handover the owner may accept. It outlasts what other tabs store. */
+  considered = { link: "" };
   record: WalletRecord | undefined;
   private readonly module: Module;
   private readonly place: Pick<WalletRecord, "network" | "page">;
@@ -114,6 +116,7 @@ export class Keeper {
     this.damage = null;
     try {
       this.module.ask("load", record && { file: toHex(record.file), memory: toHex(record.memory) });
+      if (record) this.module.ask("consider", this.considered);
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       this.damage = error.failure;

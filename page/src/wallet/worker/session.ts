@@ -46,6 +46,8 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
     words: reading("words"),
     invite: reading("invite"),
     payee: reading("payee"),
+    consider: (request) => keeper.step(() => ((keeper.considered = request), keeper.ask("consider", request))),
+    accept: acting("accept"),
     unlock: acting("unlock"),
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),

@@ -89,6 +89,7 @@ Result<light::Network> network_of_servers(std::span<const light::Link> links,
     light::Link vouched;
     for (const light::Link& link : links) {
         if (vouched.network.empty()) vouched.network = link.network;
+        if (vouched.epoch.empty()) vouched.epoch = link.epoch;
         if (!vouched.block) vouched.block = link.block;
     }
     if (genesis && !vouched.network.empty() && vouched.network != light::fingerprint_of(*genesis)) {

@@ -14,18 +14,6 @@ namespace bezant {
 
 namespace {
 
-/// The cost of checking a block: signatures of payments in the pool are already checked.
-Verification work_of_block(const ParticipantState& self, BlockIndex block) {
-    const auto bytes = static_cast<std::uint32_t>(header_bytes + self.archive.body_bytes(block));
-    Verification work{.signatures = 0, .bytes = bytes};
-    for (const TransactionIndex index : self.archive.body(block)) {
-        if (self.pool.contains(index)) continue;
-        const Transaction& transaction = self.archive.transactions()[index].transaction;
-        work.signatures += static_cast<std::uint32_t>(transaction.inputs.size());
-    }
-    return work;
-}
-
 /// Reports descendants that had arrived before the block, and turned out to be invalid now.
 void report_invalid_descendants(Turn& turn, const TipChange& change) {
     for (const BlockIndex block : change.refused) {
@@ -46,6 +34,17 @@ void process_new_body(Turn& turn, const TipChange& change) {
 }
 
 }  // namespace
+
+Verification work_of_block(const ParticipantState& self, BlockIndex block) {
+    const auto bytes = static_cast<std::uint32_t>(header_bytes + self.archive.body_bytes(block));
+    Verification work{.signatures = 0, .bytes = bytes};
+    for (const TransactionIndex index : self.archive.body(block)) {
+        if (self.pool.contains(index)) continue;
+        const Transaction& transaction = self.archive.transactions()[index].transaction;
+        work.signatures += static_cast<std::uint32_t>(transaction.inputs.size());
+    }
+    return work;
+}
 
 void report_refused_block(Turn& turn, std::optional<PeerId> from, BlockIndex block,
                           const Rejection& rejection) {

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "core/chain/fact_index.hpp"
+#include "core/participant/effects.hpp"
 #include "core/participant/peers/peer.hpp"
 #include "core/rules/reason.hpp"
 
@@ -27,6 +28,9 @@ void refuse_body(Turn& turn, Peer& from, BlockIndex block, Rejection rejection);
 /// Adds a block that this participant mined or its user submitted. The body must be in the archive,
 /// and new to the participant. Returns the rule that the block breaks, if any.
 [[nodiscard]] std::optional<Rejection> take_own_block(Turn& turn, BlockIndex block);
+
+/// The cost of checking a block: signatures of payments in the pool are already checked.
+[[nodiscard]] Verification work_of_block(const ParticipantState& self, BlockIndex block);
 
 /// Reports to the user that a block was refused.
 void report_refused_block(Turn& turn, std::optional<PeerId> from, BlockIndex block,

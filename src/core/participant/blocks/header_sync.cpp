@@ -26,7 +26,7 @@ bool is_far_ahead(const ParticipantState& self, const Peer& peer) {
 }
 
 void request_headers(Turn& turn, Peer& peer, GetHeaders question) {
-    if (peer.headers_asked) return;
+    if (peer.headers_asked || turn.self.is_signed) return;
     peer.headers_seen = true;
     peer.headers_asked = HeaderRequest{.stage = RequestStage::asked, .asked_at = turn.now};
     turn.send(peer, std::move(question));

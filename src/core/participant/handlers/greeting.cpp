@@ -55,6 +55,11 @@ void on_message(Turn& turn, Peer& peer, const ClockMessage& message) {
     process_clock(turn, peer, message);
 }
 
+// On a signed network, SignedChain has taken it.
+void on_message(Turn& turn, Peer& peer, const SigningMessage& /*message*/) {
+    on_message(turn, peer, Malformed{.fault = "kind", .is_of_unknown_kind = true});
+}
+
 void on_message(Turn& turn, Peer& peer, const Malformed& message) {
     if (message.is_of_unknown_kind && turn.self.shares_version(peer, growing_protocol_version))
         return charge_useless_message(turn, peer);

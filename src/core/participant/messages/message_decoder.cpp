@@ -232,6 +232,12 @@ Message read_clock(Decoder& in, Archive&) {
     return ClockMessage{.time = time, .role = role};
 }
 
+Message read_signing(Decoder& in, Archive& archive) {
+    if (!archive.parameters().is_signed())
+        return Malformed{.fault = "kind", .is_of_unknown_kind = true};
+    return SigningMessage{decode_signing_content(in)};
+}
+
 using Reader = Message (*)(Decoder&, Archive&);
 
 Reader reader_of(MessageKind kind) {
@@ -276,6 +282,8 @@ Reader reader_of(MessageKind kind) {
             return read_addresses;
         case MessageKind::clock:
             return read_clock;
+        case MessageKind::signing:
+            return read_signing;
     }
     return nullptr;
 }

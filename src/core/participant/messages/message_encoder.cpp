@@ -84,6 +84,7 @@ public:
         out_.u64(static_cast<std::uint64_t>(message.time.microseconds));
         out_.u8(static_cast<std::uint8_t>(message.role));
     }
+    void operator()(const SigningMessage& message) { encode(out_, *message.content); }
     void operator()(const GetAddresses&) {}
     void operator()(const Addresses& message) {
         out_.size(message.addresses.size());
@@ -172,6 +173,9 @@ struct Sizes {
     }
     std::size_t operator()(const FeeFloor&) const { return 8; }
     std::size_t operator()(const ClockMessage&) const { return 8 + 1; }
+    std::size_t operator()(const SigningMessage& message) const {
+        return encoded(*message.content).size();
+    }
     std::size_t operator()(const GetAddresses&) const { return 0; }
     std::size_t operator()(const Addresses& message) const {
         const std::size_t count = message.addresses.size();
@@ -184,6 +188,7 @@ struct Sizes {
 // A compact block that contains every transaction whole is longer than the block by the nonce, the
 // two counts, and the coinbase's position.
 std::size_t message_bytes_max(const Parameters& parameters) {
+    if (parameters.is_signed()) return parameters.block_bytes_max + signing_overhead_max;
     constexpr std::size_t outline_bytes = 8 + 5 + 5 + 1;
     return 1 + std::max<std::size_t>(parameters.block_bytes_max + outline_bytes,
                                      size_of_headers(headers_per_message_max));

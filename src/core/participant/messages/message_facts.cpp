@@ -39,6 +39,7 @@ public:
     void operator()(const Addresses&) {}
     void operator()(const Malformed&) {}
     // These messages hold their data whole, not by index.
+    void operator()(const SigningMessage&) {}
     void operator()(const NewHeaders&) {}
     void operator()(const NewBlock&) {}
     void operator()(const NewPayment&) {}

@@ -30,6 +30,7 @@ enum class MessageKind : std::uint8_t {
     send_compact = 17,
     get_compact_block = 18,
     clock = 19,
+    signing = 20,
 };
 
 /// The kind's name in reports and metrics.
@@ -75,6 +76,8 @@ enum class MessageKind : std::uint8_t {
             return "get_compact_block";
         case MessageKind::clock:
             return "clock";
+        case MessageKind::signing:
+            return "signing";
     }
     CHECK(false, "all kinds of messages are listed above");
 }

@@ -42,6 +42,8 @@ BlockStanding standing_of(node::RunningNode& node, BlockIndex block) {
             standing.next = archive.blocks()[chain.block_at(next(entry.height))].hash;
     }
     if (chain.is_connected(block)) standing.sums = archive.sums(block);
+    if (const auto certificate = archive.certificate(block))
+        standing.signed_by = node.participant().signed_chain()->epochs().voters_of(*certificate);
     return standing;
 }
 
@@ -60,6 +62,7 @@ json::object header_members(const BlockHeader& header, const BlockStanding& stan
                         {"chainwork", shown_number(standing.work)}};
     if (standing.confirmations) object["confirmations"] = *standing.confirmations;
     if (standing.height != Height{}) object["previousblockhash"] = shown_hash(header.previous);
+    if (!standing.signed_by.empty()) object["signed_by"] = keys_in_json(standing.signed_by);
     if (standing.next) object["nextblockhash"] = shown_hash(*standing.next);
     return object;
 }
@@ -120,6 +123,12 @@ json::object transaction_in_json(const Transaction& transaction, const Parameter
             {"vout", std::move(outputs)}};
 }
 
+json::array keys_in_json(const Signers& keys) {
+    json::array all;
+    for (const PublicKey& key : keys) all.emplace_back(to_hex(key.view()));
+    return all;
+}
+
 json::object confirmed_in_json(node::RunningNode& node, BlockIndex block,
                                TransactionIndex transaction) {
     const Archive& archive = node.archive();
@@ -138,20 +147,23 @@ json::object chain_in_json(node::RunningNode& node) {
     const Archive& archive = node.archive();
     const BlockNode& tip = archive.blocks()[chain.tip()];
     const node::NodeStatus status = node.status();
-    return {{"chain", archive.parameters().name},
-            {"blocks", tip.height.value},
-            {"headers", archive.blocks()[chain.best_header()].height.value},
-            {"bestblockhash", shown_hash(tip.hash)},
-            {"bits", shown_bits(tip.header.target)},
-            {"difficulty", difficulty_of(tip.header.target)},
-            {"time", tip.header.time},
-            {"mediantime", archive.context_of(chain.tip()).median_time_past},
-            {"chainwork", shown_number(tip.work)},
-            {"supply", in_json(archive.sums(chain.tip()).supply)},
-            {"initialblockdownload", node.participant().is_catching_up()},
-            {"pruned", false},
-            {"state", to_text(status.state)},
-            {"advice", status.advice}};
+    json::object object{{"chain", archive.parameters().name},
+                        {"blocks", tip.height.value},
+                        {"headers", archive.blocks()[chain.best_header()].height.value},
+                        {"bestblockhash", shown_hash(tip.hash)},
+                        {"bits", shown_bits(tip.header.target)},
+                        {"difficulty", difficulty_of(tip.header.target)},
+                        {"time", tip.header.time},
+                        {"mediantime", archive.context_of(chain.tip()).median_time_past},
+                        {"chainwork", shown_number(tip.work)},
+                        {"supply", in_json(archive.sums(chain.tip()).supply)},
+                        {"initialblockdownload", node.participant().is_catching_up()},
+                        {"pruned", false},
+                        {"state", to_text(status.state)},
+                        {"advice", status.advice}};
+    if (const SignedChain* const signing = node.participant().signed_chain())
+        object["signers"] = keys_in_json(signing->epochs().current().signers);
+    return object;
 }
 
 std::string transaction_in_hex(const Transaction& transaction) {

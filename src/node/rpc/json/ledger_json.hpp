@@ -39,6 +39,8 @@ template <class Hash>
 /// The bytes of a transaction in hexadecimal digits.
 [[nodiscard]] std::string transaction_in_hex(const Transaction& transaction);
 
+[[nodiscard]] json::array keys_in_json(const Signers& keys);
+
 /// What a chain says of a block, beyond the block's own bytes.
 struct BlockStanding {
     Height height;
@@ -47,6 +49,7 @@ struct BlockStanding {
     Uint256 work;                                ///< of the chain up to the block
     std::optional<BlockHash> next;               ///< on the best chain
     std::optional<Archive::Sums> sums;           ///< nothing unless it was found valid
+    Signers signed_by{};                         ///< the voters in its certificate
 };
 
 /// A header with its position relative to the best chain. `confirmations` is -1 for a block that is

@@ -55,6 +55,7 @@ json::object payment_in_json(const PaymentFacts& facts, const WalletBooks& books
     object["status"] = to_text(item.status);
     object["confirmations"] = item.confirmations;
     object["weighed_confirmations"] = item.weighed_confirmations;
+    object["final"] = item.is_final;
     object["undone"] = item.is_undone;
     if (item.block) object["blockheight"] = item.block->height.value;
     object["walletconflicts"] = conflicts_of(item);

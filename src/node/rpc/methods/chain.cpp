@@ -111,7 +111,8 @@ std::vector<Method> chain_methods() {
          "`mediantime` of the tip (times in seconds since 1970), `chainwork` (expected number of "
          "hashes, in hexadecimal digits), `supply` (all money, in BZT), `initialblockdownload` "
          "(whether the node is fetching a chain that is more than two blocks ahead), `pruned`, "
-         "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip` or `clock_differs`) and "
+         "`state` (`up_to_date`, `catching_up`, `alone`, `old_tip`, `clock_differs` or `stopped`) "
+         "and "
          "`advice` (what is wrong and what to do, for a person).",
          {},
          "",

@@ -26,6 +26,8 @@ namespace bezant::rpc {
 [[nodiscard]] std::vector<Method> reward_methods();
 [[nodiscard]] std::vector<Method> block_making_methods();
 [[nodiscard]] std::vector<Method> work_methods();
+[[nodiscard]] std::vector<Method> signer_methods();
+[[nodiscard]] std::vector<Method> handover_methods();
 [[nodiscard]] std::vector<Method> wallet_methods();
 [[nodiscard]] std::vector<Method> wallet_history_methods();
 [[nodiscard]] std::vector<Method> wallet_address_methods();
@@ -58,6 +60,8 @@ inline constexpr std::array method_files{chain_methods,
                                          reward_methods,
                                          block_making_methods,
                                          work_methods,
+                                         signer_methods,
+                                         handover_methods,
                                          wallet_methods,
                                          wallet_history_methods,
                                          wallet_address_methods,

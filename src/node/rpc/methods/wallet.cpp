@@ -19,7 +19,8 @@ Answer get_balance(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
     if (auto refused = refuse_account(call)) return unexpected{*std::move(refused)};
-    return in_json((*wallet)->books().spendable(call.arguments.number(1)));
+    const WalletBooks& books = (*wallet)->books();
+    return in_json(books.spendable(books.blocks_for(call.arguments.number(1))));
 }
 
 Answer get_balances(const Call& call) {
@@ -83,12 +84,13 @@ bool apply_query_option(CoinFilter& filter, std::string_view name, const json::v
     return true;
 }
 
-Result<CoinFilter, RpcError> filter_of(const Call& call) {
+Result<CoinFilter, RpcError> filter_of(const Call& call, const WalletBooks& books) {
     const Arguments& arguments = call.arguments;
-    CoinFilter filter{.only_free = arguments.has(0),
-                      .confirmations_min = arguments.has(0) ? arguments.number(0) : 0,
-                      .confirmations_max = arguments.number(1),
-                      .include_unsafe = arguments.flag(3)};
+    CoinFilter filter{
+        .only_free = arguments.has(0),
+        .confirmations_min = arguments.has(0) ? books.blocks_for(arguments.number(0)) : 0,
+        .confirmations_max = arguments.number(1),
+        .include_unsafe = arguments.flag(3)};
     for (const std::string& address : arguments.texts(2)) {
         const auto owner = owner_named(call.node, address);
         if (!owner) return unexpected{owner.error()};
@@ -107,7 +109,7 @@ Result<CoinFilter, RpcError> filter_of(const Call& call) {
 Answer list_unspent(const Call& call) {
     const auto wallet = wallet_to_show(call);
     if (!wallet) return unexpected{wallet.error()};
-    const auto filter = filter_of(call);
+    const auto filter = filter_of(call, (*wallet)->books());
     if (!filter) return unexpected{filter.error()};
     json::array coins;
     Amount sum;

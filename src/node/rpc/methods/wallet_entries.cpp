@@ -31,6 +31,7 @@ json::object shared_members(const node::NodeWallet& wallet, const HistoryItem& i
         {"txid", shown_hash(item.payment.id)},
         {"confirmations", item.is_impossible ? -1 : std::int64_t{item.confirmations}},
         {"weighed_confirmations", item.weighed_confirmations},
+        {"final", item.is_final},
         {"time", item.time},
         {"timereceived", item.time},
         {"bip125-replaceable", "no"}};

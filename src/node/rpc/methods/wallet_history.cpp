@@ -118,6 +118,7 @@ constexpr std::string_view own_list =
     "that are paid, without change), each with `address`, `amount` and `label`, "
     "[`status`](wallet.md#what-can-happen-to-a-payment) (`confirmed`, `waiting`, `lost` or "
     "`abandoned`), `confirmations`, [`weighed_confirmations`](wallet.md#cheap-confirmations), "
+    "[`final`](signed.md#final-means-final), "
     "`undone` (it waits again, and no mempool holds it), `blockheight`, `walletconflicts` (ids of "
     "its rivals), "
     "`comment`, `to`. Waiting payments come first; a lost or abandoned one stands at the height at "
@@ -139,7 +140,7 @@ std::vector<Method> wallet_history_methods() {
           {"verbose", boolean, "whether to add `decoded`", "false"}},
          "An object: `amount` (what the wallet gained, without the fee; below zero if it paid) and "
          "`fee` (of own payments, below zero), in BZT, `txid`, `confirmations` (-1: it is lost), "
-         "`weighed_confirmations`, "
+         "`weighed_confirmations`, `final`, "
          "`time` and `timereceived` (both the time of the block or, "
          "until there is one, when the payment was first seen), `blockhash`, `blockheight`, "
          "`blockindex` and `blocktime` of a confirmed one, `trusted` of one that waits (whether "

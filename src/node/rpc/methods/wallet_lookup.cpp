@@ -37,6 +37,9 @@ boost::asio::awaitable<Result<node::NodeWallet*, RpcError>> awaited_wallet(const
                                  call.node.role() != node::NodeRole::only_node &&
                                  !participant.has_peers() && !call.node.dialled().empty();
         if (!wallet || ((*wallet)->state() <= unsure && !is_dialling)) co_return wallet;
+        // A signed chain has stopped, which only people can end.
+        if ((*wallet)->state() == catching_up && !participant.lacks_blocks() && !is_dialling)
+            co_return wallet;
         if (participant.lacks_blocks() &&
             (!participant.has_peers() || std::chrono::steady_clock::now() >= end))
             co_return wallet;
@@ -84,7 +87,7 @@ json::array warnings_of(const node::NodeWallet& wallet) {
 
 std::uint32_t wanted_confirmations(const Call& call, const node::NodeWallet& wallet,
                                    std::size_t number, std::size_t weighed) {
-    const std::uint32_t count = call.arguments.number(number);
+    const std::uint32_t count = wallet.books().blocks_for(call.arguments.number(number));
     return call.arguments.flag(weighed) ? wallet.books().confirmations_to_weigh(count) : count;
 }
 

@@ -26,11 +26,15 @@ std::vector<std::string> checks_of(const ShownBlock& block, const Parameters& pa
     std::vector<std::string> checks;
     if (parameters.proof_of_work == ProofOfWork::searched)
         checks.emplace_back("the target is the right one, and the hash is below it");
-    checks.emplace_back("the previous block is valid, and the time fits after it");
+    checks.emplace_back(parameters.is_signed()
+                            ? "the previous block is final, and more than two thirds of the "
+                              "signers have signed this one"
+                            : "the previous block is valid, and the time fits after it");
     checks.push_back(
         fmt::format("the merkle root matches the {}",
                     counted(block.transactions.size(), "transaction", "transactions")));
-    checks.emplace_back("the miner's signature matches its public key");
+    checks.emplace_back(fmt::format("the {}'s signature matches its public key",
+                                    parameters.is_signed() ? "proposer" : "miner"));
     std::size_t coins = 0;
     for (const SpendingTransaction& payment : block.payments()) coins += payment.spent.size();
     if (coins > 0) {

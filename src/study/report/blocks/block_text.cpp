@@ -5,6 +5,7 @@
 
 #include "core/base/check.hpp"
 #include "core/base/hex.hpp"
+#include "core/rules/epochs.hpp"
 
 namespace bezant::report {
 
@@ -45,6 +46,9 @@ ShownBlock shown_block(const Archive& archive, BlockIndex block) {
         }
         shown.transactions.push_back({fact.transaction, std::move(spent)});
     }
+    // A simulation has no handover.
+    if (const auto certificate = archive.certificate(block))
+        shown.signed_by = Epochs{archive.parameters()}.voters_of(*certificate);
     return shown;
 }
 
@@ -52,12 +56,13 @@ void print_block_header(const Fields& fields, const ShownBlock& block, const Par
                         Detail detail) {
     const BlockHeader& header = block.header;
     fields.digits("hash", to_hex_reversed(block_hash(header).view()), Tone::strong);
-    print_target(fields, block, parameters);
+    if (!parameters.is_signed()) print_target(fields, block, parameters);
     fields.digits("previous", to_hex_reversed(header.previous.view()));
     if (detail == Detail::full) {
         fields.digits("merkle", to_hex_reversed(header.merkle_root.view()));
         fields.text("time", fmt::format("{} seconds since 1970", grouped(header.time)));
     }
+    if (parameters.is_signed()) return;
     const bool is_searched =
         block.height != Height{} && parameters.proof_of_work == ProofOfWork::searched;
     fields.text("nonce", grouped(header.nonce) + (is_searched ? "" : ", not searched for"));
@@ -68,10 +73,14 @@ void print_block_body(const Fields& fields, const ShownBlock& block, const NameO
     const PublicKey& key = block.transactions.front().transaction.inputs.front().public_key;
     const std::string digits = to_hex(key.view());
     fields.text(
-        "miner",
+        block.signed_by.empty() ? "miner" : "proposer",
         fmt::format("{}, with the public key {}", name_of(public_key_hash(key)),
                     detail == Detail::full ? digits : short_digits(fields.style(), digits)));
-    print_reward(fields, block);
+    for (const PublicKey& voter : block.signed_by)
+        fields.text(voter == block.signed_by.front() ? "signed by" : "",
+                    fmt::format("{}  {}", short_digits(fields.style(), to_hex(voter.view())),
+                                name_of(public_key_hash(voter))));
+    if (block.signed_by.empty()) print_reward(fields, block);
     print_payment_rows(fields, block.payments(), name_of);
 }
 

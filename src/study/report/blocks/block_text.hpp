@@ -19,6 +19,7 @@ struct ShownBlock {
     const BlockHeader& header;
     std::vector<SpendingTransaction> transactions;  ///< the coinbase first
     Archive::Sums sums;
+    Signers signed_by{};
 
     [[nodiscard]] std::span<const SpendingTransaction> payments() const {
         return std::span{transactions}.subspan(1);

@@ -53,6 +53,8 @@ TEST_F(EveryEvent, IsDecodedAsItWasEncoded) {
                                     BlockSetAside{block, true},
                                     BlockSetAside{block, false},
                                     BlockSetAside{genesis_index, true},
+                                    SigningInput{SigningInput::Kind::resume},
+                                    SigningInput{SigningInput::Kind::evidence, {1, 2}},
                                     LedgerTimeSet{},
                                     LedgerTimeSet{Time{5}},
                                     LedgerTimeSet{Time{6}}};
@@ -73,9 +75,9 @@ TEST_F(EveryEvent, ThatNoNodeCanHaveIsRefused) {
     EXPECT_EQ(refused_field(bytes_of(BlockGranted{})), "event kind");
     EXPECT_EQ(refused_field(bytes_of(PaymentExpired{payment})), "payment");
     EXPECT_EQ(refused_field(bytes_of(BlockSetAside{block})), "block hash");
-    EXPECT_EQ(refused_field(bytes_of(TimerFired{{TimerKind{7}, peer}})), "timer kind");
+    EXPECT_EQ(refused_field(bytes_of(TimerFired{{TimerKind{9}, peer}})), "timer kind");
     Bytes unknown = bytes_of(Started{});
-    unknown.front() = 16;
+    unknown.front() = 17;
     EXPECT_EQ(refused_field(unknown), "event kind");
 }
 

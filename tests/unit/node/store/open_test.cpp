@@ -84,7 +84,7 @@ TEST(OpeningAStore, OfAnotherNetworkIsRefused) {
 TEST(OpeningAStore, ALaterFormatIsRefused) {
     const TemporaryFolder folder;
     make_store(folder.file("store"));
-    put_meta(folder.file("store"), meta_format(), Bytes{3, 0, 0, 0});
+    put_meta(folder.file("store"), meta_format(), Bytes{4, 0, 0, 0});
     const Error error = refusal(folder.file("store"));
     EXPECT_EQ(error.kind, ErrorKind::input);
     EXPECT_THAT(error.what, HasSubstr("update Bezant"));

@@ -1,15 +1,15 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "core/keys/file_frame.hpp"
+#include "core/ledger/file_frame.hpp"
 
 #include <algorithm>
 
 #include "core/crypto/hash.hpp"
 
-namespace bezant::keys {
+namespace bezant {
 
-void begin_file(Encoder& out, const FileMagic& magic, std::uint32_t version) {
+void begin_file(Encoder& out, const FileMagic& magic, std::uint32_t format) {
     out.raw(magic);
-    out.u32(version);
+    out.u32(format);
 }
 
 void end_file(Encoder& out, const Bytes& bytes) { out.raw(sha256(bytes).view()); }
@@ -21,9 +21,9 @@ std::uint32_t read_beginning(Decoder& in, ByteView file, const FileMagic& magic,
         in.fail(DecodeReason::bad_magic, "magic");
     }
     (void)in.raw(magic.size(), "magic");
-    const std::uint32_t version = in.u32("format version");
-    if (version == 0 || version > latest) in.fail(DecodeReason::bad_version, "format version");
-    return version;
+    const std::uint32_t format = in.u32("format version");
+    if (format == 0 || format > latest) in.fail(DecodeReason::bad_version, "format version");
+    return format;
 }
 
 Result<void, DecodeError> read_end(Decoder& in, ByteView file) {
@@ -34,4 +34,4 @@ Result<void, DecodeError> read_end(Decoder& in, ByteView file) {
     return in.finish();
 }
 
-}  // namespace bezant::keys
+}  // namespace bezant

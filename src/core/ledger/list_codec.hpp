@@ -6,9 +6,9 @@
 
 #include "core/ledger/codec.hpp"
 
-namespace bezant::light {
+namespace bezant {
 
-// Flags and lists in the formats of light wallets.
+// Flags and lists in our formats.
 
 inline void write_flag(Encoder& out, bool flag) { out.u8(flag ? 1 : 0); }
 
@@ -32,4 +32,17 @@ template <class Read>
     return items;
 }
 
-}  // namespace bezant::light
+template <class Item>
+void write_optional(Encoder& out, const std::optional<Item>& item) {
+    write_flag(out, item.has_value());
+    if (item) encode(out, *item);
+}
+
+template <class Item>
+[[nodiscard]] std::optional<Item> read_optional(Decoder& in, std::string_view field,
+                                                Item (*read)(Decoder&)) {
+    if (!read_flag(in, field)) return std::nullopt;
+    return read(in);
+}
+
+}  // namespace bezant

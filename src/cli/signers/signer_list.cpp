@@ -1,0 +1,60 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "cli/signers/signer_list.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/client/core_files.hpp"
+#include "core/base/hex.hpp"
+#include "node/driver/signing_files.hpp"
+
+namespace bezant::cli {
+
+CLI::Option* add_signer_flag(CLI::App& app, std::vector<std::string>& names, const char* help) {
+    return app.add_option("--signer", names, help)
+        ->option_text("FILE|KEY")
+        ->allow_extra_args(false);
+}
+
+Result<NamedSigners> signers_named(const std::vector<std::string>& names, MissingKey missing) {
+    if (names.size() > signers_max)
+        return unexpected{usage_error(fmt::format("a network has at most {} signers", signers_max),
+                                      "name fewer")};
+    NamedSigners signers;
+    for (const std::string& name : names) {
+        auto key = fixed_from_hex<PublicKey>(name);
+        // A public key that was copied in part must not become the name of a new file.
+        if (!key && name.find_first_of("./") == std::string::npos)
+            return unexpected{
+                usage_error(fmt::format("'{}' is no public key of 64 hexadecimal digits", name),
+                            "copy all of it, or name a file such as ada.key")};
+        if (!key) {
+            if (const auto forbidden = forbid_core_files(); !forbidden)
+                return unexpected{forbidden.error()};
+            const auto seed = missing == MissingKey::make ? node::load_or_make_signing_key(name)
+                                                          : node::load_signing_key(name);
+            if (!seed) return unexpected{seed.error()};
+            key = signers.at_hand.emplace_back(SigningKey::from_seed(*seed)).public_key();
+        }
+        if (position_in(signers.list, *key))
+            return unexpected{usage_error(fmt::format("the key of {} is named twice", name),
+                                          "give each signer a key of her own")};
+        signers.list.push_back(*key);
+    }
+    return signers;
+}
+
+void print_fact(std::string_view label, std::string_view value) {
+    fmt::print("  {:<12}  {}\n", label, value);
+}
+
+void print_signers(const Signers& signers) {
+    const std::size_t all = signers.size();
+    for (const PublicKey& key : signers)
+        print_fact(key == signers.front() ? "proposer" : "signer", to_hex(key.view()));
+    print_fact("quorum", fmt::format("{} of {}; payments also wait while the proposer is absent",
+                                     quorum_of(all), all));
+    print_fact("tolerates",
+               fmt::format("{} absent and {} dishonest", all - quorum_of(all), dishonest_max(all)));
+}
+
+}  // namespace bezant::cli

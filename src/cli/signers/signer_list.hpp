@@ -1,0 +1,28 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "cli/common/command.hpp"
+#include "core/base/error.hpp"
+#include "core/ledger/certificate.hpp"
+
+namespace bezant::cli {
+
+CLI::Option* add_signer_flag(CLI::App& app, std::vector<std::string>& names, const char* help);
+
+struct NamedSigners {
+    Signers list;
+    std::vector<SigningKey> at_hand;  ///< those that were named by their files
+};
+
+enum class MissingKey : std::uint8_t { make, refuse };
+
+/// Reads the values of --signer: files of keys, and public keys.
+[[nodiscard]] Result<NamedSigners> signers_named(const std::vector<std::string>& names,
+                                                 MissingKey missing);
+
+/// Prints a row of the table that explains a network.
+void print_fact(std::string_view label, std::string_view value);
+/// Prints the keys, and what the list tolerates.
+void print_signers(const Signers& signers);
+
+}  // namespace bezant::cli

@@ -1,0 +1,184 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant signers`: shows and changes who signs the blocks of a network.
+#include "cli/signers/signers.hpp"
+
+#include <fmt/format.h>
+
+#include "cli/client/node_answer.hpp"
+#include "cli/client/secret_input.hpp"
+#include "cli/common/commands.hpp"
+#include "cli/common/failure.hpp"
+#include "cli/wallet/light/joining.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "core/base/hex.hpp"
+#include "study/report/wrapped_text.hpp"
+#include "system/private_file.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+Result<void> print_signer_key(const SignersFlags& flags) {
+    const auto named = signers_named({flags.key}, MissingKey::make);
+    if (!named) return unexpected{named.error()};
+    fmt::print("{}\n", to_hex(named->list.front().view()));
+    return {};
+}
+
+Result<void> show_conflict(const SignersFlags& flags, const Bytes& file) {
+    const auto proof = content_in<ConflictProof>(file);
+    if (proof) print_fact("has seen", conflict_text(proof->culprits(), proof->conflict));
+    if (flags.file.empty()) return {};
+    if (!proof) return unexpected{input_error("no conflict was seen here, so there is no proof")};
+    return system::write_private_file(flags.file, file, system::Existing::keep);
+}
+
+Result<void> show_signers_of_wallet(const SignersFlags& flags) {
+    const auto driver =
+        LightDriver::open_fresh({flags.wallet, flags.servers}, LightDriver::Use::look);
+    if (!driver) return unexpected{driver.error()};
+    const light::LightWallet& wallet = (*driver)->wallet();
+    const auto& finality = wallet.stored().finality;
+    if (!finality) return unexpected{input_error("this network is mined, and has no signers")};
+    print_fact("epoch", epoch_name(finality->epochs.current().id));
+    print_signers(finality->epochs.current().signers);
+    print_fact("height", std::to_string(wallet.stored().chain.tip().height().value));
+    (*driver)->warn();
+    const auto proof = wallet.source().proof();
+    return show_conflict(flags, proof ? file_with(*proof) : Bytes{});
+}
+
+Result<void> show_signers(const SignersFlags& flags) {
+    if (!flags.wallet.empty()) return show_signers_of_wallet(flags);
+    const auto info = ask_node(flags, "getsigninginfo");
+    if (!info) return unexpected{info.error()};
+    print_fact("epoch", text_in(*info, "epoch"));
+    print_signers(signers_in(*info));
+    print_fact("height", std::to_string(count_in(*info, "blocks")));
+    const auto key = fixed_from_hex<PublicKey>(text_in(*info, "key"));
+    print_fact("own key", !key ? "none"
+                               : short_keys({*key}) + (position_in(signers_in(*info), *key)
+                                                           ? ""
+                                                           : ", which is not in the list"));
+    print_fact("state", text_in(*info, text_in(*info, "stop") == "none" ? "state" : "stop"));
+    if (const std::string advice = text_in(*info, "advice"); !advice.empty())
+        fmt::print("{}", report::wrapped({}, "  advice        ", advice));
+    if (member_of(*info, "disputed") == json::value(true))
+        print_fact("warning", "a peer follows a forced handover; ask your club whether it counts");
+    return show_conflict(flags, from_hex(text_in(*info, "proof")).value_or(Bytes{}));
+}
+
+Result<void> resume_signer(const SignersFlags& flags) {
+    const auto info = ask_node(flags, "getsigninginfo");
+    if (!info) return unexpected{info.error()};
+    fmt::print(
+        "This node is at height {}. If its key has signed later blocks, or still runs on\nanother "
+        "machine, it will sign two blocks for one height.\n",
+        count_in(*info, "blocks"));
+    if (auto agreed = ask_consent(flags, "Sign again?"); !agreed) return agreed;
+    if (const auto resumed = ask_node(flags, "resumesigning"); !resumed)
+        return unexpected{resumed.error()};
+    fmt::print("The key may sign.\n");
+    return {};
+}
+
+struct SignersCommand {
+    const char* name;
+    const char* help;
+    const char* example;
+    Result<void> (*run)(const SignersFlags&);
+};
+
+constexpr auto signers_commands = std::to_array<SignersCommand>({
+    {"key", "Print the public key of a signer's file, which is made if it is missing", "ben.key",
+     print_signer_key},
+    {"show", "Say who signs, and for whom payments wait", "--network club.toml", show_signers},
+    {"change", "Write the file in which signers approve a new list",
+     "next.bzh --network club.toml --signer ada.key --signer ben.key", begin_change},
+    {"approve", "Add an approval to that file", "next.bzh ben.key", approve_change},
+    {"submit", "Give the approved file to the proposer's node, which hands over",
+     "next.bzh --network club.toml", submit_change},
+    {"force", "Name new signers without the old ones; each member must accept that",
+     "--network club.toml --signer ben.key", force_signers},
+    {"accept", "Follow a forced handover with a node or a light wallet",
+     "INVITATION --wallet mia.bzw", accept_signers},
+    {"resume", "Let a key sign again whose record of votes was missing or old",
+     "--network club.toml", resume_signer},
+});
+
+void add_signers_flags(CLI::App& app, SignersFlags& flags) {
+    const auto of = [&](std::initializer_list<const char*> names) {
+        std::vector<CLI::App*> commands;
+        for (const char* name : names) commands.push_back(app.get_subcommand(name));
+        return commands;
+    };
+    for (CLI::App* each : of({"change", "approve", "submit"}))
+        each->add_option("FILE", flags.file, "File of the change, such as next.bzh")->required();
+    for (CLI::App* each : of({"key", "approve"}))
+        each->add_option("KEY", flags.key, "File of a signer's key, such as ben.key")->required();
+    app.get_subcommand("accept")
+        ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
+        ->required();
+    app.get_subcommand("show")
+        ->add_option("--proof", flags.file, "Save the proof of a conflict, for 'bezant verify'")
+        ->option_text("FILE");
+    for (CLI::App* each : of({"change", "force"}))
+        add_signer_flag(*each, flags.signers,
+                        "File or public key of each signer of the new list, the proposer first")
+            ->required();
+    for (CLI::App* each : of({"show", "accept"})) {
+        CLI::Option* const wallet =
+            each->add_option("--wallet", flags.wallet, "Use this light wallet, and no node")
+                ->option_text("FILE");
+        add_server_flag(*each, flags.servers, "Add this server to the wallet")->needs(wallet);
+    }
+    for (CLI::App* each : of({"approve", "force", "accept", "resume"}))
+        each->add_flag("--yes", flags.yes, "Do not ask");
+    for (CLI::App* each : of({"show", "change", "submit", "force", "accept", "resume"}))
+        add_node_location(*each, flags.node);
+}
+
+}  // namespace
+
+Result<json::value> ask_node(const SignersFlags& flags, std::string_view method,
+                             const std::vector<std::string>& words) {
+    auto node = connect_to_node(flags.node);
+    if (!node) return unexpected{node.error()};
+    const auto answer = call(*node, method, words);
+    if (!answer) return unexpected{answer.error()};
+    return json_or_null(*answer);
+}
+
+Signers signers_in(const json::value& answer) {
+    Signers signers;
+    for (const json::value& each : items_of(member_of(answer, "signers")))
+        if (const auto key =
+                each.is_string() ? fixed_from_hex<PublicKey>(each.get_string()) : std::nullopt)
+            signers.push_back(*key);
+    return signers;
+}
+
+Result<void> ask_consent(const SignersFlags& flags, std::string_view question) {
+    (void)std::fflush(stdout);
+    if (flags.yes || confirm(fmt::format("{} [y/N] ", question))) return {};
+    return unexpected{usage_error("nothing was changed", "answer y, or add --yes")};
+}
+
+Command add_signers(CLI::App& program) {
+    CLI::App* app =
+        program.add_subcommand("signers", "Show and change who signs the blocks of a network");
+    app->require_subcommand(1);
+    app->footer("Example: bezant signers show --network club.toml");
+    for (const SignersCommand& each : signers_commands)
+        app->add_subcommand(each.name, each.help)
+            ->footer(fmt::format("Example: bezant signers {} {}", each.name, each.example));
+    const auto flags = std::make_shared<SignersFlags>();
+    add_signers_flags(*app, *flags);
+    return {app, [app, flags] {
+                const std::string& name = app->get_subcommands().front()->get_name();
+                return exit_code_of(
+                    std::ranges::find(signers_commands, name, &SignersCommand::name)->run(*flags));
+            }};
+}
+
+}  // namespace bezant::cli

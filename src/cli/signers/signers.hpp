@@ -1,0 +1,38 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "cli/client/node_call.hpp"
+#include "cli/signers/signer_list.hpp"
+#include "core/text/json.hpp"
+
+namespace bezant::cli {
+
+/// The flags of the subcommands of `bezant signers`.
+struct SignersFlags {
+    NodeLocation node;
+    std::string wallet;  ///< a light wallet, in place of the node
+    std::vector<std::string> servers;
+    std::string file;
+    std::string key;
+    std::string epoch;  ///< a name or a link
+    std::vector<std::string> signers;
+    bool yes = false;
+};
+
+[[nodiscard]] Result<json::value> ask_node(const SignersFlags& flags, std::string_view method,
+                                           const std::vector<std::string>& words = {});
+/// Returns the member `signers` of a node's answer.
+[[nodiscard]] Signers signers_in(const json::value& answer);
+/// Succeeds with --yes, or if the person at the terminal agrees.
+[[nodiscard]] Result<void> ask_consent(const SignersFlags& flags, std::string_view question);
+
+// An ordinary handover (signers_change.cpp).
+[[nodiscard]] Result<void> begin_change(const SignersFlags& flags);
+[[nodiscard]] Result<void> approve_change(const SignersFlags& flags);
+[[nodiscard]] Result<void> submit_change(const SignersFlags& flags);
+
+// A forced one (signers_force.cpp).
+[[nodiscard]] Result<void> force_signers(const SignersFlags& flags);
+[[nodiscard]] Result<void> accept_signers(const SignersFlags& flags);
+
+}  // namespace bezant::cli

@@ -1,0 +1,102 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant signers change`, `approve` and `submit`.
+#include <fmt/format.h>
+
+#include <thread>
+
+#include "cli/signers/signers.hpp"
+#include "core/base/hex.hpp"
+#include "core/rules/signer_files.hpp"
+#include "system/files.hpp"
+#include "system/private_file.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+Result<SignerChange> read_change(const std::string& path) {
+    constexpr std::size_t bytes_max = 100'000;
+    const auto bytes = system::read_file(path, bytes_max);
+    if (!bytes) return unexpected{bytes.error()};
+    auto change = content_in<SignerChange>(*bytes);
+    if (change) return *std::move(change);
+    return unexpected{
+        input_error(fmt::format("{} is no change of signers: {}", path, to_text(change.error())),
+                    "'bezant signers change' writes one")};
+}
+
+Result<void> write_change(const std::string& path, const SignerChange& change,
+                          system::Existing existing) {
+    if (auto written = system::write_private_file(path, file_with(change), existing); !written)
+        return written;
+    if (const Signers keys = change.awaited(); !keys.empty()) {
+        fmt::print(
+            "It needs each new key, and {} of the {} present ones. Not yet there: {}\nPass the "
+            "file on for: bezant signers approve {} KEY\n",
+            quorum_of(change.current.size()), change.current.size(), short_keys(keys), path);
+    } else {
+        fmt::print("It is approved. With the node of {}: bezant signers submit {}\n",
+                   short_keys({change.current.front()}), path);
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<void> begin_change(const SignersFlags& flags) {
+    const auto named = signers_named(flags.signers, MissingKey::refuse);
+    if (!named) return unexpected{named.error()};
+    const auto info = ask_node(flags, "getsigninginfo");
+    if (!info) return unexpected{info.error()};
+    SignerChange change{fixed_from_hex<EpochId>(text_in(*info, "epoch_id")).value_or(EpochId{}),
+                        signers_in(*info), named->list};
+    if (change.current == change.next)
+        return unexpected{usage_error("these are the signers already", "name another list")};
+    for (const SigningKey& key : named->at_hand) change.approve(key);
+    print_signers(change.next);
+    return write_change(flags.file, change, system::Existing::keep);
+}
+
+Result<void> approve_change(const SignersFlags& flags) {
+    auto change = read_change(flags.file);
+    if (!change) return unexpected{change.error()};
+    const auto named = signers_named({flags.key}, MissingKey::refuse);
+    if (!named) return unexpected{named.error()};
+    const auto is_stranger = [&](const PublicKey& key) {
+        return !position_in(change->current, key) && !position_in(change->next, key);
+    };
+    if (named->at_hand.empty() || is_stranger(named->list.front()))
+        return unexpected{input_error(flags.key + " is not the file of a present or new signer",
+                                      "name your own key's file")};
+    fmt::print("After the epoch {}, these are to sign:\n", epoch_name(change->epoch));
+    print_signers(change->next);
+    if (auto agreed = ask_consent(flags, "An approval cannot be withdrawn. Approve?"); !agreed)
+        return agreed;
+    std::erase_if(change->approvals, [&](const auto& each) { return is_stranger(each.first); });
+    change->approve(named->at_hand.front());
+    return write_change(flags.file, *change, system::Existing::replace);
+}
+
+Result<void> submit_change(const SignersFlags& flags) {
+    const auto change = read_change(flags.file);
+    if (!change) return unexpected{change.error()};
+    auto info = ask_node(flags, "getsigninginfo");
+    const auto is_open = [&] { return info && signers_in(*info) != change->next; };
+    if (is_open()) info = ask_node(flags, "changesigners", {to_hex(file_with(*change))});
+    // Within seconds, the node hands over or says what it waits for.
+    while (is_open() && text_in(*info, "advice").empty() &&
+           text_in(*info, "epoch") == epoch_name(change->epoch)) {
+        std::this_thread::sleep_for(std::chrono::milliseconds{50});
+        info = ask_node(flags, "getsigninginfo");
+    }
+    if (!info) return unexpected{info.error()};
+    if (is_open())
+        return unexpected{environment_error(
+            "the handover is not signed yet; repeat this command to see when it is",
+            text_in(*info, "advice"))};
+    print_signers(change->next);
+    fmt::print("These sign now. Nodes and wallets follow by themselves.\n");
+    return {};
+}
+
+}  // namespace bezant::cli

@@ -1,0 +1,129 @@
+// SPDX-License-Identifier: Apache-2.0
+// `bezant signers force` and `accept`.
+#include <fmt/format.h>
+
+#include "cli/client/node_answer.hpp"
+#include "cli/signers/signers.hpp"
+#include "cli/wallet/light/light_driver.hpp"
+#include "core/base/hex.hpp"
+#include "node/rpc/json/ledger_json.hpp"
+
+namespace bezant::cli {
+
+namespace {
+
+constexpr std::string_view question_of_trust =
+    "Anybody can make such a handover. Has your club agreed on these signers?";
+
+Result<void> say_accepted(bool was_known) {
+    fmt::print("{}\n", was_known ? "This chain has that epoch already, so nothing has changed. To "
+                                   "leave a later one, see\n\"Force a handover\" in the manual."
+                                 : "Accepted. Undone payments are offered again; one that stays "
+                                   "undone must be paid anew.");
+    return {};
+}
+
+Result<void> accept_by_node(const SignersFlags& flags, const std::string& epoch) {
+    const auto terms = ask_node(flags, "acceptepoch", {epoch});
+    if (!terms) return unexpected{terms.error()};
+    if (member_of(*terms, "known") == json::value(true)) return say_accepted(true);
+    print_signers(signers_in(*terms));
+    const auto blocks = count_in(*terms, "undone_blocks");
+    print_fact("undoes",
+               blocks == 0
+                   ? "no block that this node has, but perhaps some that it has lost"
+                   : fmt::format("at most {} of this node's blocks, with these payments:", blocks));
+    for (const json::value& payment : items_of(member_of(*terms, "undone"))) {
+        print_fact(fmt::format("block {}", count_in(payment, "height")), text_in(payment, "txid"));
+        for (const json::value& output : items_of(member_of(payment, "outputs")))
+            print_fact("", fmt::format("{} BZT to {}",
+                                       to_text(amount_in(output, "amount").value_or(Amount{})),
+                                       text_in(output, "address")));
+    }
+    if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
+    if (const auto done = ask_node(flags, "acceptepoch", {epoch, text_in(*terms, "tip")}); !done)
+        return unexpected{done.error()};
+    return say_accepted(false);
+}
+
+void print_undone(const light::HandoverTerms& terms, const WalletBooks& books) {
+    print_fact("undoes", terms.undone.empty() ? "no payment of this wallet"
+                                              : "these payments of this wallet:");
+    for (const TransactionId& id : terms.undone) {
+        const WalletPayment payment =
+            books.item_of(books.graph().find(id)).value_or(HistoryItem{}).payment;
+        const auto [low, high] = std::minmax(payment.received, payment.sent);
+        print_fact(
+            (payment.received < payment.sent ? "-" : "+") + to_text(Amount{high.value - low.value}),
+            to_hex_reversed(id.view()));
+    }
+}
+
+Result<void> accept_by_wallet(const SignersFlags& flags, const light::Link& link) {
+    LightFlags light{flags.wallet, flags.servers};
+    if (!link.server.empty()) light.servers.push_back(to_text(link));
+    const auto opened = LightDriver::open(light, LightDriver::Use::look);
+    if (!opened) return unexpected{opened.error()};
+    LightDriver& driver = **opened;
+    light::Synchronizer& source = driver.wallet().source();
+    source.consider(link.epoch);
+    if (auto synced = driver.sync(); !synced) return synced;
+    if (const auto& own = driver.wallet().stored().finality;
+        own && own->epochs.named(link.epoch) != nullptr)
+        return say_accepted(true);
+    const auto terms = source.handover();
+    if (!terms) {
+        driver.warn();
+        return unexpected{environment_error("no server of this wallet follows that epoch",
+                                            "ask for the newest invitation")};
+    }
+    print_signers(terms->signers);
+    print_undone(*terms, source.books());
+    if (auto agreed = ask_consent(flags, question_of_trust); !agreed) return agreed;
+    if (auto accepted = source.accept_handover(terms->undone.size()); !accepted) return accepted;
+    if (auto synced = driver.sync(); !synced) return synced;
+    return say_accepted(false);
+}
+
+}  // namespace
+
+Result<void> force_signers(const SignersFlags& flags) {
+    const auto named = signers_named(flags.signers, MissingKey::refuse);
+    if (!named) return unexpected{named.error()};
+    auto info = ask_node(flags, "getsigninginfo");
+    if (!info) return unexpected{info.error()};
+    print_signers(named->list);
+    print_fact("keeps",
+               fmt::format("the chain of this node, up to height {}", count_in(*info, "blocks")));
+    print_fact("undoes", text_in(*info, "stop") == "missing_blocks"
+                             ? "later blocks, which are known to exist"
+                             : "any other block that a node or wallet has");
+    if (count_in(*info, "peer_blocks") > count_in(*info, "blocks"))
+        print_fact("warning",
+                   fmt::format("a peer claims height {}; to keep its payments, force there",
+                               count_in(*info, "peer_blocks")));
+    if (auto agreed =
+            ask_consent(flags, "Each member will have to accept this. Force the handover?");
+        !agreed)
+        return agreed;
+    info = ask_node(flags, "forcehandover", {json_text(rpc::keys_in_json(named->list))});
+    if (!info) return unexpected{info.error()};
+    fmt::print(
+        "\nTell each member with a node: bezant signers accept {}\nLight wallets and phones need "
+        "the new invitation, which this node prints if it runs\nwith --index --serve-wallets.\n",
+        text_in(*info, "epoch"));
+    return {};
+}
+
+Result<void> accept_signers(const SignersFlags& flags) {
+    const auto link =
+        light::link_from_text(flags.epoch.contains('#') ? flags.epoch : "#epoch=" + flags.epoch);
+    if (!link || link->epoch.empty())
+        return unexpected{usage_error("this names no epoch",
+                                      "give the 32 digits that 'bezant signers force' has printed, "
+                                      "or the whole new invitation in quotes")};
+    return flags.wallet.empty() ? accept_by_node(flags, link->epoch)
+                                : accept_by_wallet(flags, *link);
+}
+
+}  // namespace bezant::cli

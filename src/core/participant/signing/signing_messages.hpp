@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <variant>
+
+#include "core/ledger/certificate.hpp"
+
+namespace bezant {
+
+// What the peers of a signed network send instead of headers and blocks (docs/formats.md, "Signed
+// networks").
+
+/// All that the sender knows of its newest heights. It replaces the one before.
+struct SigningStatus {
+    std::optional<std::vector<Certificate>> handovers{};  ///< left out if they are as before
+    std::optional<Certificate> tip{};                     ///< genesis has none
+    std::optional<Certificate> open{};  ///< the votes for a proposal that the sender has
+    std::vector<Certificate> evidence{};
+
+    friend bool operator==(const SigningStatus&, const SigningStatus&) = default;
+};
+
+struct GetSignedBlocks {
+    BlockName after;
+
+    friend bool operator==(const GetSignedBlocks&, const GetSignedBlocks&) = default;
+};
+
+/// The next blocks, and after the last one the open proposal. Empty if the sender is on another
+/// branch.
+struct SignedBlocks {
+    static constexpr std::size_t count_max = 200;
+
+    std::vector<SignedBlock> blocks;
+
+    friend bool operator==(const SignedBlocks&, const SignedBlocks&) = default;
+};
+
+using SigningContent = std::variant<SigningStatus, GetSignedBlocks, SignedBlocks>;
+
+/// A message may be so much longer than a block.
+inline constexpr std::size_t signing_overhead_max =
+    (handovers_max + evidence_max + 2) * certificate_bytes_max;
+
+void encode(Encoder& out, const SigningContent& content);
+[[nodiscard]] SigningContent decode_signing_content(Decoder& in);
+
+}  // namespace bezant

@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <filesystem>
+
+#include "core/base/error.hpp"
+#include "core/participant/event.hpp"
+
+namespace bezant::node {
+
+/// No file of a signed network is longer: a record has one block, and a proof the genesis block.
+inline constexpr std::size_t signing_file_bytes_max = 65'000'000;
+
+/// The files that a participant of a signed network keeps. They are not in the store, because they
+/// must outlast it.
+struct SigningFiles {
+    std::filesystem::path folder;  ///< of the node
+    std::filesystem::path key{};   ///< empty if the node does not sign
+
+    [[nodiscard]] std::filesystem::path path_of(SigningInput::Kind kind) const;
+    /// Returns what the participant is given after its start. A key without a record gets one that
+    /// is in doubt.
+    [[nodiscard]] Result<std::vector<SigningInput>> read(const PublicKey& signer) const;
+    /// When this succeeds, the file is on the disk.
+    [[nodiscard]] Result<void> write(const SigningInput& file) const;
+};
+
+/// Reads a signer's key, which must exist.
+[[nodiscard]] Result<SecretSeed> load_signing_key(const std::filesystem::path& path);
+/// Reads a signer's key, or makes one with an empty record.
+[[nodiscard]] Result<SecretSeed> load_or_make_signing_key(const std::filesystem::path& path);
+
+}  // namespace bezant::node

@@ -1,0 +1,199 @@
+// SPDX-License-Identifier: Apache-2.0
+// Methods of signed networks.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/ledger/address.hpp"
+#include "node/rpc/json/ledger_json.hpp"
+#include "node/rpc/methods/groups.hpp"
+
+namespace bezant::rpc {
+
+namespace {
+
+constexpr std::string_view signers_group = "Signers";
+constexpr ErrorCase cannot_sign{ErrorCode::miscellaneous,
+                                "the network is mined, or the node cannot do this now"};
+constexpr std::size_t undone_listed_max = 1'000;
+
+const SignedChain& signed_chain_of(const Call& call) {
+    return *call.node.participant().signed_chain();
+}
+
+Answer get_signing_info(const Call& call) {
+    const SignedChain& chain = signed_chain_of(call);
+    const Epoch& epoch = chain.epochs().current();
+    const node::NodeStatus status = call.node.status();
+    json::object info{
+        {"epoch", epoch_name(epoch.id)},
+        {"epoch_id", to_hex(epoch.id.view())},
+        {"blocks", call.node.participant().chain().height().value},
+        {"peer_blocks", chain.height_of_peers().value},
+        {"disputed", chain.has_peer_with_other_signers()},
+        {"signers", keys_in_json(epoch.signers)},
+        {"quorum", quorum_of(epoch.signers.size())},
+        {"state", to_text(status.state)},
+        {"stop", node::to_text(status.stop)},
+        {"advice", status.advice},
+        {"awaited", keys_in_json(chain.is_late(call.node.now()) ? chain.awaited() : Signers{})}};
+    if (const auto& record = chain.record()) info["key"] = to_hex(record->key.view());
+    if (const auto& proof = chain.proof()) info["proof"] = to_hex(file_with(*proof));
+    return info;
+}
+
+Answer give_order(const Call& call, const Result<void>& allowed, const SigningInput& order) {
+    if (!allowed) return fail(ErrorCode::miscellaneous, to_text(allowed.error()));
+    call.node.handle(order);
+    return get_signing_info(call);
+}
+
+Answer change_signers(const Call& call) {
+    const Bytes file = from_hex(call.arguments.text(0)).value_or(Bytes{});
+    const auto change = content_in<SignerChange>(file);
+    if (!change)
+        return fail(ErrorCode::deserialization_error,
+                    "this is no change of signers: " + to_text(change.error()));
+    return give_order(call, signed_chain_of(call).check_change(*change),
+                      {SigningInput::Kind::change, file});
+}
+
+Answer force_handover(const Call& call) {
+    Signers signers;
+    for (const std::string& text : call.arguments.texts(0)) {
+        const auto key = fixed_from_hex<PublicKey>(text);
+        if (!key)
+            return fail(ErrorCode::invalid_address_or_key,
+                        "a signer's key has 64 hexadecimal digits");
+        signers.push_back(*key);
+    }
+    return give_order(call, signed_chain_of(call).check_force(signers),
+                      {SigningInput::Kind::force, encoded(signers)});
+}
+
+Answer resume_signing(const Call& call) {
+    return give_order(call, signed_chain_of(call).check_resume(), {SigningInput::Kind::resume});
+}
+
+json::array payments_above(const Call& call, Height kept) {
+    const LocalChain& chain = call.node.participant().chain();
+    const Archive& archive = call.node.archive();
+    json::array payments;
+    for (Height height = chain.height(); height > kept; --height.value) {
+        const Block block = archive.assemble(chain.block_at(height));
+        for (const Transaction& payment : std::span{block.transactions}.subspan(1)) {
+            if (payments.size() == undone_listed_max) return payments;
+            json::array outputs;
+            for (const Output& output : payment.outputs)
+                outputs.push_back(
+                    {{"address", address_of(output.owner, archive.parameters().address_prefix)},
+                     {"amount", in_json(output.amount)}});
+            payments.push_back({{"txid", to_hex_reversed(transaction_id(payment).view())},
+                                {"height", height.value},
+                                {"outputs", std::move(outputs)}});
+        }
+    }
+    return payments;
+}
+
+Answer accept_epoch(const Call& call) {
+    const SignedChain& chain = signed_chain_of(call);
+    const auto target = chain.epochs_up_to(call.arguments.text(0));
+    if (!target)
+        return fail(
+            ErrorCode::miscellaneous,
+            "no peer has this epoch; check its name, and connect this node to the new proposer");
+    const BlockNode& tip = call.node.archive().blocks()[call.node.participant().chain().tip()];
+    const Height kept = chain.height_kept_by(*target);
+    json::object terms{{"known", chain.epochs().find(target->current().id) != nullptr},
+                       {"signers", keys_in_json(target->current().signers)},
+                       {"tip", to_hex_reversed(tip.hash.view())},
+                       {"undone_blocks", tip.height.value - kept.value},
+                       {"undone", payments_above(call, kept)}};
+    if (!call.arguments.has(1)) return terms;
+    if (call.arguments.hash<BlockHash>(1) != tip.hash)
+        return fail(ErrorCode::miscellaneous,
+                    "the chain has grown meanwhile; look again at what would be undone");
+    call.node.handle(
+        SigningInput{SigningInput::Kind::consent, file_with(Consent{target->handovers()})});
+    return terms;
+}
+
+}  // namespace
+
+Result<void, RpcError> check_kind_of_network(const Method& method, const node::RunningNode& node) {
+    constexpr std::array for_mining{"generatetoaddress", "getblocktemplate", "getwork",
+                                    "invalidateblock",   "reconsiderblock",  "setmining",
+                                    "submitblock"};
+    if (method.group == signers_group && !node.archive().parameters().is_signed())
+        return fail(ErrorCode::miscellaneous, "this network is mined, and has no signers");
+    if (std::ranges::count(for_mining, method.name) > 0 && node.archive().parameters().is_signed())
+        return fail(ErrorCode::miscellaneous,
+                    fmt::format("{} is for mined networks; here signers make a final block "
+                                "whenever a payment waits",
+                                method.name));
+    return {};
+}
+
+std::vector<Method> signer_methods() {
+    return {
+        {"getsigninginfo",
+         signers_group,
+         "Says who signs the blocks of a signed network, and why they do not",
+         {},
+         "An object: `epoch` (its name), `epoch_id`, `blocks`, `peer_blocks` (the most that a peer "
+         "claims), `disputed` (a peer follows a forced handover that was not accepted here), "
+         "`signers` (public keys, the "
+         "proposer first), `quorum`, `state` and `advice` as in getblockchaininfo, "
+         "[`stop`](signed.md#stops) or `none`, `awaited` (the keys for which payments wait), and "
+         "if there is one: `key` (this node's), `proof` (of a conflict, in hexadecimal). "
+         "On such a network, blocks also have `signed_by`, and getblockchaininfo has `signers`.",
+         {cannot_sign},
+         "",
+         get_signing_info},
+        {"resumesigning",
+         signers_group,
+         "Lets a key sign again whose record was missing or old",
+         {},
+         "That of getsigninginfo. [Read first](signed.md#accidents) when this is safe.",
+         {cannot_sign},
+         "",
+         resume_signing},
+    };
+}
+
+std::vector<Method> handover_methods() {
+    using enum ParameterType;
+    return {
+        {"changesigners",
+         signers_group,
+         "Lets the proposer make a handover that the signers have approved",
+         {{"change", text, "the file of `bezant signers change`, in hexadecimal"}},
+         "That of getsigninginfo, before the handover. A node that stops before it has proposed "
+         "the change forgets it.",
+         {cannot_sign, {ErrorCode::deserialization_error, "the file is damaged"}},
+         "89425a48",
+         change_signers},
+        {"forcehandover",
+         signers_group,
+         "Begins an epoch on this node's tip without the old signers",
+         {{"signers", texts, "the new public keys, this node's first"}},
+         "That of getsigninginfo. Each other node and wallet must accept its `epoch`.",
+         {cannot_sign, {ErrorCode::invalid_address_or_key, "a key is malformed"}},
+         R"('["00000000000000000000000000000000000000000000000000000000000000ff"]')",
+         force_handover},
+        {"acceptepoch",
+         signers_group,
+         "Shows what a forced handover would undo, or accepts it",
+         {{"epoch", text, "its name, which must come from people whom you trust"},
+          {"tip", hash, "accepts it if this is still the tip; without it nothing changes", "null"}},
+         "An object: `known` (the chain has the epoch already), `signers`, `tip`, `undone_blocks` "
+         "(at most so many), `undone` (the newest 1,000 of their payments, each with `txid`, "
+         "`height` and `outputs`).",
+         {cannot_sign},
+         "000000000000000000000000000000ff",
+         accept_epoch},
+    };
+}
+
+}  // namespace bezant::rpc

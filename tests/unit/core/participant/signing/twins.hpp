@@ -1,0 +1,302 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <gtest/gtest.h>
+
+#include <deque>
+#include <list>
+
+#include "core/ledger/parameters_codec.hpp"
+#include "core/participant/messages/message_codec.hpp"
+#include "core/participant/participant.hpp"
+#include "core/participant/signing/signed_chain.hpp"
+#include "tests/support/keys.hpp"
+
+namespace bezant::test {
+
+inline const Person& club_member(std::size_t number) {
+    static const std::array all{Person{"ada"}, Person{"ben"}, Person{"cy"}, Person{"dee"},
+                                Person{"eli"}};
+    return all.at(number);
+}
+
+inline Signers keys_of_members(const std::vector<std::size_t>& numbers) {
+    Signers keys;
+    for (const std::size_t each : numbers) keys.push_back(club_member(each).public_key);
+    return keys;
+}
+
+/// Unmodified participants of which several may have one key (Bano et al., "Twins"). Each has its
+/// own archive, and messages are bytes. A seed chooses the order of messages and timers. It checks
+/// that no machine sends its key's new vote before its disk has it.
+class Twins {
+public:
+    struct Disk {
+        std::vector<BlockIndex> chain;
+        std::map<SigningInput::Kind, Bytes> files;
+    };
+
+    struct Machine {
+        Machine(std::size_t member, const Parameters& rules)
+            : key(member), archive(rules, verifier) {
+            disk.files[SigningInput::Kind::record] =
+                file_with(VoteRecord{club_member(key).public_key});
+        }
+
+        [[nodiscard]] const SignedChain& signing() const { return *participant->signed_chain(); }
+        [[nodiscard]] std::uint32_t height() const { return participant->chain().height().value; }
+        [[nodiscard]] BlockHash tip() const {
+            return archive.blocks()[participant->chain().tip()].hash;
+        }
+
+        std::size_t key;
+        DirectVerifier verifier;
+        Archive archive;
+        std::unique_ptr<Participant> participant;
+        Disk disk;
+        std::vector<Timer> timers;
+        std::size_t side = 0;
+        std::optional<std::size_t>
+            steps_to_crash;  ///< each write has a step before and one after it
+    };
+
+    /// `keys` has the member of each machine.
+    Twins(std::uint64_t seed, const std::vector<std::size_t>& signers,
+          const std::vector<std::size_t>& keys)
+        : random(seed), rules(built_in_parameters("local").value()) {
+        std::vector<Output> coins;
+        for (std::size_t each = 0; each < 5; ++each)
+            coins.insert(coins.end(), 2, {bezants(10), club_member(each).owner});
+        set_signers(rules, keys_of_members(signers));
+        set_genesis(rules, 0, rules.first_target(), coins);
+        for (const std::size_t key : keys) start(machines.emplace_back(key, rules));
+    }
+
+    void give(Machine& machine, const Event& event) {
+        if (!machine.participant) return;
+        Carrier effects{*this, machine};
+        machine.participant->handle(event, now, effects);
+        std::vector<BlockIndex> chain;
+        for (Height at{1}; at.value <= machine.height(); at = next(at))
+            chain.push_back(machine.participant->chain().block_at(at));
+        if (chain != machine.disk.chain) effects.write([&] { store(machine, chain); });
+        if (effects.has_crashed) stop(machine);
+    }
+
+    void start(Machine& machine) {
+        if (machine.participant) return;
+        const ParticipantOptions options{
+            .announce_interval = {}, .ping_interval = {}, .mines = true};
+        machine.participant =
+            std::make_unique<Participant>(machine.archive, club_member(machine.key).key, options,
+                                          Random{random.next()}, machine.disk.chain);
+        give(machine, Started{});
+        for (const auto& [kind, bytes] : Disk{machine.disk}.files)
+            give(machine, SigningInput{kind, bytes});
+    }
+
+    /// What it has sent still arrives.
+    void stop(Machine& machine) {
+        machine.participant.reset();
+        machine.timers.clear();
+        machine.steps_to_crash.reset();
+        cables_.remove_if([&](const Cable& cable) { return cable.to == &machine; });
+        for (Cable& cable : cables_)
+            if (cable.from == &machine) close(cable);
+    }
+
+    /// Connects exactly the running machines of each side.
+    void rewire() {
+        for (Cable& cable : cables_)
+            if (cable.from != nullptr && cable.from->side != cable.to->side) close(cable);
+        for (std::size_t one = 0; one < machines.size(); ++one)
+            for (std::size_t other = 0; other < one; ++other)
+                connect(machines[one], machines[other]);
+    }
+
+    /// Delivers at most so many messages and timers. Returns whether none is left.
+    bool run(std::size_t steps = 100'000) {
+        for (; steps > 0; --steps) {
+            now = now + milliseconds(1);
+            std::vector<Cable*> busy;
+            std::vector<Machine*> timed;
+            for (Cable& cable : cables_)
+                if (!cable.messages.empty()) busy.push_back(&cable);
+            for (Machine& machine : machines)
+                if (!machine.timers.empty()) timed.push_back(&machine);
+            if (busy.empty() && timed.empty()) return true;
+            const std::size_t choice = random.index_below(busy.size() + timed.size());
+            choice < busy.size() ? deliver(*busy[choice]) : fire(*timed[choice - busy.size()]);
+        }
+        return false;
+    }
+
+    void heal() {
+        for (Machine& machine : machines) {
+            machine.side = 0;
+            machine.steps_to_crash.reset();
+            start(machine);
+        }
+        rewire();
+        EXPECT_TRUE(run()) << "the network comes to rest";
+    }
+
+    void pay(Machine& payer) {
+        give(payer,
+             PaymentOrdered{{0, {}, Amount{1'000 + random.below(1'000'000)}, Amount{1'000}}});
+    }
+
+    /// Gives a machine a change with the approvals of these members.
+    void change(Machine& proposer, const std::vector<std::size_t>& list,
+                const std::vector<std::size_t>& approving) {
+        if (!proposer.participant) return;
+        const Epoch& epoch = proposer.signing().epochs().current();
+        SignerChange wanted{epoch.id, epoch.signers, keys_of_members(list)};
+        for (const std::size_t each : approving) wanted.approve(club_member(each).key);
+        give(proposer, SigningInput{SigningInput::Kind::change, file_with(wanted)});
+    }
+
+    void accept(Machine& machine, const std::string& epoch) {
+        give(machine,
+             SigningInput{
+                 SigningInput::Kind::consent,
+                 file_with(Consent{machine.signing().epochs_up_to(epoch).value().handovers()})});
+    }
+
+    [[nodiscard]] bool do_all_agree() const {
+        return std::ranges::all_of(
+            machines, [&](const Machine& each) { return each.tip() == machines.front().tip(); });
+    }
+
+    Random random;
+    Parameters rules;
+    Time now = from_unix_seconds(1'800'000'000);
+    std::deque<Machine> machines;
+    bool has_forked = false;  ///< two blocks of one height have been on disks
+    std::size_t blames = 0;
+    /// May change the bytes that a machine sends.
+    std::function<void(const Machine&, Bytes&)> tamper;
+    std::set<std::size_t> trusted_keys;  ///< which have one machine, and no accident
+
+private:
+    /// One direction of a connection. Empty bytes are its end.
+    struct Cable {
+        Machine* from;  ///< null once it is closed
+        Machine* to;
+        PeerId id;
+        std::deque<Bytes> messages{};
+    };
+
+    class Carrier final : public Effects {
+    public:
+        Carrier(Twins& world, Machine& machine) : world_(world), machine_(machine) {}
+
+        void write(const std::function<void()>& action) {
+            step();
+            if (!has_crashed) action();
+            step();
+        }
+        void keep(const SigningInput& file) override {
+            write([&] { machine_.disk.files[file.kind] = file.bytes; });
+        }
+        void send(PeerId peer, Message message) override {
+            if (has_crashed) return;
+            world_.check_vote(machine_, message);
+            Bytes bytes = encode_message(message, machine_.archive);
+            if (world_.tamper) world_.tamper(machine_, bytes);
+            for (Cable& cable : world_.cables_)
+                if (cable.id == peer && cable.from == &machine_) cable.messages.push_back(bytes);
+        }
+        void disconnect(PeerId peer, Misconduct /*why*/) override {
+            ++world_.blames;
+            for (Cable& cable : world_.cables_)
+                if (cable.id == peer) close(cable);
+        }
+        void set_timer(Timer timer, Time /*at*/) override {
+            if (!timer.has_peer()) machine_.timers.push_back(timer);
+        }
+        void store(BlockIndex /*block*/) override {}
+        void mine(const MiningJob& /*job*/) override { ADD_FAILURE() << "nobody mines"; }
+        void stop_mining() override {}
+        void charge(Verification /*work*/) override {}
+        void notice(const Notice& /*notice*/) override {}
+        void dial(const NetworkAddress& /*address*/) override {}
+
+        bool has_crashed = false;
+
+    private:
+        void step() {
+            has_crashed =
+                has_crashed || (machine_.steps_to_crash && (*machine_.steps_to_crash)-- == 0);
+        }
+
+        Twins& world_;
+        Machine& machine_;
+    };
+
+    static void close(Cable& cable) {
+        if (std::exchange(cable.from, nullptr) != nullptr) cable.messages.emplace_back();
+    }
+
+    void connect(Machine& one, Machine& other) {
+        if (!one.participant || !other.participant || one.side != other.side ||
+            std::ranges::any_of(
+                cables_, [&](const Cable& each) { return each.from == &one && each.to == &other; }))
+            return;
+        const PeerId id{connections_++};
+        cables_.insert(cables_.end(), {{&one, &other, id}, {&other, &one, id}});
+        give(one, PeerConnected{id, true});
+        give(other, PeerConnected{id, false});
+    }
+
+    void deliver(Cable& cable) {
+        const Bytes bytes = std::move(cable.messages.front());
+        cable.messages.pop_front();
+        if (bytes.empty()) return give(*cable.to, PeerDisconnected{cable.id});
+        give(*cable.to, MessageArrived{cable.id, decode_message(bytes, cable.to->archive)});
+    }
+
+    void fire(Machine& machine) {
+        random.shuffle(machine.timers);
+        const Timer timer = machine.timers.back();
+        machine.timers.pop_back();
+        give(machine, TimerFired{timer});
+    }
+
+    void store(Machine& machine, const std::vector<BlockIndex>& chain) {
+        machine.disk.chain = chain;
+        for (const BlockIndex block : chain) {
+            const BlockNode& node = machine.archive.blocks()[block];
+            if (final_.emplace(node.height, node.hash).first->second != node.hash)
+                has_forked = true;
+        }
+    }
+
+    void check_vote(const Machine& machine, const Message& message) {
+        const auto* signing = std::get_if<SigningMessage>(&message);
+        const auto* status =
+            signing != nullptr ? std::get_if<SigningStatus>(&*signing->content) : nullptr;
+        if (status == nullptr || !trusted_keys.contains(machine.key)) return;
+        for (const auto& votes : {status->tip, status->open}) {
+            if (!votes || votes->decision.is_forced() ||
+                !position_in(machine.signing().epochs().voters_of(*votes),
+                             club_member(machine.key).public_key))
+                continue;
+            const Decision& decision = votes->decision;
+            const auto [first, is_new] = votes_.emplace(
+                std::tuple{machine.key, decision.epoch, decision.block.height}, decision);
+            EXPECT_TRUE(first->second == decision) << "a key votes once";
+            EXPECT_TRUE(!is_new ||
+                        content_in<VoteRecord>(machine.disk.files.at(SigningInput::Kind::record))
+                            ->covers(decision))
+                << "a vote is stored first";
+        }
+    }
+
+    std::list<Cable> cables_;
+    std::uint32_t connections_ = 0;
+    std::map<Height, BlockHash> final_;
+    std::map<std::tuple<std::size_t, EpochId, Height>, Decision> votes_;
+};
+
+}  // namespace bezant::test
