@@ -75,12 +75,15 @@ public:
     void give(Machine& machine, const Event& event) {
         if (!machine.participant) return;
         Carrier effects{*this, machine};
-        machine.participant->handle(event, now, effects);
-        std::vector<BlockIndex> chain;
-        for (Height at{1}; at.value <= machine.height(); at = next(at))
-            chain.push_back(machine.participant->chain().block_at(at));
-        if (chain != machine.disk.chain) effects.write([&] { store(machine, chain); });
-        if (effects.has_crashed) stop(machine);
+        try {
+            machine.participant->handle(event, now, effects);
+            std::vector<BlockIndex> chain;
+            for (Height at{1}; at.value <= machine.height(); at = next(at))
+                chain.push_back(machine.participant->chain().block_at(at));
+            if (chain != machine.disk.chain) effects.write([&] { store(machine, chain); });
+        } catch (const Crash&) {
+            stop(machine);
+        }
     }
 
     void start(Machine& machine) {
@@ -179,6 +182,10 @@ public:
     std::set<std::size_t> trusted_keys;  ///< which have one machine, and no accident
 
 private:
+    /// Ends an event at once. The archive outlives a crash, and must not get a vote that the disk
+    /// lacks.
+    struct Crash : std::exception {};
+
     /// One direction of a connection. Empty bytes are its end.
     struct Cable {
         Machine* from;  ///< null once it is closed
@@ -193,14 +200,13 @@ private:
 
         void write(const std::function<void()>& action) {
             step();
-            if (!has_crashed) action();
+            action();
             step();
         }
         void keep(const SigningInput& file) override {
             write([&] { machine_.disk.files[file.kind] = file.bytes; });
         }
         void send(PeerId peer, Message message) override {
-            if (has_crashed) return;
             world_.check_vote(machine_, message);
             Bytes bytes = encode_message(message, machine_.archive);
             if (world_.tamper) world_.tamper(machine_, bytes);
@@ -222,12 +228,9 @@ private:
         void notice(const Notice& /*notice*/) override {}
         void dial(const NetworkAddress& /*address*/) override {}
 
-        bool has_crashed = false;
-
     private:
         void step() {
-            has_crashed =
-                has_crashed || (machine_.steps_to_crash && (*machine_.steps_to_crash)-- == 0);
+            if (machine_.steps_to_crash && (*machine_.steps_to_crash)-- == 0) throw Crash{};
         }
 
         Twins& world_;
