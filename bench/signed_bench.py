@@ -129,7 +129,7 @@ class Club:
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", type=os.path.abspath)
+    parser.add_argument("program", type=lambda name: str(Path(name).resolve()))
     parser.add_argument("--payments", type=int, default=150_000)
     parser.add_argument("--runs", type=int, default=3)
     parser.add_argument("--idle-seconds", type=int, default=60)

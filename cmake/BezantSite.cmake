@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The target `site`: the files that `bezant site` copies, and that `bezant class` and `bezant node --serve-wallets` serve. They
 # are pages and WebAssembly modules, which a second build of this project makes in the folder `module`. Only who asks for this
-# target needs the packages of the group `site` in tools/packages.txt. Once it is built, it is installed with the program.
+# target needs npm, and the group `site` of tools/packages.txt. Once it is built, it is installed with the program.
 set(site_folder ${PROJECT_BINARY_DIR}/site_files)
 set(class_sources ${PROJECT_SOURCE_DIR}/page/src/class)
 set(wallet_sources ${PROJECT_SOURCE_DIR}/page/src/wallet)
@@ -13,15 +13,29 @@ add_custom_command(
   COMMENT "Configuring the simulator for browsers"
   VERBATIM)
 
+# Debian has no reader of QR codes for browsers, so the wallet's comes from npm.
+set(npm_lists ${PROJECT_SOURCE_DIR}/page/package.json ${PROJECT_SOURCE_DIR}/page/package-lock.json)
+set(npm_folder ${PROJECT_BINARY_DIR}/npm)
+add_custom_command(
+  OUTPUT ${npm_folder}/installed
+  DEPENDS ${npm_lists}
+  COMMAND ${CMAKE_COMMAND} -E make_directory ${npm_folder}
+  COMMAND ${CMAKE_COMMAND} -E copy ${npm_lists} ${npm_folder}
+  COMMAND npm ci --prefix ${npm_folder} --omit=dev --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
+  COMMAND ${CMAKE_COMMAND} -E touch ${npm_folder}/installed
+  COMMENT "Installing the wallet's scanner with npm"
+  VERBATIM)
+list(TRANSFORM page_bundler APPEND :${npm_folder}/node_modules REGEX "^NODE_PATH=" OUTPUT_VARIABLE wallet_bundler)
+
 set(page_libraries ${BEZANT_NODE_PATH}/react ${BEZANT_NODE_PATH}/react-dom ${BEZANT_NODE_PATH}/scheduler
-                   ${BEZANT_NODE_PATH}/qrcode-generator)
+                   ${BEZANT_NODE_PATH}/qrcode-generator ${npm_folder}/node_modules/qr)
 # libc++abi and compiler-rt come from the same source package as libc++.
 set(module_libraries ${module_folder}/libraries/libsodium ${module_folder}/libraries/expat ${module_folder}/libraries/fmtlib
                      /usr/include/boost/version.hpp /usr/include/toml++ /usr/lib/wasm32-wasi/libc.a
                      /usr/lib/wasm32-wasi/libc++.a)
 add_custom_command(
   OUTPUT ${module_folder}/licences.txt
-  DEPENDS ${module_folder}/build.ninja tools/licences.sh deploy/debian/copyright
+  DEPENDS ${module_folder}/build.ninja ${npm_folder}/installed tools/licences.sh deploy/debian/copyright
   COMMAND ${PROJECT_SOURCE_DIR}/tools/licences.sh ${module_folder}/licences.txt ${page_libraries} ${module_libraries}
   COMMENT "Collecting the licences of the site"
   VERBATIM)
@@ -56,11 +70,12 @@ add_custom_command(
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class ${GZIP} --best --no-name --force phone.html phone.js phone.css
           wall.html wall.js wall.css rooms.html rooms.js rooms.css
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}/wallet
-  COMMAND ${page_bundler} wallet=${wallet_sources}/main.tsx worker=${wallet_sources}/worker/worker.ts
-          --outdir=${site_folder}/wallet
-  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/wallet.html ${module_folder}/wallet.wasm.gz ${site_folder}/wallet
+  COMMAND ${wallet_bundler} wallet=${wallet_sources}/main.tsx worker=${wallet_sources}/worker/worker.ts
+          offline=${wallet_sources}/offline.ts --outdir=${site_folder}/wallet
+  COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/wallet.html ${module_folder}/wallet.wasm.gz
+          ${wallet_sources}/wallet.webmanifest ${wallet_sources}/icon.svg ${site_folder}/wallet
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet ${GZIP} --best --no-name --force wallet.html wallet.js wallet.css
-          worker.js
+          worker.js offline.js wallet.webmanifest icon.svg
   COMMAND bezant_simulate --version > ${site_folder}/version.txt
   COMMENT "Bundling the pages for browsers and phones"
   VERBATIM)

@@ -31,9 +31,9 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     if (size == 0) return 0;
     const ByteView bytes{data + 1, size - 1};
     if (data[0] == 'V') {
-        (void)read_content<VoteRecord>(bytes);
+        std::ignore = read_content<VoteRecord>(bytes);
     } else if (data[0] == 'A') {
-        (void)read_content<Consent>(bytes);
+        std::ignore = read_content<Consent>(bytes);
     } else if (data[0] == 'H') {
         if (const auto change = read_content<SignerChange>(bytes))
             CHECK(!change->awaited().empty() ||

@@ -26,7 +26,7 @@ DIRECTLY_BELOW = {
     "core/mempool": ["core/chain"],
     "core/participant": ["core/mempool"],
     "core/books": ["core/keys", "core/chain"],
-    "core/light": ["core/books"],
+    "core/light": ["core/books", "core/text"],
     "sim": ["core/participant", "core/text"],
     "study/statistics": ["core/base"],
     "study/report": ["sim", "study/statistics"],

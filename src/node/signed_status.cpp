@@ -70,12 +70,13 @@ NodeStatus signed_status_of(const Participant& participant, Time now, NodeRole r
                       .stop = stop};
     if (stop == SigningStop::missing_blocks) status.state = NodeState::catching_up;
     if (stop != SigningStop::none && stop != SigningStop::waiting) return status;
-    if (chain.signs_alone() && role == NodeRole::newcomer)
+    if (chain.signs_alone() && role == NodeRole::newcomer) {
         return {
             NodeState::alone,
             "this signer waits for a named peer, which may have later blocks: start one, or start "
             "this node with --only-node",
             true};
+    }
     if (participant.has_peers() || chain.signs_alone())
         return stop == SigningStop::none ? NodeStatus{} : status;
     return {NodeState::alone,

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "core/light/statement.hpp"
 #include "wasm/module.hpp"
 #include "web/json_members.hpp"
 #include "web/target.hpp"
@@ -78,6 +79,15 @@ Answer invite(const Call& call) {
     return json::value(to_text(call.light().source().invitation(call.text("server"))));
 }
 
+Answer statement(const Call& call) {
+    const light::LightWallet& own = call.light();
+    if (own.source().state(call.now) != WalletState::up_to_date)
+        return unexpected{
+            environment_error("the wallet is not up to date", "try again when it is")};
+    return json::value(light::statement_csv(
+        light::statement_of(own.books(), own.keyring(), own.stored().records)));
+}
+
 struct Route {
     std::string_view path;
     Answer (*answer)(const Call&);
@@ -105,6 +115,13 @@ constexpr auto routes = std::to_array<Route>({
     {"/quote", quote},
     {"/pay", pay},
     {"/abandon", abandon},
+    {"/seed", show_seed},
+    {"/amount", read_amount},
+    {"/payable", payable},
+    {"/picture", picture},
+    {"/redeem", redeem},
+    {"/redeemed", read_redeemed},
+    {"/statement", statement},
 });
 
 }  // namespace

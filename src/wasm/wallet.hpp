@@ -50,6 +50,8 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer save(const Call& call);
 [[nodiscard]] Answer unlock(const Call& call);
 [[nodiscard]] Answer show_words(const Call& call);
+/// Returns what `unlock` takes in place of the password.
+[[nodiscard]] Answer show_seed(const Call& call);
 
 // Receiving and paying (wallet_paying.cpp).
 
@@ -58,6 +60,11 @@ using Answer = Result<json::value>;
 [[nodiscard]] Answer quote(const Call& call);
 [[nodiscard]] Answer pay(const Call& call);
 [[nodiscard]] Answer abandon(const Call& call);
+[[nodiscard]] Answer read_amount(const Call& call);
+[[nodiscard]] Answer payable(const Call& call);
+[[nodiscard]] Answer picture(const Call& call);
+[[nodiscard]] Answer redeem(const Call& call);
+[[nodiscard]] Answer read_redeemed(const Call& call);
 
 // What the page shows (wallet_view.cpp).
 

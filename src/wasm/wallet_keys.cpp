@@ -102,6 +102,8 @@ Answer read_link(const Call& call) {
                        {"address", link->address},
                        {"amount", link->amount ? to_text(*link->amount) : ""},
                        {"note", link->note},
+                       {"claimedName", link->name},
+                       {"isVoucher", link->voucher.has_value()},
                        {"kind", to_text(link->kind)},
                        {"url", link->server + std::string{light::request_path}},
                        {"body", to_hex(light::network_request(*link))}};
@@ -159,7 +161,17 @@ Answer save(const Call& call) {
                        {"memory", to_hex(encoded(call.light().stored()))}};
 }
 
+Answer show_seed(const Call& call) {
+    const auto secret = opened_secret(call);
+    if (!secret) return unexpected{secret.error()};
+    return json::value(to_hex(secret->seed().view()));
+}
+
 Answer unlock(const Call& call) {
+    if (const auto seed = fixed_from_hex<FixedBytes<struct SeedTag, 64>>(call.text("seed"));
+        seed && call.text("password").empty())
+        return call.light().unlock(SecretBytes<64>{seed->bytes}) ? Answer{}
+                                                                 : unexpected{damaged_record()};
     const auto secret = opened_secret(call);
     if (!secret) return unexpected{secret.error()};
     if (!call.light().unlock(secret->seed())) return unexpected{damaged_record()};

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "core/ledger/address.hpp"
+#include "core/light/picture.hpp"
+#include "core/text/table.hpp"
 #include "wasm/wallet.hpp"
 #include "web/json_members.hpp"
 
@@ -17,11 +19,11 @@ std::string trimmed(const std::string& text) {
     return text.substr(first, text.find_last_not_of(spaces) + 1 - first);
 }
 
-/// The keypad of many phones has a decimal comma only.
+/// The page has asked about an amount with two readings, and then writes it with a point.
 Result<Amount> typed_amount(const std::string& typed) {
-    std::string text = trimmed(typed);
-    std::ranges::replace(text, ',', '.');
-    const Amount amount = amount_from_text(text).value_or(Amount{});
+    const std::vector<Amount> readings = readings_of(typed);
+    const Amount amount =
+        amount_from_text(typed).value_or(readings.size() == 1 ? readings[0] : Amount{});
     if (amount > Amount{}) return amount;
     return unexpected{input_error("the amount is not a number above 0 with at most eight decimals",
                                   "write it as 2.50 or 2,50")};
@@ -92,7 +94,124 @@ std::optional<json::value> paid_before(const Call& call, SendOrder order) {
     return paid_json(call, *other, "other");
 }
 
+/// Whether this sum, with all that any device has paid in the last 24 hours, exceeds the owner's
+/// limit.
+bool needs_password(const Call& call, Amount sum) {
+    const Amount limit = amount_from_text(call.text("limit")).value_or(Amount{});
+    const WalletBooks& books = call.light().books();
+    books.visit_history(nullptr, [&](const PaymentFacts* payment) {
+        const HistoryItem item = books.item_of(payment).value();
+        if (std::max(item.time, unix_seconds(payment->seen_at)) + 86'400 > unix_seconds(call.now) &&
+            !item.is_impossible)
+            add(sum, checked_subtract(item.payment.sent, item.payment.received).value_or(Amount{}));
+        return sum <= limit;
+    });
+    return sum > limit;
+}
+
+/// Whether the wallet knows another payee under the name that a link claims.
+bool is_name_taken(const Call& call, const PublicKeyHash& payee) {
+    const std::string claimed = likeness_of(call.text("claimedName"));
+    return std::ranges::any_of(call.light().stored().records.labels, [&](const auto& each) {
+        const auto& [kind, owner] = each.first;
+        return kind == LabelKind::address && owner != payee.bytes &&
+               likeness_of(each.second) == claimed && !call.light().keyring().path_of({owner});
+    });
+}
+
+/// Returns an `Acquaintance`. A name stays with the address that was first paid under it.
+json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
+    const bool was_paid = call.decider().paid_to(payee).newest.has_value();
+    const std::string name =
+        was_paid ? call.light().stored().records.label({LabelKind::address, payee.bytes}) : "";
+    return {{"wasPaid", was_paid},
+            {"name", name},
+            {"isNameTaken", name.empty() && is_name_taken(call, payee)}};
+}
+
+/// All vouchers go to one address, so that a second try makes the same payment.
+Result<PublicKeyHash> address_for_vouchers(const Call& call) {
+    constexpr const char* label = "Voucher";
+    light::LightWallet& own = call.light();
+    const WalletRecords& records = own.stored().records;
+    for (const auto& [subject, text] : records.labels)
+        if (const PublicKeyHash owner{subject.second};
+            text == label && own.keyring().path_of(owner) && !records.requests.contains(owner))
+            return owner;
+    const auto path = call.decider().next_address(UserWallet::AddressUse::one_payer);
+    if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+    const PublicKeyHash owner = public_key_hash(own.keyring().public_key(*path));
+    own.apply(ChangeSet{.records = {.labels = {{{LabelKind::address, owner.bytes}, label}}},
+                        .issued = *path});
+    return owner;
+}
+
+void keep_name(const Call& call, const Output& paid) {
+    const std::string name = call.text("claimedName");
+    const LabelSubject subject{LabelKind::address, paid.owner.bytes};
+    light::LightWallet& own = call.light();
+    if (!likeness_of(name).empty() && !is_name_taken(call, paid.owner) && light::check_note(name) &&
+        !is_ours(paid, own.keyring()) && own.stored().records.label(subject).empty())
+        own.apply(ChangeSet{.records = {.labels = {{subject, name}}}});
+}
+
 }  // namespace
+
+Answer read_amount(const Call& call) {
+    json::array readings;
+    for (const Amount each : readings_of(call.text("text"))) readings.emplace_back(to_text(each));
+    if (readings.empty()) return unexpected{typed_amount("").error()};
+    return readings;
+}
+
+Answer payable(const Call& call) {
+    const SendOrder order{
+        .outputs = {Output{}},
+        .fee = {.units_per_byte = call.light().source().fee_rate(call.now).value_or(0)}};
+    return json::value(to_text(call.decider().planner().payable(order)));
+}
+
+Answer picture(const Call& call) {
+    const auto owner = typed_owner(call, call.text("address"));
+    if (!owner) return unexpected{owner.error()};
+    return json::value(light::picture_of(*owner));
+}
+
+// The payment is not kept: until it is confirmed, the voucher itself can make it again.
+Answer redeem(const Call& call) {
+    const BlockHash& genesis = call.parameters().genesis_hash;
+    const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
+    if (!link.voucher || !link.amount || link.network != light::fingerprint_of(genesis))
+        return unexpected{
+            input_error("this is no whole voucher of " + call.parameters().name, "scan it again")};
+    const light::LightWallet& own = call.light();
+    for (const PaymentFacts* spender : own.books().graph().spenders(link.voucher->coin))
+        if (own.books().counts(spender))
+            return unexpected{input_error("this wallet has used this voucher already")};
+    const std::vector<std::string> servers = own.source().synced_servers(call.now);
+    if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
+    const auto owner = address_for_vouchers(call);
+    if (!owner) return unexpected{owner.error()};
+    const light::Submit offer{redemption_of(*link.voucher, *link.amount, *owner,
+                                            own.source().fee_rate(call.now).value_or(0), genesis)};
+    json::array offers;
+    for (const std::string& server : servers)
+        offers.push_back({{"url", server + std::string{light::request_path}},
+                          {"body", to_hex(encoded(light::Request{genesis, offer}))}});
+    return offers;
+}
+
+// One server that takes the payment is enough.
+Answer read_redeemed(const Call& call) {
+    Error failure = input_error("the server says that this voucher was used or taken back",
+                                "if it is not in your history, show it to whoever gave it to you");
+    for (const json::value& reply : items_of(member_of(call.request, "replies"))) {
+        const auto outcome = light::redeemed_in(bytes_in(reply), "the server");
+        if (outcome == light::Redeemed::now) return {};
+        if (!outcome) failure = outcome.error();
+    }
+    return unexpected{failure};
+}
 
 Answer receive(const Call& call) {
     RequestTerms terms{.note = trimmed(call.text("note")),
@@ -102,6 +221,8 @@ Answer receive(const Call& call) {
         if (!amount) return unexpected{amount.error()};
         terms.amount = *amount;
     }
+    if (!light::check_note(call.text("ownName")))
+        return unexpected{input_error("the name is not one short line of text", "change it")};
     const auto made = call.light().request(terms, call.now);
     if (!made) return unexpected{made.error()};
     return request_of(call, *made);
@@ -126,6 +247,7 @@ Answer read_payee(const Call& call) {
     return json::value{{"address", link->address},
                        {"amount", link->amount ? to_text(*link->amount) : ""},
                        {"note", link->note},
+                       {"claimedName", link->name},
                        {"kind", to_text(link->kind)}};
 }
 
@@ -143,6 +265,8 @@ Answer quote(const Call& call) {
     return json::value{{"amount", to_text(plan->paid)},
                        {"fee", to_text(plan->fee)},
                        {"total", to_text(total)},
+                       {"needsPassword", needs_password(call, total)},
+                       {"payee", acquaintance_of(call, order->outputs.front().owner)},
                        {"feeRate", order->fee.units_per_byte},
                        {"isOwn", is_ours(order->outputs.front(), light.keyring())},
                        {"earlier", same ? entry_of(call, *light.books().graph().find(same->payment))
@@ -155,9 +279,15 @@ Answer pay(const Call& call) {
     if (auto paid = paid_before(call, *order)) return *std::move(paid);
     order->fee = {.units_per_byte = number_in(call.request, "feeRate").value_or(0),
                   .fee_max = amount_from_text(call.text("fee")).value_or(Amount{})};
+    Amount total = order->outputs.front().amount;
+    add(total, order->fee.fee_max);
+    if (call.text("password").empty() && needs_password(call, total))
+        return unexpected{
+            input_error("this is above your limit, so nothing was paid", "type your password")};
     if (auto unlocked = unlock(call); !unlocked) return unlocked;
     const auto receipt = call.light().pay(*order, call.now);
     call.light().lock();
+    if (receipt) keep_name(call, order->outputs.front());
     if (receipt) return paid_json(call, *receipt, "call");
     if (receipt.error() != SendError::fee_too_high)
         return unexpected{error_of(receipt.error(), call, *order)};

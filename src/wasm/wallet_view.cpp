@@ -48,12 +48,31 @@ json::array problems_json(const light::LightWallet& light, Time now) {
     return problems;
 }
 
-/// Returns a payment's own note, or else that of the first address with one that it pays.
-std::string note_of(const WalletRecords& records, const PaymentFacts& payment) {
+/// Returns a payment's own note, or else that of the first own address with one that it pays.
+std::string note_of(const light::LightWallet& light, const PaymentFacts& payment) {
+    const WalletRecords& records = light.stored().records;
     std::string note = records.label({LabelKind::payment, payment.id.bytes});
     for (const Output& output : payment.transaction.outputs)
-        if (note.empty()) note = records.label_in(payment, output.owner);
+        if (note.empty() && is_ours(output, light.keyring()))
+            note = records.label_in(payment, output.owner);
     return note;
+}
+
+/// Returns count and sum of a request's confirmed payments since the day began.
+json::value day_of(const Call& call, const RequestReport& report) {
+    const WalletBooks& books = call.light().books();
+    const std::uint64_t start = number_in(call.request, "dayStart").value_or(0);
+    std::size_t count = 0;
+    Amount sum;
+    for (const TransactionId& id : report.payments) {
+        const PaymentFacts* const payment = books.graph().find(id);
+        const HistoryItem item = books.item_of(payment).value();
+        if (item.weighed_confirmations == 0 || std::cmp_less(item.time, start)) continue;
+        ++count;
+        for (const Output& output : payment->transaction.outputs)
+            if (output.owner == report.owner) add(sum, output.amount);
+    }
+    return {{"count", count}, {"sum", to_text(sum)}};
 }
 
 json::value handover_json(const Call& call) {
@@ -79,14 +98,17 @@ json::array history_json(const Call& call, std::uint64_t count) {
 }  // namespace
 
 json::value request_of(const Call& call, const RequestReport& report) {
-    const light::Link link =
+    light::Link link =
         light::link_to(report, call.light().source().invitation({}), call.parameters());
+    link.name = call.text("ownName");
     json::array ids;
     for (const TransactionId& id : report.payments) ids.emplace_back(to_hex_reversed(id.view()));
     return {{"fragment", to_text(link)},
             {"address", link.address},
             {"amount", text_unless_zero(report.request.amount)},
             {"note", link.note},
+            {"claimedName", link.name},
+            {"today", day_of(call, report)},
             {"kind", to_text(link.kind)},
             {"time", report.request.time},
             {"state", to_text(report.state)},
@@ -115,7 +137,11 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
             {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
             {"fee", text_unless_zero(meaning.fee)},
             {"address", paid_address(light, payment, is_outgoing)},
-            {"note", note_of(light.stored().records, payment)},
+            {"note", note_of(light, payment)},
+            {"name", is_outgoing && meaning.counterparts.size() == 1
+                         ? light.stored().records.label(
+                               {LabelKind::address, meaning.counterparts[0].owner.bytes})
+                         : ""},
             {"time", item->time},
             {"confirmations", item->confirmations},
             {"weighedConfirmations", item->weighed_confirmations},

@@ -118,10 +118,11 @@ step_signing() {
         with_seeds 5000 logged build/check/tests/test_participant --gtest_filter='TwinSigners.*'
 }
 step_class() { step_phone; }
+step_club() { step_phone; }
 step_site() {
     install_npm_packages page && build release "bezant site" && run_tests release || return
     local script
-    for script in measure measure:class measure:wallet; do
+    for script in measure measure:class measure:wallet measure:bar; do
         (cd page && BEZANT=$root/build/release/bezant npm run --silent "$script") | tee -a "$log" || return
     done
 }

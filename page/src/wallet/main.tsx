@@ -11,7 +11,8 @@ import { Handover } from "./screens/handover";
 import { Home } from "./screens/home";
 import { Confirm, Pay } from "./screens/pay";
 import { Receive, Request, Requests } from "./screens/receive";
-import { Invite, Remove, Settings } from "./screens/settings";
+import { Scan, Voucher } from "./screens/scan";
+import { Invite, Limit, Remove, Settings } from "./screens/settings";
 import { Create, Restore, Welcome } from "./screens/start";
 import { ShowWords, WriteWords } from "./screens/words";
 import { ask, useStanding, wakeWithPage } from "./wallet";
@@ -42,15 +43,21 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
     case "pay":
       return <Pay key={screen.payee?.address} payee={screen.payee} view={view} />;
     case "confirm":
-      return <Confirm key={JSON.stringify(screen.order)} order={screen.order} view={view} />;
+      return <Confirm key={JSON.stringify(screen.order)} order={screen.order} view={view} limit={standing.limit} />;
     case "receive":
-      return <Receive view={view} />;
+      return <Receive view={view} ownName={standing.ownName} />;
     case "requests":
       return <Requests view={view} />;
     case "request":
       return <Request address={screen.address} server={server} view={view} />;
     case "settings":
       return <Settings view={view} />;
+    case "limit":
+      return <Limit limit={standing.limit} />;
+    case "scan":
+      return <Scan />;
+    case "voucher":
+      return <Voucher key={screen.link} link={screen.link} view={view} />;
     case "invite":
       return <Invite server={server} name={view.name} />;
     case "words":
@@ -61,7 +68,7 @@ function OpenScreen({ screen, standing, server }: { screen: Screen; standing: St
 }
 
 /** Once there is a wallet, the link leads to its screen and leaves the address, so that the same link can be opened again. */
-function useUpLink({ address, amount, note, kind, network }: Opened, isReady: boolean): void {
+function useUpLink({ address, amount, note, kind, claimedName, isVoucher, network }: Opened, isReady: boolean): void {
   const isUsed = useRef(false);
   // A later effect would undo a tap on the screen that is shown until then.
   useLayoutEffect(() => {
@@ -69,8 +76,9 @@ function useUpLink({ address, amount, note, kind, network }: Opened, isReady: bo
     isUsed.current = true;
     if (link.includes("epoch=")) void ask("consider", { link });
     const plain = `#network=${network}`;
-    if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind }) : home, plain);
-  }, [address, amount, note, kind, network, isReady]);
+    if (isVoucher) replace({ name: "voucher", link }, plain);
+    else if (location.hash !== plain) replace(address ? screenOf({ address, amount, note, kind, claimedName }) : home, plain);
+  }, [address, amount, note, kind, claimedName, isVoucher, network, isReady]);
 }
 
 function Wallet({ opened, standing }: { opened: Opened; standing: Standing }): ReactNode {
@@ -112,3 +120,5 @@ function Start(): ReactNode {
 }
 
 openRoot()(<Start />);
+// Without it, as in a private tab, the page only needs its server to open.
+if (location.protocol === "https:" && "serviceWorker" in navigator) navigator.serviceWorker.register("offline.js").catch(() => undefined);

@@ -1,10 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. It has no secret.
+// Which screen is shown. It is the state of the browser's history, so Back works, and a reload keeps an order. Its only secret
+// is a voucher, until that is used.
 import { useSyncExternalStore } from "react";
 import type { Order, Payee } from "./protocol";
 
 export type Screen =
-  | { name: "home" | "create" | "restore" | "receive" | "requests" | "settings" | "invite" | "words" | "remove" }
+  | { name: "home" | "create" | "restore" | "receive" | "requests" | "settings" | "invite" | "words" | "remove" | "scan" | "limit" }
+  | { name: "voucher"; link: string }
   | { name: "request"; address: string }
   | { name: "pay"; payee?: Payee }
   | { name: "confirm"; order: Order };

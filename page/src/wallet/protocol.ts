@@ -23,6 +23,8 @@ export interface Entry {
   /** Of the payee; empty if the wallet pays only itself. */
   address: string;
   note: string;
+  /** Under which the payee was first paid. */
+  name: string;
   /** Seconds since 1970. */
   time: number;
   confirmations: number;
@@ -59,6 +61,8 @@ export interface Payee {
   amount: string;
   note: string;
   kind: "" | "once" | "standing";
+  /** Whoever makes a link can write any. */
+  claimedName: string;
 }
 
 export interface PaymentRequest extends Payee {
@@ -72,12 +76,25 @@ export interface PaymentRequest extends Payee {
   waiting: string;
   /** Their ids. */
   payments: string[];
+  /** Those that were confirmed since `dayStartHour`. */
+  today: { count: number; sum: string };
 }
 
 /** An order is paid once for its key. Without `mayRepeat`, any equal payment counts as its payment. */
 export type Order = Payee & { key: string; mayRepeat: boolean };
 
+/** What the wallet knows of a payee. */
+export interface Acquaintance {
+  wasPaid: boolean;
+  /** Under which the address was first paid. */
+  name: string;
+  /** The claimed name is that of another address. */
+  isNameTaken: boolean;
+}
+
 export interface Quote {
+  payee: Acquaintance;
+  needsPassword: boolean;
   amount: string;
   fee: string;
   total: string;
@@ -100,6 +117,7 @@ export interface Words {
 
 /** The page's own address as a link. */
 export interface Opened extends Payee {
+  isVoucher: boolean;
   server: string;
   /** The fingerprint of the network, and its name. */
   network: string;
@@ -123,11 +141,21 @@ export interface Requests {
   /** With the number of undone payments that the owner has seen. */
   accept: [{ undone: number }, null];
   invite: [{ server: string }, string];
-  receive: [{ amount: string; note: string; isStanding: boolean }, PaymentRequest];
+  receive: [{ amount: string; note: string; isStanding: boolean; ownName: string }, PaymentRequest];
   payee: [{ text: string }, Payee];
   quote: [Order, Quote | Paid];
   pay: [Order & { fee: string; feeRate: number; password: string }, Paid];
   abandon: [{ id: string }, null];
+  /** Gives the one or two amounts that a text may mean. */
+  amount: [{ text: string }, string[]];
+  payable: [Nothing, string];
+  /** Gives SVG. */
+  picture: [{ address: string }, string];
+  /** Gives CSV. */
+  statement: [Nothing, string];
+  redeem: [{ link: string }, null];
+  /** An empty limit switches it off, and needs no password. */
+  setLimit: [{ limit: string; password: string }, null];
   showEntries: [{ entries: number }, null];
   /** The page has become visible or hidden, or is online again. */
   wake: [{ isVisible: boolean }, null];
@@ -157,6 +185,7 @@ export interface Turn {
 
 /** A link, and the request with which a wallet asks its server for the network. */
 export interface Link extends Payee {
+  isVoucher: boolean;
   server: string;
   network: string;
   url: string;
@@ -164,7 +193,7 @@ export interface Link extends Payee {
 }
 
 /** The worker answers these requests itself, and passes the others on to the module. */
-type OfWorker = "open" | "confirmWords" | "remove" | "showEntries";
+type OfWorker = "open" | "confirmWords" | "remove" | "showEntries" | "redeem" | "setLimit";
 
 /** The module's answer to each request. test/wallet/protocol.test.ts compares real answers with these types. */
 export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> } & {
@@ -175,6 +204,9 @@ export type ModuleAnswers = { [Each in Exclude<Name, OfWorker>]: AnswerOf<Each> 
   save: { file: string; memory: string };
   turn: Turn;
   failed: null;
+  seed: string;
+  redeem: Pick<Outgoing, "url" | "body">[];
+  redeemed: null;
   view: View;
 };
 export type ModuleName = keyof ModuleAnswers;
@@ -182,12 +214,15 @@ export type ModuleName = keyof ModuleAnswers;
 /** How many entries of the history are shown at first, and are added on request. */
 export const entriesStep = 30;
 
+/** A bar's day does not end at midnight. */
+export const dayStartHour = 5;
+
 /** All that the page shows of a wallet. */
 export type Standing =
   | { kind: "none" }
   | { kind: "damaged"; failure: Failure }
   | { kind: "stopped"; failure: Failure }
-  | { kind: "open"; view: View; areWordsWritten: boolean; storageFailure: Failure | null };
+  | { kind: "open"; view: View; areWordsWritten: boolean; ownName: string; limit: string; storageFailure: Failure | null };
 
 export interface ToWorker {
   number: number;

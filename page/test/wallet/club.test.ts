@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { browserOnOtherHost, otherHost } from "../class/other_host";
+import { Club, firstEvening } from "./bar";
 import { Founder } from "./founder";
 import { ChromiumPhone, less, phoneSize, webKitPhone, type Phone } from "./phone";
 
@@ -46,4 +47,8 @@ void test("two phones with Chromium join and pay, and the words bring the money 
 
 void test("two phones with WebKitGTK do the same", async (context) => {
   await liveInClub(context, await webKitPhone(context, "mia"), await webKitPhone(context, "ben"));
+});
+
+void test("vouchers and the bar work on a mined network, with WebKitGTK", async (context) => {
+  await firstEvening(await Club.start(context, "mined"), await webKitPhone(context, "mia"), await webKitPhone(context, "bar"));
 });

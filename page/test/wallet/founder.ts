@@ -18,6 +18,7 @@ export class Founder {
   /** The URL of the node's server of wallets, and the link that the node has printed. */
   server = "";
   invitation = "";
+  log = "";
   /** The port for wallets; without one, each start takes a free one. */
   port?: number;
   end = (): Promise<unknown> => Promise.resolve();
@@ -28,10 +29,10 @@ export class Founder {
   }
 
   /** Makes a network with a block every second, and starts its node, which serves wallets at this address of this host. */
-  static async start(host: string): Promise<Founder> {
+  static async start(host: string, ...flags: string[]): Promise<Founder> {
     const founder = new Founder();
     await founder.run(["network", "create", "chess-club.toml", "--owner", "ada.bzw=1000", "--block-seconds", "1", ...hashRate, ...password]);
-    await founder.serve(host, "--wallet", "ada.bzw", "--mine", "1", ...hashRate);
+    await founder.serve(host, "--wallet", "ada.bzw", "--mine", "1", ...hashRate, ...flags);
     return founder;
   }
 
@@ -52,14 +53,14 @@ export class Founder {
     const ports = ["--no-listen", "--rpc-listen", "127.0.0.1:0"];
     const words = [resolve(programPath()), "node", ...flags, "--index", "--serve-wallets", address, ...ports];
     const node = spawn("setpriv", ["--pdeathsig", "TERM", ...words], { ...this.place, stdio: ["ignore", "pipe", "pipe"] });
-    let log = "";
-    node.stderr.on("data", (text: Buffer) => (log += text.toString()));
+    this.log = "";
+    node.stderr.on("data", (text: Buffer) => (this.log += text.toString()));
     const ended = once(node, "close");
     this.end = () => (node.kill(), ended);
     this.server = `http://${address}`;
     this.invitation = await new Promise((found, failed) => {
-      createInterface({ input: node.stdout }).on("line", (line) => /http:\S+#network=\S+/.exec(line)?.forEach((link) => found(link)));
-      void ended.then(() => failed(new Error(`the node has ended\n${log}`)));
+      createInterface({ input: node.stdout }).on("line", (line) => /https?:\S+#network=\S+/.exec(line)?.forEach((link) => found(link)));
+      void ended.then(() => failed(new Error(`the node has ended\n${this.log}`)));
     });
   }
 

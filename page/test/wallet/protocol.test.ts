@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The wallet's module gets each request of wallet/protocol.ts, without a browser. All answers must have its types.
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
 import { test } from "node:test";
 import { ProgramError } from "../../src/channel/channel";
 import type { Entry, ModuleName, Paid, View } from "../../src/wallet/protocol";
@@ -15,7 +16,7 @@ import { Founder } from "./founder";
 const answers: Record<ModuleName, unknown[]> = {
   link: [], network: [], create: [], restore: [], load: [], save: [], unlock: [], words: [], turn: [], failed: [], wake: [],
   view: [], addServer: [], removeServer: [], invite: [], receive: [], payee: [], quote: [], pay: [], abandon: [],
-  consider: [], accept: [],
+  consider: [], accept: [], amount: [], payable: [], picture: [], statement: [], seed: [], redeem: [], redeemed: [],
 };
 const conditions: Record<View["state"] | Entry["status"], true> = {
   up_to_date: true, unsure: true, catching_up: true, scanning: true, confirmed: true, waiting: true, lost: true, abandoned: true,
@@ -44,12 +45,24 @@ function pay(module: Module, address: string, amount: string): Paid {
   return paid;
 }
 
+async function redeemVoucher(module: Module, founder: Founder): Promise<void> {
+  writeFileSync(`${founder.folder}/list.csv`, "name,amount\nMia,5\n");
+  const [voucher] = JSON.parse(await founder.run(["wallet", "vouchers", "list.csv", "--wallet", "ada.bzw", "--json", "--password-file", "password"])) as object[];
+  await syncUntil(module, ({ state }) => state === "up_to_date");
+  module.ask("redeemed", { replies: [toHex((await post(module.ask("redeem", voucher)[0])) as Uint8Array)] });
+  await syncUntil(module, ({ state, balance }) => state === "up_to_date" && balance.own === "5.00");
+  const order = { address: await founder.address(), amount: "2", fee: "0.01", limit: "2", seed: module.ask("seed", { password }) };
+  assert.throws(() => module.ask("pay", order), /above your limit/);
+  for (const name of ["amount", "payable", "picture", "statement"] as const) module.ask(name, { ...order, text: "1,000" });
+}
+
 /** A server forces a handover, and the owner of a new wallet accepts it. */
 async function acceptHandover(module: Module, founder: Founder): Promise<void> {
   await founder.createSigned();
   await founder.serve("127.0.0.1", "--wallet", "ada.bzw", "--sign", "ada.key");
   module.ask("load");
   module.ask("create", { ...(await joiningBy(module, founder.invitation)), entropy: randomHex(16) });
+  await redeemVoucher(module, founder);
   module.ask("consider", { link: await founder.force("--signer", "ada.key") });
   await syncUntil(module, ({ handover }) => handover !== null);
   module.ask("accept", { undone: 0 });

@@ -33,7 +33,25 @@ std::string qr_code_text(const std::string& link, const report::TextStyle& style
     return text;
 }
 
+Result<std::string> qr_code_svg(const std::string& link) {
+    const auto code = qrcodegen::QrCode::encodeText(link.c_str(), qrcodegen::QrCode::Ecc::MEDIUM);
+    std::string squares;
+    for (int y = 0; y < code.getSize(); ++y)
+        for (int x = 0; x < code.getSize(); ++x)
+            if (code.getModule(x, y)) squares += fmt::format("M{} {}h1v1h-1z", x, y);
+    return fmt::format(
+        "<svg class='qr' viewBox='-4 -4 {0} {0}' role='img' aria-label='QR code'><path "
+        "d='{1}'/></svg>",
+        code.getSize() + 8, squares);
+}
+
 #else
+
+Result<std::string> qr_code_svg(const std::string& /*link*/) {
+    return unexpected{
+        environment_error("this program was built without qrcodegen, so it draws no QR code",
+                          "install libqrcodegencpp-dev, and build it again")};
+}
 
 std::string qr_code_text(const std::string& /*link*/, const report::TextStyle& /*style*/) {
     return "This program was built without qrcodegen, so it draws no QR code.\n";

@@ -3,6 +3,8 @@
 
 #include <string>
 
+#include "core/base/error.hpp"
+#include "core/base/result.hpp"
 #include "study/report/text_style.hpp"
 
 namespace bezant::cli {
@@ -11,5 +13,8 @@ namespace bezant::cli {
 /// none. With colour the code is black on white, whatever the terminal's background. Without, it
 /// suits a dark one.
 [[nodiscard]] std::string qr_code_text(const std::string& link, const report::TextStyle& style);
+
+/// Returns the code as an element of HTML.
+[[nodiscard]] Result<std::string> qr_code_svg(const std::string& link);
 
 }  // namespace bezant::cli

@@ -13,8 +13,10 @@
 #include "cli/node/wallet_page.hpp"
 #include "cli/view/flag_address.hpp"
 #include "core/light/link.hpp"
+#include "system/files.hpp"
 #include "system/http/listen.hpp"
 #include "system/nonblocking_output.hpp"
+#include "system/private_file.hpp"
 
 namespace bezant::cli {
 
@@ -138,6 +140,54 @@ void NewInvitations::noticed(const Notice& notice, Time /*now*/) {
     const auto* moved = std::get_if<TipMoved>(&notice);
     if (moved != nullptr && hands_over(archive_.blocks()[moved->change.to].header))
         print_wallet_invitation(server_->invitations(), read_wallet_page().has_value());
+}
+
+UrlWatch::UrlWatch(boost::asio::io_context& loop, const std::filesystem::path& folder,
+                   serving::WalletServer* server, const node::Log& log)
+    : timer_(loop),
+      file_(folder / "wallets.url"),
+      server_(server),
+      log_(log.of(node::LogCategory::wallet)) {
+    if (server == nullptr) return;
+    const Bytes stored = system::read_file(file_, 2 * light::url_bytes_max + 1).value_or(Bytes{});
+    const std::string lines{stored.begin(), stored.end()};
+    url_ = lines.substr(0, lines.find('\n'));
+    server->set_former_url(lines.substr(std::min(url_.size() + 1, lines.size())));
+    look(true);
+}
+
+void UrlWatch::look(bool is_first) {
+    timer_.expires_after(std::chrono::minutes{1});
+    timer_.async_wait([this](const auto& cancelled) {
+        if (!cancelled) look(false);
+    });
+    const std::vector<std::string> links = server_->invitations();
+    const std::string url = links.front().substr(0, links.front().find("/#"));
+    const auto is_local = [](const std::string& text) {
+        return text.starts_with("http://127.0.0.1:");
+    };
+    // A machine without a network has not moved, and nobody had a wallet at its loopback address.
+    const bool is_new = url_.empty() || (is_local(url_) && !is_local(url));
+    if (!is_new && (is_local(url) != is_local(url_) ||
+                    std::ranges::any_of(links, [&](const std::string& each) {
+                        return each.starts_with(url_ + "/#");
+                    })))
+        return;
+    const std::string former = is_new ? "" : url_;
+    url_ = url;
+    server_->set_former_url(former);
+    if (!is_new) {
+        log_.warn(
+            "this node's address has changed from {} to {}, so phones do not find their wallets, "
+            "and printed codes lead nowhere. No money is lost. Get the old address back if you "
+            "can. Otherwise members open the new invitation and restore from their words, "
+            "terminals add it with --server, and you print the codes again",
+            former, url);
+    }
+    if (!is_first) print_wallet_invitation(links, read_wallet_page().has_value());
+    if (const auto written = system::write_private_file(file_, as_bytes(url + '\n' + former));
+        !written)
+        log_.warn(written.error().what);
 }
 
 }  // namespace bezant::cli

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <boost/asio/steady_timer.hpp>
 #include <memory>
 #include <optional>
 
@@ -34,6 +35,24 @@ private:
     node::RunningNode& node_;
     const Archive& archive_;
     const serving::WalletServer* server_;
+};
+
+/// Says when the URL of the invitation no longer leads here: a browser keeps a wallet for one host
+/// and port. The file `wallets.url` in the node's folder has that URL, and the one before.
+class UrlWatch {
+public:
+    /// The server may be null. It and the log must outlive this object.
+    UrlWatch(boost::asio::io_context& loop, const std::filesystem::path& folder,
+             serving::WalletServer* server, const node::Log& log);
+
+private:
+    void look(bool is_first);
+
+    boost::asio::steady_timer timer_;
+    std::filesystem::path file_;
+    serving::WalletServer* server_;
+    spdlog::logger& log_;
+    std::string url_;
 };
 
 }  // namespace bezant::cli

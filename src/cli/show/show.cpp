@@ -14,7 +14,9 @@
 #include "cli/show/subject_json.hpp"
 #include "cli/show/subject_text.hpp"
 #include "core/base/hex.hpp"
+#include "core/ledger/address.hpp"
 #include "core/ledger/codec.hpp"
+#include "core/text/csv.hpp"
 #include "sim/topology/foreign_text.hpp"
 
 namespace bezant::cli {
@@ -26,6 +28,7 @@ struct ShowFlags {
     std::optional<std::string> word;
     bool json = false;
     bool bytes = false;
+    bool balances = false;
     bool verbose = false;
     Colour colour = Colour::automatic;
 };
@@ -59,6 +62,33 @@ ExitCode write_hashed_bytes(const show::Subject& subject, const show::IndexedLed
     return ExitCode::good;
 }
 
+/// Prints a table for `wallet send --table`. An empty address gets a little, too: a restored wallet
+/// stops its search at a gap.
+ExitCode write_balances(const show::IndexedLedger& ledger) {
+    constexpr std::uint64_t units_min = 1'000;
+    std::map<PublicKeyHash, std::uint64_t> sums;
+    for (const auto& indexed : ledger.transactions()) {
+        const std::vector<Output>& outputs = ledger.transaction(indexed.place).outputs;
+        for (OutPoint coin{indexed.id, 0}; coin.index < outputs.size(); ++coin.index)
+            sums[outputs[coin.index].owner] +=
+                ledger.is_spent(coin) ? 0 : outputs[coin.index].amount.value;
+    }
+    Amount total;
+    for (const auto& [owner, sum] : sums) total.value += std::max(sum, units_min);
+    fmt::print(stderr, "{} BZT for {} addresses, at height {}\n", to_text(total), sums.size(),
+               ledger.account().height.value);
+    fmt::print("address,amount,note\n");
+    for (const auto& [owner, sum] : sums) {
+        const std::uint64_t units = std::max(sum, units_min);
+        fmt::print(
+            "{}",
+            csv_line_of(address_of(owner, ledger.parameters().address_prefix),
+                        fmt::format("{}.{:08}", units / units_per_bezant, units % units_per_bezant),
+                        (sum < units_min ? "used in " : "balance in ") + ledger.parameters().name));
+    }
+    return ExitCode::good;
+}
+
 ExitCode show_ledger(const ShowFlags& flags) {
     std::set_new_handler([] {
         exit_without_memory("show keeps the whole ledger in memory; use a machine with more");
@@ -69,6 +99,7 @@ ExitCode show_ledger(const ShowFlags& flags) {
     if (checked->was_torn)
         print_warning("the last write is incomplete, as after a power cut, and was ignored");
     const show::IndexedLedger ledger{*std::move(checked)};
+    if (flags.balances) return write_balances(ledger);
     const report::TextStyle style = output_style(flags.colour);
     show::Names names{ledger.parameters().address_prefix, style};
     if (auto read = names.read_beside(path, ledger.parameters().genesis_hash); !read)
@@ -114,6 +145,9 @@ Command add_show(CLI::App& program) {
                   "hash of the payment; a terminal gets them in hexadecimal digits")
         ->excludes(json)
         ->excludes(verbose);
+    app->add_flag("--balances", flags->balances,
+                  "Print each address's balance, as a table for 'bezant wallet send --table'")
+        ->excludes("what", "--json", "--verbose", "--bytes");
     add_colour_flag(*app, flags->colour);
     app->footer("Example: bezant simulate --out out && bezant show out/ledger.bzt 1");
     return {app, [flags] { return show_ledger(*flags); }};

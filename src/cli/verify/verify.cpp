@@ -30,12 +30,13 @@ void print_account(const LedgerAccount& account, const std::string& checked) {
     line("tip", to_hex_reversed(account.tip.view()));
     if (account.epochs) {
         line("signers", short_keys(account.parameters.signers));
-        for (const auto& [decision, votes] : account.epochs->handovers())
+        for (const auto& [decision, votes] : account.epochs->handovers()) {
             line("", fmt::format("{} after block {}{}", short_keys(decision.next),
                                  decision.block.height.value,
                                  decision.is_forced()
                                      ? ", FORCED: epoch " + epoch_name(epoch_after(decision))
                                      : ""));
+        }
     }
     if (!account.epochs)
         line("work", fmt::format("2^{:.2f} hashes expected", std::log2(account.work.to_double())));

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "cli/client/node_answer.hpp"
+#include "cli/client/secret_input.hpp"
 #include "core/base/hex.hpp"
 
 namespace bezant::cli {
@@ -124,6 +125,31 @@ Result<PaymentCost> cost_in(std::string_view answer, std::string_view method) {
     const auto fee = amount_in(object, "fee");
     if (!amount || !fee) return not_understood(method);
     return PaymentCost{.amount = *amount, .fee = *fee};
+}
+
+Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
+    const auto info = call(node, "getwalletinfo");
+    if (!info) return unexpected{info.error()};
+    const json::value state = json_or_null(*info);
+    if (member_of(state, "private_keys_enabled") != json::value(true))
+        return unexpected{watch_only_error("the node has")};
+    if (member_of(state, "unlocked_until") != json::value(0)) return {};
+    return passwords_from(file);
+}
+
+Result<std::string> pay_by_node(rpc::HttpClient& node, std::string_view method,
+                                std::vector<std::string>& arguments,
+                                std::span<const SecretBuffer> passwords) {
+    if (passwords.empty()) return call_named(node, method, arguments);
+    const SecretBuffer& password = passwords.front();
+    arguments.push_back("passphrase=" + std::string{password.begin(), password.end()});
+    auto answer = call_named(node, method, arguments);
+    std::string& word = arguments.back();
+    wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
+    arguments.pop_back();
+    const bool was_refused = !answer && answer.error().kind != ErrorKind::environment;
+    if (!was_refused || passwords.size() == 1) return answer;
+    return pay_by_node(node, method, arguments, passwords.subspan(1));
 }
 
 }  // namespace bezant::cli

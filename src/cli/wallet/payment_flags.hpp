@@ -55,6 +55,15 @@ struct Payee {
 [[nodiscard]] std::vector<std::string> arguments_of(const FeeFlags& flags);
 [[nodiscard]] std::vector<std::string> arguments_of(const PaymentFlags& flags, const Payee& payee);
 
+/// The passwords to try on the node's wallet; none if it is unlocked.
+[[nodiscard]] Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node,
+                                                              const std::string& file);
+/// Pays with the first password that unlocks the wallet. The node unlocks it for this payment only,
+/// even if other callers lock or unlock it at the same time.
+[[nodiscard]] Result<std::string> pay_by_node(rpc::HttpClient& node, std::string_view method,
+                                              std::vector<std::string>& arguments,
+                                              std::span<const SecretBuffer> passwords);
+
 struct PaymentCost {
     Amount amount;
     Amount fee;

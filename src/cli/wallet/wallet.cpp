@@ -17,14 +17,15 @@ Command add_wallet(CLI::App& program) {
         "--server.\n"
         "Example: bezant wallet create my.bzw --network local");
     const std::array commands{
-        add_wallet_create(*app),        add_wallet_restore(*app), add_wallet_show(*app),
-        add_wallet_address(*app),       add_wallet_request(*app), add_wallet_requests(*app),
-        add_wallet_balance(*app),       add_wallet_send(*app),    add_wallet_bump(*app),
-        add_wallet_merge(*app),         add_wallet_prepare(*app), add_wallet_submit(*app),
-        add_wallet_abandon(*app),       add_wallet_servers(*app), add_wallet_history(*app),
-        add_wallet_comment(*app),       add_wallet_rescan(*app),  add_wallet_backup(*app),
-        add_wallet_recover(*app),       add_wallet_export(*app),  add_wallet_gap_limit(*app),
-        add_wallet_password(*app),      add_wallet_sign(*app),    add_wallet_sign_message(*app),
+        add_wallet_create(*app),        add_wallet_restore(*app),  add_wallet_show(*app),
+        add_wallet_address(*app),       add_wallet_request(*app),  add_wallet_requests(*app),
+        add_wallet_balance(*app),       add_wallet_send(*app),     add_wallet_bump(*app),
+        add_wallet_merge(*app),         add_wallet_prepare(*app),  add_wallet_submit(*app),
+        add_wallet_abandon(*app),       add_wallet_servers(*app),  add_wallet_history(*app),
+        add_wallet_statement(*app),     add_wallet_vouchers(*app), add_wallet_take_back(*app),
+        add_wallet_comment(*app),       add_wallet_rescan(*app),   add_wallet_backup(*app),
+        add_wallet_recover(*app),       add_wallet_export(*app),   add_wallet_gap_limit(*app),
+        add_wallet_password(*app),      add_wallet_sign(*app),     add_wallet_sign_message(*app),
         add_wallet_verify_message(*app)};
     return {app, [commands] {
                 if (const auto forbidden = forbid_core_files(); !forbidden)

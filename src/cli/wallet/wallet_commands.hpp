@@ -38,6 +38,9 @@ namespace bezant::cli {
 [[nodiscard]] Command add_wallet_comment(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_request(CLI::App& wallet);
 [[nodiscard]] Command add_wallet_requests(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_statement(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_vouchers(CLI::App& wallet);
+[[nodiscard]] Command add_wallet_take_back(CLI::App& wallet);
 
 // This one is for light wallets only.
 [[nodiscard]] Command add_wallet_servers(CLI::App& wallet);

@@ -6,6 +6,9 @@
 #include <memory>
 
 #include "cli/client/node_answer.hpp"
+#include "cli/wallet/club/sheet.hpp"
+#include "cli/wallet/club/table_file.hpp"
+#include "cli/wallet/light/light_paying.hpp"
 #include "cli/wallet/payment_flags.hpp"
 #include "cli/wallet/wallet_commands.hpp"
 #include "cli/wallet/wallet_network.hpp"
@@ -24,18 +27,14 @@ struct ReceivingFlags {
     bool is_standing = false;
     bool is_link = false;  ///< the released form of a request, `address --link`
     bool lists = false;
+    std::string name;
+    std::string table;
+    std::string sheet;
 
     [[nodiscard]] RequestTerms terms() const {
         return {amount_from_text(amount).value_or(Amount{}), note, is_standing, is_link};
     }
 };
-
-/// Names a server that answers, if there is one.
-light::Link invitation_of(const light::LightWallet& wallet) {
-    std::vector<std::string> urls = wallet.source().synced_servers(system::time_of_day());
-    for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);
-    return wallet.source().invitation(urls.empty() ? "" : urls.front());
-}
 
 Result<PublicKeyHash> issue_light(LightDriver& driver, UserWallet::AddressUse use,
                                   const std::string& label) {
@@ -102,20 +101,29 @@ Result<json::value> request_by_node(rpc::HttpClient& node, const ReceivingFlags&
     return made;
 }
 
-Result<void> make_request(const ReceivingFlags& flags) {
-    if (auto plain = light::check_note(flags.note); !plain) return plain;
+Result<json::value> new_request(const ReceivingFlags& flags) {
     auto node = flags.location.find_node(LightDriver::Use::change);
     if (!node) return unexpected{node.error()};
-    auto made = *node ? request_by_node(**node, flags) : request_light(flags);
-    if (!made) return unexpected{made.error()};
-    // Scripts for the released form may pay one link several times.
-    if (auto link = light::link_from_text(text_in(*made, "link"));
-        link && flags.is_link && !flags.is_standing) {
-        link->kind = light::Link::Kind::unknown;
-        made->as_object()["link"] = to_text(*link);
+    return *node ? request_by_node(**node, flags) : request_light(flags);
+}
+
+/// Adds the payee's name to the links, and writes the sheet.
+Result<void> hand_out_requests(const ReceivingFlags& flags, json::array requests) {
+    std::vector<light::Link> links;
+    std::string text;
+    for (json::value& each : requests) {
+        auto link = light::link_from_text(text_in(each, "link"));
+        if (!link) return unexpected{link.error()};
+        link->name = flags.name;
+        // Scripts for the released form may pay one link several times.
+        if (flags.is_link && !flags.is_standing) link->kind = light::Link::Kind::unknown;
+        each.as_object()["link"] = to_text(*link);
+        text += to_text(*link) + '\n';
+        links.push_back(*std::move(link));
     }
-    print_result(flags.location.is_json, *made, text_in(*made, "link") + '\n');
-    return {};
+    print_result(flags.location.is_json,
+                 flags.table.empty() ? requests.front() : json::value(requests), text);
+    return flags.sheet.empty() ? Result<void>{} : write_sheet(flags.sheet, links);
 }
 
 void print_requests(const json::value& requests, bool is_json) {
@@ -141,13 +149,15 @@ void print_requests(const json::value& requests, bool is_json) {
     print_result(is_json, requests, text.empty() ? "no requests yet\n" : text);
 }
 
-Result<void> list_requests(const WalletLocation& location) {
+/// Shows the requests even if the wallet is not up to date, and then fails.
+Result<void> list_requests(const WalletLocation& location,
+                           const std::function<void(const json::value&)>& show) {
     auto node = location.find_node(LightDriver::Use::look);
     if (!node) return unexpected{node.error()};
     if (*node) {
         const auto answer = call(**node, "listrequests");
         if (!answer) return unexpected{answer.error()};
-        print_requests(json_or_null(*answer), location.is_json);
+        show(json_or_null(*answer));
         return {};
     }
     const auto driver = LightDriver::open_fresh(location.light(), LightDriver::Use::look);
@@ -157,10 +167,49 @@ Result<void> list_requests(const WalletLocation& location) {
     json::array list;
     for (const RequestReport& each : wallet.at(system::time_of_day()).requests())
         list.emplace_back(rpc::request_in_json(each, invitation, wallet.stored().parameters));
-    print_requests(json_or_null(json_text(list)),
-                   location.is_json);  // with the types of a node's answer
+    show(json_or_null(json_text(list)));  // with the types of a node's answer
     (*driver)->warn();
     return (*driver)->check_up_to_date("so payments may be missing");
+}
+
+/// A member who has a request with this note keeps it.
+Result<void> request_of_members(const ReceivingFlags& flags) {
+    const auto rows = read_members(flags.table, amount_from_text(flags.amount));
+    if (!rows) return unexpected{rows.error()};
+    const auto note_for = [&](const ListedRow& row) {
+        return fmt::format("{}: {}", flags.note, row.link.name);
+    };
+    for (const ListedRow& row : *rows)
+        if (const auto plain = light::check_note(note_for(row)); !plain)
+            return row.refusal(plain.error().what, plain.error().advice);
+    std::map<std::string, json::value> known;
+    auto listed = list_requests(flags.location, [&](const json::value& all) {
+        for (const json::value& each : items_of(all)) known[text_in(each, "note")] = each;
+    });
+    if (!listed) return listed;
+    json::array requests;
+    for (const ListedRow& row : *rows) {
+        ReceivingFlags own = flags;
+        own.note = note_for(row);
+        own.amount = to_text(row.link.amount.value());
+        const auto old = known.find(own.note);
+        if (old != known.end() && amount_in(old->second, "amount") != row.link.amount)
+            return row.refusal(row.link.name + " has a request with this note and another amount",
+                               "ask for the difference, with another note");
+        const auto made = old != known.end() ? Result<json::value>{old->second} : new_request(own);
+        if (!made) return unexpected{made.error()};
+        requests.push_back(*made);
+    }
+    return hand_out_requests(flags, std::move(requests));
+}
+
+Result<void> make_request(const ReceivingFlags& flags) {
+    for (const std::string& text : {flags.note, flags.name})
+        if (auto plain = light::check_note(text); !plain) return plain;
+    if (!flags.table.empty()) return request_of_members(flags);
+    const auto made = new_request(flags);
+    if (!made) return unexpected{made.error()};
+    return hand_out_requests(flags, json::array(1, *made));
 }
 
 void list_addresses(const keys::BranchKeys& keys, std::string_view prefix, bool is_json) {
@@ -237,6 +286,15 @@ Command add_wallet_request(CLI::App& wallet) {
     CLI::App* app = wallet.add_subcommand("request", "Ask for money: print a link for the payer");
     const auto flags = std::make_shared<ReceivingFlags>();
     add_terms(*app, *flags);
+    app->add_option("--name", flags->name, "Your name, which the payer's phone shows")
+        ->option_text("TEXT");
+    app->add_option(
+           "--table", flags->table,
+           "Make a request for each name in a CSV file, for --amount or else its column amount")
+        ->option_text("FILE")
+        ->needs("--note")
+        ->excludes("--standing");
+    add_sheet_flag(*app, flags->sheet);
     add_wallet_location(*app, flags->location);
     app->footer(
         "Example: bezant wallet request --wallet my.bzw --amount 20 --note \"dues of Mia\"");
@@ -249,7 +307,11 @@ Command add_wallet_requests(CLI::App& wallet) {
     const auto location = std::make_shared<WalletLocation>();
     add_wallet_location(*app, *location);
     app->footer("Example: bezant wallet requests --wallet my.bzw");
-    return {app, [location] { return exit_code_of(list_requests(*location)); }};
+    return {app, [location] {
+                return exit_code_of(list_requests(*location, [&](const json::value& all) {
+                    print_requests(all, location->is_json);
+                }));
+            }};
 }
 
 }  // namespace bezant::cli

@@ -9,6 +9,7 @@
 
 #include "cli/client/node_answer.hpp"
 #include "cli/client/secret_input.hpp"
+#include "cli/wallet/club/table_paying.hpp"
 #include "cli/wallet/light/light_paying.hpp"
 #include "cli/wallet/payment_flags.hpp"
 #include "cli/wallet/wallet_commands.hpp"
@@ -26,6 +27,8 @@ struct SendOptions {
     PaymentFlags payment;
     std::string idempotency_key;
     std::string comment;
+    std::string table;
+    bool may_repeat = false;
 };
 
 /// The flags of a payment of the wallet to itself.
@@ -86,33 +89,6 @@ Result<void> show_cost(rpc::HttpClient& node, const Arguments& arguments,
     return {};
 }
 
-/// The passwords to try on the node's wallet; none if it is unlocked.
-Result<std::vector<SecretBuffer>> passwords_for(rpc::HttpClient& node, const std::string& file) {
-    const auto info = call(node, "getwalletinfo");
-    if (!info) return unexpected{info.error()};
-    const json::value state = json_or_null(*info);
-    if (member_of(state, "private_keys_enabled") != json::value(true))
-        return unexpected{watch_only_error("the node has")};
-    if (member_of(state, "unlocked_until") != json::value(0)) return {};
-    return passwords_from(file);
-}
-
-/// Pays with the first password that unlocks the wallet. The node unlocks it for this payment only,
-/// even if other callers lock or unlock it at the same time.
-Result<std::string> pay(rpc::HttpClient& node, std::string_view method, Arguments& arguments,
-                        std::span<const SecretBuffer> passwords) {
-    if (passwords.empty()) return call_named(node, method, arguments);
-    const SecretBuffer& password = passwords.front();
-    arguments.push_back("passphrase=" + std::string{password.begin(), password.end()});
-    auto answer = call_named(node, method, arguments);
-    std::string& word = arguments.back();
-    wipe({reinterpret_cast<Byte*>(word.data()), word.size()});
-    arguments.pop_back();
-    const bool was_refused = !answer && answer.error().kind != ErrorKind::environment;
-    if (!was_refused || passwords.size() == 1) return answer;
-    return pay(node, method, arguments, passwords.subspan(1));
-}
-
 /// If the node did not answer, it may have paid: adds the advice how to repeat the payment safely.
 Error with_key(Error failure, const std::string& key) {
     if (failure.kind != ErrorKind::environment) return failure;
@@ -139,7 +115,7 @@ Result<void> send_by_node(rpc::HttpClient& node, const SendOptions& options, con
     arguments.emplace_back("verbose=true");
 
     arguments.push_back("comment=" + json_text(json::value(payee.note)));
-    const auto answer = pay(node, "sendtoaddress", arguments, *passwords);
+    const auto answer = pay_by_node(node, "sendtoaddress", arguments, *passwords);
     if (!answer) return unexpected{with_key(answer.error(), key)};
     const auto cost = cost_in(*answer, "sendtoaddress");
     if (!cost) return unexpected{cost.error()};
@@ -188,6 +164,11 @@ Result<void> send_light(const SendOptions& options, const Payee& payee) {
 }
 
 Result<void> send(const SendOptions& options) {
+    if (!options.table.empty())
+        return pay_table(options.table, options.payment, options.may_repeat);
+    if (options.payment.address.empty())
+        return unexpected{
+            usage_error("address is required", "name an address or a link, or use --table")};
     auto payee = payee_of(options.payment);
     if (!payee) return unexpected{payee.error()};
     if (!options.comment.empty()) payee->note = options.comment;
@@ -204,7 +185,7 @@ Result<void> pay_itself(rpc::HttpClient& node, const TidyingOptions& options,
         arguments.push_back(fmt::format("{}={}", parameter, options.subject));
     const auto passwords = passwords_for(node, options.location.password_file);
     if (!passwords) return unexpected{passwords.error()};
-    const auto answer = pay(node, method, arguments, *passwords);
+    const auto answer = pay_by_node(node, method, arguments, *passwords);
     if (!answer) return unexpected{answer.error()};
     const auto cost = cost_in(*answer, method);
     if (!cost) return unexpected{cost.error()};
@@ -299,6 +280,15 @@ Command add_wallet_send(CLI::App& wallet) {
     app->add_option("--comment", options->comment,
                     "A text to keep with the payment in the wallet (default: the note of the link)")
         ->option_text("TEXT");
+    app->get_option("address")->required(false);
+    app->add_option(
+           "--table", options->table,
+           "Pay each row of a CSV file once; its columns are address (or a link), amount and note")
+        ->option_text("FILE")
+        ->excludes("address", "--idempotency-key", "--comment", "--fee-included");
+    app->add_flag("--again", options->may_repeat,
+                  "Also pay rows whose address has got that amount or that note before")
+        ->needs("--table");
     app->footer(
         "A locked wallet is unlocked for this payment only.\n"
         "Example: bezant wallet send tbzt1example 1.5 --data one\n"

@@ -39,6 +39,7 @@ struct SendOrder {
     std::string payee{};  ///< a name for who is paid
     /// What a request for one payment asks for; 0 without one. All payments to its address count.
     Amount requested{};
+    std::vector<std::string> notes{};  ///< none, or one for each output
 };
 
 /// The result of an order to pay.

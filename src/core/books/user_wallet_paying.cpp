@@ -177,6 +177,12 @@ UserWallet::Payment UserWallet::sign(const PaymentPlanner::Plan& plan,
         changes.records.labels[{LabelKind::payment, receipt.payment.bytes}] = order.label;
     if (!order.payee.empty())
         changes.records.labels[{LabelKind::payee, receipt.payment.bytes}] = order.payee;
+    // The outputs are those of the order, with the change somewhere among them.
+    for (std::uint32_t at = 0, row = 0; row < order.notes.size(); ++at) {
+        if (done->transaction.outputs.at(at) != order.outputs[row]) continue;
+        if (const std::string& note = order.notes[row++]; !note.empty())
+            changes.records.labels[subject_of({receipt.payment, at})] = note;
+    }
     return Decided<Receipt>{receipt, std::move(changes)};
 }
 

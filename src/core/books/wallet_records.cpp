@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "core/books/wallet_records.hpp"
+#include "core/ledger/codec.hpp"
 
 namespace bezant {
 
@@ -18,6 +19,12 @@ std::string WalletRecords::label_in(const PaymentFacts& payment, const PublicKey
     const auto request = requests.find(owner);
     if (request != requests.end() && request->second.is_later_than(payment)) return {};
     return label({LabelKind::address, owner.bytes});
+}
+
+LabelSubject subject_of(const OutPoint& output) {
+    Bytes bytes;
+    Encoder{bytes}.fields(output.transaction, output.index);
+    return {LabelKind::payment, sha256(bytes).bytes};
 }
 
 }  // namespace bezant

@@ -24,6 +24,9 @@ struct IdempotencyRecord {
 enum class LabelKind : std::uint8_t { address, payment, payee };
 using LabelSubject = std::pair<LabelKind, std::array<Byte, 32>>;
 
+/// Returns the subject of the note for one payee of a payment.
+[[nodiscard]] LabelSubject subject_of(const OutPoint& output);
+
 /// A request for money. It has an address of its own, whose label is its note.
 struct PaymentRequest {
     Amount amount;  ///< 0 if the payer chooses

@@ -81,6 +81,8 @@ bool read_field(Link& link, std::string_view name, std::string_view text) {
         return !(link.address = *value).empty() && std::ranges::all_of(*value, is_plain);
     for (const Link::Kind kind : {Link::Kind::once, Link::Kind::standing})
         if (name == "kind" && *value == to_text(kind)) link.kind = kind;
+    if (name == "name") return check_note(link.name = *value).has_value();
+    if (name == "voucher") return (link.voucher = voucher_from_text(*value)).has_value();
     if (name == "note") return check_note(link.note = *value).has_value();
     return true;
 }
@@ -159,6 +161,8 @@ std::string to_text(const Link& link) {
     add("to", link.address);
     if (link.amount) add("amount", to_text(*link.amount));
     add("note", percent_encoded(link.note));
+    add("name", percent_encoded(link.name));
+    if (link.voucher) add("voucher", to_text(*link.voucher));
     return link.server.empty() ? fields : link.server + "/" + fields;
 }
 

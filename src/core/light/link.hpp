@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "core/light/messages.hpp"
+#include "core/light/voucher.hpp"
 #include "core/rules/epochs.hpp"
 
 namespace bezant {
@@ -39,6 +40,8 @@ struct Link {
     std::string note{};
     Kind kind{};
     Fingerprint epoch{};  ///< the name of a signed network's epoch, unless it is the first
+    std::string name{};   ///< that the payee claims, or for whom a voucher is
+    std::optional<Voucher> voucher{};  ///< of `amount`
 
     friend bool operator==(const Link&, const Link&) = default;
 };

@@ -41,4 +41,6 @@ std::vector<std::string> WalletServer::invitations() const {
     return links;
 }
 
+void WalletServer::set_former_url(std::string url) { service_->site().former_url = std::move(url); }
+
 }  // namespace bezant::serving

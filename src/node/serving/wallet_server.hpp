@@ -36,12 +36,15 @@ public:
     [[nodiscard]] Counts counts() const override;
     [[nodiscard]] std::vector<std::string> invitations() const override;
 
+    /// Lets the page tell members where their wallets were.
+    void set_former_url(std::string url);
+
 private:
     WalletServer() = default;
 
     decltype(WalletServerOptions::urls) urls_;
     std::unique_ptr<system::HttpServer> server_;
-    const WalletService* service_ = nullptr;  ///< belongs to the server
+    WalletService* service_ = nullptr;  ///< belongs to the server
 };
 
 }  // namespace bezant::serving

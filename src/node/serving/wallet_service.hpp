@@ -20,6 +20,8 @@ public:
     WalletService(const boost::asio::any_io_executor& executor, node::RunningNode& node,
                   const WalletFiles& files);
 
+    [[nodiscard]] WalletSite& site() { return site_; }
+
     [[nodiscard]] std::optional<system::HttpResponse> refuse(
         const system::RequestHead& head) const override;
     [[nodiscard]] node::Task<system::HttpResponse> answer(const system::RequestHead& head,

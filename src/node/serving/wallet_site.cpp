@@ -47,6 +47,8 @@ WalletSite::WalletSite(const WalletFiles& files) {
 
 system::HttpResponse WalletSite::answer(std::string_view path,
                                         const system::RequestHead& head) const {
+    if (path == "/former")
+        return {.body = former_url, .more_headers = {{"Cache-Control", "no-store"}}};
     if (files_.empty() && path == "/") {
         return {.status = 503,
                 .content_type = system::content_type_of_file(wallet_page_name),

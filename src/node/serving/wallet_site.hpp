@@ -18,6 +18,8 @@ public:
     [[nodiscard]] system::HttpResponse answer(std::string_view path,
                                               const system::RequestHead& head) const;
 
+    std::string former_url;  ///< the answer to "/former": where wallets reached this node before
+
 private:
     struct File {
         std::string packed;

@@ -102,11 +102,12 @@ void RoundReport::round_ended(const sim::ObservedWorld& world, std::uint32_t /*r
         print_block(world, block);
         print_rivals(world, block);
     }
-    if (chain.empty() && world.archive().parameters().is_signed())
+    if (chain.empty() && world.archive().parameters().is_signed()) {
         out_ << wrapped(style_, "  Waiting  ",
                         "No block has reached everybody. One needs a payment, the proposer, and "
                         "more than two thirds of the signers.",
                         Tone::accent);
+    }
     print_refusals();
     print_incidents();
     print_reason_for_more(world, chain);

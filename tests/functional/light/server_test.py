@@ -258,7 +258,7 @@ class ServerTest(WalletNodesTest):
         """Starts Caddy as the manual has it, with a certificate of its own making. Returns a connection to it."""
         with socket.create_server(("127.0.0.1", 0)) as free:
             port = free.getsockname()[1]
-        site = re.search(r"```caddy\n(.*?)```", (SOURCE / "docs/operations.md").read_text(), re.DOTALL)[1]
+        site = (SOURCE / "deploy/caddy/club.Caddyfile").read_text()
         (self.folder / "Caddyfile").write_text(
             "{\n admin off\n local_certs\n skip_install_trust\n auto_https disable_redirects\n default_bind 127.0.0.1\n}\n" +
             site.replace("pay.example.org", f"127.0.0.1:{port}").replace(":7434", f":{self.port}"))

@@ -5,24 +5,25 @@ import { Code, counted, Form, Money, Note } from "../parts";
 import type { Entry, View } from "../protocol";
 import { ask } from "../wallet";
 
-export function timeText(seconds: number): string {
+export function dayText(seconds: number): string {
   const [time, now] = [new Date(1000 * seconds), new Date()];
-  const clock = time.toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" });
-  if (time.toDateString() === now.toDateString()) return `today ${clock}`;
-  return `${time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" })} ${clock}`;
+  if (time.toDateString() === now.toDateString()) return "today";
+  return time.toLocaleDateString("en-GB", { day: "numeric", month: "short", year: time.getFullYear() === now.getFullYear() ? undefined : "numeric" });
 }
 
-function statusText({ status, isDelivered, isUndone, isFinal, time, confirmations, weighedConfirmations }: Entry): string {
-  if (isFinal) return `${timeText(time)} · final`;
+export const timeText = (seconds: number): string => `${dayText(seconds)} ${new Date(1000 * seconds).toLocaleTimeString("en-GB", { hour: "2-digit", minute: "2-digit" })}`;
+
+export function stateText({ status, isDelivered, isUndone, isFinal, confirmations, weighedConfirmations }: Entry): string {
+  if (isFinal) return "final";
   const weight = weighedConfirmations < Math.min(confirmations, 6) ? `, counted as ${weighedConfirmations}` : "";
-  if (status === "confirmed") return `${timeText(time)} · ${counted(confirmations, "confirmation")}${weight}`;
+  if (status === "confirmed") return `${counted(confirmations, "confirmation")}${weight}`;
   if (isUndone) return "undone, but it may come back";
   if (status === "waiting") return isDelivered ? "not in a block yet" : "no server reports it now";
   return status === "lost" ? "not paid: it cannot be confirmed" : "not paid: given up";
 }
 
-function titleOf({ note, isReward, isOutgoing, address }: Entry): ReactNode {
-  if (note) return <Note text={note} />;
+function titleOf({ name, note, isReward, isOutgoing, address }: Entry): ReactNode {
+  if (name || note) return <Note text={[name, note].filter(Boolean).join(": ")} />;
   if (isOutgoing) return address ? "Payment" : "Payment to yourself";
   return isReward ? "New money" : "Received";
 }
@@ -81,7 +82,7 @@ export function EntryCard({ entry, view, isOpen }: { entry: Entry; view: View; i
           {isOutgoing ? "−" : "+"}
           <Money amount={amount} />
         </span>
-        <span className="soft small">{statusText(entry)}</span>
+        <span className="soft small">{status === "confirmed" && `${timeText(entry.time)} · `}{stateText(entry)}{status === "confirmed" && ` · #${id.slice(0, 4)}`}</span>
       </summary>
       <div className="soft small">
         {status === "confirmed" && height !== null ? <Checks height={height} isFinal={entry.isFinal} view={view} /> : <Unconfirmed entry={entry} />}

@@ -6,6 +6,7 @@ import { Alert, failureText, Link, Money, Page } from "../parts";
 import { entriesStep, type View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard } from "./entry";
+import { hasScanner } from "./scan";
 import { Problems, State, Unlock } from "./state";
 
 function Balance({ view: { balance } }: { view: View }): ReactNode {
@@ -53,18 +54,23 @@ export function Home({ view, storageFailure }: { view: View; storageFailure: Fai
       <Problems view={view} />
       <Unlock view={view} />
       <div className="pair">
-        <button type="button" className="primary" onClick={() => go({ name: "pay" })}>
+        {hasScanner && (
+          <button type="button" className="primary" onClick={() => go({ name: "scan" })}>
+            Scan
+          </button>
+        )}
+        <button type="button" className={hasScanner ? "" : "primary"} onClick={() => go({ name: "pay" })}>
           Pay
         </button>
         <button type="button" onClick={() => go({ name: "receive" })}>
           Receive
         </button>
       </div>
-      <History view={view} />
       <footer>
         <p className="soft small">Your keys are on this phone only.</p>
         <Link press={() => go({ name: "settings" })}>Settings</Link>
       </footer>
+      <History view={view} />
     </Page>
   );
 }

@@ -1,26 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
-// Paying: the order, then payee, amount and fee, then the password.
+// Paying: the order, then payee, amount and fee, then the password unless it is within the limit.
 import { useEffect, useState, type ReactNode } from "react";
+import { AmountField, amountIn, beyondDoubt } from "../amount_field";
 import { go, home, orderOf, replace, screenOf } from "../navigation";
 import { Alert, Code, errorText, Field, Form, Link, Money, Note, Page, Password, verbatim, type Typed } from "../parts";
 import type { Entry, Order, Paid, Payee, Quote, View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard, timeText } from "./entry";
+import { Picture, Receipt, Who } from "./payee";
+import { isVoucher } from "./scan";
 import { Problems } from "./state";
 import { Forgotten } from "./words";
 
 export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
-  const [{ amount, note }, setTyped] = useState({ amount: payee?.amount ?? "", note: payee?.note ?? "" });
+  const [{ amount, note }, setTyped] = useState({ amount: beyondDoubt(payee?.amount ?? ""), note: payee?.note ?? "" });
   // Text that is no link yet is refused when the form is sent.
   const fillFrom = (text: string): void =>
     void ask("payee", { text }).then(
-      (read) => setTyped((typed) => ({ amount: read.amount || typed.amount, note: read.note || typed.note })),
+      (read) => setTyped((typed) => ({ amount: beyondDoubt(read.amount) || typed.amount, note: read.note || typed.note })),
       () => undefined,
     );
   const next = async (typed: Typed): Promise<void> => {
+    if (isVoucher(typed("to"))) return replace({ name: "voucher", link: typed("to") });
     const read = await ask("payee", { text: typed("to") });
-    const kind = read.kind || (read.address === payee?.address ? payee.kind : "");
-    const wanted = { address: read.address, amount: typed("amount") || read.amount, note: typed("note") || read.note, kind };
+    const { kind, claimedName } = !read.kind && read.address === payee?.address ? payee : read;
+    const wanted = { address: read.address, amount: (await amountIn(typed)) || read.amount, note: typed("note") || read.note, kind, claimedName };
     await ask("quote", orderOf(wanted));
     replace({ name: "pay", payee: wanted });
     go(screenOf(wanted));
@@ -31,12 +35,13 @@ export function Pay({ payee, view }: { payee?: Payee; view: View }): ReactNode {
       <Problems view={view} isPaying />
       <Form action="Continue" submit={next}>
         <Field label="Link or address" name="to" defaultValue={payee?.address} onChange={({ target }) => fillFrom(target.value)} required {...verbatim} />
-        <Field label="Amount in BZT" name="amount" inputMode="decimal" value={amount} onChange={({ target }) => setTyped({ amount: target.value, note })} />
+        <AmountField label="Amount in BZT" text={amount} change={(text) => setTyped({ amount: text, note })} />
         <Field label="Note (optional)" name="note" value={note} onChange={({ target }) => setTyped({ amount, note: target.value })} />
         <p className="soft small">
           You have <Money amount={view.balance.own} /> BZT. You will see the fee before you pay.
         </p>
       </Form>
+      <Link press={() => void ask("payable", {}).then((all) => setTyped({ amount: beyondDoubt(all), note }))}>All that I have</Link>
     </Page>
   );
 }
@@ -49,7 +54,7 @@ function Bill({ order: { address, amount, note }, quote }: { order: Order; quote
         {quote ? <Money amount={quote.amount} /> : amount} <span className="unit">BZT</span>
       </dd>
       <dt>To{quote?.isOwn && " yourself"}</dt>
-      <dd>
+      <dd className="small">
         <Code text={address} />
       </dd>
       {note && (
@@ -86,7 +91,7 @@ function PaidEarlier({ order, entry, view }: { order: Order; entry: Entry; view:
       <button type="button" className={isOnce ? "secondary" : "primary"} onClick={() => replace({ name: "confirm", order: orderOf(order, true) })}>
         Pay the same once more
       </button>
-      <Link press={() => replace({ name: "pay", payee: { address: order.address, amount: "", note: order.note, kind: "" } })}>Pay another amount</Link>
+      <Link press={() => replace({ name: "pay", payee: { ...order, amount: "", kind: "" } })}>Pay another amount</Link>
     </Page>
   );
 }
@@ -100,7 +105,15 @@ function Done({ order, outcome: { paid, by }, view }: { order: Order; outcome: P
     <Page title={hasFailed ? "Not paid" : by === "call" ? title : `Already ${title.toLowerCase()}`}>
       {by === "order" && !hasFailed && <p>This wallet made this payment {timeText(entry.time)}, and has not made it again.</p>}
       <Problems view={view} isPaying />
-      <EntryCard entry={entry} view={view} isOpen />
+      {by === "call" && !hasFailed && (
+        <Receipt entry={entry}>
+          <p className="who">
+            <Picture address={order.address} />
+            <Note text={entry.name} />
+          </p>
+        </Receipt>
+      )}
+      <EntryCard entry={entry} view={view} isOpen={by !== "call" || !entry.isDelivered} />
       <button type="button" className="primary" onClick={() => replace(home)}>
         Done
       </button>
@@ -124,9 +137,10 @@ function useQuote(order: Order, view: View): { quote: Quote | Paid | string | nu
   return { quote, renew: () => request(true) };
 }
 
-export function Confirm({ order, view }: { order: Order; view: View }): ReactNode {
+export function Confirm({ order, view, limit }: { order: Order; view: View; limit: string }): ReactNode {
   const { quote, renew } = useQuote(order, view);
   const [outcome, setOutcome] = useState<Paid | null>(null);
+  const [openedAt] = useState(() => Date.now() / 1000);
   const [isPaying, setPaying] = useState(false);
   const known = typeof quote === "string" ? null : quote;
   if (outcome) return <Done order={order} outcome={outcome} view={view} />;
@@ -144,18 +158,20 @@ export function Confirm({ order, view }: { order: Order; view: View }): ReactNod
   };
   return (
     <Page title="Check this payment">
+      <Who payee={order} known={known?.payee} />
       <Bill order={order} quote={known} />
       <Problems view={view} isPaying />
-      {known?.earlier && <p className="warning">You have paid this amount to this address before, {timeText(known.earlier.time)}.</p>}
+      {known?.earlier && <p className={order.kind === "standing" && openedAt > known.earlier.time + 120 ? "soft small" : "warning"}>You have paid this amount to this address before, {timeText(known.earlier.time)}.</p>}
       {quote === null && <p className="soft">The wallet asks for the fee …</p>}
       {typeof quote === "string" && <Alert>{quote}</Alert>}
       {known && (
         <>
           <Form action={`Pay ${known.amount} BZT`} submit={(typed) => pay(known, typed("password"))}>
-            <Password />
+            {known.needsPassword && limit && <p className="soft small">This exceeds your limit of {limit} BZT in 24 hours.</p>}
+            {known.needsPassword && <Password />}
           </Form>
           <p className="soft small">A payment cannot be taken back.</p>
-          <Forgotten />
+          {known.needsPassword && <Forgotten />}
         </>
       )}
     </Page>

@@ -1,26 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asking for money.
-import type { ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { QrCode } from "../../qr_code";
+import { AmountField, amountIn } from "../amount_field";
 import { go } from "../navigation";
-import { Copyable, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
-import type { PaymentRequest, View } from "../protocol";
+import { Copyable, counted, Field, Form, Link, Money, Note, Page, Password, type Typed } from "../parts";
+import { dayStartHour, type PaymentRequest, type View } from "../protocol";
 import { ask } from "../wallet";
 import { EntryCard, timeText } from "./entry";
+import { Picture, Receipt } from "./payee";
 import { Problems } from "./state";
 
-export function Receive({ view }: { view: View }): ReactNode {
+export function Receive({ view, ownName }: { view: View; ownName: string }): ReactNode {
+  const [amount, setAmount] = useState("");
   const request = async (typed: Typed): Promise<void> => {
     if (typed("password")) await ask("unlock", { password: typed("password") });
-    const { address } = await ask("receive", { amount: typed("amount"), note: typed("note"), isStanding: typed("standing") !== "" });
+    const { address } = await ask("receive", { amount: await amountIn(typed), ownName: typed("own").trim(), note: typed("note"), isStanding: typed("standing") !== "" });
     go({ name: "request", address });
   };
   return (
     <Page title="Receive">
       <Form action="Show the code" submit={request}>
-        <Field label="Amount in BZT (optional)" name="amount" inputMode="decimal" />
+        <AmountField label="Amount in BZT (optional)" text={amount} change={setAmount} />
         <Field label="Note (optional)" name="note" />
-        <p className="soft small">The payer sees the note, and both wallets keep it. It is not in the chain.</p>
+        <Field label="Your name (optional)" name="own" defaultValue={ownName} />
+        <p className="soft small">The payer sees note and name, and both wallets keep them. They are not in the chain.</p>
         <label className="choice">
           <input type="checkbox" name="standing" />A standing code, for many payments
         </label>
@@ -62,15 +66,37 @@ export function Requests({ view }: { view: View }): ReactNode {
   );
 }
 
+/** The newest payment of a standing code, which flashes when it comes, and the day's total. */
+function Till({ request: { payments, today }, view }: { request: PaymentRequest; view: View }): ReactNode {
+  // The history begins with all that wait, however old they are.
+  const newest = view.history.filter(({ id, isUndone }) => payments.includes(id) && !isUndone).sort((one, other) => other.time - one.time).at(0);
+  const [before] = useState(payments);
+  const news = before.includes(newest?.id ?? "") ? undefined : newest?.id;
+  useEffect(() => {
+    if (news && "vibrate" in navigator && navigator.userActivation?.hasBeenActive) navigator.vibrate(200);
+  }, [news]);
+  return (
+    <section className={`stack till ${news ? "news" : ""}`} aria-live="polite">
+      {newest && <Receipt key={newest.id} entry={newest} />}
+      <p>
+        Since {dayStartHour}:00: <strong><Money amount={today.sum} /> BZT</strong> in {counted(today.count, "payment")}
+      </p>
+    </section>
+  );
+}
+
 export function Request({ address, server, view }: { address: string; server: string; view: View }): ReactNode {
   const request = view.requests.find((each) => each.address === address);
-  if (!request) return <Receive view={view} />;
-  const { fragment, amount, note, payments } = request;
+  if (!request) return <Requests view={view} />;
+  const { fragment, amount, note, payments, claimedName, kind } = request;
   const link = `${server}/${fragment}`;
   return (
     <Page title={isPaid(request) ? "Received" : "Scan to pay"}>
-      <Problems view={view} />
-      <section className="card code">
+      <section className={`card code ${kind}`}>
+        <p className="who">
+          <Picture address={address} />
+          <Note text={claimedName} />
+        </p>
         {!isPaid(request) && <QrCode text={link} name="the link below" />}
         {amount && (
           <p className="lead">
@@ -86,9 +112,14 @@ export function Request({ address, server, view }: { address: string; server: st
           <strong>{stateText(request)}</strong>
         </p>
       </section>
+      <Problems view={view} />
+      {kind === "standing" && <Till request={request} view={view} />}
       <div className="stack">
         {view.history.map((entry) => payments.includes(entry.id) && <EntryCard key={entry.id} entry={entry} view={view} />)}
       </div>
+      <button type="button" onClick={() => print()}>
+        Print the code
+      </button>
       <Copyable label="Link" text={link} />
       <Copyable label="Address" text={address} />
     </Page>

@@ -1,9 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
-// Servers, the invitation, and removing the wallet.
+// Servers, the invitation, the limit, the statement, and removing the wallet.
 import { useEffect, useState, type ReactNode } from "react";
 import { QrCode } from "../../qr_code";
+import { AmountField, amountIn, beyondDoubt } from "../amount_field";
 import { go, home, replace } from "../navigation";
-import { Alert, Code, Copyable, errorText, Field, Form, Page, Trust, verbatim } from "../parts";
+import { Alert, Code, Copyable, errorText, Field, Form, Page, Password, Trust, verbatim, type Typed } from "../parts";
 import type { View } from "../protocol";
 import { ask } from "../wallet";
 import { Problems } from "./state";
@@ -12,7 +13,7 @@ function Servers({ view }: { view: View }): ReactNode {
   return (
     <>
       <h2>Servers</h2>
-      <p className="soft small">Each server learns your addresses. It cannot invent a confirmed payment without mining, but it can leave one out; a second server shows that.</p>
+      <p className="soft small">Each server learns your addresses. It cannot invent a confirmed payment by itself, but it can leave one out; a second server shows that.</p>
       <Problems view={view} />
       <ul className="stack">
         {view.servers.map(({ url, isSynced }) => (
@@ -28,8 +29,36 @@ function Servers({ view }: { view: View }): ReactNode {
       <Form key={view.servers.length} action="Add the server" look="secondary" submit={(typed) => ask("addServer", { link: typed("link") }).then(() => ask("consider", { link: typed("link") }))}>
         <Field label="Invitation or URL of another server" name="link" inputMode="url" required {...verbatim} />
       </Form>
-      <p className="soft small">The page itself loads only from its own server. While that is off, keep it open.</p>
+      {location.protocol !== "https:" && <p className="soft small">The page itself loads only from its own server. While that is off, keep it open.</p>}
     </>
+  );
+}
+
+async function saveStatement(): Promise<void> {
+  const href = URL.createObjectURL(new Blob([await ask("statement", {})], { type: "text/csv" }));
+  Object.assign(document.createElement("a"), { href, download: "statement.csv" }).click();
+}
+
+export function Limit({ limit }: { limit: string }): ReactNode {
+  const [amount, setAmount] = useState(beyondDoubt(limit));
+  const choose = async (typed: Typed): Promise<void> => {
+    await ask("setLimit", { limit: await amountIn(typed), password: typed("password") });
+    replace(home);
+  };
+  return (
+    <Page title="Pay with one tap">
+      <p>{limit ? `The wallet pays up to ${limit} BZT in 24 hours without your password.` : "The wallet asks for your password for each payment."}</p>
+      <p className="warning">
+        With a limit, this browser keeps your keys <strong>without encryption</strong>. Whoever holds the unlocked phone can pay up to the limit. Whoever sets its
+        clock, reads the browser's data, or changes this page, can take <strong>all the money of your words</strong>.
+        {!isSecureContext && " Without TLS, others on this network can change the page."}
+      </p>
+      <Form action="Set the limit" submit={choose}>
+        <AmountField label="Limit for 24 hours, in BZT" text={amount} change={setAmount} />
+        <Password />
+      </Form>
+      {limit && <Form action="Always ask for the password" look="secondary" submit={choose} />}
+    </Page>
   );
 }
 
@@ -42,10 +71,15 @@ export function Settings({ view }: { view: View }): ReactNode {
       <button type="button" onClick={() => go({ name: "words" })}>
         Show my words
       </button>
+      <button type="button" onClick={() => go({ name: "limit" })}>
+        Pay with one tap
+      </button>
+      <Form action="Save the statement" look="secondary" submit={saveStatement} />
       <Servers view={view} />
       <h2>This browser</h2>
       <Trust />
       <p className="soft small">The browser may delete the wallet, for example after a week without a visit. Only your words bring the money back.</p>
+      {location.protocol === "https:" && <p className="soft small">To keep it longer, add this page to the home screen. On an iPhone, then restore your words there.</p>}
       <button type="button" className="danger" onClick={() => go({ name: "remove" })}>
         Remove this wallet
       </button>

@@ -1,17 +1,42 @@
 // SPDX-License-Identifier: Apache-2.0
 // The screens of a browser that has no wallet yet.
-import type { ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
 import { go, leave } from "../navigation";
-import { Copyable, Field, Form, Link, Money, Note, Page, refusal, Trust, verbatim, type Typed } from "../parts";
+import { Code, Copyable, Field, Form, Link, Money, Note, Page, refusal, Trust, verbatim, type Typed } from "../parts";
 import type { Opened, Words } from "../protocol";
 import { ask, askToKeepStorage } from "../wallet";
 
+/** Gives the URL at which this server had its page before; empty if it has not moved. */
+function useFormerUrl(): string {
+  const [url, setUrl] = useState("");
+  useEffect(() => void fetch("former").then(async (reply) => reply.ok && setUrl(await reply.text())).catch(() => undefined), []);
+  return url;
+}
+
 export function Welcome({ opened, link }: { opened: Opened; link: string }): ReactNode {
-  const { name, address, amount, note } = opened;
+  const { name, address, amount, note, isVoucher, claimedName } = opened;
+  const former = useFormerUrl();
   return (
     <Page title={name || "Bezant"} corner={null}>
       <h2 className="lead">A wallet on this phone</h2>
       <p>Pay and be paid in this network's own money. Your keys stay on this phone, and it checks by itself that each payment is in the chain.</p>
+      {isVoucher && (
+        <p className="card">
+          This voucher has <strong><Money amount={amount} /> BZT</strong> for <Note text={claimedName || "you"} />. It goes into the wallet that you open here. Keep it until
+          the money is in your balance.
+        </p>
+      )}
+      {former && (
+        <section className="warning stack">
+          <p>
+            <strong>This club has moved here</strong> from <Code text={former} />. If you had a wallet there, its money is safe, but a new wallet does not have it.
+          </p>
+          <button type="button" className="primary" onClick={() => go({ name: "restore" })}>
+            Get my money with my words
+          </button>
+          <p className="soft small">Without your words, keep this browser's data, and ask the club to bring the old address back for a day.</p>
+        </section>
+      )}
       {address && (
         <section className="card">
           <p>
@@ -25,7 +50,7 @@ export function Welcome({ opened, link }: { opened: Opened; link: string }): Rea
           </details>
         </section>
       )}
-      <button type="button" className="primary" onClick={() => go({ name: "create" })}>
+      <button type="button" className={former ? "" : "primary"} onClick={() => go({ name: "create" })}>
         Create a wallet
       </button>
       <button type="button" onClick={() => go({ name: "restore" })}>
@@ -58,7 +83,7 @@ export function Create({ made }: { made: (words: Words) => void }): ReactNode {
   };
   return (
     <Page title="Choose a password">
-      <p>It encrypts your keys on this phone. You type it for each payment.</p>
+      <p>It encrypts your keys on this phone. You type it for each payment, unless you set a limit in Settings.</p>
       <Form action="Create the wallet" submit={create}>
         <NewPassword />
       </Form>

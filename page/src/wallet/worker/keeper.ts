@@ -6,13 +6,20 @@
 // the same revision, and the last writer wins: it can be learnt again, so tabs need not contend for each block.
 import { ProgramError } from "../../channel/channel";
 import type { Failure } from "../../protocol";
-import { entriesStep, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
+import { dayStartHour, entriesStep, type ModuleAnswers, type ModuleName, type Outgoing, type Standing } from "../protocol";
 import { fromHex, randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
 import { allRecords, swapRecord, type WalletRecord } from "./records";
 
 /** The view changes with the time, too. */
 const idleMilliseconds = 20_000;
+
+/** In seconds since 1970. */
+function dayStart(): number {
+  const start = new Date();
+  if (start.getHours() < dayStartHour) start.setDate(start.getDate() - 1);
+  return start.setHours(dayStartHour, 0, 0, 0) / 1000;
+}
 
 export class Keeper {
   entries = entriesStep;
@@ -170,14 +177,14 @@ export class Keeper {
       this.noteSettled(true);
       return this.tell(this.damage ? { kind: "damaged", failure: this.damage } : { kind: "none" });
     }
-    const { areWordsWritten } = this.record;
+    const { areWordsWritten, ownName = "", oneTap } = this.record;
     const turn = this.module.ask("turn");
     if (turn.isChanged && !(await this.storeNews())) return this.takeTurn();
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
-    const view = this.module.ask("view", { entries: this.entries });
+    const view = this.module.ask("view", { entries: this.entries, ownName, dayStart: dayStart() });
     this.noteSettled(turn.isSettled || view.state === "up_to_date");
-    this.tell({ kind: "open", view, areWordsWritten, storageFailure: this.storageFailure });
+    this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
   }
 
   private noteSettled(isSettled: boolean): void {

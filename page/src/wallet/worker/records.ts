@@ -11,6 +11,10 @@ export interface WalletRecord {
   page: string;
   madeAt: number;
   areWordsWritten: boolean;
+  /** The name in the links of its requests. */
+  ownName?: string;
+  /** How much it pays in 24 hours without the password, and the secret for that. */
+  oneTap?: { limit: string; seed: string };
   /** The wallet file and the light wallet file of docs/formats.md. */
   file: Uint8Array;
   memory: Uint8Array;

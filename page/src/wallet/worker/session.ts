@@ -5,7 +5,7 @@ import type { AnswerOf, Link, ModuleName, Name, Opened, RequestOf, Standing } fr
 import { Keeper } from "./keeper";
 import { randomHex, toHex, type Module } from "./module";
 import { post } from "./post";
-import { allRecords } from "./records";
+import { allRecords, type WalletRecord } from "./records";
 
 export type Answers = { [Each in Exclude<Name, "open">]: (request: RequestOf<Each>) => Promise<AnswerOf<Each>> };
 
@@ -38,7 +38,20 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
       const network = keeper.record ? {} : await joining();
       return keeper.act(() => module.ask("restore", { ...request, ...network, ...lock() }), { changes: { areWordsWritten: true } });
     },
-    quote: (order) => keeper.askSettled("quote", order),
+    async redeem(request) {
+      const replies = await Promise.all((await acting("redeem", true)(request)).map((offer) => post(offer)));
+      return reading("redeemed")({ replies: replies.map((reply) => (typeof reply === "string" ? "" : toHex(reply))) });
+    },
+    setLimit({ limit, password }) {
+      const changes: Partial<WalletRecord> = {};
+      const choose = (): null => (keeper.expectWallet(), (changes.oneTap = limit ? { limit, seed: module.ask("seed", { password }) } : undefined), null);
+      return keeper.act(choose, { changes });
+    },
+    quote: (order) => keeper.askSettled("quote", { ...order, limit: keeper.record?.oneTap?.limit }),
+    payable: () => keeper.askSettled("payable", {}),
+    statement: () => keeper.askSettled("statement", {}),
+    amount: reading("amount"),
+    picture: reading("picture"),
     confirmWords: () => keeper.act(() => (keeper.expectWallet(), null), { changes: { areWordsWritten: true } }),
     remove: () => keeper.act(() => null, { changes: null }),
     showEntries: ({ entries }) => keeper.step(() => ((keeper.entries = entries), null)),
@@ -51,8 +64,8 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
     unlock: acting("unlock"),
     addServer: acting("addServer"),
     removeServer: acting("removeServer"),
-    receive: acting("receive", true),
-    pay: acting("pay", true),
+    receive: (request) => keeper.act(() => keeper.ask("receive", request), { needsServer: true, changes: { ownName: request.ownName } }),
+    pay: (order) => keeper.act(() => keeper.ask("pay", { ...order, ...keeper.record?.oneTap }), { needsServer: true }),
     abandon: acting("abandon", true),
   };
 }

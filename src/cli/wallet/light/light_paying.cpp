@@ -105,4 +105,10 @@ Result<void> deliver(LightDriver& driver, const TransactionId& payment,
     return unexpected{is_refused ? as_kind(ErrorKind::check, failure) : failure};
 }
 
+light::Link invitation_of(const light::LightWallet& wallet) {
+    std::vector<std::string> urls = wallet.source().synced_servers(system::time_of_day());
+    for (const light::KnownServer& server : wallet.stored().servers) urls.push_back(server.url);
+    return wallet.source().invitation(urls.empty() ? "" : urls.front());
+}
+
 }  // namespace bezant::cli

@@ -28,4 +28,7 @@ namespace bezant::cli {
                                    const std::function<void()>& report,
                                    const std::string& key = {});
 
+/// Names a server that answers, if there is one.
+[[nodiscard]] light::Link invitation_of(const light::LightWallet& wallet);
+
 }  // namespace bezant::cli

@@ -127,11 +127,13 @@ Result<void, RpcError> check_kind_of_network(const Method& method, const node::R
                                     "submitblock"};
     if (method.group == signers_group && !node.archive().parameters().is_signed())
         return fail(ErrorCode::miscellaneous, "this network is mined, and has no signers");
-    if (std::ranges::count(for_mining, method.name) > 0 && node.archive().parameters().is_signed())
+    if (std::ranges::count(for_mining, method.name) > 0 &&
+        node.archive().parameters().is_signed()) {
         return fail(ErrorCode::miscellaneous,
                     fmt::format("{} is for mined networks; here signers make a final block "
                                 "whenever a payment waits",
                                 method.name));
+    }
     return {};
 }
 

@@ -2,6 +2,9 @@
 // One payment to several addresses.
 #include <fmt/format.h>
 
+#include "core/ledger/address.hpp"
+#include "core/light/link.hpp"
+#include "core/light/statement.hpp"
 #include "node/rpc/index_lookup.hpp"
 #include "node/rpc/methods/groups.hpp"
 #include "node/rpc/methods/payment_order.hpp"
@@ -64,6 +67,43 @@ std::vector<ErrorCase> errors_for_many() {
     return errors;
 }
 
+Result<SendOrder, RpcError> order_for_links(const Call& call) {
+    const Parameters& rules = call.node.archive().parameters();
+    std::vector<Output> outputs;
+    std::vector<std::string> notes;
+    for (const std::string& text : call.arguments.texts(0)) {
+        const light::Link link = light::link_from_text(text).value_or(light::Link{});
+        const auto owner = owner_of_address(link.address, rules.address_prefix);
+        if (!owner || !link.amount ||
+            (!link.network.empty() && link.network != light::fingerprint_of(rules.genesis_hash)))
+            return fail(ErrorCode::invalid_address_or_key,
+                        fmt::format("link {} lacks an amount, or an address of this network",
+                                    outputs.size() + 1));
+        outputs.push_back({*link.amount, *owner});
+        notes.push_back(link.note);
+    }
+    if (outputs.empty())
+        return fail(ErrorCode::invalid_parameter, "parameter 'links': the list is empty");
+    auto order = order_of(call, std::move(outputs), keys::AmountMeaning::paid);
+    if (order) order->notes = std::move(notes);
+    return order;
+}
+
+boost::asio::awaitable<Answer> send_links(const Call& call) {
+    if (const auto wallet = wallet_of(call); !wallet) co_return unexpected{wallet.error()};
+    const auto order = order_for_links(call);
+    if (!order) co_return unexpected{order.error()};
+    co_return co_await pay(call, *order);
+}
+
+boost::asio::awaitable<Answer> get_statement(const Call& call) {
+    const auto found = co_await awaited_wallet(call);
+    if (!found) co_return unexpected{found.error()};
+    const node::NodeWallet& wallet = **found;
+    if (wallet.doubt()) co_return unexpected{not_up_to_date(wallet)};
+    co_return light::statement_of(wallet.books(), wallet.keyring(), wallet.records());
+}
+
 }  // namespace
 
 std::vector<Method> wallet_paying_many_methods() {
@@ -72,7 +112,30 @@ std::vector<Method> wallet_paying_many_methods() {
              parameters_for_many(),
              "As sendtoaddress returns it; `amount` is the sum. If the call returns an error, "
              "nothing is paid.",
-             errors_for_many(), R"('""' '{"tbzt1example": 1.5, "tbzt1other": 0.25}')", send_many}};
+             errors_for_many(), R"('""' '{"tbzt1example": 1.5, "tbzt1other": 0.25}')", send_many},
+            {"sendlinks",
+             "Wallet",
+             "Pays several links by one payment, and keeps the note of each",
+             {{"links", ParameterType::texts,
+               "[links](formats.md#links), each with `to` and `amount`; their `kind` is not read"},
+              fee_rate_parameter,
+              max_fee_parameter,
+              idempotency_parameter,
+              passphrase_parameter,
+              verbose_parameter},
+             "As sendmany returns it.",
+             errors_for_many(),
+             R"('["#to=tbzt1example&amount=1.5&note=cake"]')",
+             send_links},
+            {"getstatement",
+             "Wallet",
+             "Lists the wallet's payments with a row for each payee, oldest first",
+             {},
+             "A list of objects with the [columns of a statement](club.md#the-treasurer) as "
+             "strings. Empty ones may be missing.",
+             {no_wallet, {ErrorCode::wallet_error, "the wallet is not up to date"}},
+             "",
+             get_statement}};
 }
 
 }  // namespace bezant::rpc

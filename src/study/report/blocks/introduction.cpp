@@ -77,11 +77,12 @@ struct Introduction {
                   "public key. Its wallet has further keys, which sign payments."
                 : "Each signs its payments and blocks with a secret key, and the others check that "
                   "with its public key.";
-        if (const std::size_t signers = people.world().archive().parameters().signers.size())
+        if (const std::size_t signers = people.world().archive().parameters().signers.size()) {
             return text + fmt::format(
                               " Nobody mines: {} proposes each block, and it is final when {} of "
                               "the first {} have signed it.",
                               people.name(0), quorum_of(signers), signers);
+        }
         if (people.world().archive().parameters().proof_of_work == ProofOfWork::searched)
             return text + " A miner tries nonces until the hash of its block is below the target.";
         return text + " Nobody tries nonces in this run: chance decides who finds a block.";

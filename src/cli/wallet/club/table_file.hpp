@@ -1,0 +1,29 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include "core/light/link.hpp"
+
+namespace bezant::cli {
+
+/// A row of a table, as the link that would ask for it. It has an amount.
+struct ListedRow {
+    std::string where;  ///< file and line
+    light::Link link;
+
+    [[nodiscard]] unexpected<Error> refusal(std::string what, std::string advice) const {
+        return unexpected{
+            Error{.where = where, .what = std::move(what), .advice = std::move(advice)}};
+    }
+};
+
+/// So many payees fit into one payment, with room for its coins.
+inline constexpr std::size_t payees_max = 1'000;
+
+/// Reads the columns address, amount and note. Addresses are in lower case, and not yet checked.
+[[nodiscard]] Result<std::vector<ListedRow>> read_payees(const std::string& path);
+/// Reads the columns name and amount, for at most `payees_max` different names. `amount` replaces
+/// that column.
+[[nodiscard]] Result<std::vector<ListedRow>> read_members(const std::string& path,
+                                                          std::optional<Amount> amount);
+
+}  // namespace bezant::cli

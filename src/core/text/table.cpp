@@ -1,0 +1,235 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/text/table.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <algorithm>
+#include <array>
+#include "core/base/text_encoding.hpp"
+
+namespace bezant {
+
+namespace {
+
+constexpr std::string_view decimal_digits = "0123456789";
+
+/// Its bytes are those of Unicode, except these from 0x80 on.
+std::string from_windows_1252(std::string_view text) {
+    constexpr std::u16string_view special = u"€?‚ƒ„…†‡ˆ‰Š‹Œ?Ž??‘’“”•–—˜™š›œ?žŸ";
+    std::string wide = "\xff\xfe";
+    for (const Byte each : as_bytes(text)) {
+        const unsigned code = each >= 0x80 && each < 0xa0 ? special[each - 0x80U] : each;
+        wide += {static_cast<char>(code & 0xffU), static_cast<char>(code >> 8U)};
+    }
+    return text_in_utf8(wide);
+}
+
+/// Turns each run of line breaks and spaces of any kind into one space, and drops those at the
+/// ends.
+std::string with_plain_spaces(std::string_view text) {
+    constexpr std::array<std::string_view, 6> spaces{" ", "\t", "\r", "\n", "\u00a0", "\u202f"};
+    std::string plain;
+    for (bool is_after_space = false; !text.empty();) {
+        const auto space = std::ranges::find_if(
+            spaces, [&](std::string_view each) { return text.starts_with(each); });
+        const bool is_space = space != spaces.end();
+        if (std::exchange(is_after_space, is_space) && !is_space && !plain.empty()) plain += ' ';
+        if (!is_space) plain += text.front();
+        text.remove_prefix(is_space ? space->size() : 1);
+    }
+    return plain;
+}
+
+Error error_in_line(std::size_t line, std::string what, std::string advice) {
+    return {.what = std::move(what), .advice = std::move(advice), .line = line};
+}
+
+/// Splits a text as RFC 4180 says, one row at a time.
+struct RowReader {
+    std::string_view rest;
+    char separator = ',';
+    std::size_t line = 1;
+    bool is_quoted = false;     ///< stays set if the text ends within quotes
+    bool may_hide_row = false;  ///< within quotes, a separator has followed a line break
+
+    TableRow next() {
+        TableRow row{line, {""}};
+        bool is_blank = true;
+        may_hide_row = false;
+        while (!rest.empty()) {
+            const char letter = rest.front();
+            rest.remove_prefix(1);
+            if (letter == '\n') ++line;
+            if (letter == '\n' && !is_quoted) break;
+            if (letter == '"' && is_quoted && rest.starts_with('"')) {
+                row.cells.back() += letter;
+                rest.remove_prefix(1);
+            } else if (letter == '"' && (is_quoted || is_blank)) {
+                is_quoted = !is_quoted;
+            } else if (letter == separator && !is_quoted) {
+                row.cells.emplace_back();
+                is_blank = true;
+            } else {
+                row.cells.back() += letter;
+                may_hide_row = may_hide_row || (letter == separator && line > row.line);
+                is_blank = is_blank && letter == ' ';
+            }
+        }
+        for (std::string& cell : row.cells) cell = with_plain_spaces(cell);
+        while (!row.cells.empty() && row.cells.back().empty()) row.cells.pop_back();
+        return row;
+    }
+};
+
+/// "Amount (BZT)" names the column "amount".
+std::string column_name(std::string cell) {
+    for (char& letter : cell)
+        if (letter >= 'A' && letter <= 'Z') letter = static_cast<char>(letter - 'A' + 'a');
+    for (const std::string_view unit : {" (bzt)", " [bzt]", " in bzt"})
+        if (cell.ends_with(unit)) cell.resize(cell.size() - unit.size());
+    return cell;
+}
+
+/// Whether a comma has divided an amount such as 2,50 between two cells.
+bool is_divided(const TableRow& row, std::size_t at) {
+    if (at + 1 >= row.cells.size() || row.cells[at].empty() ||
+        row.cells[at].find_first_not_of(decimal_digits) != std::string::npos)
+        return false;
+    const std::string& rest = row.cells[at + 1];
+    return std::min(rest.find_first_not_of(decimal_digits), rest.size()) <= 3 &&
+           !readings_of(row.cells[at] + "," + rest).empty();
+}
+
+Result<Table> rows_below(const TableRow& header, RowReader reader,
+                         const std::vector<std::string>& columns) {
+    const std::vector<std::string>& names = header.cells;
+    const auto place_of = [&](std::string_view column) {
+        return static_cast<std::size_t>(std::ranges::find(names, column) - names.begin());
+    };
+    Table table;
+    std::vector<std::size_t> places;
+    for (const std::string& column : columns) {
+        if (std::ranges::count(names, column) > 1)
+            return unexpected{
+                error_in_line(header.line, "two columns are named " + column, "rename one")};
+        places.push_back(place_of(column));
+    }
+    for (std::size_t i = 0; i < names.size(); ++i)
+        if (!names[i].empty() && std::ranges::count(places, i) == 0)
+            table.remarks.push_back(fmt::format("column {} is not used", i + 1));
+    if (header.line > 1)
+        table.remarks.push_back(
+            fmt::format("the lines above line {} are taken as a title", header.line));
+    for (const std::size_t amount = place_of("amount"); !reader.rest.empty();) {
+        const TableRow row = reader.next();
+        if (reader.is_quoted)
+            return unexpected{
+                error_in_line(row.line, "a quotation mark is not closed", "close or remove it")};
+        if (row.cells.empty()) continue;
+        if (reader.may_hide_row)
+            return unexpected{
+                error_in_line(row.line, "a cell in quotes has further lines that look like rows",
+                              "remove its quotation marks or its line breaks")};
+        if (reader.separator == ',' && is_divided(row, amount))
+            return unexpected{error_in_line(row.line, "a comma may have divided the amount",
+                                            "write it with a point and decimals, as in 2.50")};
+        if (row.cells.size() > names.size())
+            return unexpected{error_in_line(row.line, "this row has more cells than the header",
+                                            "put a cell that has the separator in quotes")};
+        if (table.rows.size() == table_rows_max)
+            return unexpected{error_in_line(
+                row.line, fmt::format("a table has at most {} rows", table_rows_max), "split it")};
+        table.rows.push_back({row.line, {}});
+        for (const std::size_t at : places)
+            table.rows.back().cells.push_back(at < row.cells.size() ? row.cells[at] : "");
+    }
+    if (table.rows.empty())
+        return unexpected{error_in_line(header.line, "no row follows the header", "add one")};
+    return table;
+}
+
+/// Before the decimal mark, groups of three digits may have one other mark between them.
+std::optional<Amount> amount_with_mark(const std::string& text, char mark) {
+    const std::size_t end = std::min(text.find(mark), text.size());
+    const std::size_t first = std::min(text.find_first_not_of(decimal_digits), end);
+    if (first < end && (first == 0 || first > 3 || text[0] == '0' || (end - first) % 4 != 0 ||
+                        !std::string_view{".,' "}.contains(text[first])))
+        return std::nullopt;
+    std::string plain = end == 0 ? "0" : text.substr(0, first);
+    for (std::size_t at = first; at < end; at += 4) {
+        if (text[at] != text[first]) return std::nullopt;
+        plain += text.substr(at + 1, 3);
+    }
+    if (plain.contains('.')) return std::nullopt;
+    return amount_from_text(end < text.size() ? plain + "." + text.substr(end + 1) : plain);
+}
+
+}  // namespace
+
+Result<Table> read_table(std::string_view file, const std::vector<std::string>& columns) {
+    constexpr std::size_t title_lines_max = 20;
+    if (file.starts_with("PK\3\4") || file.starts_with("\xd0\xcf\x11\xe0"))
+        return unexpected{error_in_line(1, "this is a spreadsheet's own format", "save it as CSV")};
+    std::string text = text_in_utf8(file);
+    const bool is_old = first_line_not_in_utf8(text).has_value();
+    if (is_old) text = from_windows_1252(text);
+    // A title may name a column, too, so the row that names most of them counts.
+    std::optional<std::pair<TableRow, RowReader>> best;
+    std::ptrdiff_t most = 0;
+    for (const char separator : {';', ',', '\t', '|'}) {
+        for (RowReader reader{text, separator};
+             !reader.rest.empty() && reader.line <= title_lines_max;) {
+            TableRow row = reader.next();
+            std::ranges::transform(row.cells, row.cells.begin(), column_name);
+            const auto is_named = [&](const std::string& column) {
+                return std::ranges::count(row.cells, column) > 0;
+            };
+            const std::ptrdiff_t named = std::ranges::count_if(columns, is_named);
+            if (!is_named(columns.front()) || named <= most) continue;
+            most = named;
+            best = {std::move(row), reader};
+        }
+    }
+    if (!best)
+        return unexpected{error_in_line(
+            1, "no row names the column " + columns.front(),
+            fmt::format("begin the table with the row: {}", fmt::join(columns, ",")))};
+    auto table = rows_below(best->first, best->second, columns);
+    if (table && is_old)
+        table->remarks.emplace_back("it is not UTF-8, and is read as Windows-1252");
+    return table;
+}
+
+std::string likeness_of(std::string_view name) {
+    const std::string plain = with_plain_spaces(name);
+    std::string left;
+    for (std::size_t at = 0, size = 0; at < plain.size(); at += std::max<std::size_t>(size, 1)) {
+        size = utf8_character_size(plain, at);
+        const char32_t code = size == 0 ? U' ' : utf8_code_point(plain.substr(at, size));
+        const bool is_accent = code >= 0x300 && code < 0x370;
+        if (is_accent && !left.empty()) left.pop_back();
+        if (is_accent || (code >= 0xc0 && code < 0x250) || (code >= 0x1e00 && code < 0x1f00)) {
+            left += '?';
+        } else if (code >= 'A' && code <= 'Z') {
+            left += static_cast<char>(code - 'A' + 'a');
+        } else if (code != ' ') {
+            left += plain.substr(at, size);
+        }
+    }
+    return left;
+}
+
+std::vector<Amount> readings_of(std::string_view text) {
+    std::string plain = with_plain_spaces(text);
+    if (plain.ends_with("BZT")) plain = with_plain_spaces(plain.substr(0, plain.size() - 3));
+    std::vector<Amount> readings;
+    for (const char mark : {'.', ','}) {
+        const Amount amount = amount_with_mark(plain, mark).value_or(Amount{});
+        if (amount > Amount{} && std::ranges::count(readings, amount) == 0)
+            readings.push_back(amount);
+    }
+    std::ranges::sort(readings);
+    return readings;
+}
+
+}  // namespace bezant

@@ -1,0 +1,41 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+#include <string>
+#include <vector>
+#include "core/base/amount.hpp"
+#include "core/base/error.hpp"
+#include "core/base/result.hpp"
+
+namespace bezant {
+
+// Reads tables and amounts as people and spreadsheets write them.
+
+inline constexpr std::size_t table_bytes_max = 10'000'000;
+inline constexpr std::size_t table_rows_max = 20'000;
+
+struct TableRow {
+    std::size_t line = 0;
+    std::vector<std::string> cells;  ///< of the wanted columns, in their order, and trimmed
+};
+
+struct Table {
+    std::vector<TableRow> rows;
+    std::vector<std::string> remarks;  ///< on what was guessed or left out
+};
+
+/// Reads a CSV file with commas, semicolons, tabs or bars, in UTF-8, UTF-16 or Windows-1252. Its
+/// header is the first row that names the first of these columns; the others may be missing. Errors
+/// have a `line`.
+[[nodiscard]] Result<Table> read_table(std::string_view file,
+                                       const std::vector<std::string>& columns);
+
+/// Returns the amounts above 0 that a text may mean: one for "2,50" or "1,000.5", and two for
+/// "1,000".
+[[nodiscard]] std::vector<Amount> readings_of(std::string_view text);
+
+/// Returns what is left of a name without spaces, the case of A to Z, and the difference between
+/// Latin letters with accents, however Unicode composes them.
+[[nodiscard]] std::string likeness_of(std::string_view name);
+
+}  // namespace bezant

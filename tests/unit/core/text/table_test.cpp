@@ -1,0 +1,51 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "core/text/table.hpp"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <array>
+
+#include "core/base/random.hpp"
+
+namespace bezant {
+
+namespace {
+
+TEST(WrittenAmounts, AnySpellingHasItsAmountAmongItsReadings) {
+    Random random{1};
+    for (int round = 0; round < 5'000; ++round) {
+        const Amount amount{(1 + random.below(3'000'000)) *
+                            (random.chance(1, 2) ? 100'000 : units_per_bezant)};
+        const bool has_comma = random.chance(1, 2);
+        const std::array groups{"", " ", "'", "\u00a0", has_comma ? "." : ","};
+        const char* const group = random.pick(groups);
+        std::string text = to_text(amount);
+        std::size_t at = text.find('.');
+        if (text.ends_with(".00")) text.resize(at);
+        if (has_comma && at < text.size()) text[at] = ',';
+        for (; at > 3; at -= 3) text.insert(at - 3, group);
+        ASSERT_EQ(std::ranges::count(readings_of(text), amount), 1) << text;
+    }
+}
+
+TEST(WrittenAmounts, OnlyThreeDigitsAfterOneMarkAreInDoubt) {
+    for (const char* text : {"1,000", "12.345"}) EXPECT_EQ(readings_of(text).size(), 2U) << text;
+    for (const char* text : {".5", "0,125", "1234.567", "1.2340", "1,000,000", " 2 BZT"})
+        EXPECT_EQ(readings_of(text).size(), 1U) << text;
+    for (const char* text : {"", "0", "-1", "1e3", "1,00,0", "1 2", "(5)", "1,000.000,5", "5 €"})
+        EXPECT_TRUE(readings_of(text).empty()) << text;
+}
+
+TEST(SavedTables, AQuotedCellKeepsSeparatorsAndAnOpenQuoteSwallowsNoRow) {
+    const auto table =
+        read_table("name\nname;amount\n\"a;\"\"\nb\";1\n5\" c;2", {"name", "amount"}).value();
+    ASSERT_EQ(table.rows.size(), 2U);
+    EXPECT_EQ(table.rows[0].cells[0], "a;\" b");
+    EXPECT_EQ(table.rows[1].line, 5U);
+    EXPECT_EQ(read_table("name\n\"a\nb\n", {"name"}).error().line, 2U);
+}
+
+}  // namespace
+
+}  // namespace bezant
