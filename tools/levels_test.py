@@ -60,7 +60,8 @@ class Selection(unittest.TestCase):
     PARTS = {
         r"functional\..*": ["bezant"],
         r"tools\.torture": ["torture"],
-        r"wallet\..*": ["bezant", "module/wallet.wasm", "page/src/wallet/main.tsx", "page/src/wallet/worker/worker.ts"],
+        r"wallet\..*": ["bezant", "module/wallet.wasm", *(f"page/src/wallet/{name}" for name in (
+            "main.tsx", "worker/worker.ts", "offline.ts", "wallet.webmanifest", "icon.svg"))],
         r"class\..*": ["module/phone.wasm", *(f"page/src/class/{name}/main.tsx" for name in ("phone", "wall", "rooms"))],
         r"browser\.(actions|attack|lessons)|truth\..*": ["bezant", "page/src/main.tsx"],
         r"main\.python|python\.(page|sweep|world)": ["python"],

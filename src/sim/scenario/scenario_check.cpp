@@ -68,12 +68,13 @@ void check_signers(Checks& checks, const Scenario& scenario) {
         checks.need(!is_so, key, "this needs mining, but network.signers lets blocks be signed",
                     "leave it out, as the scenario 'signed' does, or set network.signers = 0");
     };
-    for (const char* key : {"network.proof_of_work", "network.hashes_per_block", "network.schedule",
-                            "network.block_interval_seconds", "network.half_life_seconds",
-                            "network.retarget_blocks", "network.subsidy", "network.halving_blocks",
-                            "network.coinbase_maturity", "mining.hash_rate", "mining.shares",
-                            "mining.miners", "mining.switchers", "topology.hash_rate_attribute",
-                            "participant.template_interval", "participant.block_relay"})
+    for (const char* key :
+         {"network.proof_of_work", "network.hashes_per_block", "network.schedule",
+          "network.block_interval_seconds", "network.half_life_seconds", "network.retarget_blocks",
+          "network.subsidy", "network.halving_blocks", "network.coinbase_maturity",
+          "mining.hash_rate", "mining.shares", "mining.law", "mining.miners", "mining.switchers",
+          "topology.hash_rate_attribute", "participant.template_interval",
+          "participant.block_relay"})
         refuse(is_key_set(scenario, key), key);
     refuse(scenario.model == Model::relay, "model");
     refuse(scenario.attack.kind != AttackKind::none, "attack.kind");

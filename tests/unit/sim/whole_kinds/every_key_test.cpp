@@ -54,15 +54,17 @@ std::vector<std::string> values_of(const ScenarioKey& key) {
 }
 
 /// Settings under which a limit is reached. Where it is not, it rightly changes nothing.
-Settings pressure_on(std::string_view key) {
-    const Settings paying{"workload.kind=stream", "workload.blocks=8", "workload.payments_max=90"};
+Settings pressure_on(std::string_view key, bool is_signed) {
+    const Settings paying{"workload.kind=stream",
+                          is_signed ? "workload.duration=80s" : "workload.blocks=8",
+                          "workload.payments_max=90"};
     const Settings crowd =
         paying + Settings{"network.allocation_coins=50", "network.allocation=200",
                           "workload.payments_per_1000_seconds=50000"};
     if (key == "network.coinbase_maturity")
         return paying + Settings{"network.allocation=0", "workload.payments_per_1000_seconds=100"};
     if (key.ends_with("_staying")) return {"relay.churning_share=0.5"};
-    if (key == "mining.switchers")
+    if (key == "mining.switchers" && !is_signed)
         return {"mining.switch_off_above=0.5", "mining.switch_on_below=0.5"};
     if (key == "participant.mempool_bytes_max" || key == "network.block_bytes_max") return crowd;
     if (key == "participant.fee_floor_interval")
@@ -156,7 +158,8 @@ TEST(EveryKey, ChangesEveryBuiltInScenarioOrGivesAWarning) {
         for (const ScenarioKey& key : scenario_keys()) {
             if (keys_of_no_run.contains(key.path) || random.below(100) >= of_hundred) continue;
             const bool checks_warning = random.below(400) < of_hundred;
-            if (const Settings pressure = pressure_on(key.path); !pressure.empty()) {
+            if (const Settings pressure = pressure_on(key.path, scenario.network.signers > 0);
+                !pressure.empty()) {
                 try_key(scenario.name, base + pressure, FirstRun{scenario.name, base + pressure},
                         key, checks_warning);
             } else {
