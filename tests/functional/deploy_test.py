@@ -38,7 +38,7 @@ def kubernetes():
 class ImageTest(ProgramTest):
     def test_it_builds_the_package_as_a_release_does(self):
         recipe, release = (DEPLOY / "container/Containerfile").read_text(), (SOURCE / "tools/release").read_text()
-        for step in (r"require_packages ([\w ]+)", r'build_preset release \S+ "(.+?)"'):
+        for step in (r"require_packages ([\w ]*\w)", r'build_preset release \S+ "(.+?)"'):
             self.assertEqual(re.search(step, recipe)[1], re.search(step, release)[1])
         self.assertNotIn("slim", re.search(r"FROM (\S+) AS build", recipe)[1], "the licences need the libraries' documents")
 

@@ -142,10 +142,11 @@ export class Phone {
   }
 
   /** Goes from home to a request for money, and gives the link in its QR code. */
-  async request(amount: string, note: string): Promise<string> {
+  async request(amount: string, note: string, name = ""): Promise<string> {
     await this.press("Receive");
     await this.type("Amount", amount);
     await this.type("Note", note);
+    if (name) await this.type("Your name", name);
     await this.inspect("receive");
     await this.press("Show the code");
     await this.sees(/Scan to pay/, "request");
@@ -167,7 +168,9 @@ export class ChromiumPhone extends Phone {
   private constructor(page: Page, name: string) {
     const errors: string[] = [];
     page.on("pageerror", (error) => errors.push(String(error)));
-    page.on("console", (message) => message.type() === "error" && !message.text().includes("Failed to load resource") && errors.push(message.text()));
+    // The second is the icon of a page that `open` has just left.
+    const harmless = /Failed to load resource|icon\.svg' from origin 'null'/;
+    page.on("console", (message) => message.type() === "error" && !harmless.test(message.text()) && errors.push(message.text()));
     const tab: Tab = {
       errors,
       open: async (link) => void (await page.goto(link)),

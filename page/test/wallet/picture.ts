@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
-// Makes the picture of the wallet: a request for money, its payment, and the home screen after that.
+// Makes the picture of the wallet: a request for money, its payment, and the receipt.
 import { savePicture } from "../browser/png";
 import { openBrowser } from "../browser/visit";
 import { Founder } from "./founder";
 import { ChromiumPhone } from "./phone";
 
-const viewport = { width: 320, height: 600 };
+const viewport = { width: 320, height: 700 };
 const founder = await Founder.start("127.0.0.1");
 const browser = await openBrowser();
 try {
@@ -17,12 +17,12 @@ try {
   for (const phone of [mia, ben]) await phone.join(founder.invitation);
   await founder.pay(await mia.request("25", "Welcome"));
   await mia.sees(/confirmation/);
-  await mia.open(await ben.request("2.5", "Tournament fee"));
+  await mia.open(await ben.request("2.5", "Tournament fee", "Ben"));
   await mia.readFee();
   const pictures = [await pictureOf(ben), await pictureOf(mia)];
   await mia.press("Pay 2.50");
-  await mia.press("Done");
-  await mia.press("Tournament fee");
+  await mia.sees(/✓ 2\.50/);
+  await mia.press("Ben: Tournament fee");
   await mia.sees(/is in block/);
   pictures.push(await pictureOf(mia));
   const all = await browser.newPage({ viewport: { ...viewport, width: 3 * viewport.width + 12 } });

@@ -42,6 +42,7 @@ void test("a server that changes an amount is no longer believed, and a second s
   await mia.press("Add the server");
   await mia.sees(/✓ has this wallet's chain/, "two-servers");
   await mia.press("Remove");
+  await mia.page.locator(".server").nth(1).waitFor({ state: "detached" });
   await mia.press("Close");
   await mia.seesBalance("32.00");
 

@@ -4,15 +4,26 @@
 #include <fmt/format.h>
 
 #include "cli/client/core_files.hpp"
+#include "cli/common/flag_values.hpp"
 #include "core/base/hex.hpp"
 #include "node/driver/signing_files.hpp"
 
 namespace bezant::cli {
 
+// A public key that was copied in part must not become the name of a new file.
+ValueCheck allow_signer() {
+    return allow("a public key of 64 hexadecimal digits, or a file such as ada.key",
+                 [](const std::string& name) {
+                     return fixed_from_hex<PublicKey>(name) ||
+                            name.find_first_of("./") != std::string::npos;
+                 });
+}
+
 CLI::Option* add_signer_flag(CLI::App& app, std::vector<std::string>& names, const char* help) {
     return app.add_option("--signer", names, help)
         ->option_text("FILE|KEY")
-        ->allow_extra_args(false);
+        ->allow_extra_args(false)
+        ->check(allow_signer());
 }
 
 Result<NamedSigners> signers_named(const std::vector<std::string>& names, MissingKey missing) {
@@ -22,11 +33,6 @@ Result<NamedSigners> signers_named(const std::vector<std::string>& names, Missin
     NamedSigners signers;
     for (const std::string& name : names) {
         auto key = fixed_from_hex<PublicKey>(name);
-        // A public key that was copied in part must not become the name of a new file.
-        if (!key && name.find_first_of("./") == std::string::npos)
-            return unexpected{
-                usage_error(fmt::format("'{}' is no public key of 64 hexadecimal digits", name),
-                            "copy all of it, or name a file such as ada.key")};
         if (!key) {
             if (const auto forbidden = forbid_core_files(); !forbidden)
                 return unexpected{forbidden.error()};

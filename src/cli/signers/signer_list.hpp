@@ -2,10 +2,13 @@
 #pragma once
 
 #include "cli/common/command.hpp"
+#include "cli/common/flag_values.hpp"
 #include "core/base/error.hpp"
 #include "core/ledger/certificate.hpp"
 
 namespace bezant::cli {
+
+[[nodiscard]] ValueCheck allow_signer();
 
 CLI::Option* add_signer_flag(CLI::App& app, std::vector<std::string>& names, const char* help);
 

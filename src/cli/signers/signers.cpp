@@ -115,7 +115,9 @@ void add_signers_flags(CLI::App& app, SignersFlags& flags) {
     for (CLI::App* each : of({"change", "approve", "submit"}))
         each->add_option("FILE", flags.file, "File of the change, such as next.bzh")->required();
     for (CLI::App* each : of({"key", "approve"}))
-        each->add_option("KEY", flags.key, "File of a signer's key, such as ben.key")->required();
+        each->add_option("KEY", flags.key, "File of a signer's key, such as ben.key")
+            ->required()
+            ->check(allow_signer());
     app.get_subcommand("accept")
         ->add_option("EPOCH", flags.epoch, "Name of the new epoch, or an invitation that has it")
         ->required();

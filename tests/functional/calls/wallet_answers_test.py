@@ -48,7 +48,7 @@ class WalletAnswers(WalletNodesTest):
         details = [*sent, {"address": self.own, "vout": places[self.own], "label": "club", "abandoned": False,
                            "category": "receive", "amount": 2}]
         shared = {"txid": self.paid, "confirmations": 0, "time": told["time"], "timereceived": told["time"],
-                  "bip125-replaceable": "no", "walletconflicts": [], "comment": "rent", "weighed_confirmations": 0}
+                  "bip125-replaceable": "no", "walletconflicts": [], "comment": "rent", "weighed_confirmations": 0, "final": False}
         self.assertEqual(told, shared | {"amount": -1, "fee": -FEE, "trusted": True, "status": "waiting", "details": details})
 
         block = self.mine()
@@ -70,7 +70,8 @@ class WalletAnswers(WalletNodesTest):
             "txid": self.paid, "time": time, "category": "send", "received": 9 - FEE, "sent": 10, "fee": FEE,
             "counterparts": [{"address": STRANGER, "amount": 1, "label": ""}],
             "addresses": [{"address": self.own, "amount": 2, "label": "club"}], "status": "confirmed", "confirmations": 1,
-            "blockheight": 11, "walletconflicts": [], "comment": "rent", "to": "", "weighed_confirmations": 1, "undone": False})
+            "blockheight": 11, "walletconflicts": [], "comment": "rent", "to": "", "weighed_confirmations": 1, "undone": False,
+            "final": False})
         for filters, expected in (({"since": time, "until": time}, [paid]), ({"until": time - 1}, [reward]),
                                   ({"since": time + 1}, []), ({"after": self.paid}, [reward]), ({"skip": 1}, [reward])):
             self.assertEqual(self.named("listtransactions", **filters)["result"], expected, filters)

@@ -81,6 +81,9 @@ class ByServer(ProgramTest):
             self.assert_refused(INPUT, "--again", *SEND)
         self.run_good(*SEND, "--again")
         self.assertEqual(self.paid(), [("-1.00", "'=1"), ("-1.00", "June"), *[("-2.50", "Grüße €")] * 3])
+        self.await_block()
+        statement, history = (json.loads(self.run_good("wallet", each, "--json", *ADA)) for each in ("statement", "history"))
+        self.assertEqual(statement[-1]["time"].replace(" ", "T") + "Z", history[0]["date"])
         self.assert_refused(INPUT, "this address got 1.00 BZT", *SEND[:4], *self.restore(self.node))
 
     def test_a_table_that_is_killed_again_and_again_pays_each_row_once(self):
