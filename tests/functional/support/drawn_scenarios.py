@@ -11,7 +11,7 @@ OTHER_ATTACKS = ["double-spend", "race", "finney", "vector76", "majority", "forg
 VALUES = {
     "name": ["drawn"], "description": ["A drawn scenario"], "seed": [1], "participants": [PARTICIPANTS],
     "names": [list("ABCDEFGH")], "model": ["ledger"], "encode_messages": [True], "checkers": [False],
-    "virtual_time_max": ["3650 d"], "network.signers": [0],
+    "virtual_time_max": ["3650 d"],
     "network.rules": ["test", "local"], "network.proof_of_work": ["sampled"], "network.hashes_per_block": [20_000, 200_000],
     "network.schedule": ["fixed", "asert", "retarget", "realtime", "bounded"],
     "network.block_interval_seconds": [20, 60, 600],
