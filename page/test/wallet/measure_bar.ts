@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // Prints the time from a guest's tap until the bar's screen shows the payment as final. Each beer has a page of its own, as after a scan.
+import { setTimeout as sleep } from "node:timers/promises";
 import { Club, drinkBeer, openBar } from "./bar";
 import { slowed } from "./slowing";
 
@@ -13,6 +14,7 @@ try {
     await mia.open(code);
     await mia.sees(/Pay 1\.50 BZT/);
     await slowed(club.browser, 4, async () => {
+      await sleep(1000); // the guest reads the screen
       const began = performance.now();
       await drinkBeer(mia, bar, beer);
       times.push(Math.round(performance.now() - began));

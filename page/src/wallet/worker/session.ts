@@ -47,7 +47,13 @@ function answersOf(module: Module, keeper: Keeper, joining: () => Promise<object
       const choose = (): null => (keeper.expectWallet(), (changes.oneTap = limit ? { limit, seed: module.ask("seed", { password }) } : undefined), null);
       return keeper.act(choose, { changes });
     },
-    quote: (order) => keeper.askSettled("quote", { ...order, limit: keeper.record?.oneTap?.limit }),
+    async quote(order) {
+      const quote = await keeper.askSettled("quote", { ...order, limit: keeper.record?.oneTap?.limit });
+      // The first unlocking checks all keys, so it is done while the owner reads. If it fails, paying says why.
+      const prepare = (): unknown => keeper.record?.oneTap && keeper.ask("unlock", keeper.record.oneTap);
+      if (!("paid" in quote) && !quote.needsPassword) setTimeout(() => void keeper.step(prepare).catch(() => undefined));
+      return quote;
+    },
     payable: () => keeper.askSettled("payable", {}),
     statement: () => keeper.askSettled("statement", {}),
     amount: reading("amount"),
