@@ -37,7 +37,7 @@ class NewUser(unittest.TestCase):
         copy_project(self.project)
         self.environment = {"HOME": str(self.home), "PATH": "/usr/local/bin:/usr/bin:/bin:/usr/sbin:/sbin", "COLUMNS": "100",
                             "TERM": "xterm", "LANG": "C.UTF-8"}
-        self.environment |= {name: value for name, value in os.environ.items() if name.startswith("CCACHE_")}
+        self.environment |= {name: value for name, value in os.environ.items() if name.startswith(("CCACHE_", "NODE_EXTRA_CA"))}
         if shutil.which("ccache"):
             self.environment["CCACHE_DIR"] = subprocess.check_output(["ccache", "--get-config", "cache_dir"], text=True).strip()
 
