@@ -106,6 +106,7 @@ json::object Room::world_in_json() const {
             {"hashRate", hashes / state_.pace_seconds},
             {"hashesPerBlock", hashes},
             {"isSearched", true},
+            {"signers", 0},
             {"attack", ""}};
 }
 
