@@ -66,6 +66,8 @@ bezant_script_tests(page page/test/*.test.ts ${page}/run FILE ${in_steps})
 foreach(group browser class club module truth wallet)
   bezant_script_tests(${group} page/test/${group}/*.test.ts ${page}/run FILE ${in_steps})
 endforeach()
+# Other tests add network interfaces, and Chromium on this host may then drop its requests.
+set_tests_properties(class.rooms wallet.installed PROPERTIES RUN_SERIAL ON)
 foreach(folder browser site)
   bezant_script_tests(site page/test/${folder}/*.test.ts env BEZANT_SITE=1 ${page}/run FILE ${in_steps})
 endforeach()

@@ -10,6 +10,8 @@ const source = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe
 export async function violationsIn(page: Page): Promise<string[]> {
   if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(source);
   return page.evaluate(async () => {
+    // Colours are judged at the end of their transition.
+    for (const each of document.getAnimations()) if (each instanceof CSSTransition) each.finish();
     const { violations } = await (window as unknown as { axe: typeof axe }).axe.run({ preload: false });
     return violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`);
   });
