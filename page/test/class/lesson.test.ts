@@ -51,8 +51,8 @@ void test("a lesson", async (lesson) => {
   const reaches = (student: Student, height: number): Promise<void> => eventually(async () => assert.ok((await student.tip()).height >= height));
   const arePresent = (count: number): Promise<void> =>
     eventually(async () => assert.equal((await teacher.ask()).present.filter(Boolean).length, count));
-  const agree = (): Promise<void> =>
-    eventually(async () => assert.equal(new Set(await Promise.all(students.map(async (each) => (await each.tip()).hash))).size, 1));
+  const agree = (tips = 1): Promise<void> =>
+    eventually(async () => assert.equal(new Set(await Promise.all(students.map(async (each) => (await each.tip()).hash))).size, tips));
   /** One student mines until its chain is longer than all others, and all follow it. */
   const settle = async (miner: Student): Promise<void> => {
     const tips = await Promise.all(students.map((student) => student.tip()));
@@ -175,6 +175,7 @@ void test("a lesson", async (lesson) => {
   await reaches(zoe, (await mina.tip()).height + 1);
   await zoe.press("Stop mining");
   assert.notEqual((await mina.tip()).hash, (await zoe.tip()).hash);
+  await agree(2);
   await shows("Two networks, two ledgers");
   await look(wall, "wall-cut");
   await press("Heal all links");
