@@ -141,7 +141,7 @@ def main() -> None:
               f"longest {1000 * max(times):.0f} ms")
         before = club.usage()
         time.sleep(flags.idle_seconds)
-        seconds, size, blocks = (now - then for now, then in zip(club.usage(), before))
+        seconds, size, blocks = (end - start for end, start in zip(club.usage(), before))
         print(f"idle, all four: {seconds / flags.idle_seconds:.2%} of a core, target 1%; "
               f"{size} bytes and {blocks} blocks, target 0")
         club.stop()

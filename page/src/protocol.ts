@@ -140,7 +140,7 @@ export interface World {
   hashesPerBlock: number;
   /** Whether miners search nonces. Otherwise the simulator draws when they find a block. */
   isSearched: boolean;
-  /** So many of the first participants sign the blocks; 0 if these are mined. */
+  /** The number of signers, who are the first participants; 0 on a mined network. */
   signers: number;
   /** Name of the attack; empty if there is none. */
   attack: string;

@@ -61,7 +61,7 @@ export interface Payee {
   amount: string;
   note: string;
   kind: "" | "once" | "standing";
-  /** Whoever makes a link can write any. */
+  /** The payee's name as the link states it. Nothing verifies it. */
   claimedName: string;
 }
 
