@@ -113,4 +113,4 @@ private:
     // stage 6 the peers.
 };
 
-int main() { run<Node>(); }
+int main(int argc, char** argv) { return run<Node>(argc, argv); }

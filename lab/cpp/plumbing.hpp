@@ -9,6 +9,7 @@
 #include <array>
 #include <cstddef>
 #include <cstdint>
+#include <fstream>
 #include <iostream>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -257,10 +258,10 @@ Json answer_event(Node& node, const Json& event) {
 /// Answers events until the input ends. Each `start` makes a new Node from private key and genesis
 /// block.
 template <class Node>
-void run() {
+void run(std::istream& events = std::cin) {
     if (sodium_init() < 0) throw std::runtime_error("libsodium cannot start");
     std::optional<Node> node;
-    for (std::string line; std::getline(std::cin, line);) {
+    for (std::string line; std::getline(events, line);) {
         const Json event = Json::parse(line);
         Json answer;
         if (event.at("type") == "start") {
@@ -272,4 +273,17 @@ void run() {
         answer["number"] = event.at("number");
         std::cout << answer << '\n' << std::flush;
     }
+}
+
+/// Answers the events of standard input, or those of the file that the program's first argument
+/// names. Returns the exit code.
+template <class Node>
+int run(int argc, char** argv) {
+    std::ifstream file;
+    if (argc > 1) file.open(argv[1]);
+    run<Node>(argc > 1 ? file : std::cin);
+    if (argc <= 1 || file.eof()) return 0;
+    std::cerr << "cannot read the events in " << argv[1]
+              << "; `bezant lab test --events FILE` saves such a file\n";
+    return 1;
 }

@@ -6,7 +6,9 @@ signatures in them are hexadecimal text: from_hex and to_hex convert between suc
 """
 from __future__ import annotations
 
+import io
 import json
+import os
 import struct
 import sys
 from typing import Any, Callable, Optional, TypedDict
@@ -55,7 +57,7 @@ Event = TypedDict("Event", {
     "what": str, "header": Header, "public_key": Hex, "transaction": Transaction, "transactions": list[Transaction],
     "spent": list[Output],
 }, total=False)
-Answer = dict[str, Any]  # the members of an answer; `run` adds the number
+Answer = dict[str, Any]  # the members of an answer; `answerer` adds the number
 Message = dict[str, Any]  # an entry of an answer's `send`
 
 
@@ -110,17 +112,41 @@ def log(*values: object) -> None:
     print(*values, file=sys.stderr, flush=True)
 
 
-def run(make_node: Callable[[bytes, Block], object]) -> None:
-    """Answers events until the input ends. Each `start` makes a new node from private key and genesis block."""
-    node = None
-    for line in sys.stdin:
+def answerer(make_node: Callable[[bytes, Block], object]) -> Callable[[str], str]:
+    """Returns a function that takes an event's line, and returns the answer's line without a line feed.
+
+    Each `start` makes a new node from private key and genesis block.
+    """
+    node: object = None
+
+    def answer_line(line: str) -> str:
+        nonlocal node
         event = json.loads(line)
         answer: Answer = {}
         if event["type"] == "start":
             node = make_node(from_hex(event["private_key"]), event["genesis"])
         else:
             answer = _answer(node, event)
-        print(json.dumps({"number": event["number"], **answer}), flush=True)
+        return json.dumps({"number": event["number"], **answer})
+
+    return answer_line
+
+
+def run(make_node: Callable[[bytes, Block], object]) -> None:
+    """Answers the events of standard input, or those of the file that the program's first argument names."""
+    if os.linesep != "\n" and isinstance(sys.stdout, io.TextIOWrapper):
+        sys.stdout.reconfigure(newline="\n")  # Windows would write \r\n
+    answer_line = answerer(make_node)
+    for line in _lines_of(sys.argv[1]) if len(sys.argv) > 1 else sys.stdin:
+        print(answer_line(line), flush=True)
+
+
+def _lines_of(path: str) -> list[str]:
+    try:
+        with open(path, encoding="utf-8") as file:
+            return file.readlines()
+    except OSError:
+        sys.exit(f"cannot read the events in {path}; `bezant lab test --events FILE` saves such a file")
 
 
 def _answer(node: object, event: Event) -> Answer:

@@ -451,4 +451,4 @@ private:
     std::set<std::string> peers_;
 };
 
-int main() { run<Node>(); }
+int main(int argc, char** argv) { return run<Node>(argc, argv); }
