@@ -28,7 +28,8 @@ endfunction()
 # bezant_embed_starters(target): what `bezant lab init` writes.
 function(bezant_embed_starters target)
   set(lab ${PROJECT_SOURCE_DIR}/lab)
-  file(GLOB inputs CONFIGURE_DEPENDS ${lab}/handout.md ${lab}/python/*.py ${lab}/cpp/*.?pp ${lab}/cpp/Makefile)
+  file(GLOB inputs CONFIGURE_DEPENDS ${lab}/handout.md ${lab}/python/*.py ${lab}/cpp/*.?pp ${lab}/cpp/Makefile
+       ${lab}/java/*.java ${lab}/pictures/*.svg)
   bezant_embed(${target} starter_files.cpp embed_files.cmake "Embedding the lab's handout and starters" INPUTS ${inputs}
                WITH -DHEADER=cli/lab/starter_files.hpp -DNAMESPACE=bezant::cli::starter -DFOLDER=${lab})
 endfunction()

@@ -4,8 +4,8 @@
 cmake_minimum_required(VERSION 3.25)
 
 # What the program is built from. Changes of tests and documents, and files that users leave in a checkout, do not count.
-set(program_paths CMakeLists.txt CMakePresets.json cmake data lab/cpp lab/handout.md lab/python page python/bezant
-                  scenarios src)
+set(program_paths CMakeLists.txt CMakePresets.json cmake data lab/cpp lab/handout.md lab/java lab/pictures
+                  lab/python page python/bezant scenarios src)
 set(commit_digits 10)
 set(change_digits 6)
 

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "cli/common/flag_values.hpp"
@@ -22,13 +23,17 @@ struct StarterChoice {
     std::string language = "python";
 };
 
-/// Returns the handout and the language's files, with the names that they get in the folder.
+constexpr std::string_view pictures = "pictures/";
+
+/// Returns the handout, its pictures and the language's files, with their paths in the folder.
 std::vector<sim::BuiltInFile> files_of_starter(const std::string& language) {
     std::vector<sim::BuiltInFile> files{
         {"handout.md", starter::built_in_file("handout.md").value()}};
     const std::string prefix = language + '/';
-    for (const auto& [name, text] : starter::built_in_files())
+    for (const auto& [name, text] : starter::built_in_files()) {
         if (name.starts_with(prefix)) files.push_back({name.substr(prefix.size()), text});
+        if (name.starts_with(pictures)) files.push_back({name, text});
+    }
     return files;
 }
 
@@ -42,10 +47,10 @@ Result<void> write_starter(const std::filesystem::path& folder,
             fmt::format("{} exists already, so nothing was written", (folder / file.name).string()),
             "choose another folder"));
     }
-    std::filesystem::create_directories(folder, error);
+    std::filesystem::create_directories(folder / pictures, error);
     if (error) {
-        return unexpected(environment_error(
-            fmt::format("cannot make the folder {}: {}", folder.string(), error.message())));
+        return unexpected(environment_error(fmt::format(
+            "cannot make the folder {}: {}", (folder / pictures).string(), error.message())));
     }
     for (const auto& [name, text] : files)
         if (auto done = write_plain_file(folder / name, as_bytes(text)); !done) return done;
@@ -65,6 +70,13 @@ void print_first_steps(const std::filesystem::path& folder, const std::string& l
                    word("node.cpp"));
         fmt::print("  make -C {}\n", shell_word(folder.string()));
         fmt::print("  bezant lab test -- {}\n", word("node"));
+    } else if (language == "java") {
+        fmt::print("The starter needs a JDK, version 17 or later. On Debian 12 and Ubuntu:\n");
+        fmt::print("  sudo apt install openjdk-17-jdk-headless\n");
+        fmt::print("Read {}, write your code in {}, then build and test it:\n", word("handout.md"),
+                   word("Node.java"));
+        fmt::print("  javac -g -d {} {}*.java\n", word("classes"), word(""));
+        fmt::print("  bezant lab test -- java -cp {} Node\n", word("classes"));
     } else {
         fmt::print("Read {}, write your node, and test the command that starts it:\n",
                    word("handout.md"));
@@ -79,8 +91,9 @@ Result<void> init_lab(const StarterChoice& choice) {
         choice.folder.starts_with('-') ? "./" + choice.folder : choice.folder;
     if (auto done = write_starter(folder, files); !done) return done;
     fmt::print("Written to {}:", folder.string());
-    for (const sim::BuiltInFile& file : files) fmt::print(" {}", file.name);
-    fmt::print("\n");
+    for (const sim::BuiltInFile& file : files)
+        if (!file.name.starts_with(pictures)) fmt::print(" {}", file.name);
+    fmt::print(" {}\n", pictures);
     print_first_steps(folder, choice.language);
     return {};
 }
@@ -95,10 +108,10 @@ Command add_lab_init(CLI::App& parent) {
         ->required()
         ->check(allow_name_of("folder"));
     app->add_option("--language", choice->language,
-                    "Language of the starter: python (default) or cpp; other writes only the "
+                    "Language of the starter: python (default), cpp or java; other writes only the "
                     "handout")
         ->option_text("NAME")
-        ->check(allow_one_of({"python", "cpp", "other"}));
+        ->check(allow_one_of({"python", "cpp", "java", "other"}));
     app->footer("Example: bezant lab init mynode --language cpp");
     return {app, [choice] { return exit_code_of(init_lab(*choice)); }};
 }

@@ -41,11 +41,24 @@ class ShellTest(LabProgramTest):
 class InitTest(ShellTest):
     def test_each_language_gets_the_handout_and_its_starter(self):
         for language, names in (("python", ["ed25519.py", "node.py", "plumbing.py"]),
+                                ("java", ["Ed25519.java", "Json.java", "Node.java", "Plumbing.java"]),
                                 ("cpp", ["Makefile", "node.cpp", "plumbing.hpp"]), ("other", [])):
             self.run_good("lab", "init", f"new/{language}", "--language", language)
             expected = {name: (SOURCE / "lab" / language / name).read_bytes() for name in names}
             expected["handout.md"] = (SOURCE / "lab/handout.md").read_bytes()
-            self.assertEqual({file.name: file.read_bytes() for file in (self.folder / "new" / language).iterdir()}, expected)
+            expected |= {f"pictures/{file.name}": file.read_bytes() for file in (SOURCE / "lab/pictures").iterdir()}
+            folder = self.folder / "new" / language
+            written = {str(file.relative_to(folder)): file.read_bytes() for file in folder.rglob("*") if file.is_file()}
+            self.assertEqual(written, expected)
+
+    def test_nothing_is_written_if_the_pictures_have_no_place(self):
+        (self.folder / "pictures").write_text("mine")
+        self.assert_refused(ENVIRONMENT, "cannot make the folder ./pictures", "lab", "init", ".")
+        (self.folder / "pictures").unlink()
+        (self.folder / "pictures").mkdir()
+        (self.folder / "pictures/coins.svg").write_text("mine")
+        self.assert_refused(INPUT, "coins.svg exists already", "lab", "init", ".")
+        self.assertEqual([file.name for file in self.folder.rglob("*")], ["pictures", "coins.svg"])
 
     def test_the_printed_command_fails_the_starter_and_passes_the_solution(self):
         command = self.run_good("lab", "init", "Ann's node").splitlines()[-1]
