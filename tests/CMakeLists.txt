@@ -85,7 +85,7 @@ list(APPEND also_of_node bezant_phone_wallet)
 set(also_of_system bezant_sim bezant_http)
 
 foreach(folder core/base core/text core/crypto core/ledger core/keys core/rules core/chain core/light core/mempool
-               core/participant sim study/statistics study/report study/fidelity study/sweep class system node/store
+               core/participant sim study/statistics study/report study/fidelity study/sweep class lab system node/store
                node/stratum node/rpc cli/view cli/up/fleet cli/up/live)
   bezant_unit_tests(${folder})
 endforeach()

@@ -18,14 +18,15 @@ struct Setting {
     Parameters parameters;
     SecretSeed private_key;                      ///< the node's
     std::map<PublicKeyHash, std::string> names;  ///< of the owners; the node's own may be missing
+    /// Whether a picture can show the history. Blocks and payments are then named by their makers,
+    /// because the picture numbers them in the order of the whole network.
+    bool is_pictured = false;
 };
 
 /// An event at its time. The examiner adds `start`, and the questions for the node's state.
 struct Step {
     NodeEvent event;
-    std::uint32_t time = 0;  ///< seconds since 1970
-    /// The rule that the step tests, for a node that takes or refuses its payment or block wrongly.
-    std::string lesson{};
+    std::uint32_t time = 0;       ///< seconds since 1970
     bool is_handed_back = false;  ///< what the node makes on `pay` or `mine` is its next event
 };
 

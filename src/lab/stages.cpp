@@ -3,6 +3,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <set>
 #include <utility>
 
 #include "lab/cases/cases.hpp"
@@ -13,38 +15,129 @@ namespace bezant::lab {
 
 namespace {
 
-std::vector<History> cases_of(Stage stage, std::uint64_t seed) {
-    constexpr std::array makers{cases_of_hashes, cases_of_payments, cases_of_blocks,
-                                cases_of_mining, cases_of_forks,    cases_of_gossip};
-    const std::size_t number = std::to_underlying(stage);
-    std::vector<History> cases;
-    const Random random = Random{seed}.stream("lab", number);
-    for (const Case& write : makers.at(number - 1)()) {
-        Script script{stage, random.stream("case", cases.size())};
-        write(script);
-        cases.push_back(script.history());
+/// Plays the cases of a stage, and keeps the marks.
+class StageRun {
+public:
+    StageRun(Stage stage, std::uint64_t seed, const Launcher& launcher, const StageOptions& options)
+        : stage_(stage),
+          seed_(seed),
+          launcher_(launcher),
+          options_(options),
+          cases_(cases_of(stage)),
+          trial_(launcher) {
+        for (const Case& each : cases_) {
+            RuleResult& rule = rule_named(each.rule);
+            rule.is_of_earlier_stage |= each.is_of_earlier_stage;
+            ++rule.cases;
+            if (each.control) controls_.insert(*each.control);
+        }
+        if (is_simulated(stage)) ++rule_named(agreement_rule).cases;
     }
-    return cases;
-}
+
+    Result<StageResult> run() {
+        Result<void> started;
+        result_.summary = fmt::format("{} cases", cases_.size());
+        if (is_simulated(stage_) && goes_on()) started = simulate();
+        for (std::size_t i = 0; started && i < cases_.size() && goes_on(); ++i) started = play(i);
+        if (!started) return unexpected{started.error()};
+        return std::move(result_);
+    }
+
+private:
+    RuleResult& rule_named(std::string_view name) {
+        const auto found = std::ranges::find(result_.rules, name, &RuleResult::name);
+        if (found != result_.rules.end()) return *found;
+        return result_.rules.emplace_back(RuleResult{.name = std::string{name}});
+    }
+
+    bool goes_on() {
+        if (result_.failure && (!options_.runs_all_cases || fails_at_start_)) return false;
+        if (!options_.goes_on || options_.goes_on(result_)) return true;
+        if (!result_.failure) result_.failure.emplace().mistake = out_of_time();
+        return false;
+    }
+
+    void fail(RuleResult& rule, const Failure& failure) {
+        if (!result_.failure) result_.failure = failure;
+        if (failure.mistake.name == out_of_time().name) return;
+        if (rule.failed++ == 0) rule.failure = failure;
+    }
+
+    Result<void> simulate() {
+        auto run = run_simulation(stage_, seed_, launcher_);
+        if (!run) return unexpected{run.error()};
+        result_.summary = std::move(run->summary);
+        result_.ledger = std::move(run->ledger);
+        if (run->failure)
+            fail(rule_named(agreement_rule), *run->failure);
+        else
+            ++rule_named(agreement_rule).passed;
+        return {};
+    }
+
+    Result<void> play(std::size_t index) {
+        const Case& each = cases_[index];
+        RuleResult& rule = rule_named(each.rule);
+        if (each.control && !passed_.contains(*each.control)) {
+            --rule.cases;
+            return {};
+        }
+        if (rule.failed > 0 && !controls_.contains(index)) return {};
+        auto failed = trial_.play(history_of(each, stage_, seed_));
+        if (!failed) return unexpected{failed.error()};
+        if (!*failed) {
+            ++rule.passed;
+            passed_.insert(index);
+            return {};
+        }
+        fails_at_start_ = passed_.empty() && (*failed)->history.steps.empty();
+        const auto failure =
+            result_.failure ? (*failed)->failure : trial_.shortened(**std::move(failed), index > 0);
+        if (!failure) return unexpected{failure.error()};
+        fail(rule, *failure);
+        return {};
+    }
+
+    Stage stage_;
+    std::uint64_t seed_;
+    const Launcher& launcher_;
+    const StageOptions& options_;
+    Cases cases_;
+    Trial trial_;
+    std::set<std::size_t> controls_;  ///< indexes of cases, as in `passed_`
+    std::set<std::size_t> passed_;
+    bool fails_at_start_ = false;  ///< so every case would fail
+    StageResult result_;
+};
 
 }  // namespace
 
-Result<StageResult> run_stage(Stage stage, std::uint64_t seed, const Launcher& launcher) {
-    if (is_simulated(stage)) return run_simulated_stage(stage, seed, launcher);
-    const std::vector<History> cases = cases_of(stage, seed);
-    Trial trial{launcher};
-    StageResult result;
-    for (const History& history : cases) {
-        auto failed = trial.play(history);
-        if (!failed) return unexpected{failed.error()};
-        if (!*failed) continue;
-        auto failure = trial.shortened(**std::move(failed), &history != &cases.front());
-        if (!failure) return unexpected{failure.error()};
-        result.failure = *std::move(failure);
-        return result;
-    }
-    result.summary = fmt::format("{} cases", cases.size());
-    return result;
+double StageResult::score() const {
+    const auto share = [this](bool is_of_earlier_stage) {
+        double all = 0;
+        double passed = 0;
+        for (const RuleResult& rule : rules) {
+            if (rule.is_of_earlier_stage != is_of_earlier_stage) continue;
+            ++all;
+            if (rule.has_passed()) ++passed;
+        }
+        return all == 0 ? 1 : passed / all;
+    };
+    return rules.empty() ? 0 : share(false) * share(true);
+}
+
+Mistake out_of_time() {
+    return {.name = "out_of_time",
+            .what = "The test ended before this stage was finished.",
+            .rule =
+                "Rules that were not tested earn nothing. Is your node slow? Keep the coins after "
+                "each block, and do not check a whole chain again.",
+            .is_slow = true};
+}
+
+Result<StageResult> run_stage(Stage stage, std::uint64_t seed, const Launcher& launcher,
+                              const StageOptions& options) {
+    return StageRun{stage, seed, launcher, options}.run();
 }
 
 }  // namespace bezant::lab

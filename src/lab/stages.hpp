@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,14 +42,42 @@ struct Failure {
     std::string log;     ///< the end of the node's log after that history; any bytes
 };
 
-struct StageResult {
-    std::optional<Failure> failure;
-    std::string summary;  ///< of a stage that passed: "31 cases", "7 blocks with 20 payments"
-    Bytes ledger;         ///< of a simulated stage that passed: its chain as a ledger file
+/// How a node has done on the cases of one rule. After a failure the others are left out, unless
+/// further cases depend on them.
+struct RuleResult {
+    std::string name;
+    bool is_of_earlier_stage = false;
+    std::size_t cases = 0;  ///< without those whose control has failed (cases/cases.hpp)
+    std::size_t passed = 0;
+    std::size_t failed = 0;
+    std::optional<Failure> failure{};  ///< the first
+
+    [[nodiscard]] bool has_passed() const { return passed > 0 && passed == cases; }
 };
+
+struct StageResult {
+    std::optional<Failure> failure;  ///< the first; only its history is shortened
+    std::string summary;  ///< of a stage that passed: "31 cases", "7 blocks with 20 payments"
+    Bytes ledger;         ///< of a simulation that passed: its chain as a ledger file
+    std::vector<RuleResult> rules;
+
+    /// Returns the share of the stage's own rules that have passed, times that share of the rules
+    /// of earlier stages. It is 1 only if the stage has passed.
+    [[nodiscard]] double score() const;
+};
+
+struct StageOptions {
+    bool runs_all_cases = false;  ///< otherwise the stage ends at its first failure
+    /// Is called before each case. If it returns false, the stage ends, and has not passed.
+    std::function<bool(const StageResult& so_far)> goes_on{};
+};
+
+/// Returns the mistake of a stage that was not finished in the time for the whole test.
+[[nodiscard]] Mistake out_of_time();
 
 /// Tests a node on the cases that the seed gives. Fails only if the node cannot be started.
 [[nodiscard]] Result<StageResult> run_stage(Stage stage, std::uint64_t seed,
-                                            const Launcher& launcher);
+                                            const Launcher& launcher,
+                                            const StageOptions& options = {});
 
 }  // namespace bezant::lab

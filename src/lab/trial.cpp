@@ -46,6 +46,7 @@ Result<Failure> Trial::shortened(Failed failed, bool has_run_before) {
             "depends on chance, such as the order of a set.";
         return failed.failure;
     }
+    if ((*again)->failure.mistake.is_slow) return failed.failure;
     const auto fewest = without_needless_steps(**again);
     if (!fewest) return unexpected{fewest.error()};
     // The log is then that of these steps alone.

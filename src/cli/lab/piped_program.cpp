@@ -13,6 +13,7 @@
 #include "cli/lab/log_tail.hpp"
 #include "cli/lab/program_mistakes.hpp"
 #include "cli/lab/start_error.hpp"
+#include "lab/stages.hpp"
 
 namespace bezant::cli {
 
@@ -84,7 +85,10 @@ public:
         show("lab ", line);
         process_->write(std::string{line} + '\n');
         std::optional<std::string> answer = next_line(options_.answer_seconds);
-        if (!answer) return unexpected(diagnose());
+        if (!answer) {
+            const lab::Mistake found = diagnose();
+            return unexpected(options_.is_out_of_time() ? lab::out_of_time() : found);
+        }
         if (answer->ends_with('\r')) {
             answer->pop_back();
             options_.on_crlf();
@@ -111,7 +115,8 @@ private:
         constexpr std::chrono::duration<double> turn_max{0.25};
         for (auto before = Clock::now();;) {
             if (auto line = lines_.take()) return line;
-            if (end_ || seconds <= 0 || lines_.flood()) return std::nullopt;
+            if (end_ || seconds <= 0 || lines_.flood() || options_.is_out_of_time())
+                return std::nullopt;
             process_->wait(interval);
             receive();
             const auto now = Clock::now();

@@ -18,6 +18,8 @@ struct PipedProgramOptions {
     bool is_verbose = false;
     /// Is called for each answer that ends with CRLF.
     std::function<void()> on_crlf = [] {};
+    /// Whether the time for the whole test is over. No answer is awaited then.
+    std::function<bool()> is_out_of_time = [] { return false; };
 };
 
 /// Returns a launcher whose copies are child processes (KeptProcess). They need no thread.

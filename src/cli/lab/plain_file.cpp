@@ -28,6 +28,13 @@ Result<void> write_plain_file(const std::filesystem::path& path, ByteView bytes)
     return {};
 }
 
+bool is_rewritable(const std::filesystem::path& path) {
+    std::error_code error;
+    const auto status = std::filesystem::symlink_status(path, error);
+    return !path.empty() &&
+           (!std::filesystem::exists(status) || std::filesystem::is_regular_file(status));
+}
+
 Result<void> check_plain_file(const std::filesystem::path& path) {
     std::error_code error;
     if (std::filesystem::is_directory(path, error)) return unwritable_plain_file(path, EISDIR);

@@ -12,6 +12,9 @@ namespace bezant::cli {
 /// pipe or a device, or the only writable one in its folder.
 [[nodiscard]] Result<void> write_plain_file(const std::filesystem::path& path, ByteView bytes);
 
+/// Whether a second write would replace the first: the path names a regular file, or none yet.
+[[nodiscard]] bool is_rewritable(const std::filesystem::path& path);
+
 /// Checks that write_plain_file could open the file, and changes nothing.
 [[nodiscard]] Result<void> check_plain_file(const std::filesystem::path& path);
 

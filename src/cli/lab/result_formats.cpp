@@ -36,21 +36,41 @@ json::array harmless_json_lines(const std::vector<std::string>& lines) {
     return array;
 }
 
+json::object lab_failure_in_json(const LabOptions& options, lab::Stage stage,
+                                 const lab::Failure& failure) {
+    return {{"name", harmless_line(failure.mistake.name)},
+            {"what", harmless_line(failure.mistake.what)},
+            {"rule", harmless_line(failure.mistake.rule)},
+            {"history", harmless_json_lines(failure.history)},
+            {"log", harmless_json_lines(lines_of_log(failure.log))},
+            {"again", command_to_repeat(options, stage)}};
+}
+
+json::object tested_rule_in_json(const LabOptions& options, lab::Stage stage,
+                                 const lab::RuleResult& rule) {
+    using enum TestedStage::Status;
+    const TestedStage::Status otherwise = rule.failure ? failed : not_run;
+    json::object object{{"name", rule.name},
+                        {"status", name_of_stage_status(rule.has_passed() ? passed : otherwise)},
+                        {"of_earlier_stage", rule.is_of_earlier_stage}};
+    if (rule.failure) object["failure"] = lab_failure_in_json(options, stage, *rule.failure);
+    return object;
+}
+
 json::object tested_stage_in_json(const LabOptions& options, const TestedStage& tested) {
     json::object object{{"stage", static_cast<int>(tested.stage)},
                         {"title", title_of(tested.stage)},
                         {"status", name_of_stage_status(tested.status)},
+                        {"score", score_of(options, tested)},
                         {"wall_seconds", tested.seconds}};
     if (tested.status == TestedStage::Status::passed)
         object["summary"] = harmless_line(tested.result.summary);
-    if (const auto& failure = tested.result.failure) {
-        object["failure"] = json::object{{"name", harmless_line(failure->mistake.name)},
-                                         {"what", harmless_line(failure->mistake.what)},
-                                         {"rule", harmless_line(failure->mistake.rule)},
-                                         {"history", harmless_json_lines(failure->history)},
-                                         {"log", harmless_json_lines(lines_of_log(failure->log))},
-                                         {"again", command_to_repeat(options, tested.stage)}};
-    }
+    if (tested.result.failure)
+        object["failure"] = lab_failure_in_json(options, tested.stage, *tested.result.failure);
+    json::array rules;
+    for (const lab::RuleResult& rule : tested.result.rules)
+        rules.emplace_back(tested_rule_in_json(options, tested.stage, rule));
+    object["rules"] = std::move(rules);
     return object;
 }
 
@@ -123,12 +143,15 @@ std::string results_for_gradescope(const LabOptions& options, const LabResults& 
     json::array tests;
     for (const TestedStage& tested : results.stages) {
         const bool has_passed = tested.status == TestedStage::Status::passed;
-        tests.emplace_back(json::object{{"number", fmt::to_string(static_cast<int>(tested.stage))},
-                                        {"name", title_of(tested.stage)},
-                                        {"status", has_passed ? "passed" : "failed"},
-                                        {"score", has_passed ? options.points : 0.0},
-                                        {"max_score", options.points},
-                                        {"output", graded_output_of(options, tested)}});
+        tests.emplace_back(json::object{
+            {"number", fmt::to_string(static_cast<int>(tested.stage))},
+            {"name", title_of(tested.stage)},
+            {"status", has_passed ? "passed" : "failed"},
+            {"score", has_passed
+                          ? options.points
+                          : std::round(options.points * score_of(options, tested) * 1e6) / 1e6},
+            {"max_score", options.points},
+            {"output", graded_output_of(options, tested)}});
     }
     const json::object all{
         {"execution_time", std::lround(seconds_of_all_stages(results))},

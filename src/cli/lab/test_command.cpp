@@ -31,9 +31,10 @@ public:
     ExitCode run() {
         say(fmt::format("Testing {} with seed {}\n", harmless_command(options_.command),
                         options_.seed));
-        for (const lab::Stage stage : options_.stages) {
-            results_.stages.push_back(is_stopped() ? TestedStage{.stage = stage} : test(stage));
-            say_stage(results_.stages.back());
+        for (const lab::Stage stage : options_.stages) results_.stages.push_back({.stage = stage});
+        for (TestedStage& tested : results_.stages) {
+            if (!is_stopped()) test(tested);
+            say_stage(tested);
         }
         say(closing_text(style_, options_, results_));
         if (options_.is_json) fmt::print("{}", results_as_json(options_, results_));
@@ -66,19 +67,56 @@ private:
         return ledger;
     }
 
+    [[nodiscard]] double seconds_so_far() const {
+        return std::chrono::duration<double>{std::chrono::steady_clock::now() - start_}.count();
+    }
+
+    [[nodiscard]] bool is_out_of_time() const {
+        return options_.time_limit_seconds && seconds_so_far() > *options_.time_limit_seconds;
+    }
+
     lab::Launcher launcher() {
         return launcher_of(
             {.command = options_.command,
              .answer_seconds = options_.timeout_seconds.value_or(answer_seconds_default),
              .is_verbose = options_.is_verbose,
-             .on_crlf = [this] { results_.has_seen_crlf = true; }});
+             .on_crlf = [this] { results_.has_seen_crlf = true; },
+             .is_out_of_time = [this] { return is_out_of_time(); }});
     }
 
-    TestedStage test(lab::Stage stage) {
-        const auto start = std::chrono::steady_clock::now();
-        auto result = lab::run_stage(stage, options_.seed, launcher());
-        const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
-        TestedStage tested{.stage = stage, .seconds = took.count()};
+    /// Writes the graders' files as they would be if the test ended now, so that a test which is
+    /// killed keeps what was earned. A pipe or a device can take only the final results.
+    void save_so_far(TestedStage& tested, const lab::StageResult& so_far) {
+        if (tested.status != TestedStage::Status::not_run &&
+            so_far.score() == tested.result.score())
+            return;
+        tested.status = TestedStage::Status::failed;
+        tested.result = so_far;
+        if (!so_far.failure) tested.result.failure.emplace().mistake = lab::out_of_time();
+        // The final results report a file that cannot be written.
+        if (is_rewritable(options_.gradescope_file))
+            std::ignore = write_plain_file(options_.gradescope_file,
+                                           as_bytes(results_for_gradescope(options_, results_)));
+        if (is_rewritable(options_.junit_file))
+            std::ignore = write_plain_file(options_.junit_file,
+                                           as_bytes(results_as_junit(options_, results_)));
+    }
+
+    void show_progress(std::string_view line) const {
+        if (!options_.is_verbose && errors_go_to_terminal()) fmt::print(stderr, "{:<60}\r", line);
+    }
+
+    void test(TestedStage& tested) {
+        const double start = seconds_so_far();
+        const auto goes_on = [&](const lab::StageResult& so_far) {
+            save_so_far(tested, so_far);
+            show_progress(progress_line(tested.stage, so_far));
+            return !is_out_of_time();
+        };
+        auto result = lab::run_stage(tested.stage, options_.seed, launcher(),
+                                     {.runs_all_cases = options_.keeps_going, .goes_on = goes_on});
+        show_progress({});
+        tested.seconds = seconds_so_far() - start;
         if (result) {
             tested.result = *std::move(result);
         } else {
@@ -90,7 +128,6 @@ private:
         }
         tested.status =
             tested.result.failure ? TestedStage::Status::failed : TestedStage::Status::passed;
-        return tested;
     }
 
     void say(std::string_view text) const {
@@ -100,7 +137,7 @@ private:
     }
 
     void say_stage(const TestedStage& tested) const {
-        say(stage_line(style_, tested));
+        say(stage_line(style_, options_, tested));
         if (tested.result.failure && !results_.start_error)
             say(failure_text(style_, "      ", options_, tested) + '\n');
     }
@@ -130,6 +167,7 @@ private:
     }
 
     Result<void> view() {
+        options_.time_limit_seconds.reset();
         const lab::Stage stage = *std::ranges::find_if(options_.stages, lab::is_simulated);
         return serve_page(std::make_unique<SimulationSite>(lab::choice_of(stage, options_.seed),
                                                            lab::loader_of(stage, launcher())),
@@ -139,6 +177,7 @@ private:
     LabOptions options_;
     report::TextStyle style_ = output_style(options_.colour);
     LabResults results_;
+    std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
 };
 
 }  // namespace

@@ -60,9 +60,14 @@ void add_lab_run_flags(CLI::App& app, LabOptions& options) {
                    "Random seed: the same seed gives the same cases (default: a new one)")
         ->option_text("NUMBER")
         ->check(allow_whole_number(0, INT64_MAX));
-    app.add_flag("--keep-going", options.keeps_going, "Go on after a stage has failed");
+    app.add_flag("--keep-going", options.keeps_going,
+                 "Go on after a failure, and score each stage by its rules");
     app.add_option("--timeout", options.timeout_seconds,
                    fmt::format("Time for each answer (default: {:g})", answer_seconds_default))
+        ->option_text("SECONDS")
+        ->check(allow_number(0.1, 86'400));
+    app.add_option("--time-limit", options.time_limit_seconds,
+                   "Time for the whole test; what was earned until then counts (default: none)")
         ->option_text("SECONDS")
         ->check(allow_number(0.1, 86'400));
     app.add_flag("--verbose", options.is_verbose,

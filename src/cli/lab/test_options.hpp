@@ -20,7 +20,8 @@ struct LabOptions {
     std::vector<lab::Stage> stages;  ///< ascending, each once
     std::uint64_t seed = 0;
     std::optional<double> timeout_seconds;
-    double points = 1;  ///< of each stage
+    std::optional<double> time_limit_seconds;  ///< for all stages together
+    double points = 1;                         ///< of each stage
     bool keeps_going = false;
     bool is_verbose = false;
     bool is_json = false;

@@ -49,7 +49,15 @@ inline constexpr std::string_view crlf_note =
 [[nodiscard]] std::string failure_text(const report::TextStyle& style, std::string_view indent,
                                        const LabOptions& options, const TestedStage& tested);
 /// Returns the line of a stage, without the explanation of a failure.
-[[nodiscard]] std::string stage_line(const report::TextStyle& style, const TestedStage& tested);
+[[nodiscard]] std::string stage_line(const report::TextStyle& style, const LabOptions& options,
+                                     const TestedStage& tested);
+
+/// Returns the line of a stage that is running, without its end.
+[[nodiscard]] std::string progress_line(lab::Stage stage, const lab::StageResult& so_far);
+
+/// Returns the share of its points that a stage earns, rounded down to hundredths. A stage that
+/// has failed earns some only if the test goes on after a failure.
+[[nodiscard]] double score_of(const LabOptions& options, const TestedStage& tested);
 /// Returns the note on CRLF if there is one, and how many stages have passed.
 [[nodiscard]] std::string closing_text(const report::TextStyle& style, const LabOptions& options,
                                        const LabResults& results);

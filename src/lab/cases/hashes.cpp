@@ -37,8 +37,7 @@ std::string with_bytes(std::string_view rule, ByteView bytes) {
     return fmt::format("{} Here these are the {} bytes {}", rule, bytes.size(), to_hex(bytes));
 }
 
-void ask_block_hash(Script& s) {
-    const BlockHeader header = s.block(s.genesis()).header;
+void ask_block_hash(Script& s, const BlockHeader& header) {
     s.add(Compute{
         .what = "block_hash",
         .arguments = {{"header", object_of(header)}},
@@ -47,6 +46,21 @@ void ask_block_hash(Script& s) {
         .rule = with_bytes("A block's hash is SHA-256, applied twice, of its header's encoding.",
                            encoded(header)),
         .slips = {{hex_value(sha256(encoded(header))), "That is SHA-256 applied only once."}}});
+}
+
+// The second has numbers that do not fit 31 bits, and a hash that begins with a zero byte.
+void ask_block_hashes(Script& s) {
+    BlockHeader header = s.block(s.genesis()).header;
+    ask_block_hash(s, header);
+    header.version = 2;
+    header.nonce = header.time = 4'000'000'000;
+    while (block_hash(header).bytes.front() != 0) ++header.nonce;
+    ask_block_hash(s, header);
+}
+
+/// Returns a payment whose first and last input have the same owner.
+Transaction of_three_coins(Script& s) {
+    return s.payment({s.coin(first, 1), s.coin(second), s.coin(first)}, third);
 }
 
 void ask_owner(Script& s) {
@@ -77,6 +91,9 @@ void ask_ids(Script& s) {
     ask_id(s, s.payment({s.coin(first)}, second, [](Transaction& t) { t.outputs.pop_back(); }));
     ask_id(s, s.payment({s.coin(first, 1), s.coin(second)}, third,
                         [](Transaction& t) { t.lock_height = Height{300}; }));
+    ask_id(s, s.block(s.genesis()).transactions.front());
+    ask_id(s, s.payment({s.coin(first)}, second,
+                        [](Transaction& t) { t.outputs[0].amount = bezants(1'000); }));
     for (const std::size_t count : {252U, 253U, 300U}) {
         ask_id(s, s.payment({s.coin(first)}, second,
                             [&](Transaction& t) { t.outputs.resize(count, t.outputs.front()); }));
@@ -87,7 +104,7 @@ void ask_merkle_roots(Script& s) {
     std::vector<Transaction> payments;
     std::vector<FullTransactionId> leaves;
     std::vector<FullTransactionId> ids;
-    for (std::size_t count = 0; count <= 7; ++count) {
+    for (std::size_t count = 0; count <= 13; ++count) {
         Compute question{
             .what = "merkle_root",
             .arguments = {{"transactions", list_of(payments)}},
@@ -123,13 +140,7 @@ Hash256 payment_hash(const Script& s, const Transaction& payment) {
 }
 
 void ask_payment_hashes(Script& s) {
-    for (const Transaction& payment : {s.payment({s.coin(first)}, second),
-                                       s.payment({s.coin(first), s.coin(second, 1)}, third)}) {
-        Bytes bytes;
-        Encoder out{bytes};
-        out.raw(s.parameters().genesis_hash.view());
-        encode_without_signatures(out, payment);
-        for (const Output& spent : s.spent_by(payment)) encode(out, spent);
+    for (const Transaction& payment : {s.payment({s.coin(first)}, second), of_three_coins(s)}) {
         s.add(Compute{
             .what = "payment_hash",
             .arguments = arguments_of(s, payment),
@@ -137,13 +148,13 @@ void ask_payment_hashes(Script& s) {
             .subject = "the payment hash of " + shape_of(payment),
             .rule = with_bytes("It is the tagged hash of the genesis block's hash, the "
                                "payment without signatures, and each output that it spends.",
-                               bytes)});
+                               s.signed_bytes(payment))});
     }
 }
 
 void ask_coinbase_hashes(Script& s) {
     std::vector<Transaction> payments;
-    for (const Person payer : {first, second, third}) {
+    for (const Person payer : {first, second, third, miner}) {
         const Block block = s.block(s.block(s.genesis()), payments);
         s.add(Compute{
             .what = "coinbase_hash",
@@ -160,8 +171,7 @@ void ask_coinbase_hashes(Script& s) {
     }
 }
 
-void ask_signature(Script& s) {
-    Transaction payment = s.payment({s.coin(you)}, first);
+void ask_signature(Script& s, Transaction payment) {
     const Signature signature = std::exchange(payment.inputs.front().signature, {});
     s.add(Compute{.what = "sign",
                   .arguments = arguments_of(s, payment),
@@ -172,20 +182,31 @@ void ask_signature(Script& s) {
                                      payment_hash(s, payment).view())});
 }
 
+void ask_signatures(Script& s) {
+    ask_signature(s, s.payment({s.coin(you)}, first));
+    ask_signature(s, s.payment({s.coin(you, 1), s.coin(you)}, first));
+}
+
 void ask_verdicts(Script& s) {
-    const Transaction honest = s.payment({s.coin(first), s.coin(second)}, third);
-    std::vector<std::pair<std::string, Transaction>> payments(6, {{}, honest});
-    payments[0].first = "a payment that both owners have signed";
-    payments[1].first = "a payment whose amount was changed after it was signed";
-    ++payments[1].second.outputs[0].amount.value;
-    payments[2].first = "a payment whose first input has the signature of the second";
-    payments[2].second.inputs[0].signature = honest.inputs[1].signature;
-    payments[3].first = "a payment whose second input has the signature of the first";
-    payments[3].second.inputs[1].signature = honest.inputs[0].signature;
-    payments[4].first = "a payment with random bytes as a signature";
-    payments[4].second.inputs[s.random().index_below(2)].signature = s.any<Signature>();
-    payments[5] = {"a payment that its owner has signed", s.payment({s.coin(third)}, first)};
-    s.random().shuffle(payments);
+    const Transaction honest = of_three_coins(s);
+    std::vector<std::pair<std::string, Transaction>> payments{
+        {"a payment that its owner has signed", s.payment({s.coin(third)}, first)},
+        {"a payment that all owners have signed", honest},
+        {"a payment that somebody other than the owner has signed with their own key",
+         s.payment({s.coin(third)}, first,
+                   [&](Transaction& t) { t.inputs[0].public_key = s.key(first).public_key(); })},
+        {"a payment whose amount was changed after it was signed", honest}};
+    ++payments.back().second.outputs[0].amount.value;
+    for (std::size_t i = 0; i < honest.inputs.size(); ++i) {
+        const std::string input = fmt::format("a payment whose input with index {} has ", i);
+        payments.emplace_back(input + "the signature of another owner", honest)
+            .second.inputs[i]
+            .signature = honest.inputs[(i + 1) % 2].signature;
+        payments.emplace_back(input + "random bytes as its signature", honest)
+            .second.inputs[i]
+            .signature = s.forged_signature();
+    }
+    payments.push_back(payments[1]);
     for (const auto& [subject, payment] : payments) {
         const Hash256 hash = payment_hash(s, payment);
         s.add(Compute{.what = "verify",
@@ -203,9 +224,16 @@ void ask_verdicts(Script& s) {
 
 }  // namespace
 
-std::vector<Case> cases_of_hashes() {
-    return {ask_block_hash,     ask_owner,           ask_ids,       ask_merkle_roots,
-            ask_payment_hashes, ask_coinbase_hashes, ask_signature, ask_verdicts};
+void add_hashes(Cases& cases, Stage stage) {
+    if (stage != Stage::hashes) return;
+    cases.insert(cases.end(), {{"block_hash", ask_block_hashes},
+                               {"owner", ask_owner},
+                               {"id", ask_ids},
+                               {"merkle_root", ask_merkle_roots},
+                               {"payment_hash", ask_payment_hashes},
+                               {"coinbase_hash", ask_coinbase_hashes},
+                               {"sign", ask_signatures},
+                               {"verify", ask_verdicts}});
 }
 
 }  // namespace bezant::lab

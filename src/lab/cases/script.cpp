@@ -2,9 +2,11 @@
 #include "lab/cases/script.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "core/base/wide.hpp"
+#include "core/rules/header_rules.hpp"
 #include "lab/network.hpp"
 #include "sim/attacks/support/altered_block.hpp"
 #include "sim/links/network_parameters.hpp"
@@ -15,6 +17,7 @@ namespace bezant::lab {
 namespace {
 
 constexpr std::uint32_t person_count = std::to_underlying(Person::you) + 1;
+constexpr std::array peers{Person::first, Person::second, Person::third};
 
 }  // namespace
 
@@ -35,7 +38,8 @@ Script::Script(Stage stage, Random random) : random_(random) {
             allocation_.push_back(
                 {.amount = bezants(amounts[allocation_.size()]), .owner = person});
     }
-    set_hashes_per_block(700 + random_.below(600));
+    // No target is near a power of two, so it never suffices to count zero bits.
+    set_hashes_per_block(600 + random_.below(300));
     now_ = genesis().header.time + 100 + static_cast<std::uint32_t>(random_.below(1'000));
 }
 
@@ -44,7 +48,6 @@ void Script::set_hashes_per_block(std::uint64_t hashes) {
     network.hashes_per_block = hashes;
     history_.setting.parameters = sim::network_parameters(network, {}, allocation_);
     note_outputs(genesis().transactions.front());
-    heights_[parameters().genesis_hash] = Height{0};
 }
 
 const SigningKey& Script::key(Person person) const { return keys_[std::to_underlying(person)]; }
@@ -78,9 +81,18 @@ std::vector<Output> Script::spent_by(const Transaction& payment) const {
     std::vector<Output> spent;
     for (const Input& input : payment.inputs) {
         const auto found = outputs_.find(input.previous);
-        spent.push_back(found != outputs_.end() ? found->second : spent.at(0));
+        if (found != outputs_.end()) spent.push_back(found->second);
     }
     return spent;
+}
+
+Bytes Script::signed_bytes(const Transaction& payment) const {
+    Bytes bytes;
+    Encoder out{bytes};
+    out.raw(parameters().genesis_hash.view());
+    encode_without_signatures(out, payment);
+    for (const Output& spent : spent_by(payment)) encode(out, spent);
+    return bytes;
 }
 
 Transaction Script::payment(const std::vector<OutPoint>& coins, Person payee,
@@ -106,17 +118,35 @@ Transaction Script::payment(const std::vector<OutPoint>& coins, Person payee,
 }
 
 void Script::sign(Transaction& payment) {
-    const Hash256 message =
-        signature_message(payment, spent_by(payment), parameters().genesis_hash);
+    const Hash256 message = tagged_hash("bezant/signature", signed_bytes(payment));
     for (Input& input : payment.inputs)
         input.signature = key_of(public_key_hash(input.public_key)).sign_openly(message.view());
     note_outputs(payment);
 }
 
-Block Script::block(const Block& parent, const std::vector<Transaction>& payments,
-                    const BlockChange& change, Person miner) {
+Transaction Script::split(const OutPoint& coin, const std::vector<Person>& owners) {
+    constexpr std::uint64_t cent = units_per_bezant / 100;
+    const Amount part{(output(coin).amount.value - 1) / owners.size() / cent * cent};
+    return payment({coin}, owners.front(), [&](Transaction& t) {
+        t.outputs.clear();
+        for (const Person each : owners) t.outputs.push_back({part, owner(each)});
+    });
+}
+
+Payments Script::chained(OutPoint coin, std::size_t count) {
+    Payments payments;
+    while (payments.size() < count) {
+        payments.push_back(payment({coin}, peers.at((payments.size() + 1) % peers.size())));
+        coin = coin_of(payments.back());
+    }
+    return payments;
+}
+
+Block Script::block(const Block& parent, const Payments& payments, const BlockChange& change,
+                    Person miner) {
     const BlockHash previous = block_hash(parent.header);
-    const Height height = next(heights_.at(previous));
+    const Height height = height_after(parent);
+    parents_[previous] = parent.header;
     std::uint64_t reward = subsidy_at(height, parameters()).value;
     for (const Transaction& payment : payments) {
         Wide in = 0;
@@ -133,7 +163,7 @@ Block Script::block(const Block& parent, const std::vector<Transaction>& payment
                                .lock_height = height};
     Block block{.header = {.previous = previous,
                            .merkle_root = {},
-                           .time = std::max(now_, parent.header.time + 1),
+                           .time = std::max(now_, median_at(parent) + 1),
                            .target = parameters().first_target()},
                 .transactions = {coinbase}};
     block.transactions.insert(block.transactions.end(), payments.begin(), payments.end());
@@ -153,38 +183,90 @@ Block Script::block(const Block& parent, const std::vector<Transaction>& payment
 void Script::seal(Block& block) {
     block.header.merkle_root = merkle_root(block);
     sim::redo_work(block.header, parameters());
-    heights_[block_hash(block.header)] = next(heights_.at(block.header.previous));
 }
 
-void Script::add(NodeEvent event, std::string lesson) {
-    history_.steps.push_back({.event = std::move(event),
-                              .time = now_,
-                              .lesson = std::move(lesson),
-                              .is_handed_back = true});
-    wait(5 + static_cast<std::uint32_t>(random_.below(10)));
+Block Script::block_at(const Block& parent, std::uint32_t time) {
+    return block(parent, {}, [time](Block& b) { b.header.time = time; });
 }
 
-void Script::give(const Transaction& payment, std::string lesson) {
-    add(PaymentArrives{.from = std::nullopt, .payment = payment}, std::move(lesson));
+Block Script::rival(const Block& parent, const Payments& payments) {
+    return block(parent, payments, {}, Person::third);
 }
 
-Block Script::give(const Block& block, std::string lesson) {
-    add(BlockArrives{.from = std::nullopt, .block = block}, std::move(lesson));
+// It breaks them late in the block, so that a node has begun to apply it.
+Block Script::invalid(const Block& parent, Payments payments) {
+    payments.push_back(payment({coin(Person::miner, 1)}, Person::third, [&](Transaction& t) {
+        t.inputs[0].public_key = key(Person::third).public_key();
+        t.outputs[0].amount = bezants(100);
+    }));
+    return block(parent, payments,
+                 [](Block& b) { b.transactions[0].outputs[0].amount = bezants(100); });
+}
+
+std::vector<std::uint32_t> Script::times_to(const Block& block) const {
+    std::vector times{block.header.time};
+    for (auto at = parents_.find(block.header.previous); at != parents_.end();
+         at = parents_.find(at->second.previous))
+        times.insert(times.begin(), at->second.time);
+    return times;
+}
+
+Height Script::height_after(const Block& parent) const {
+    return Height{static_cast<std::uint32_t>(times_to(parent).size())};
+}
+
+std::uint32_t Script::median_at(const Block& block) const {
+    const auto times = times_to(block);
+    return median_time(std::span{times}.last(std::min(times.size(), median_time_blocks)));
+}
+
+void Script::add(NodeEvent event, bool is_handed_back) {
+    history_.steps.push_back(
+        {.event = std::move(event), .time = now_, .is_handed_back = is_handed_back});
+}
+
+std::optional<std::string> Script::next_sender() {
+    const std::size_t turn = turn_ ? (*turn_)++ % (peers.size() + 1) : peers.size();
+    return turn < peers.size() ? std::optional{name(peers.at(turn))} : std::nullopt;
+}
+
+void Script::give(const Transaction& payment) { add(PaymentArrives{next_sender(), payment}); }
+
+void Script::give(const Payments& payments) {
+    for (const Transaction& each : payments) give(each);
+}
+
+Block Script::give(const Block& block) {
+    add(BlockArrives{next_sender(), block});
     return block;
 }
 
-Block Script::grow(Block parent, std::uint32_t count) {
-    for (std::uint32_t i = 0; i < count; ++i) parent = give(block(parent));
+Block Script::grow(Block parent, std::size_t count, Person miner) {
+    for (std::size_t i = 0; i < count; ++i) parent = give(block(parent, {}, {}, miner));
     return parent;
 }
 
-Block Script::send(Person peer, const Block& block) {
-    add(BlockArrives{.from = name(peer), .block = block});
-    return block;
+void Script::mine(bool is_handed_back) {
+    wait(7);
+    add(Mine{}, is_handed_back);
 }
 
-void Script::order(Person payee, Amount amount, Amount fee) {
-    add(Pay{.owner = owner(payee), .amount = amount, .fee = fee});
+void Script::connect_peers(std::size_t first_turn) {
+    for (const Person peer : peers) add(PeerConnects{name(peer)});
+    turn_ = first_turn;
+}
+
+void Script::request_all_blocks() {
+    std::set<BlockHash> requested;
+    for (const Step& step : std::vector{history_.steps}) {
+        const auto* arrived = std::get_if<BlockArrives>(&step.event);
+        if (arrived == nullptr) continue;
+        for (const BlockHash& hash :
+             {block_hash(arrived->block.header), arrived->block.header.previous}) {
+            if (requested.insert(hash).second)
+                add(BlockRequested{name(peers.at(requested.size() % peers.size())), hash});
+        }
+    }
 }
 
 }  // namespace bezant::lab

@@ -15,6 +15,8 @@ namespace bezant::lab {
 /// The people of a case. The seed decides their names; the node has the key of `you`.
 enum class Person : std::uint8_t { first, second, third, miner, you };
 
+using Payments = std::vector<Transaction>;
+
 /// Returns the name of an output as a coin.
 [[nodiscard]] inline OutPoint coin_of(const Transaction& transaction, std::uint32_t index = 0) {
     return {.transaction = transaction_id(transaction), .index = index};
@@ -36,7 +38,7 @@ public:
     [[nodiscard]] const Parameters& parameters() const { return history_.setting.parameters; }
     [[nodiscard]] const Block& genesis() const { return parameters().genesis; }
     [[nodiscard]] Random& random() { return random_; }
-    /// The time of the next step.
+    /// The time of the next step. It passes only by `wait` and before `mine`.
     [[nodiscard]] std::uint32_t now() const { return now_; }
     void wait(std::uint32_t seconds) { now_ += seconds; }
 
@@ -47,6 +49,13 @@ public:
         return value;
     }
 
+    /// Returns random bytes whose second half is out of range. Some libraries throw on that.
+    [[nodiscard]] Signature forged_signature() {
+        auto signature = any<Signature>();
+        signature.bytes.back() = 0xf0;
+        return signature;
+    }
+
     [[nodiscard]] const SigningKey& key(Person person) const;
     [[nodiscard]] PublicKeyHash owner(Person person) const;
     [[nodiscard]] const std::string& name(Person person) const;
@@ -54,35 +63,54 @@ public:
     [[nodiscard]] OutPoint coin(Person person, std::uint32_t which = 0) const;
     /// Returns an output of a transaction that this script has signed.
     [[nodiscard]] const Output& output(const OutPoint& coin) const { return outputs_.at(coin); }
+    /// Leaves out the coins that do not exist, as a node does that skips such inputs.
     [[nodiscard]] std::vector<Output> spent_by(const Transaction& payment) const;
+    /// Returns the bytes of which the payment hash is made.
+    [[nodiscard]] Bytes signed_bytes(const Transaction& payment) const;
 
     /// Returns a payment of a part of the coins to the payee, with a fee and with change. It is
     /// signed after `change` was applied.
     [[nodiscard]] Transaction payment(const std::vector<OutPoint>& coins, Person payee,
                                       const PaymentChange& change = {});
-    /// Signs each input with the key that it names. An unknown coin counts as the first input's.
+    /// Signs each input with the key that it names.
     void sign(Transaction& payment);
+    /// Returns a payment of one coin in equal parts to these owners, with a fee.
+    [[nodiscard]] Transaction split(const OutPoint& coin, const std::vector<Person>& owners);
+    /// Returns payments of which each spends an output of the one before.
+    [[nodiscard]] Payments chained(OutPoint coin, std::size_t count);
 
     /// Returns a block whose miner takes all that it may. It is signed and mined after `change`
     /// was applied.
-    [[nodiscard]] Block block(const Block& parent, const std::vector<Transaction>& payments = {},
+    [[nodiscard]] Block block(const Block& parent, const Payments& payments = {},
                               const BlockChange& change = {}, Person miner = Person::miner);
+    [[nodiscard]] Block block_at(const Block& parent, std::uint32_t time);
+    /// Returns a block of another miner.
+    [[nodiscard]] Block rival(const Block& parent, const Payments& payments = {});
+    /// Returns a block that breaks many rules, so that a node refuses it if it checks any of them.
+    [[nodiscard]] Block invalid(const Block& parent, Payments payments = {});
     /// Gives a block the Merkle root of its transactions, and does its work.
     void seal(Block& block);
+    [[nodiscard]] Height height_after(const Block& parent) const;
+    [[nodiscard]] std::uint32_t median_at(const Block& block) const;
 
-    // These add a step.
-    void add(NodeEvent event, std::string lesson = {});
-    void give(const Transaction& payment, std::string lesson = {});
+    // These add steps.
+    void add(NodeEvent event, bool is_handed_back = false);
+    void give(const Transaction& payment);
+    void give(const Payments& payments);
     /// Returns the block.
-    Block give(const Block& block, std::string lesson = {});
+    Block give(const Block& block);
     /// Gives a chain of blocks without payments, and returns its last block.
-    Block grow(Block parent, std::uint32_t count);
-    void connect(Person peer) { add(PeerConnects{name(peer)}); }
-    void send(Person peer, const Transaction& payment) { add(PaymentArrives{name(peer), payment}); }
-    Block send(Person peer, const Block& block);
-    void order(Person payee, Amount amount, Amount fee);
+    Block grow(Block parent, std::size_t count, Person miner = Person::miner);
+    void mine(bool is_handed_back);
+    /// Connects three peers. From now on they and the node's user take turns in giving things.
+    void connect_peers(std::size_t first_turn = 0);
+    /// Lets the peers ask for each block that was given, and for its parent.
+    void request_all_blocks();
 
 private:
+    /// Returns the times of the chain up to a block, from genesis on.
+    [[nodiscard]] std::vector<std::uint32_t> times_to(const Block& block) const;
+    [[nodiscard]] std::optional<std::string> next_sender();
     void note_outputs(const Transaction& transaction);
     [[nodiscard]] const SigningKey& key_of(const PublicKeyHash& key_hash) const;
 
@@ -91,7 +119,8 @@ private:
     std::vector<SigningKey> keys_;  ///< by person
     std::vector<Output> allocation_;
     std::map<OutPoint, Output> outputs_;
-    std::map<BlockHash, Height> heights_;
+    std::map<BlockHash, BlockHeader> parents_;  ///< the blocks on which others were made
+    std::optional<std::size_t> turn_;           ///< empty without peers
     std::uint32_t now_ = 0;
 };
 

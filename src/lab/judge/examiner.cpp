@@ -118,22 +118,29 @@ bool Examiner::learn() {
     added_.clear();
     if (const auto* connection = std::get_if<PeerConnects>(&event()))
         peers_.insert(connection->peer);
-    if (const auto* paid = std::get_if<PaymentArrives>(&event()))
+    if (const auto* paid = std::get_if<PaymentArrives>(&event())) {
+        offered_.insert(transaction_id(paid->payment));
         return arrived_.insert(sha256(encoded(paid->payment))).second;
+    }
     const auto* arrived = std::get_if<BlockArrives>(&event());
     if (arrived == nullptr) return true;
     added_ = blocks_.add(arrived->block, time_);
+    for (const Valid* higher : added_) {
+        if (higher->height <= tip_->height) continue;
+        for (const Valid* at = higher; !blocks_.is_on_chain(*at, *tip_);
+             at = blocks_.valid(at->block.header.previous)) {
+            for (const Transaction& each : at->block.transactions)
+                offered_.insert(transaction_id(each));
+        }
+    }
     return arrived_.insert(sha256(encoded(arrived->block))).second || !added_.empty();
 }
 
-std::string Examiner::lesson(const std::string& otherwise) const {
-    return step_->lesson.empty() ? otherwise : step_->lesson;
-}
-
-unexpected<Mistake> Examiner::breach(std::string what, Reason reason) const {
+unexpected<Mistake> Examiner::breach(std::string what, Reason reason,
+                                     const std::string& hints) const {
     return mistake(std::string{to_text(reason)}, std::move(what),
-                   fmt::format("{} In the handout this is the rule `{}`.",
-                               lesson(meaning_of(reason)), to_text(reason)));
+                   fmt::format("{} In the handout this is the rule `{}`.{}", meaning_of(reason),
+                               to_text(reason), hints));
 }
 
 Examiner::Verdict Examiner::check_value(const Compute& question, const json::value& value) const {

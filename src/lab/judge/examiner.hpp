@@ -66,10 +66,9 @@ private:
     [[nodiscard]] Result<Answer, Mistake> judge(const Step& step);
     /// Lets the examiner know what the event tells the node. Returns whether that is news.
     bool learn();
-    /// Returns the step's lesson, or `otherwise` if it has none.
-    [[nodiscard]] std::string lesson(const std::string& otherwise) const;
     /// Returns the mistake of a node that has taken something which breaks a rule.
-    [[nodiscard]] unexpected<Mistake> breach(std::string what, Reason reason) const;
+    [[nodiscard]] unexpected<Mistake> breach(std::string what, Reason reason,
+                                             const std::string& hints = {}) const;
     [[nodiscard]] Verdict check_value(const Compute& question, const json::value& value) const;
 
     // examiner_chain.cpp
@@ -89,6 +88,14 @@ private:
     [[nodiscard]] unexpected<Mistake> invalid_in_mempool(const std::vector<TransactionId>& left,
                                                          const Before& before);
     [[nodiscard]] Verdict check_nothing_is_missing(const Before& before);
+
+    // examiner_hints.cpp: sentences on what is special about something that the node has judged
+    // wrongly, each after a space.
+    [[nodiscard]] std::string hints_on_valid(const Transaction& payment, const Coins& coins) const;
+    [[nodiscard]] std::string hints_on_valid(const Valid& block) const;
+    [[nodiscard]] std::string hints_on_invalid(const Transaction& payment,
+                                               const Rejection& rejection) const;
+    [[nodiscard]] std::string hints_on_invalid(const KnownBlocks::Refused& refused) const;
 
     // examiner_making.cpp
     [[nodiscard]] Verdict check_payment_made(const Pay& order,
@@ -114,6 +121,8 @@ private:
     std::vector<Transaction> mempool_;  ///< each after those whose outputs it spends
     std::set<std::string> peers_;
     std::set<Hash256> arrived_;  ///< the hashes of all bytes of each payment and block
+    std::set<TransactionId>
+        offered_;  ///< came by itself, or was on a chain that the node may have followed
     const Step* step_ = nullptr;
     std::uint32_t time_;
     std::uint64_t number_ = 0;

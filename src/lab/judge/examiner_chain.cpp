@@ -34,13 +34,14 @@ unexpected<Mistake> Examiner::invalid_tip(const BlockHash& reported) {
         const std::string why = narrator_.why(culprit->block, culprit->rejection, blocks_);
         if (culprit == blocks_.refused(reported))
             return breach(fmt::format("Your node accepted {}. {}", name, why),
-                          culprit->rejection.reason);
+                          culprit->rejection.reason, hints_on_invalid(*culprit));
         return mistake(
             "invalid_parent",
             fmt::format("Your node accepted {0}, which builds on {1}. That one is invalid. {2}",
                         name, narrator_.name(culprit->block), why),
             "A block is valid only if all blocks before it are. Check each one when "
-            "its parent is there, also an orphan and a block on another branch.");
+            "its parent is there, also an orphan and a block on another branch." +
+                hints_on_invalid(*culprit));
     }
     if (blocks_.orphan(reported) != nullptr) {
         return mistake(
@@ -69,21 +70,24 @@ unexpected<Mistake> Examiner::tip_too_low(const Valid& reported, const Valid& be
         return mistake(
             "orphan_dropped",
             fmt::format("Your node has all blocks up to {}, and they are valid. {}", name, stays),
-            lesson("A block that comes before its parent waits, and is checked when "
-                   "the parent is there."));
+            "A block that comes before its parent waits, and is checked when "
+            "the parent is there." +
+                hints_on_valid(best));
     }
     if (best.block.header.previous != tip_->hash) {
         return mistake(
             "no_reorganisation",
             fmt::format("Your node did not follow {}, which is valid and the highest. {}", name,
                         stays),
-            lesson("The longest valid chain wins, on any branch. A block is checked "
-                   "with the coins after its own parent."));
+            "The longest valid chain wins, on any branch. A block is checked "
+            "with the coins after its own parent." +
+                hints_on_valid(best));
     }
     return mistake("valid_block_refused",
                    fmt::format("Your node refused {}, which is valid. {}", name, stays),
-                   lesson("A valid block on the tip becomes the tip. Log the rule by which you "
-                          "refuse a block."));
+                   "A valid block on the tip becomes the tip. Log the rule by which you "
+                   "refuse a block." +
+                       hints_on_valid(best));
 }
 
 Examiner::Verdict Examiner::check_balances(const std::map<PublicKeyHash, Amount>& reported,

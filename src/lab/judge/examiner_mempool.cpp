@@ -57,6 +57,15 @@ Examiner::Verdict Examiner::check_mempool(std::vector<TransactionId> reported,
                            fmt::format("Your node added {} to its mempool at once.", name),
                            "`pay` changes nothing. The lab hands the payment back.");
         }
+        if (!offered_.contains(id)) {
+            return mistake(
+                "unknown_payment",
+                fmt::format("Your node's mempool has {}, which was only in a block that was never "
+                            "on its chain.",
+                            name),
+                "A payment enters the mempool by a `payment` event, or from a block that you "
+                "leave. An invalid block, or one on another branch, adds none.");
+        }
     }
     if (auto taken = take_mempool(std::move(reported), before); !taken) return taken;
     return check_nothing_is_missing(before);
@@ -110,7 +119,8 @@ unexpected<Mistake> Examiner::invalid_in_mempool(const std::vector<TransactionId
             tip_ == before.tip ? "Its coins are spent, so it is not valid again." : refill);
     }
     if (tip_ == before.tip)
-        return breach(fmt::format("Your node accepted {}. {}", name, why), rejection.reason);
+        return breach(fmt::format("Your node accepted {}. {}", name, why), rejection.reason,
+                      hints_on_invalid(payment, rejection));
     return mistake("mempool_not_cleaned",
                    fmt::format("After {}, your node's mempool has {}. {}",
                                narrator_.name(tip_->hash), name, why),
@@ -153,7 +163,8 @@ Examiner::Verdict Examiner::check_nothing_is_missing(const Before& before) {
     return mistake(
         "valid_payment_refused",
         fmt::format("Your node refused {}, which is valid.", narrator_.name(paid->payment)),
-        lesson("A valid payment enters the mempool. Log the rule by which you refuse one."));
+        "A valid payment enters the mempool. Log the rule by which you refuse one." +
+            hints_on_valid(paid->payment, coins));
 }
 
 }  // namespace bezant::lab

@@ -128,7 +128,7 @@ void Narrator::tell_payment(const Transaction& payment) {
     for (const Input& input : payment.inputs) coins.push_back(name(input.previous));
     const std::string own_name = name(payment);
     const Named& first = *std::ranges::find(transactions_, transaction_id(payment), &Named::id);
-    if (first.name != own_name) {
+    if (first.transaction != payment) {
         lines_.push_back(fmt::format("   {}: {} with another signature", own_name, first.name));
         return;
     }
@@ -153,6 +153,10 @@ std::string Narrator::name(const PublicKeyHash& owner) const {
     return found == setting_.names.end() ? "a stranger" : found->second;
 }
 
+std::string Narrator::whose(const PublicKeyHash& owner) const {
+    return owner == own_ ? "your" : name(owner) + "'s";
+}
+
 const Narrator::Named* Narrator::find(const Transaction& transaction) const {
     const auto found = std::ranges::find(transactions_, transaction, &Named::transaction);
     return found == transactions_.end() ? nullptr : &*found;
@@ -160,8 +164,14 @@ const Narrator::Named* Narrator::find(const Transaction& transaction) const {
 
 std::string Narrator::name(const Transaction& transaction) {
     if (const Named* known = find(transaction)) return known->name;
-    transactions_.push_back(
-        {transaction, transaction_id(transaction), fmt::format("payment {}", ++payments_)});
+    std::string text = fmt::format("payment {}", ++payments_);
+    if (setting_.is_pictured && !transaction.inputs.empty() && !transaction.outputs.empty()) {
+        const Output& paid = transaction.outputs.front();
+        text = fmt::format("{} payment of {} to {}",
+                           whose(public_key_hash(transaction.inputs.front().public_key)),
+                           money(paid.amount), name(paid.owner));
+    }
+    transactions_.push_back({transaction, transaction_id(transaction), std::move(text)});
     return transactions_.back().name;
 }
 
@@ -177,14 +187,23 @@ std::string Narrator::name(const Block& block) {
         block.transactions.front().lock_height > Height{1})
         note(parent, Height{block.transactions.front().lock_height.value - 1});
     const Height height = blocks_.contains(parent) ? next(blocks_[parent].height) : Height{1};
-    return note(block_hash(block.header), height).name;
+    NamedBlock& named = note(block_hash(block.header), height);
+    if (setting_.is_pictured && named.height > Height{0} && !block.transactions.empty() &&
+        block.transactions.front().is_coinbase()) {
+        named.name = fmt::format(
+            "{} block {}",
+            whose(public_key_hash(block.transactions.front().inputs.front().public_key)),
+            height.value);
+    }
+    return named.name;
 }
 
-const Narrator::NamedBlock& Narrator::note(const BlockHash& block, Height height) {
+Narrator::NamedBlock& Narrator::note(const BlockHash& block, Height height) {
     const auto rivals = std::ranges::count_if(
         blocks_, [&](const auto& other) { return other.second.height == height; });
     std::string text = fmt::format("block {}", height.value);
     if (rivals > 0) text += static_cast<char>('a' + rivals % 26);
+    if (setting_.is_pictured) text = fmt::format("the missing block {}", height.value);
     return blocks_.try_emplace(block, NamedBlock{height, std::move(text)}).first->second;
 }
 
@@ -194,8 +213,7 @@ std::string Narrator::name(const OutPoint& coin) const {
     if (coin.index >= maker->transaction.outputs.size())
         return fmt::format("the output with index {} of {}", coin.index, maker->name);
     const Output& output = maker->transaction.outputs[coin.index];
-    return fmt::format("{} coin of {}{}", output.owner == own_ ? "your" : name(output.owner) + "'s",
-                       money(output.amount),
+    return fmt::format("{} coin of {}{}", whose(output.owner), money(output.amount),
                        maker == transactions_.begin() ? "" : " from " + maker->name);
 }
 

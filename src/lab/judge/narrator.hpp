@@ -16,7 +16,8 @@ namespace bezant::lab {
 [[nodiscard]] std::string capitalised(std::string text);
 
 /// Tells a history in names and amounts. Payments are numbered in the order in which they appear.
-/// Blocks are named by their heights: "block 2", and "block 2b" for its first rival.
+/// Blocks are named by their heights: "block 2", and "block 2b" for its first rival. In a pictured
+/// history they are "Bob's payment of 2 BZT to Alice" and "Bob's block 2".
 class Narrator {
 public:
     /// The setting must outlive the narrator.
@@ -65,7 +66,8 @@ private:
     /// Adds a line for each of the block's transactions that has not been told.
     void tell_contents(const Block& block);
     void tell_payment(const Transaction& payment);
-    const NamedBlock& note(const BlockHash& block, Height height);
+    [[nodiscard]] std::string whose(const PublicKeyHash& owner) const;
+    NamedBlock& note(const BlockHash& block, Height height);
     [[nodiscard]] const Named* find(const Transaction& transaction) const;
     [[nodiscard]] std::string outputs_of(const Transaction& transaction) const;
     [[nodiscard]] std::string why_of_input(const Transaction& payment, const Rejection& rejection,

@@ -82,7 +82,8 @@ Setting StudentSeat::setting() const {
     Setting setting{.stage = sitting_.stage,
                     .parameters = archive_.parameters(),
                     .private_key = sim::Keys{world.scenario().seed}.seed_of_participant(id_),
-                    .names = {}};
+                    .names = {},
+                    .is_pictured = true};
     for (sim::ParticipantId who = 0; who < world.size(); ++who)
         setting.names[public_key_hash(control_.key_of(who).public_key())] =
             name_of_participant(world, who);

@@ -161,7 +161,7 @@ web::Loader loader_of(Stage stage, Launcher launcher) {
     };
 }
 
-Result<StageResult> run_simulated_stage(Stage stage, std::uint64_t seed, const Launcher& launcher) {
+Result<StageResult> run_simulation(Stage stage, std::uint64_t seed, const Launcher& launcher) {
     auto setup = plain_loader()(choice_of(stage, seed));
     if (!setup) return unexpected{setup.error()};
     const auto sitting = std::make_shared<Sitting>(Sitting{stage, launcher});
@@ -178,9 +178,8 @@ Result<StageResult> run_simulated_stage(Stage stage, std::uint64_t seed, const L
     auto failure = Trial{launcher}.shortened(*sitting->failed, false);
     if (!failure) return unexpected{failure.error()};
     result.failure = *std::move(failure);
-    result.failure->history.insert(
-        result.failure->history.begin(),
-        "This is a part of the run. It has its own numbers for events, payments and blocks.");
+    result.failure->history.insert(result.failure->history.begin(),
+                                   "This is a part of the run. It has its own numbers for events.");
     return result;
 }
 

@@ -5,8 +5,9 @@
 
 namespace bezant::lab {
 
-/// Does what `run_stage` does, for stage 7 or 8.
-[[nodiscard]] Result<StageResult> run_simulated_stage(Stage stage, std::uint64_t seed,
-                                                      const Launcher& launcher);
+/// Runs the simulation of stage 7 or 8. The result has no rules. Fails only if the node cannot be
+/// started.
+[[nodiscard]] Result<StageResult> run_simulation(Stage stage, std::uint64_t seed,
+                                                 const Launcher& launcher);
 
 }  // namespace bezant::lab
