@@ -20,7 +20,8 @@ void climb_along_the_median(Script& s) {
     for (std::uint32_t i = 0; i < 24; ++i) {
         const std::uint32_t median = s.median_at(tip);
         s.give(s.block_at(tip, median));
-        tip = s.give(s.block_at(tip, i % 3 == 2 ? median + 1 : s.now() + 100 * (i == 19 ? 18 : i)));
+        const std::uint32_t ahead = i % 6 == 4 ? 5'000 : 100 * i;
+        tip = s.give(s.block_at(tip, i % 3 == 2 ? median + 1 : s.now() + ahead));
     }
 }
 

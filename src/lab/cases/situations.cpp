@@ -128,7 +128,7 @@ void again_in_the_next_block(Scene& at, const Pair<Block>& pair) {
 void on_a_side_branch(Scene& at, const Pair<Block>& pair) {
     give_rival_chain(at.script, at.chain.size());
     give_chain(at);
-    at.script.grow(at.script.give(pair.invalid), 1);
+    at.script.grow(at.script.give(pair.invalid), pair.invalid.header == pair.valid.header ? 0 : 1);
     at.script.grow(at.script.give(pair.valid), 1);
 }
 

@@ -2,6 +2,7 @@
 """Changes the solution for Python by replacements of text, and lets the lab test it."""
 import json
 import os
+import shutil
 import sys
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
@@ -25,12 +26,12 @@ def two_at_a_time(function, items):
         return list(pool.map(function, items))
 
 
-def changed(changes):
+def changed(changes, file=SOLUTIONS / "node.py"):
     """Returns the solution's text after these replacements, each a pair of old and new text."""
-    text = (SOLUTIONS / "node.py").read_text()
+    text = file.read_text()
     for old, new in changes:
         if text.count(old) != 1:
-            raise ValueError(f"lab/solutions/node.py must have this text once, but has it {text.count(old)} times: {old}")
+            raise ValueError(f"{file.name} must have this text once, but has it {text.count(old)} times: {old}")
         text = text.replace(old, new)
     return text
 
@@ -45,6 +46,19 @@ def python_node(folder, changes=()):
     """Writes the starter with the changed solution into a new folder, and returns the node's command."""
     (init(folder, "python") / "node.py").write_text(changed(changes))
     return [sys.executable, folder / "node.py"]
+
+
+def wrong_node(folder, source):
+    """Writes a node with quick signatures into a new folder, and returns its command."""
+    (init(folder, "python") / "node.py").write_text(source)
+    shutil.copy(Path(__file__).with_name("quick_ed25519.py"), folder / "ed25519.py")
+    return [sys.executable, "-S", folder / "node.py"]
+
+
+def failing_stage(command, seed, likely=1):
+    """Returns one of the stages 1 to 6 that the node fails, or None. It begins with the likely one."""
+    order = [*range(likely, 7), *range(1, likely)]
+    return next((stage for stage in order if stages_of(command, seed, "--stage", stage)[0]["status"] == "failed"), None)
 
 
 def stages_of(command, seed, *flags):

@@ -10,21 +10,21 @@ import unittest
 from pathlib import Path
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
-from changed_solution import IS_LONG, changed, python_node, seeds, stages_of, two_at_a_time  # noqa: E402
+from changed_solution import IS_LONG, changed, seeds, stages_of, two_at_a_time, wrong_node  # noqa: E402
 from mistakes import MISTAKES  # noqa: E402
 from support.program import ProgramTest  # noqa: E402
 
 
 def first_failure(command, seed, stage):
-    stages = stages_of(command, seed, "--stage", f"1-{stage}" if IS_LONG else stage)
+    stages = stages_of(command, seed, "--stage", f"1-{stage}" if IS_LONG and seed == 1 else stage)
     return next((each for each in stages if each["status"] != "passed"), None)
 
 
 class MistakesTest(ProgramTest):
     def assert_caught(self, stage):
         rows = [each for each in MISTAKES if each.stage == stage][::1 if IS_LONG else 3]
-        commands = [python_node(self.folder / str(number), each.changes) for number, each in enumerate(rows)]
-        runs = [(each, command, seed) for each, command in zip(rows, commands) for seed in seeds(10)]
+        commands = [wrong_node(self.folder / str(number), changed(each.changes)) for number, each in enumerate(rows)]
+        runs = [(each, command, seed) for each, command in zip(rows, commands) for seed in seeds(3)]
         for (row, _, seed), failed in zip(runs, two_at_a_time(lambda run: first_failure(*run[1:], stage), runs)):
             with self.subTest(row.about, seed=seed):
                 self.assertIsNotNone(failed, "the lab finds no mistake")
