@@ -25,14 +25,17 @@ void climb_along_the_median(Script& s) {
     }
 }
 
-/// A block comes a second too early and then again, on the tip or before its parent.
+/// A block comes a second too early and then again, on the tip or before its parent. Then its
+/// descendants come before and after it is refused.
 Writer early_and_again(bool is_orphan) {
     return [is_orphan](Script& s) {
         const Block parent = s.block_at(s.genesis(), s.now() + 5);
         const Block early = s.block_at(parent, s.now() + s.parameters().future_seconds_max + 1);
+        const Block child = s.block(early);
+        if (is_orphan) s.give(child);
         s.give(is_orphan ? early : parent);
         s.give(is_orphan ? parent : early);
-        if (is_orphan) s.give(s.block(early));
+        if (is_orphan) s.grow(child, 1);
         s.wait(1);
         s.give(early);
     };

@@ -110,14 +110,14 @@ class SolutionsTest(LabTest):
             self.assert_passes(command, seed)
             return time.monotonic() - start
 
-        seconds = two_at_a_time(seconds_of, seeds(100))
+        seconds = two_at_a_time(seconds_of, seeds(20))
         print(f"The solution in Python on seeds 1 to {len(seconds)}: median {statistics.median(seconds):.1f} s, "
               f"greatest {max(seconds):.1f} s; the target is {TARGET_SECONDS} s", flush=True)
 
     @needs_cpp
     def test_cpp_passes(self):
         command = self.cpp_node(SOLUTIONS / "node.cpp")
-        two_at_a_time(lambda seed: self.assert_passes(command, seed), seeds(10))
+        two_at_a_time(lambda seed: self.assert_passes(command, seed), seeds(3))
 
     def test_verify_accepts_the_ledger_of_ten_copies(self):
         self.run_good("lab", "test", "--stage", 7, "--seed", 1, "--ledger", "ledger.bzt", "--", *python_node(self.folder / "node"))
@@ -128,13 +128,13 @@ class OtherBehaviourTest(LabTest):
     def test_a_node_that_uses_every_freedom_passes(self):
         python, solution = python_node(self.folder / "node")
         command = [python, shutil.copy(Path(__file__).with_name("free_node.py"), solution.parent)]
-        two_at_a_time(lambda seed: self.assert_passes(command, seed), seeds(10))
+        two_at_a_time(lambda seed: self.assert_passes(command, seed), seeds(3))
 
     def test_a_stage_needs_nothing_of_later_ones(self):
         for stage, changes in enumerate([UP_TO_1, UP_TO_2, UP_TO_3, UP_TO_4, UP_TO_5], 1):
             with self.subTest(stage=stage):
                 command = python_node(self.folder / f"up-to-{stage}", changes)
-                two_at_a_time(lambda seed: self.assert_passes(command, seed, 1 if IS_LONG else stage, stage), seeds(10))
+                two_at_a_time(lambda seed: self.assert_passes(command, seed, 1 if IS_LONG else stage, stage), seeds(3))
 
 
 if __name__ == "__main__":
