@@ -52,8 +52,6 @@ PreparedRun common_run(std::uint32_t participants) {
     run.scenario.workload.blocks = 250;
     run.scenario.link.latency_law = sim::LatencyKind::fixed;
     run.scenario.mining.law = {};
-    run.regions =
-        sim::regions_from_toml(*sim::built_in_file(run.scenario.topology.regions)).value();
     return run;
 }
 
@@ -64,7 +62,9 @@ PreparedRun prepared(const PreparedRun& common, const Cell& cell, std::uint64_t 
     run.scenario.relay.compact_share =
         static_cast<sim::PartsPerMillion>(cell.compact_share * sim::one_million);
     Random random = Random{seed}.stream("topology");
-    run.topology = sim::geographic(run.scenario.participants, *run.regions, random).value();
+    static const sim::RegionModel regions =
+        sim::regions_from_toml(*sim::built_in_file(run.scenario.topology.regions)).value();
+    run.topology = sim::geographic(run.scenario.participants, regions, random).value();
     return run;
 }
 

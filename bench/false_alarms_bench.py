@@ -11,11 +11,18 @@ from pathlib import Path
 TARGET = 1 / 1_000
 SHORT_RACE = "workload.blocks = 100\nworkload.payments_max = 10"
 STREAM = 'workload.kind = "stream"\nnetwork.proof_of_work = "sampled"\nworkload.blocks = 30\n'
+LONG = STREAM.replace("30", "150") + 'workload.payments_per_1000_seconds = 10\ntopology.generator = "complete"\n'
+CHURN = 'churn.until = "3 h"\nchurn.online_mean = "10 min"\nchurn.offline_mean = "10 min"\n'
+ASERT = 'network.schedule = "asert"\nnetwork.block_interval_seconds = 60\n'
 # Scenario, seeds and settings. Short runs are the harder case, because their counts are small.
 CASES = [
     ("classroom", 500, 'network.proof_of_work = "sampled"'),
     ("classroom", 300, STREAM + "workload.payments_per_1000_seconds = 2000"),
     ("classroom", 500, STREAM + 'network.schedule = "asert"\nnetwork.block_interval_seconds = 60\nmining.law = "zipf:1"'),
+    ("classroom", 300, LONG + CHURN),
+    ("classroom", 300, LONG + CHURN + ASERT),
+    ("classroom", 300, LONG + "hash_rate = [{at = 60, factor = 0.5}, {at = 200, participants = [1], factor = 8}]"),
+    ("classroom", 300, LONG + ASERT + "hash_rate = [{at = 600, factor = 0.5}]"),
     ("stormy", 100, ""),
     ("internet", 1_000, "participants = 100\nworkload.blocks = 100"),
     ("selfish", 500, SHORT_RACE),

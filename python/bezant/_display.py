@@ -8,6 +8,13 @@ from html import escape
 from typing import Any
 
 
+def _population(times: dict[str, Any], samples: str) -> str:
+    """The pickled results of some releases have only the samples."""
+    others = {"unconfirmed at the end": times.get("censored")}
+    others |= {f"left out as {reason}": count for reason, count in times.get("left_out", {}).items()}
+    return ", ".join([f"{times['samples']:,} {samples}", *(f"{count:,} {what}" for what, count in others.items() if count)])
+
+
 def _key_figures(summary: dict[str, Any]) -> Iterator[tuple[str, str]]:
     """A run that has failed, or only relays blocks, lacks some of them."""
     yield "participants", f"{summary['participants']:,}"
@@ -16,7 +23,11 @@ def _key_figures(summary: dict[str, Any]) -> Iterator[tuple[str, str]]:
         yield "failed", f"{summary['failure']['check']}: {summary['failure']['detail']}"
         return
     yield "blocks", f"{summary['blocks']['main_chain']:,} on the main chain, {summary['blocks']['stale']:,} stale"
-    yield "a block reaches half of them", f"after {summary['propagation']['p50_ms']:,.0f} ms"
+    spread, waits = summary["propagation"], summary.get("confirmation") or {}
+    yield "a block reaches half of them", f"after {spread['p50_ms']:,.0f} ms ({_population(spread, 'arrivals')})"
+    if waits.get("p50_seconds") is not None:
+        bound = "more than " if waits.get("more_than", {}).get("p50_seconds") else ""
+        yield "median time to confirmation", f"{bound}{waits['p50_seconds']:,.1f} s ({_population(waits, 'confirmed')})"
     if "transactions" in summary:
         yield "payments", f"{summary['transactions']['confirmed']:,} of {summary['transactions']['created']:,} confirmed"
         yield "ledger", "balanced, to the last unit" if summary["ledger"]["balanced"] else "not balanced"

@@ -56,8 +56,10 @@ def _graphml_of(graph: Any) -> str:
     if len({str(node) for node in graph}) < len(graph):
         raise wrong("network", graph, "two of its nodes have the same text, such as 1 and '1'; rename one")
     plain = networkx.MultiDiGraph() if graph.is_directed() else networkx.MultiGraph()
-    plain.add_nodes_from((str(node), _plain(data)) for node, data in graph.nodes(data=True))
-    plain.add_edges_from((str(one), str(other), _plain(data)) for one, other, data in graph.edges(data=True))
+    # read_graphml keeps the defaults of a file apart.
+    of_nodes, of_edges = (_plain(graph.graph.get(f"{kind}_default", {})) for kind in ("node", "edge"))
+    plain.add_nodes_from((str(node), of_nodes | _plain(data)) for node, data in graph.nodes(data=True))
+    plain.add_edges_from((str(one), str(other), of_edges | _plain(data)) for one, other, data in graph.edges(data=True))
     return "\n".join(networkx.generate_graphml(plain))
 
 

@@ -14,7 +14,7 @@ from ._ledger import Who
 from ._run import Run, Running
 from ._setup import Prepared, Request
 from ._tables import frame_of
-from ._values import Amount, Settings, Span, microseconds_of
+from ._values import Amount, Settings, Span, microseconds_of, whole_number, wrong
 from ._waiting import ProgressBar, in_background
 from ._world_control import WorldControl
 from .errors import InputError, RunError, warn
@@ -95,6 +95,31 @@ class World(WorldControl):
             raise InputError(f"{who.name} has stopped before it could pay; restart it first")
         if refusal := answer[1]:
             raise InputError(f"{who.name} cannot pay {amount} BZT and a fee of {fee}: {refusal}; its balance is {who.balance}")
+
+    def add_link(self, one: Who, other: Who, latency: Span | None = None, bandwidth_bps: int | None = None) -> None:
+        """Links two participants. The latency is one way, such as "30 ms". A value that is left out comes from the keys `link`."""
+        delay = None if latency is None else microseconds_of("latency", latency)
+        if delay is not None and delay > 3_600 * 10**6:
+            raise wrong("latency", latency, 'give at most an hour; a number means seconds, so write "30 ms" for milliseconds')
+        bandwidth = None if bandwidth_bps is None else whole_number("bandwidth_bps", bandwidth_bps, 1, 10**15)
+        with self._alone():
+            self._control.add_link(*self._pair(one, other, is_linked=False), delay, bandwidth)
+
+    def remove_link(self, one: Who, other: Who) -> None:
+        """Removes the link between two participants. Messages on their way over it are lost."""
+        with self._alone():
+            self._control.remove_link(*self._pair(one, other, is_linked=True))
+
+    def _pair(self, one: Who, other: Who, is_linked: bool) -> tuple[int, int]:
+        first, second = self[one], self[other]
+        if self._control.has_discovery():
+            raise InputError("with discovery.on participants choose their links; use cut and mend, or switch it off")
+        if first.number == second.number:
+            raise InputError(f"both ends are {first.name}; name two participants")
+        if self._control.has_link(first.number, second.number) != is_linked:
+            advice = "no link; name two that are linked" if is_linked else "a link already; remove it first, or mend it"
+            raise InputError(f"{first.name} and {second.name} have {advice}")
+        return first.number, second.number
 
     @property
     def blocks(self) -> pandas.DataFrame:

@@ -73,6 +73,17 @@ void bind_actions(py::class_<Control, std::shared_ptr<Control>>& control) {
                  return py::make_tuple(answer->payment, answer->refusal);
              })
         .def("mine", [](const Control& self, ParticipantId who) { return self.world().mine(who); })
+        .def("add_link",
+             [](const Control& self, ParticipantId one, ParticipantId other,
+                std::optional<std::int64_t> latency_us, std::optional<std::uint64_t> bps) {
+                 self.world().add_link(
+                     sim::edge_of(one, other),
+                     {latency_us.transform(microseconds), bps.transform(sim::both_ways)});
+             })
+        .def("remove_link",
+             [](const Control& self, ParticipantId one, ParticipantId other) {
+                 self.world().remove_link(sim::edge_of(one, other));
+             })
         .def("inflict",
              [](const Control& self, sim::FaultKind kind, std::vector<ParticipantId> them,
                 std::optional<ParticipantId> neighbour) {
@@ -87,9 +98,10 @@ void bind_questions(py::class_<Control, std::shared_ptr<Control>>& control) {
              [](const Control& self) { return self.world().elapsed().microseconds; })
         .def("has_link",
              [](const Control& self, ParticipantId one, ParticipantId other) {
-                 return one != other && (self.world().scenario().discovery.on ||
-                                         self.world().graph().has_edge(one, other));
+                 return one != other && self.world().has_link(sim::edge_of(one, other));
              })
+        .def("has_discovery",
+             [](const Control& self) { return self.world().scenario().discovery.on; })
         .def("is_running",
              [](const Control& self, ParticipantId who) {
                  return self.world().participant(who) != nullptr;

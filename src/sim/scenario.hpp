@@ -11,6 +11,7 @@
 #include "core/base/time.hpp"
 #include "core/ledger/parameters.hpp"
 #include "core/participant/participant.hpp"
+#include "sim/deviations/deviation.hpp"
 #include "sim/links/latency_law.hpp"
 #include "sim/mining/hash_rate_law.hpp"
 #include "sim/own_behaviour.hpp"
@@ -84,6 +85,9 @@ struct LinkSettings {
     bool shared_upload = false;  ///< all messages of a sender queue for one upload
 };
 
+/// Who sends a new tip to its peers unasked, in place of an announcement.
+enum class RelayPush : std::uint8_t { none, miner, all };
+
 /// How blocks travel with Model::relay. Key prefix: relay.
 struct RelaySettings {
     std::uint32_t block_bytes = 1'000'000;  ///< of the first block
@@ -110,6 +114,7 @@ struct RelaySettings {
     /// ascending order.
     std::vector<PartsPerMillion> missing_staying{one_million};
     std::vector<PartsPerMillion> missing_churning{one_million};
+    RelayPush push = RelayPush::none;
 };
 
 /// The hash rates. Key prefix: mining.
@@ -337,7 +342,8 @@ struct Scenario {
     /// also knows the fields that a program has changed.
     std::vector<std::string_view> keys_given;
 
-    OwnBehaviour own{};  ///< has no keys
+    OwnBehaviour own{};                              ///< has no keys
+    std::vector<DeviationKind> accept_deviations{};  ///< the kinds that give no warning
 };
 
 }  // namespace bezant::sim

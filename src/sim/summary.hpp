@@ -154,15 +154,28 @@ struct Summary {
             Duration within;              ///< what they do not exceed
         };
         std::vector<Point> curve;  ///< rising, for drawing; not in the JSON
+        // The arrivals that are left out
+        std::uint64_t offline = 0;  ///< the participant, or the only holder, was off meanwhile
+        std::uint64_t unobserved =
+            0;  ///< at an attacker, or of a block that was secret for very long
     } propagation;
 
-    /// From the making of each confirmed payment to the publication of its block.
+    /// From the making of each payment to the publication of its block, by Kaplan and Meier.
     struct Confirmation {
         std::uint64_t samples = 0;
         Duration mean;
         Duration p50;
         Duration p90;
         Duration p99;
+        std::uint64_t censored = 0;  ///< payments that are not confirmed at the end
+        std::uint64_t refused = 0;   ///< left out, because no mempool took them from their maker
+        /// The estimated share of payments that wait longer than the longest time in the run. The
+        /// mean, and each quantile among these payments, is then only a lower bound.
+        double beyond = 0;
+
+        /// Whether the quantile of this share is only a lower bound. The mean is one if that of 1
+        /// is.
+        [[nodiscard]] bool is_bound(double share) const { return beyond > 1 - share + 1e-9; }
     } confirmation;
 
     ChainFigures chain;

@@ -116,6 +116,20 @@ void World::inflict(const Fault& fault) {
     parts_->actions.update();
 }
 
+bool World::has_link(Edge pair) const {
+    return parts_->engine.has_discovery() || !parts_->engine.links().links_between(pair).empty();
+}
+
+void World::add_link(Edge pair, const LinkTraits& traits) {
+    parts_->engine.add_link(pair, traits);
+    inflict({.kind = FaultKind::reconnect, .participants = {pair.low}, .neighbour = pair.high});
+}
+
+void World::remove_link(Edge pair) {
+    inflict({.kind = FaultKind::disconnect, .participants = {pair.low}, .neighbour = pair.high});
+    parts_->engine.remove_link(pair);
+}
+
 Time World::now() const { return parts_->engine.timeline().now(); }
 
 Duration World::elapsed() const { return now() - parts_->engine.timeline().start(); }

@@ -81,6 +81,12 @@ public:
     bool mine(ParticipantId who);
     /// Causes a fault at once. The world must keep its history.
     void inflict(const Fault& fault);
+    /// Whether two participants have a link now, cut or not. With discovery all pairs have one.
+    [[nodiscard]] bool has_link(Edge pair) const;
+    // These change the network at once, in a world without discovery. `graph` stays the network of
+    // the start. Observers learn of a reconnection or a disconnection.
+    void add_link(Edge pair, const LinkTraits& traits);
+    void remove_link(Edge pair);
 
     [[nodiscard]] Time now() const;
     [[nodiscard]] Duration elapsed() const override;

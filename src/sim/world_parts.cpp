@@ -77,7 +77,7 @@ World::Parts::Parts(World& the_world, Scenario the_scenario, Graph the_graph,
       rates(scenario, facts.parameters().first_target(),
             [this](ParticipantId who, HashRate rate) { apply_rate(who, rate); }),
       pruning(scenario, attack != nullptr, engine),
-      faults(engine, graph, [this](const FaultEvent& what) { report_fault(what); }),
+      faults(engine, [this](const FaultEvent& what) { report_fault(what); }),
       chaos(scenario.chaos, engine, graph, faults, Random{scenario.seed}.stream("chaos")),
       workload(make_workload(scenario, graph, engine, *this)),
       actions(scenario, engine, *this) {
@@ -165,7 +165,7 @@ void World::Parts::schedule_fault(const Fault& fault, FaultSource source) {
 }
 
 void World::Parts::report_fault(const FaultEvent& what) {
-    census.faults.struck(what, fault_source, engine, graph);
+    census.faults.struck(what, fault_source, engine);
     for (Observer* observer : observers) observer->fault(self, what);
 }
 
@@ -175,7 +175,7 @@ std::optional<Separation> World::Parts::separation() {
         workload->may_repair())
         return std::nullopt;
     links_lost_seen = engine.links_lost();
-    return find_separation(engine, graph);
+    return find_separation(engine);
 }
 
 std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
@@ -189,6 +189,7 @@ std::unique_ptr<Actor> World::Parts::make_actor(Seat seat) {
 
 void World::Parts::started(ParticipantId who, std::span<const BlockIndex> stored) {
     if (!engine.is_honest(who)) measurement.distrust(who);
+    measurement.started(who);
     rates.set_running(who, true);
     census.hash_rates.set_running(who, true, self.elapsed());
     if (const Participant* participant = engine.participant(who))
@@ -203,6 +204,7 @@ void World::Parts::show_target(ParticipantId who, BlockIndex tip) {
 }
 
 void World::Parts::stopped(ParticipantId who) {
+    measurement.stopped(who);
     rates.set_running(who, false);
     census.hash_rates.set_running(who, false, self.elapsed());
     for (Observer* observer : observers) observer->stopped(self, who);

@@ -25,8 +25,11 @@ Result<Summary, CheckFailure> World::Parts::summarise() {
     const auto ledger = count_ledger(tip);
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *ledger;
-    summary.propagation = propagation_of(measurement.propagation(tip));
-    summary.confirmation = measurement.confirmation(tip);
+    summary.propagation = measurement.propagation(tip);
+    Summary::Confirmation& waits = summary.confirmation;
+    waits = measurement.confirmation(tip, engine.timeline().start() + census.hash_rates.span());
+    const std::uint64_t created = summary.transactions.created;
+    waits.refused = created - std::min(created, waits.samples + waits.censored);
     summary.chain = self.chain_figures();
     summary.bytes_by_kind = measurement.bytes_by_kind();
     summary.rejections = measurement.rejections();

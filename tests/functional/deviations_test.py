@@ -20,7 +20,7 @@ STREAM = ["workload.kind=stream", "network.proof_of_work=sampled"]
 class DrawnScenariosTest(ProgramTest):
     def test_the_draw_knows_every_key(self):
         keys = {line.split()[0] for line in self.run_good("simulate", "--keys").splitlines() if " = " in line and line[0] != " "}
-        self.assertEqual(keys - set(VALUES), {"network.signers"}, "every drawn scenario has keys of mining")
+        self.assertEqual(keys - set(VALUES), set())
 
     def test_each_quantity_is_as_asked_or_warned_of(self):
         seen, ran = Counter(), 0
@@ -101,8 +101,16 @@ class WarningsTest(ProgramTest):
                                                "network.allocation=10")
         self.assertEqual(deviation["happened"], summary["transactions"]["created"])
 
-    def test_the_limit_of_a_built_in_scenario_does_not_cut_a_higher_rate_in_silence(self):
-        self.assert_warns("load", "payments_max", "selfish", "workload.blocks=20", "workload.payments_per_1000_seconds=100")
+    def test_an_effect_that_was_asked_for_is_no_deviation(self):
+        base = ["classroom", *STREAM, "topology.generator=complete", "workload.blocks=300"]
+        for settings in (["churn.until=1d", "churn.online_mean=10min", "churn.offline_mean=10min"],
+                         ["network.schedule=asert", "network.block_interval_seconds=60", "hash_rate=[{at=60,factor=0.3}]"]):
+            self.assertEqual(self.summary(*base, *settings)["warnings"], [], settings)
+
+    def test_a_deviation_can_be_accepted_by_name(self):
+        for accepted, left in (("hash_share", []), ('["load"]', ["hash_share"])):
+            summary = self.summary("majority", "attack.hash_share=0.001", f"accept_deviations={accepted}")
+            self.assertEqual(([each["kind"] for each in summary["deviations"]], len(summary["warnings"])), (left, len(left)))
 
     def test_a_share_that_the_attack_cannot_have(self):
         _, deviation = self.assert_warns("hash_share", "another share", "majority", "attack.hash_share=0.001")

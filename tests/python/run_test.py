@@ -53,6 +53,11 @@ class SameAsTheProgram(TestCase):
         expected = summary_of_program("--seed=7", "--rounds=3", "--topology", self.folder / "karate.graphml")
         self.assertEqual(run.digest, expected["digest"])
 
+    def test_an_exported_network_survives_networkx(self):
+        first = summary_of_program("gervais", "--participants=100", "--set=workload.blocks=20", "--out", self.folder / "first")
+        graph = networkx.read_graphml(self.folder / "first/network.graphml")
+        self.assertEqual(bezant.simulate("gervais", network=graph, settings={"workload.blocks": 20}).digest, first["digest"])
+
 
 class Arguments(TestCase):
     def test_all_forms_of_a_network_give_the_same_run(self):

@@ -51,6 +51,30 @@ class Steps(TestCase):
         world.mend("Dave", "Carol")
         self.assertGreater(world.finish().summary["reorganisations"]["count"], 0)
 
+    def test_links_come_and_go(self):
+        world = bezant.World(network="line", settings={"participants": 3, "network.proof_of_work": "sampled"})
+        world.remove_link(0, 1)
+        world.add_link(0, 2, latency="400 ms")
+        world.remove_link(1, 2)
+        world.heal()
+        world.run_for(5)
+        self.assertEqual([list(each.peers) for each in world], [["Carol"], [], ["Alice"]])
+        with self.refuses("have a link already"):
+            world.add_link(2, 0)
+        with self.refuses("there is no link"):
+            world.mend(0, 1)
+        world.add_link(1, 2, latency="400 ms")
+        self.assertGreater(world.finish().summary["propagation"]["p50_ms"], 1_190)
+
+    def test_one_order_gives_one_block_however_easy_it_is(self):
+        world = bezant.World(settings={"workload.kind": "stream", "workload.duration": "1 us", "network.hashes_per_block": 1,
+                                       "network.proof_of_work": "sampled"})
+        world.run_for(5)
+        for _ in range(100):
+            world.mine("Alice")
+            world.run_for(2)
+        self.assertEqual(world["Alice"].height, 100)
+
     def test_the_world_goes_on_beyond_its_scenario(self):
         world = bezant.World(settings={"workload.rounds": 1})
         world.run_for("3 min")

@@ -56,12 +56,8 @@ std::optional<Deviation> compare_with_late_events(const EndedRun& run) {
     };
     for (const HashRateChange& change : run.scenario.hash_rate_changes)
         if (change.at > end) return late(change.at, "change of hash rates");
-    for (const Fault& fault : run.scenario.faults) {
-        const bool is_repair = fault.kind == FaultKind::heal || fault.kind == FaultKind::restart ||
-                               fault.kind == FaultKind::reconnect ||
-                               fault.kind == FaultKind::clock_skew;
-        if (fault.at > end && !is_repair) return late(fault.at, "fault");
-    }
+    for (const Fault& fault : run.scenario.faults)
+        if (fault.at > end) return late(fault.at, "fault or repair");
     return std::nullopt;
 }
 

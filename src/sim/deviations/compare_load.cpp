@@ -55,20 +55,6 @@ Deviation load_deviation(double asked, std::uint64_t made, std::string_view caus
                                 asked, cause)};
 }
 
-/// Compares a stream that `workload.payments_max` may have cut short with its rate.
-std::optional<Deviation> compare_with_rate(const EndedRun& run, std::uint64_t made) {
-    const WorkloadSettings& workload = run.wishes.workload;
-    if (!run.wishes.is_limit_inherited || workload.payments_max == 0) return std::nullopt;
-    const double asked = static_cast<double>(run.census.hash_rates.span().microseconds) / 1e9 *
-                         workload.payments_per_1000_seconds;
-    if (asked < workload.payments_max || !is_beyond_chance(workload.payments_max, asked))
-        return std::nullopt;
-    return load_deviation(
-        asked, made,
-        fmt::format("the scenario has workload.payments_max = {}; set it to 0 for no limit",
-                    workload.payments_max));
-}
-
 /// Compares the stream that an attack has made of rounds with the payments of these rounds.
 std::optional<Deviation> compare_with_rounds(const EndedRun& run, std::uint64_t made) {
     const double asked = run.scenario.workload.payments_max;
@@ -81,7 +67,10 @@ std::optional<Deviation> compare_with_rounds(const EndedRun& run, std::uint64_t 
 }  // namespace
 
 std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
-    const LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::workload);
+    LoadCensus::Tally tally = run.census.load.tally_of(PaymentSource::workload);
+    // Nothing is due from payers whom the scenario has stopped.
+    if (!run.census.faults.first_disturbance().empty())
+        tally.due -= std::exchange(tally.unpaid.at(std::to_underlying(Unpaid::no_payer)), 0);
     const bool is_stream = run.scenario.workload.kind == WorkloadKind::stream;
     if (is_stream && run.wishes.workload.kind == WorkloadKind::rounds)
         return compare_with_rounds(run, tally.made);
@@ -89,7 +78,7 @@ std::optional<Deviation> compare_workload_payments(const EndedRun& run) {
     const auto missing = static_cast<double>(tally.due - tally.made);
     // The number of payments in a stream varies by its square root anyway.
     if (missing <= std::fmax(missing_share_max * due, is_stream ? std::sqrt(due) : 0))
-        return is_stream ? compare_with_rate(run, tally.made) : std::nullopt;
+        return std::nullopt;
     std::string cause = causes_in(tally);
     if (is_frequent(tally, Unpaid::no_funds)) {
         cause +=

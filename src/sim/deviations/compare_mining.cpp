@@ -35,7 +35,6 @@ double rate_in_use(const Scenario& scenario) {
 }
 
 std::string cause_of_interval(const EndedRun& run, const Parameters& parameters) {
-    const auto [nominal, effective] = run.census.hash_rates.hashes();
     const bool has_schedule = schedule_of(run.scenario) != TargetSchedule::fixed;
     const double first =
         first_hashes_per_block(parameters) / static_cast<double>(run.scenario.mining.hash_rate);
@@ -45,12 +44,8 @@ std::string cause_of_interval(const EndedRun& run, const Parameters& parameters)
             "that; set network.block_interval_seconds, and no network.hashes_per_block",
             first);
     }
-    if (differs_clearly(effective, nominal))
-        return fmt::format("{:.0f} % of the hash rate was offline",
-                           100 - 100 * effective / nominal);
     if (differs_clearly(rate_in_use(run.scenario), 1)) return std::string{shares_without_miners};
     if (!has_schedule) return "miners paused, for example to verify and store blocks";
-    if (run.census.have_rates_changed) return "the hash rate changed, and the schedule lags behind";
     if (parameters.schedule == TargetSchedule::retarget)
         return "a period of network.retarget_blocks measures one interval too few";
     return "the schedule follows the times in the blocks, which are whole seconds by the miners' "
@@ -99,8 +94,11 @@ std::optional<Deviation> compare_block_interval(const EndedRun& run) {
     // after it has adapted to the stale ones, so any count between the two is as asked.
     auto blocks = static_cast<double>(census.blocks());
     double expected =
-        census.hashes().nominal / rate_in_use(scenario) / first_hashes_per_block(parameters);
+        census.hashes().effective / rate_in_use(scenario) / first_hashes_per_block(parameters);
     if (schedule_of(scenario) != TargetSchedule::fixed) {
+        // How a schedule follows a change that the scenario asks for is a result.
+        if (run.census.have_rates_changed || !run.census.faults.first_disturbance().empty())
+            return std::nullopt;
         expected = span / parameters.block_interval_seconds;
         blocks = std::min(blocks, std::max(expected, static_cast<double>(run.height)));
     }
@@ -123,18 +121,14 @@ std::optional<Deviation> compare_hash_shares(const EndedRun& run) {
     std::optional<Deviation> worst;
     double deviations_max = miner_deviations_max;
     for (ParticipantId who = 0; who < census.size(); ++who) {
-        const auto [nominal, effective] = census.share_of(who);
+        const double share = census.share_of(who).effective;
         const auto found = static_cast<double>(census.blocks_of(who));
-        if (!is_beyond_chance(found, nominal * all, deviations_max)) continue;
-        deviations_max = standard_deviations(found, nominal * all);
-        const std::string_view cause = !differs_clearly(effective, nominal)
-                                           ? "miners paused, or had different targets"
-                                       : effective < nominal ? "it was offline"
-                                                             : "other miners were offline";
+        if (!is_beyond_chance(found, share * all, deviations_max)) continue;
+        deviations_max = standard_deviations(found, share * all);
         worst = share_deviation(
-            who, nominal, found / all,
+            who, share, found / all,
             sentence("found {:.3g} % of {}", 100 * found / all, counted(census.blocks(), "block")),
-            cause);
+            "miners paused, or had different targets");
     }
     return worst;
 }

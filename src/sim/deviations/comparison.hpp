@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -25,7 +26,7 @@ struct EndedRun {
 [[nodiscard]] std::optional<Deviation> compare_hash_shares(const EndedRun& run);
 [[nodiscard]] std::optional<Deviation> compare_length(const EndedRun& run);
 
-/// Returns all deviations of a run, with those that its attack has found.
+/// Returns the deviations of a run and of its attack, except those that the scenario accepts.
 [[nodiscard]] inline std::vector<Deviation> deviations_of(
     const EndedRun& run, const std::optional<AttackOutcome>& attack) {
     std::vector<Deviation> all;
@@ -36,6 +37,9 @@ struct EndedRun {
                               run.census.faults.wrong_parts(), compare_length(run)})
         if (found) all.push_back(*found);
     if (attack) all.insert(all.end(), attack->deviations.begin(), attack->deviations.end());
+    std::erase_if(all, [&](const Deviation& each) {
+        return std::ranges::count(run.scenario.accept_deviations, each.kind) > 0;
+    });
     return all;
 }
 

@@ -18,9 +18,8 @@ bool is_disturbance(FaultEvent::Kind kind) {
     return kind == partition || kind == crash || kind == leave || kind == disconnect;
 }
 
-std::optional<Deviation> partition_deviation(const Engine& engine, const Graph& graph,
-                                             Duration at) {
-    const auto [sides, parts] = count_parts(engine, graph);
+std::optional<Deviation> partition_deviation(const Engine& engine, Duration at) {
+    const auto [sides, parts] = count_parts(engine);
     const std::size_t asked = std::max<std::size_t>(2, sides);
     if (parts == asked) return std::nullopt;
     const std::string_view cause =
@@ -36,16 +35,15 @@ std::optional<Deviation> partition_deviation(const Engine& engine, const Graph& 
 
 }  // namespace
 
-void FaultCensus::struck(const FaultEvent& event, FaultSource source, const Engine& engine,
-                         const Graph& graph) {
+void FaultCensus::struck(const FaultEvent& event, FaultSource source, const Engine& engine) {
     if (is_closed_ || !is_disturbance(event.kind)) return;
     const Duration at = engine.timeline().now() - engine.timeline().start();
     // Random faults ask for no number of parts.
     if (event.kind == FaultEvent::Kind::partition && source != FaultSource::chaos &&
         !wrong_partition_)
-        wrong_partition_ = partition_deviation(engine, graph, at);
+        wrong_partition_ = partition_deviation(engine, at);
     if (source == FaultSource::churn && at > Duration{} && departures_ < departures_checked) {
-        const auto [sides, parts] = count_parts(engine, graph);
+        const auto [sides, parts] = count_parts(engine);
         ++departures_;
         splits_ += parts > sides ? 1U : 0U;
         parts_max_ = std::max(parts_max_, parts);

@@ -10,7 +10,6 @@
 namespace bezant::sim {
 
 class Engine;
-class Graph;
 
 /// Who causes a fault.
 enum class FaultSource : std::uint8_t {
@@ -25,8 +24,7 @@ class FaultCensus {
 public:
     /// Notes a fault that has just struck. A partition or a departure takes O(participants +
     /// links).
-    void struck(const FaultEvent& event, FaultSource source, const Engine& engine,
-                const Graph& graph);
+    void struck(const FaultEvent& event, FaultSource source, const Engine& engine);
     /// Tells that the workload has ended, so that later faults miss it.
     void close() { is_closed_ = true; }
 

@@ -27,9 +27,6 @@ std::vector<GivenShare> wished_shares(const Scenario& scenario) {
 Wishes::Wishes(const Scenario& scenario)
     : workload(scenario.workload),
       shares(wished_shares(scenario)),
-      is_limit_inherited(
-          std::ranges::count(scenario.keys_given, "workload.payments_per_1000_seconds") >
-          std::ranges::count(scenario.keys_given, "workload.payments_max")),
       are_blocks_given(workload.blocks > 1 &&
                        (scenario.attack.kind == AttackKind::none ||
                         std::ranges::count(scenario.keys_given, "workload.blocks") > 0)) {}

@@ -14,9 +14,6 @@ struct Wishes {
 
     WorkloadSettings workload;
     std::vector<GivenShare> shares;  ///< the shares of the hash rate that keys name
-    /// Whether the rate of payments was changed later than `workload.payments_max` was set, as by a
-    /// flag for a built-in scenario. Then the user may not know of that limit.
-    bool is_limit_inherited = false;
     /// Whether the number of blocks is a wish. An attack's own scenario leaves it to the attack.
     bool are_blocks_given = false;
 };

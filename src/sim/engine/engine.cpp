@@ -81,6 +81,11 @@ void Engine::switch_miner(ParticipantId who, bool on) {
     schedule<UserRequest>(timeline_.now(), EventKind::mining_switch, who, who, MiningSwitched{on});
 }
 
+void Engine::stop_miner(ParticipantId who) {
+    machines_[who].is_miner_stopped = true;
+    switch_miner(who, false);
+}
+
 void Engine::order(ParticipantId payer, const PayOrder& order, Time at) {
     schedule<UserRequest>(at, EventKind::order, payer, timeline_.world(), PaymentOrdered{order});
 }

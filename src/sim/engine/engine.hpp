@@ -127,6 +127,10 @@ public:
     /// Cuts all links of a pair, or restores them. On a restored link both ends begin anew, even if
     /// one had refused the other for good: the dialler may have another identity.
     void set_cut(Edge pair, bool cut);
+    // These change the network, which must be without discovery. A new link is not cut.
+    void add_link(Edge pair, const LinkTraits& traits);
+    void remove_link(Edge pair);
+    [[nodiscard]] const Connections& links() const { return connections_; }
     /// Restores all links that are cut or refused. Partitions stay.
     void restore_all_links();
     /// Lets the participant answer at this address, too.
@@ -137,6 +141,8 @@ public:
     void switch_mining(bool on);
     /// Switches the miner of one participant.
     void switch_miner(ParticipantId who, bool on);
+    /// Switches a miner off, and drops the blocks that it finds until it has learned of that.
+    void stop_miner(ParticipantId who);
     /// Changes the hash rate of one participant (Mining::set_rate).
     void set_hash_rate(ParticipantId who, HashRate rate) { mining_->set_rate(who, rate); }
     void order(ParticipantId payer, const PayOrder& order, Time at);

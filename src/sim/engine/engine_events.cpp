@@ -105,7 +105,8 @@ inline void Engine::handle(const Timeline::Queue::Popped& popped) {
         deliver(popped.order, *delivery);
     } else if (const auto* poke = std::get_if<Poke>(&content)) {
         give(popped.order, *poke);
-    } else {
+    } else if (!std::holds_alternative<MiningSuccess>(content) ||
+               !machines_[popped.order.destination()].is_miner_stopped) {
         give(popped.order, *participant_event(content));
     }
     release(popped);
@@ -168,6 +169,7 @@ void Engine::set_skew(ParticipantId who, Duration skew) {
 /// With real proof of work, the participant's effects say when it mines.
 void Engine::miner_switched(ParticipantId who, bool on) {
     if (archive_.parameters().is_signed()) return;
+    if (on) machines_[who].is_miner_stopped = false;
     mining_->switched(who, on);
     if (archive_.parameters().proof_of_work == ProofOfWork::searched) return;
     if (on) return listener_.mining_started(who, nullptr, timeline_.now());

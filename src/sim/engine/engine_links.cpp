@@ -48,6 +48,17 @@ void Engine::set_cut(Edge pair, bool cut) {
     }
 }
 
+void Engine::add_link(Edge pair, const LinkTraits& traits) {
+    CHECK(!has_discovery() && connections_.links_between(pair).empty(), "the pair has no link");
+    obstacles_.add_link(connections_.add_link(pair, traits));
+    set_cut(pair, false);
+}
+
+void Engine::remove_link(Edge pair) {
+    set_cut(pair, true);
+    connections_.remove_links(pair);
+}
+
 void Engine::restore_all_links() {
     obstacles_.restore_all();
     for (Connections::EdgeIndex edge = 0; edge < connections_.edge_count(); ++edge) {
@@ -61,11 +72,14 @@ bool Engine::can_connect(Edge pair) const {
 }
 
 bool Engine::is_usable(Connections::EdgeIndex edge) const {
-    return can_connect(connections_.ends_of(edge)) && !obstacles_.is_refused(edge);
+    return !connections_.is_removed(edge) && can_connect(connections_.ends_of(edge)) &&
+           !obstacles_.is_refused(edge);
 }
 
 Sentence Engine::obstacle_of(Connections::EdgeIndex edge) const {
     const Edge ends = connections_.ends_of(edge);
+    if (connections_.is_removed(edge))
+        return sentence("the link of {} was removed", named(std::array{ends.low, ends.high}));
     if (!is_running(ends.low)) return sentence("{} is down", named(ends.low));
     if (!is_running(ends.high)) return sentence("{} is down", named(ends.high));
     return obstacles_.describe(edge, ends);

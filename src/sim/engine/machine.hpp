@@ -30,6 +30,7 @@ struct alignas(cache_line_bytes) Machine {
     /// The sequence of its last event before this start. Timers up to it are dropped.
     std::uint32_t sequence_at_start = 0;
     bool has_waiting_events = false;  ///< in its inbox
+    bool is_miner_stopped = false;    ///< by Engine::stop_miner, until it is switched on
     std::unique_ptr<MachineStorage> storage = std::make_unique<MachineStorage>();
 };
 static_assert(sizeof(Machine) == cache_line_bytes);

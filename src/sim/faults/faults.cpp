@@ -78,7 +78,7 @@ void Faults::set_link(const Fault& fault, bool cut) {
     const ParticipantId one = fault.participants.front();
     const ParticipantId other = fault.neighbour.value_or(one);
     const Edge pair = edge_of(one, other);
-    if (!engine_.has_discovery() && !graph_.find(pair))
+    if (!engine_.has_discovery() && engine_.links().links_between(pair).empty())
         return report_({FaultEvent::Kind::no_such_link, {one, other}});
     engine_.set_cut(pair, cut);
     report_({cut ? FaultEvent::Kind::disconnect : FaultEvent::Kind::reconnect, {one, other}});

@@ -19,8 +19,7 @@ public:
 
     /// `report` is called with a description of each fault in plain words. All arguments must
     /// outlive this.
-    Faults(Engine& engine, const Graph& graph, Report report)
-        : engine_(engine), graph_(graph), report_(std::move(report)) {}
+    Faults(Engine& engine, Report report) : engine_(engine), report_(std::move(report)) {}
 
     /// Schedules a fault. Its `at` counts from `since`.
     void schedule(const Fault& fault, Time since);
@@ -44,7 +43,6 @@ private:
     void skew_clock(ParticipantId who, Duration skew);
 
     Engine& engine_;
-    const Graph& graph_;
     Report report_;
     std::vector<Fault> faults_;
     std::size_t struck_ = 0;

@@ -38,13 +38,13 @@ Graph discoverable_links(const Engine& engine) {
 }
 
 /// Returns the network without the links that are unusable for good.
-Graph usable_links(const Engine& engine, const Graph& graph) {
+Graph usable_links(const Engine& engine) {
     if (engine.has_discovery()) return discoverable_links(engine);
     std::vector<Edge> usable;
-    for (Connections::EdgeIndex edge = 0; edge < graph.edges().size(); ++edge) {
-        if (engine.is_usable(edge)) usable.push_back(graph.edges()[edge]);
+    for (Connections::EdgeIndex edge = 0; edge < engine.links().edge_count(); ++edge) {
+        if (engine.is_usable(edge)) usable.push_back(engine.links().ends_of(edge));
     }
-    return Graph{graph.node_count(), std::move(usable)};
+    return Graph{engine.size(), std::move(usable)};
 }
 
 std::vector<std::vector<ParticipantId>> honest_parts(
@@ -77,11 +77,10 @@ std::vector<Sentence> partitions_between(const std::vector<std::vector<Participa
 }
 
 /// Says what keeps each link between two parts from being usable, each cause once.
-std::vector<Sentence> causes_of(const Engine& engine, const Graph& graph,
-                                const std::vector<std::size_t>& part_of) {
+std::vector<Sentence> causes_of(const Engine& engine, const std::vector<std::size_t>& part_of) {
     std::vector<Sentence> causes;
-    for (Connections::EdgeIndex edge = 0; edge < graph.edges().size(); ++edge) {
-        const Edge ends = graph.edges()[edge];
+    for (Connections::EdgeIndex edge = 0; edge < engine.links().edge_count(); ++edge) {
+        const Edge ends = engine.links().ends_of(edge);
         if (part_of[ends.low] == part_of[ends.high]) continue;
         Sentence cause = engine.obstacle_of(edge);
         if (std::ranges::find(causes, cause) == causes.end()) causes.push_back(std::move(cause));
@@ -100,23 +99,22 @@ Sentence listed(std::span<const Sentence> texts, std::size_t most) {
 
 }  // namespace
 
-std::optional<Separation> find_separation(const Engine& engine, const Graph& graph) {
-    const auto all_parts = components(usable_links(engine, graph));
+std::optional<Separation> find_separation(const Engine& engine) {
+    const auto all_parts = components(usable_links(engine));
     auto honest = honest_parts(engine, all_parts);
     if (honest.size() < 2) return std::nullopt;
     auto causes = engine.has_discovery()
                       ? partitions_between(honest)
-                      : causes_of(engine, graph, part_numbers(all_parts, graph.node_count()));
+                      : causes_of(engine, part_numbers(all_parts, engine.size()));
     return Separation{.parts = std::move(honest), .causes = std::move(causes)};
 }
 
-PartCounts count_parts(const Engine& engine, const Graph& graph) {
+PartCounts count_parts(const Engine& engine) {
     const auto count = [&](const Graph& links) {
         return static_cast<std::size_t>(std::ranges::count_if(
             components(links), [&](const auto& part) { return engine.is_running(part.front()); }));
     };
-    return {.sides = count(discoverable_links(engine)),
-            .parts = count(usable_links(engine, graph))};
+    return {.sides = count(discoverable_links(engine)), .parts = count(usable_links(engine))};
 }
 
 Sentence to_text(const Separation& separation) {

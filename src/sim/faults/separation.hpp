@@ -20,7 +20,7 @@ struct Separation {
 
 /// Checks whether all honest, running participants are connected, directly or over others, by links
 /// that are usable now. Returns nothing if they are. Takes O(participants + links).
-[[nodiscard]] std::optional<Separation> find_separation(const Engine& engine, const Graph& graph);
+[[nodiscard]] std::optional<Separation> find_separation(const Engine& engine);
 
 /// Into how many groups the running participants fall.
 struct PartCounts {
@@ -28,7 +28,7 @@ struct PartCounts {
     std::size_t parts = 0;  ///< by the links that are usable
 };
 /// Counts these groups. Takes O(participants + links).
-[[nodiscard]] PartCounts count_parts(const Engine& engine, const Graph& graph);
+[[nodiscard]] PartCounts count_parts(const Engine& engine);
 
 /// Says which participants are cut off from which, and why. Of many groups and causes, only the
 /// first few are named.

@@ -58,6 +58,7 @@ Connections::EdgeIndex Connections::free_number() {
 void Connections::remove_links(Edge pair) {
     for (const EdgeIndex edge : links_between(pair)) {
         CHECK(is_idle(edge), "a link that is removed carries no connection");
+        links_[edge].is_removed = true;
         free_.push_back(edge);
     }
     for (const auto& [who, other] : {std::pair{pair.low, pair.high}, {pair.high, pair.low}}) {

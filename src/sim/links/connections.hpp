@@ -100,6 +100,7 @@ public:
     /// All links have numbers below this. Some of these numbers may belong to removed links.
     [[nodiscard]] std::size_t edge_count() const { return links_.size(); }
     [[nodiscard]] std::size_t link_count() const { return links_.size() - free_.size(); }
+    [[nodiscard]] bool is_removed(EdgeIndex edge) const { return links_[edge].is_removed; }
     [[nodiscard]] Edge ends_of(EdgeIndex edge) const { return links_[edge].ends; }
     [[nodiscard]] Duration latency(EdgeIndex edge) const {
         return links_[edge].qualities[0].latency;
@@ -111,7 +112,8 @@ private:
         std::array<PeerId, 2> peers;           ///< the last connection's number at each end
         std::array<LinkQuality, 2> qualities;  ///< from the lower end, from the higher
         bool used = false;                     ///< whether there has been a connection
-        ParticipantId dialler = 0;             ///< the end that asked for the last connection
+        bool is_removed = false;
+        ParticipantId dialler = 0;  ///< the end that asked for the last connection
     };
 
     EdgeIndex add_link(Edge ends, const LinkTraits& traits, Random& random);

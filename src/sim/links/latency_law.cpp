@@ -20,7 +20,8 @@ std::uint32_t scaled(std::uint64_t us, std::uint64_t factor_q32) {
 
 }  // namespace
 
-LatencyLaw::LatencyLaw(LatencyKind kind, Duration mean) : tail_q32_(std::uint64_t{1} << 32U) {
+LatencyLaw::LatencyLaw(LatencyKind kind, Duration mean)
+    : tail_q32_(std::uint64_t{1} << 32U), is_fixed_(kind == LatencyKind::fixed) {
     CHECK(mean.microseconds >= 0, "a latency is not negative");
     const auto mean_us = std::min(static_cast<std::uint64_t>(mean.microseconds), latency_us_max);
     quantiles_us_.fill(static_cast<std::uint32_t>(mean_us));

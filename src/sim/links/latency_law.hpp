@@ -40,6 +40,7 @@ public:
 
     /// Draws a latency in microseconds, at most half an hour.
     [[nodiscard]] std::uint32_t draw_us(Random& random) const {
+        if (is_fixed_) return least_us();
         const std::uint64_t bits = random.next();
         const auto index = static_cast<std::uint32_t>(bits >> index_shift);
         if (index == 0) return draw_from_tail(random);
@@ -60,6 +61,7 @@ private:
     /// The scale of the tail, with 32 fractional bits. The longest 1 / size of all latencies follow
     /// the same law on a larger scale.
     std::uint64_t tail_q32_ = 0;
+    bool is_fixed_ = false;  ///< it takes no random number
 };
 
 }  // namespace bezant::sim

@@ -52,7 +52,9 @@ void RelayEngine::handle(const RelayEvent& event) {
     digest_.word(event.microseconds());
     digest_.word(event.what());
     --relayed_[event.block_slot()].pending;
+    sender_ = {event.block_slot(), event.from()};
     react(event);
+    sender_.reset();
     const bool is_news =
         event.kind() != RelayEventKind::asked && event.kind() != RelayEventKind::asked_again;
     if (!is_honest(event.to()) && is_news)
@@ -62,6 +64,8 @@ void RelayEngine::handle(const RelayEvent& event) {
 inline void RelayEngine::react(const RelayEvent& event) {
     const std::uint32_t slot = event.block_slot();
     if (observer_ != nullptr &&
+        (settings_.push == RelayPush::none ||
+         !relayed_[slot].knowledge[event.to()].is_received()) &&
         event.kind() == (are_compact(event.to(), event.from()) ? RelayEventKind::compact
                                                                : RelayEventKind::whole))
         observer_->arrived(relayed_[slot].block, event.to(), event.from(), now_us_);
@@ -78,6 +82,8 @@ inline void RelayEngine::react(const RelayEvent& event) {
             return receive_compact(event.to(), event.from(), slot);
         case RelayEventKind::whole:
             return receive(event.to(), slot);
+        case RelayEventKind::pushed:
+            return receive_pushed(event.to(), event.from(), slot);
     }
 }
 
@@ -101,7 +107,12 @@ void RelayEngine::request(ParticipantId who, ParticipantId from, std::uint32_t s
     // Most announcements end here, and this costs least, so it comes first.
     if (!relayed_[slot].knowledge[who].is_missing()) return;
     if (blocks_[relayed_[slot].block].height < locals_[who].height) return;
-    for (std::optional<std::uint32_t> wanted = slot; wanted;) {
+    request_from(who, from, slot);
+}
+
+void RelayEngine::request_from(ParticipantId who, ParticipantId from,
+                               std::optional<std::uint32_t> wanted) {
+    while (wanted) {
         RelayedBlock& relayed = relayed_[*wanted];
         if (!relayed.knowledge[who].is_missing()) return;
         relayed.knowledge[who] = BlockKnowledge::requested();
@@ -128,12 +139,41 @@ std::uint64_t RelayEngine::upload(ParticipantId from, ParticipantId to, std::uin
     return arrives;
 }
 
+std::uint64_t RelayEngine::bytes_to_send(ParticipantId from, ParticipantId to,
+                                         std::uint32_t slot) const {
+    return are_compact(from, to) ? settings_.compact_bytes : blocks_[relayed_[slot].block].bytes;
+}
+
 void RelayEngine::send_block(ParticipantId from, ParticipantId to, std::uint32_t slot) {
-    const bool compact = are_compact(from, to);
-    const std::uint64_t bytes =
-        compact ? settings_.compact_bytes : blocks_[relayed_[slot].block].bytes;
-    schedule(upload(from, to, bytes), compact ? RelayEventKind::compact : RelayEventKind::whole,
-             slot, to, from);
+    schedule(upload(from, to, bytes_to_send(from, to, slot)),
+             are_compact(from, to) ? RelayEventKind::compact : RelayEventKind::whole, slot, to,
+             from);
+}
+
+/// Uploads a block to all peers but the one that has just sent it. Each copy takes its time, since
+/// the sender cannot know who has the block.
+void RelayEngine::push(ParticipantId who, std::uint32_t slot) {
+    for (const RelayLink link : network_.links_of(who)) {
+        const ParticipantId to = link.neighbour();
+        if (sender_ != std::pair{slot, to})
+            schedule(upload(who, to, bytes_to_send(who, to, slot)), RelayEventKind::pushed, slot,
+                     to, who);
+    }
+}
+
+/// A full block may overtake a copy that was requested. A compact one counts only as the first.
+void RelayEngine::receive_pushed(ParticipantId who, ParticipantId from, std::uint32_t slot) {
+    BlockKnowledge& knowledge = relayed_[slot].knowledge[who];
+    const RelayBlock& block = blocks_[relayed_[slot].block];
+    const bool is_compact = are_compact(who, from);
+    if (knowledge.is_received() || block.height < locals_[who].height ||
+        (is_compact && !knowledge.is_missing()))
+        return;
+    knowledge = BlockKnowledge::requested();
+    if (observer_ != nullptr) observer_->arrived(relayed_[slot].block, who, from, now_us_);
+    request_from(who, from, blocks_[block.parent].slot);
+    if (is_compact) return receive_compact(who, from, slot);
+    receive(who, slot);
 }
 
 void RelayEngine::send_missing(ParticipantId from, ParticipantId to, std::uint32_t slot) {
@@ -210,7 +250,10 @@ void RelayEngine::note_height(ParticipantId who) {
 }
 
 void RelayEngine::announce(ParticipantId who, std::uint32_t slot) {
-    if (network_.link_values().empty()) {
+    if (settings_.push == RelayPush::all ||
+        (settings_.push == RelayPush::miner && blocks_[relayed_[slot].block].miner == who)) {
+        push(who, slot);
+    } else if (network_.link_values().empty()) {
         const std::span<const LatencyLaw> laws = network_.laws_from(network_.profile(who).region);
         const std::span<const RelayLink> links = network_.links_of(who);
         announce_by(who, slot,

@@ -145,6 +145,12 @@ private:
     [[nodiscard]] std::uint64_t small_message_arrives(ParticipantId from, ParticipantId to);
 
     void request(ParticipantId who, ParticipantId from, std::uint32_t slot);
+    /// Requests a block, if it is under way and missing, and likewise those before it.
+    void request_from(ParticipantId who, ParticipantId from, std::optional<std::uint32_t> wanted);
+    [[nodiscard]] std::uint64_t bytes_to_send(ParticipantId from, ParticipantId to,
+                                              std::uint32_t slot) const;
+    void push(ParticipantId who, std::uint32_t slot);
+    void receive_pushed(ParticipantId who, ParticipantId from, std::uint32_t slot);
     void send_block(ParticipantId from, ParticipantId to, std::uint32_t slot);
     void send_missing(ParticipantId from, ParticipantId to, std::uint32_t slot);
     [[nodiscard]] std::uint64_t upload(ParticipantId from, ParticipantId to, std::uint64_t bytes);
@@ -178,6 +184,8 @@ private:
     RadixHeap<RelayEvent> queue_;
     std::uint64_t now_us_ = 0;
     std::uint64_t events_ = 0;
+    /// The slot and the source of the event that is being handled.
+    std::optional<std::pair<std::uint32_t, ParticipantId>> sender_;
 
     std::vector<RelayBlock> blocks_;
     std::vector<RelayedBlock> relayed_;  ///< by slot

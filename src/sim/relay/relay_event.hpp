@@ -18,6 +18,7 @@ enum class RelayEventKind : std::uint8_t {
     asked_again,  ///< a peer requests payments that it lacks of a compact block
     compact,      ///< a compact block arrives
     whole,        ///< a full block arrives, or the missing payments of a compact one
+    pushed,       ///< a full or compact block arrives unasked
 };
 
 /// An event in 16 bytes. These are also its position in the total order: by time, kind, block,

@@ -5,31 +5,12 @@
 #include <array>
 
 #include "core/base/check.hpp"
-#include "sim/links/measured_graph.hpp"
-#include "sim/scenario_file.hpp"
-#include "sim/topology/generators/geographic.hpp"
+#include "sim/topology/link_value.hpp"
 
 namespace bezant::sim {
 
-namespace {
-
-/// Whether the scenario gives links a latency or a bandwidth.
-bool sets_links(const Scenario& scenario) {
-    constexpr std::array keys{"link.latency", "link.latency_min", "link.latency_max",
-                              "link.bandwidth_bps"};
-    return std::ranges::any_of(keys, [&](const char* key) { return is_key_set(scenario, key); });
-}
-
-}  // namespace
-
-bool follows_regions(const Topology& topology, const Scenario& scenario) {
-    if (!topology.regions.empty()) return true;
-    return !topology.graph.has_traits() && !sets_links(scenario);
-}
-
-RelayNetwork::RelayNetwork(const Topology& topology, const RegionModel& regions,
-                           const Scenario& scenario)
-    : regions_(regions.regions.size()),
+RelayNetwork::RelayNetwork(const Topology& topology, const Scenario& scenario)
+    : bandwidths_(topology.bandwidths),
       disturbance_{.jitter = scenario.link.jitter,
                    .loss = scenario.link.loss,
                    .retransmit_after = scenario.link.retransmit_after},
@@ -37,39 +18,37 @@ RelayNetwork::RelayNetwork(const Topology& topology, const RegionModel& regions,
     CHECK(topology.graph.node_count() <= 1U << RelayLink::neighbour_bits,
           "a participant's number fits into a RelayLink");
     const Random random{scenario.seed};
-    const bool by_region = follows_regions(topology, scenario);
-    make_profiles(by_region ? regions_of(topology, regions, random.stream("relay"))
-                            : std::vector<std::uint32_t>(topology.graph.node_count()),
-                  scenario.relay, random.stream("relay"));
+    make_profiles(topology, scenario.relay, random.stream("relay"));
     link_participants(topology.graph);
-    if (by_region) {
-        connect_regions(regions, scenario.link.latency_law);
-    } else {
+    if (!tabulate_by_region(topology, scenario.link.latency_law))
         link_values_ = RelayLinkValues{topology.graph, scenario.link, random};
-    }
 }
 
-/// Returns the region of each participant, and sets the bandwidths if they differ.
-std::vector<std::uint32_t> RelayNetwork::regions_of(const Topology& topology,
-                                                    const RegionModel& regions,
-                                                    const Random& random) {
-    bandwidths_ = topology.bandwidths;
-    if (!topology.regions.empty()) return topology.regions;
-    Random region_random = random.stream("region");
-    std::vector<std::uint32_t> drawn =
-        draw_regions(topology.graph.node_count(), regions, region_random);
-    bandwidths_ = draw_bandwidths(regions, drawn, random.stream("bandwidth"));
-    return drawn;
-}
-
-void RelayNetwork::connect_regions(const RegionModel& regions, LatencyKind kind) {
-    for (std::uint32_t from = 0; from < regions_; ++from) {
-        for (std::uint32_t to = 0; to < regions_; ++to) {
-            laws_.emplace_back(kind, regions.latency(from, to));
-            bandwidths_bps_.push_back(
-                bandwidth_between(regions.regions[from], regions.regions[to]));
-        }
+// The tables give the same run as the values of each link, in half the time with 10,000
+// participants.
+bool RelayNetwork::tabulate_by_region(const Topology& topology, LatencyKind kind) {
+    if (topology.regions.empty()) return false;
+    regions_ = std::ranges::max(topology.regions) + std::size_t{1};
+    std::vector<std::optional<Duration>> latencies(regions_ * regions_);
+    bandwidths_bps_.resize(latencies.size());
+    const auto fits = [&](NodeIndex from, NodeIndex to, Duration latency, std::uint64_t bps) {
+        const std::size_t pair = topology.regions[from] * regions_ + topology.regions[to];
+        if (!latencies[pair])
+            std::tie(latencies[pair], bandwidths_bps_[pair]) = std::pair{latency, bps};
+        return latencies[pair] == latency && rate(from, to).link_bps == bps;
+    };
+    for (std::size_t i = 0; i < topology.graph.edges().size(); ++i) {
+        const auto [low, high] = topology.graph.edges()[i];
+        const auto [latency, bandwidth] = topology.graph.traits(i);
+        if (!latency || !bandwidth || !fits(low, high, *latency, bandwidth->from_low_bps) ||
+            !fits(high, low, *latency, bandwidth->from_high_bps))
+            return false;
     }
+    for (const auto& latency : latencies) {
+        const Duration mean = latency.value_or(Duration{});
+        laws_.emplace_back(kind, kind == LatencyKind::fixed ? mean : mean_of_law(mean));
+    }
+    return true;
 }
 
 RelayRate RelayNetwork::rate(ParticipantId from, ParticipantId to) const {
@@ -77,12 +56,13 @@ RelayRate RelayNetwork::rate(ParticipantId from, ParticipantId to) const {
     if (!link_values_.empty()) {
         link_bps = link_values_.bandwidth_bps(link_between(from, to));
     } else if (!bandwidths_.empty()) {
-        const std::uint64_t upload_bps = bandwidths_[from].upload_bps;
-        return {upload_bps, std::min(upload_bps, bandwidths_[to].download_bps)};
+        link_bps = std::min(bandwidths_[from].upload_bps, bandwidths_[to].download_bps);
     } else {
         link_bps = bandwidths_bps_[profiles_[from].region * regions_ + profiles_[to].region];
     }
-    return {link_bps, link_bps};
+    const bool has_upload =
+        !bandwidths_.empty() && bandwidths_[from].upload_bps < link_bandwidth_bps_max;
+    return {has_upload ? bandwidths_[from].upload_bps : link_bps, link_bps};
 }
 
 std::size_t RelayNetwork::link_between(ParticipantId from, ParticipantId to) const {
@@ -91,26 +71,15 @@ std::size_t RelayNetwork::link_between(ParticipantId from, ParticipantId to) con
     return first_link(from) + static_cast<std::size_t>(found - links.begin());
 }
 
-Topology RelayNetwork::measured(Topology network, const Scenario& scenario) const {
-    if (!link_values_.empty()) {
-        network.graph = measured_graph(network.graph, scenario.link, scenario.seed);
-        return network;
-    }
-    network.regions.clear();
-    for (ParticipantId who = 0; who < size(); ++who)
-        network.regions.push_back(profiles_[who].region);
-    network.bandwidths = bandwidths_;
-    return network;
-}
-
-void RelayNetwork::make_profiles(std::span<const std::uint32_t> regions,
-                                 const RelaySettings& settings, const Random& random) {
+void RelayNetwork::make_profiles(const Topology& topology, const RelaySettings& settings,
+                                 const Random& random) {
     Random compact_random = random.stream("compact");
     Random churn_random = random.stream("churn");
-    profiles_.resize(regions.size() + 1);
+    profiles_.resize(topology.graph.node_count() + std::size_t{1});
     for (ParticipantId who = 0; who < size(); ++who) {
         profiles_[who] = {.first_link = 0,
-                          .region = static_cast<std::uint8_t>(regions[who]),
+                          .region = static_cast<std::uint8_t>(
+                              topology.regions.empty() ? 0 : topology.regions[who]),
                           .compact = compact_random.chance(settings.compact_share, one_million),
                           .churning = churn_random.chance(settings.churning_share, one_million)};
     }

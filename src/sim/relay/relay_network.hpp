@@ -51,25 +51,16 @@ struct RelayRate {
     friend bool operator==(const RelayRate&, const RelayRate&) = default;
 };
 
-/// Whether latencies and bandwidths follow from the regions of participants. They do in a network
-/// that has regions. Otherwise the links have their own values, from the network's file or from the
-/// keys of `link`; only if neither is given do participants get regions at random.
-[[nodiscard]] bool follows_regions(const Topology& topology, const Scenario& scenario);
-
 /// The network for relaying blocks: links, regions, latencies and bandwidths.
 class RelayNetwork {
 public:
-    /// If the topology has no regions, participants are placed at random by the model's shares.
-    RelayNetwork(const Topology& topology, const RegionModel& regions, const Scenario& scenario);
+    /// The topology comes from `resolved_network`.
+    RelayNetwork(const Topology& topology, const Scenario& scenario);
 
     [[nodiscard]] std::uint32_t size() const {
         return static_cast<std::uint32_t>(profiles_.size() - 1);
     }
     [[nodiscard]] std::size_t link_count() const { return links_.size() / 2; }
-    /// Returns the topology of which the network was made, with everything that was drawn for it.
-    /// So it leads to the same run of the scenario.
-    [[nodiscard]] Topology measured(Topology network, const Scenario& scenario) const;
-
     [[nodiscard]] std::span<const RelayLink> links_of(ParticipantId who) const {
         const std::uint32_t first = profiles_[who].first_link;
         return std::span{links_}.subspan(first, profiles_[who + 1].first_link - first);
@@ -105,19 +96,18 @@ public:
 
 private:
     [[nodiscard]] std::size_t link_between(ParticipantId from, ParticipantId to) const;
-    void connect_regions(const RegionModel& regions, LatencyKind kind);
-    std::vector<std::uint32_t> regions_of(const Topology& topology, const RegionModel& regions,
-                                          const Random& random);
-    void make_profiles(std::span<const std::uint32_t> regions, const RelaySettings& settings,
+    /// Returns false unless the regions and bandwidths of its ends tell each link's values.
+    [[nodiscard]] bool tabulate_by_region(const Topology& topology, LatencyKind kind);
+    void make_profiles(const Topology& topology, const RelaySettings& settings,
                        const Random& random);
     void link_participants(const Graph& graph);
 
-    std::size_t regions_;
+    std::size_t regions_ = 0;
     std::vector<LatencyLaw> laws_;               ///< by sender's region and receiver's region
     std::vector<std::uint64_t> bandwidths_bps_;  ///< by sender's region and receiver's region
     std::vector<RelayProfile> profiles_;         ///< by participant, and one more as the end
     std::vector<RelayLink> links_;
-    std::vector<ParticipantBandwidth> bandwidths_;  ///< by participant; empty: those of the regions
+    std::vector<ParticipantBandwidth> bandwidths_;  ///< by participant; may be empty
     RelayLinkValues link_values_;
     LinkQuality disturbance_;  ///< jitter and loss of all links
     bool disturbed_ = false;

@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "core/base/wide.hpp"
-#include "sim/attacks/support/attacker_links.hpp"
 #include "sim/deviations/comparison.hpp"
 #include "sim/engine/convergence.hpp"
 #include "sim/links/network_parameters.hpp"
@@ -71,15 +70,6 @@ Duration undisturbed_spread(const RelayEngine& engine) {
     return median(std::move(times));
 }
 
-RelayNetwork attacked_network(const Topology& topology, const RegionModel& regions,
-                              const Scenario& scenario) {
-    if (!scenario.attack.connections || !is_mining_strategy(scenario.attack.kind))
-        return RelayNetwork{topology, regions, scenario};
-    Topology changed = topology;
-    link_attacker(scenario, changed.graph);
-    return RelayNetwork{changed, regions, scenario};
-}
-
 Scenario with_attackers_shares(Scenario scenario) {
     if (is_mining_strategy(scenario.attack.kind))
         give_shares(scenario, strategists_shares(scenario.attack));
@@ -88,9 +78,8 @@ Scenario with_attackers_shares(Scenario scenario) {
 
 }  // namespace
 
-RelayWorld::RelayWorld(const Scenario& scenario, const Topology& topology,
-                       const RegionModel& regions)
-    : RelayWorld(scenario, attacked_network(topology, regions, scenario)) {}
+RelayWorld::RelayWorld(const Scenario& scenario, const Topology& topology)
+    : RelayWorld(scenario, RelayNetwork{topology, scenario}) {}
 
 RelayWorld::RelayWorld(const Scenario& scenario, RelayNetwork network)
     : wishes_(scenario),
@@ -106,11 +95,6 @@ RelayWorld::RelayWorld(const Scenario& scenario, RelayNetwork network)
     engine_.set_pulse(scenario_.own.pulse);
     engine_.set_hash_rates(parts_of(rates_so_far_));
     if (is_mining_strategy(scenario_.attack.kind)) strategists_.emplace(scenario_, engine_);
-}
-
-Topology RelayWorld::measured(Topology network) const {
-    if (strategists_) link_attacker(scenario_, network.graph);
-    return network_.measured(std::move(network), scenario_);
 }
 
 Result<RelaySummary, RunFailure> RelayWorld::run() {
@@ -271,7 +255,8 @@ RelaySummary RelayWorld::summarise() const {
         .blocks = {.mined = blocks.size() - 1,
                    .main_chain = chain.size(),
                    .stale = blocks.size() - 1 - chain.size()},
-        .propagation = propagation_of(engine_.times()),
+        .propagation =
+            propagation_of(engine_.times(), chain.size() * (network_.size() - std::uint64_t{1})),
         .propagation_mean = Duration{static_cast<std::int64_t>(engine_.times_sum_us() / samples)},
         .spread = spread_of(engine_.times()),
         .half = median(std::move(halves)),

@@ -28,9 +28,9 @@ namespace bezant::sim {
 /// rate, and is built on the tip that this miner has then.
 class RelayWorld {
 public:
-    /// The graph must be connected and have as many nodes as the scenario has participants. The
-    /// same scenario and network give the same run.
-    RelayWorld(const Scenario& scenario, const Topology& topology, const RegionModel& regions);
+    /// The topology comes from `resolved_network`. It must be connected and have as many nodes as
+    /// the scenario has participants. The same scenario and network give the same run.
+    RelayWorld(const Scenario& scenario, const Topology& topology);
 
     /// Sets the observer, which must outlive the run.
     void watch(RelayObserver& observer) { engine_.watch(observer); }
@@ -61,8 +61,6 @@ public:
 
     /// The figures of that chain.
     [[nodiscard]] ChainFigures chain_figures() const;
-    /// The network that this world was made of, with the attackers' links and all that was drawn.
-    [[nodiscard]] Topology measured(Topology network) const;
 
 private:
     RelayWorld(const Scenario& scenario, RelayNetwork network);

@@ -5,6 +5,7 @@
 #include <boost/unordered/unordered_flat_set.hpp>
 #include <tuple>
 #include "core/base/wide.hpp"
+#include "sim/results/waiting_times.hpp"
 
 namespace bezant::sim {
 
@@ -16,12 +17,16 @@ constexpr std::uint32_t all_but_one_in_a_hundred = one_million / 100 * 99;
 
 }  // namespace
 
-Summary::Propagation propagation_of(const Quantiles& times) {
-    Summary::Propagation propagation{.samples = times.count(),
-                                     .p50 = times.at(half),
-                                     .p90 = times.at(nine_in_ten),
-                                     .p99 = times.at(all_but_one_in_a_hundred),
-                                     .curve = {}};
+Summary::Propagation propagation_of(const Quantiles& times, std::uint64_t arrivals,
+                                    std::uint64_t offline) {
+    Summary::Propagation propagation{
+        .samples = times.count(),
+        .p50 = times.at(half),
+        .p90 = times.at(nine_in_ten),
+        .p99 = times.at(all_but_one_in_a_hundred),
+        .curve = {},
+        .offline = offline,
+        .unobserved = arrivals - std::min(arrivals, times.count() + offline)};
     for (const Duration within : times.percentiles()) {
         const auto percent = static_cast<std::uint32_t>(propagation.curve.size() + 1);
         propagation.curve.push_back({.share_ppm = percent * (one_million / 100), .within = within});
@@ -78,9 +83,20 @@ void Measurement::mined(ParticipantId who, BlockIndex block, Time at) {
     history.mined = at;
     history.reached.resize(participants_);
     history.hops.resize(participants_);
-    fresh_.push_back(index);
+    fresh_.push_back({index, is_off_});
     const std::span<const TransactionIndex> payments = archive_.body(block).subspan(1);
     bodies_.emplace_back(payments.begin(), payments.end());
+}
+
+void Measurement::stopped(ParticipantId who) {
+    is_off_[who] = true;
+    for (Fresh& each : fresh_) {
+        const BlockHistory& history = histories_[each.history];
+        if (!history.reached[who])
+            each.was_off[who] = true;
+        else if (history.holders == 1)
+            each.was_off.assign(participants_, true);
+    }
 }
 
 void Measurement::made(TransactionIndex payment, Time at) {
@@ -135,14 +151,25 @@ void Measurement::retire_histories(BlockIndex tip) {
     const BlockTree& blocks = archive_.blocks();
     if (blocks[tip].height <= best_height_) return;
     best_height_ = blocks[tip].height;
-    std::erase_if(fresh_, [&](std::uint32_t index) {
-        BlockHistory& history = histories_[index];
-        if (blocks[history.block].height.value + buried_depth > best_height_.value) return false;
-        if (blocks.is_ancestor(history.block, tip)) add_times(history, buried_);
-        history.reached = {};
-        history.hops = {};
-        return true;
-    });
+    for (; !fresh_.empty(); fresh_.pop_front()) {
+        BlockHistory& oldest = histories_[fresh_.front().history];
+        const Height height = blocks[oldest.block].height;
+        if (height.value + buried_depth > best_height_.value) return;
+        const BlockIndex winner = blocks.ancestor(tip, height);
+        if (is_still_spreading(winner)) return;
+        if (winner == oldest.block) add_times(fresh_.front(), buried_);
+        // Assigning {} would keep the memory.
+        oldest.reached = decltype(oldest.reached){};
+        oldest.hops = decltype(oldest.hops){};
+    }
+}
+
+bool Measurement::is_still_spreading(BlockIndex block) const {
+    const BlockHistory* found = history(block);
+    for (ParticipantId who = 0; found != nullptr && who < found->reached.size(); ++who) {
+        if (!found->reached[who] && !is_off_[who] && !adversaries_.contains(who)) return true;
+    }
+    return false;
 }
 
 const BlockHistory* Measurement::history(BlockIndex block) const {
@@ -150,33 +177,35 @@ const BlockHistory* Measurement::history(BlockIndex block) const {
     return found == by_block_.end() ? nullptr : &histories_[found->second];
 }
 
-Quantiles Measurement::propagation(BlockIndex tip) const {
-    Quantiles all = buried_;
-    for (const std::uint32_t index : fresh_) {
-        const BlockHistory& history = histories_[index];
-        if (archive_.blocks().is_ancestor(history.block, tip)) add_times(history, all);
+Summary::Propagation Measurement::propagation(BlockIndex tip) const {
+    Arrivals all = buried_;
+    for (const Fresh& each : fresh_) {
+        if (archive_.blocks().is_ancestor(histories_[each.history].block, tip))
+            add_times(each, all);
     }
-    return all;
+    const std::uint64_t blocks = archive_.blocks()[tip].height.value;
+    return propagation_of(all.times, blocks * (participants_ - 1), all.offline);
 }
 
-Summary::Confirmation Measurement::confirmation(BlockIndex tip) const {
-    Quantiles times;
-    Wide sum = 0;
+Summary::Confirmation Measurement::confirmation(BlockIndex tip, Time end) const {
+    std::vector<Duration> confirmed;
+    confirmed.reserve(made_.size());
+    std::vector<bool> is_confirmed(made_.size());
     for (std::size_t i = 0; i < histories_.size(); ++i) {
         if (!archive_.blocks().is_ancestor(histories_[i].block, tip)) continue;
+        end = std::max(end, histories_[i].published_at());
         for (const TransactionIndex payment : bodies_[i]) {
             const auto since = made_at(payment);
             if (!since) continue;
-            const Duration took = std::max(Duration{}, histories_[i].published_at() - *since);
-            times.add(took);
-            sum += static_cast<std::uint64_t>(took.microseconds);
+            confirmed.push_back(histories_[i].published_at() - *since);
+            is_confirmed[payment.value] = true;
         }
     }
-    return {.samples = times.count(),
-            .mean = {static_cast<std::int64_t>(sum / std::max<std::uint64_t>(1, times.count()))},
-            .p50 = times.at(half),
-            .p90 = times.at(nine_in_ten),
-            .p99 = times.at(all_but_one_in_a_hundred)};
+    std::vector<Duration> waiting;
+    for (std::size_t i = 0; i < made_.size(); ++i) {
+        if (made_[i] != Time{} && !is_confirmed[i]) waiting.push_back(end - made_[i]);
+    }
+    return waiting_times(std::move(confirmed), std::move(waiting));
 }
 
 ChainFigures Measurement::chain_figures(BlockIndex tip, const Scenario& scenario,
@@ -190,11 +219,15 @@ ChainFigures Measurement::chain_figures(BlockIndex tip, const Scenario& scenario
     return figures;
 }
 
-void Measurement::add_times(const BlockHistory& history, Quantiles& quantiles) {
+void Measurement::add_times(const Fresh& block, Arrivals& arrivals) const {
+    const BlockHistory& history = histories_[block.history];
     const Duration secret = history.published.value_or(Duration{});
-    for (ParticipantId who = 0; who < history.reached.size(); ++who) {
-        if (history.reached[who] && history.miner != who)
-            quantiles.add(*history.reached[who] - secret);
+    for (ParticipantId who = 0; who < participants_; ++who) {
+        if (history.miner == who) continue;
+        if (block.was_off[who])
+            ++arrivals.offline;
+        else if (history.reached[who])
+            arrivals.times.add(*history.reached[who] - secret);
     }
 }
 

@@ -20,19 +20,24 @@
 namespace bezant::sim {
 
 /// Counts what happens, and measures how fast blocks spread. The time at which each participant got
-/// a block is kept until the block is `buried_depth` below the best tip. Then these times go into
-/// the quantiles if the block is on that tip's chain, and are dropped, so that memory does not grow
-/// with participants times blocks.
+/// a block is kept until the block is `buried_depth` below the best tip, and all that run have that
+/// tip's block of its height. Then these times go into the quantiles if the block is on that tip's
+/// chain, and are dropped, so that memory does not grow with participants times blocks.
 class Measurement {
 public:
     static constexpr std::uint32_t buried_depth = 100;
 
     Measurement(const Archive& archive, std::uint32_t participants)
-        : archive_(archive), participants_(participants), compact_(archive) {}
+        : archive_(archive),
+          participants_(participants),
+          is_off_(participants),
+          compact_(archive) {}
 
     /// Tells that a participant is not honest. It may keep its blocks secret, so they count from
     /// the moment at which they are in the chain that it shows to others.
     void distrust(ParticipantId who) { adversaries_.insert(who); }
+    void started(ParticipantId who) { is_off_[who] = false; }
+    void stopped(ParticipantId who);
     void arriving(ParticipantId from, ParticipantId to, const Message& message, std::size_t bytes);
     void noticed(ParticipantId who, const Notice& notice, Time at);
 
@@ -43,9 +48,10 @@ public:
     [[nodiscard]] std::uint64_t blocks_invalid() const;
     /// Returns the times from the publication of a block to its acceptance by each other
     /// participant, for all blocks on the chain of this tip. Honest miners publish at once.
-    [[nodiscard]] Quantiles propagation(BlockIndex tip) const;
-    /// Returns the times to confirmation of the payments on the chain of this tip.
-    [[nodiscard]] Summary::Confirmation confirmation(BlockIndex tip) const;
+    [[nodiscard]] Summary::Propagation propagation(BlockIndex tip) const;
+    /// Returns the times to confirmation on the chain of this tip. Other payments have waited
+    /// until mining ended: at `end`, or with the last block.
+    [[nodiscard]] Summary::Confirmation confirmation(BlockIndex tip, Time end) const;
     /// Returns the figures of the chain of this tip, in a run that began at `start`.
     [[nodiscard]] ChainFigures chain_figures(BlockIndex tip, const Scenario& scenario,
                                              Time start) const;
@@ -69,6 +75,15 @@ public:
 private:
     using Counts = std::map<std::string, std::uint64_t, std::less<>>;
 
+    /// A block that still has its times.
+    struct Fresh {
+        std::uint32_t history;      ///< into histories_
+        std::vector<bool> was_off;  ///< by participant: its time would include an absence
+    };
+    struct Arrivals {
+        Quantiles times;
+        std::uint64_t offline = 0;
+    };
     struct MessageCount {
         std::string_view name;
         std::uint64_t count = 0;
@@ -84,18 +99,20 @@ private:
     void refused(BlockIndex block, Reason reason);
     /// Moves the times of blocks that are deep enough below this tip into the quantiles.
     void retire_histories(BlockIndex tip);
-    static void add_times(const BlockHistory& history, Quantiles& quantiles);
+    [[nodiscard]] bool is_still_spreading(BlockIndex block) const;
+    void add_times(const Fresh& block, Arrivals& arrivals) const;
     static void add_one(Counts& counts, std::string_view name);
     [[nodiscard]] static std::vector<Count> counts_of(const Counts& counts);
 
     const Archive& archive_;
     std::uint32_t participants_;
+    std::vector<bool> is_off_;  ///< by participant
     std::set<ParticipantId> adversaries_;
     boost::unordered_flat_map<std::uint32_t, std::uint32_t> by_block_;  ///< into histories_
     std::deque<BlockHistory> histories_;                                ///< in order of mining
-    std::vector<std::uint32_t> fresh_;  ///< indices of the histories that still have their times
+    std::deque<Fresh> fresh_;                                           ///< in order of mining
     Height best_height_;
-    Quantiles buried_;
+    Arrivals buried_;
     std::uint64_t mined_ = 0;
     std::array<MessageCount, std::variant_size_v<Message>> messages_{};
     std::vector<Time> made_;  ///< by payment; Time{}: no participant has accepted it
@@ -118,7 +135,8 @@ private:
     return Amount{sums.issued.value + sums.fees.value - sums.destroyed.value};
 }
 
-/// Returns the quantiles that a summary shows.
-[[nodiscard]] Summary::Propagation propagation_of(const Quantiles& times);
+/// Returns the quantiles that a summary shows. `arrivals` counts also those without a time.
+[[nodiscard]] Summary::Propagation propagation_of(const Quantiles& times, std::uint64_t arrivals,
+                                                  std::uint64_t offline = 0);
 
 }  // namespace bezant::sim

@@ -7,6 +7,7 @@
 #include "sim/attacks/make_attack.hpp"
 #include "sim/attacks/support/tie_network.hpp"
 #include "sim/links/network_parameters.hpp"
+#include "sim/scenario/resolved_network.hpp"
 
 namespace bezant::sim {
 
@@ -36,7 +37,7 @@ template <class Wanted>
 bool all_links(const Situation& at, Wanted wanted) {
     const Graph& graph = at.topology.graph;
     for (std::size_t i = 0; i < graph.edges().size(); ++i)
-        if (!wanted(graph.traits(i))) return false;
+        if (!wanted(own_traits(at.topology, i, at.scenario))) return false;
     return !at.scenario.discovery.on;
 }
 
@@ -44,11 +45,11 @@ bool has_own_latencies(const Situation& at) {
     return all_links(at, [](const LinkTraits& link) { return link.latency.has_value(); });
 }
 
-bool has_no_link_with_bandwidth(const Situation& at) {
-    const Graph& graph = at.topology.graph;
-    for (std::size_t i = 0; i < graph.edges().size(); ++i)
-        if (graph.traits(i).bandwidth) return false;
-    return true;
+bool has_unlimited_bandwidth(const Situation& at) {
+    for (std::size_t i = 0; i < at.topology.graph.edges().size(); ++i)
+        if (own_traits(at.topology, i, at.scenario).bandwidth) return false;
+    return at.scenario.link.bandwidth_bps == 0 && at.topology.bandwidths.empty() &&
+           !regional_values(at.topology, at.scenario).bandwidth;
 }
 
 bool has_no_restart(const Situation& at) {
@@ -67,13 +68,6 @@ bool are_rounds_replaced(const Situation& at) {
 
 bool has_tie_network(const Situation& at) {
     return is_strategy(at) && does_attack_replace_network(at.scenario);
-}
-
-bool do_rates_change_too_late(const Situation& at) {
-    const auto& changes = at.scenario.hash_rate_changes;
-    const Duration end = at.scenario.workload.duration;
-    return is_stream(at) && end > Duration{} && !changes.empty() &&
-           std::ranges::min(changes, {}, &HashRateChange::at).at > end;
 }
 
 bool is_vector76(const Situation& at) { return at.scenario.attack.kind == AttackKind::vector76; }
@@ -115,6 +109,7 @@ constexpr std::string_view no_file = "it counts only with topology.file";
 constexpr std::string_view only_discovery = "it counts only with discovery.on = true";
 constexpr std::string_view only_simulated = "it counts only in a simulation";
 constexpr std::string_view own_latencies = "every link of this network has its own latency";
+constexpr std::string_view unlimited_links = "no link has a limited bandwidth";
 constexpr std::string_view no_payments = "no payments are made";
 constexpr std::string_view no_compact_blocks =
     "no compact blocks are sent without relay.compact_share";
@@ -182,7 +177,6 @@ constexpr std::array rules{
          "= \"ledger\""},
     Rule{"network.retarget_blocks", lacks_schedule<TargetSchedule::retarget>,
          "it counts only with network.schedule = \"retarget\" and model = \"ledger\""},
-    Rule{"hash_rate", do_rates_change_too_late, "each change comes after workload.duration"},
     Rule{"mining.switchers", has_fixed_target, fixed_target},
     Rule{"mining.switch_", has_fixed_target, fixed_target},
     Rule{"mining.switch_", [](const Situation& at) { return at.scenario.mining.switchers.empty(); },
@@ -213,9 +207,10 @@ constexpr std::array rules{
     Rule{"topology.largest_part", has_no_file, no_file},
     Rule{"topology.regions",
          [](const Situation& at) {
-             return is_ledger(at) && at.scenario.topology.generator != "geographic";
+             return at.scenario.topology.generator != "geographic" &&
+                    !needs_regions(at.topology, at.scenario);
          },
-         "it counts only with topology.generator = \"geographic\" or model = \"relay\""},
+         "no link takes its latency or bandwidth from regions"},
     Rule{"discovery.anchors", has_no_discovery, only_discovery},
     Rule{"discovery.anchors", has_no_restart, "no participant restarts"},
 
@@ -232,11 +227,11 @@ constexpr std::array rules{
          "no message is lost without link.loss"},
     Rule{"link.shared_upload", is_relay,
          "with model = \"relay\" each participant has one upload for all peers"},
-    Rule{"link.shared_upload",
-         [](const Situation& at) {
-             return at.scenario.link.bandwidth_bps == 0 && has_no_link_with_bandwidth(at);
-         },
-         "no link has a limited bandwidth"},
+    Rule{"link.shared_upload", has_unlimited_bandwidth, unlimited_links},
+    Rule{"relay.block_bytes", has_unlimited_bandwidth, unlimited_links},
+    Rule{"relay.block_bytes_last", has_unlimited_bandwidth, unlimited_links},
+    Rule{"relay.compact_bytes", has_unlimited_bandwidth, unlimited_links},
+    Rule{"relay.message_bytes", has_unlimited_bandwidth, unlimited_links},
 
     Rule{"mining.law", [](const Situation& at) { return !at.scenario.mining.shares.empty(); },
          "mining.shares gives every participant its hash rate"},

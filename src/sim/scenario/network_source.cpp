@@ -10,6 +10,7 @@
 #include "core/base/random.hpp"
 #include "core/text/toml_reader.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -55,17 +56,21 @@ std::size_t count_with_hash_rate(std::span<const std::uint64_t> weights) {
 
 }  // namespace
 
-Result<std::optional<RegionModel>> read_regions(const Scenario& scenario, const FileReader& files,
-                                                const std::string& folder, Sha256& texts) {
-    if (scenario.model != Model::relay && scenario.topology.generator != "geographic")
-        return std::optional<RegionModel>{};
+Result<void> read_regions(LoadedScenario& loaded, const FileReader& files,
+                          const std::string& folder, Sha256& texts) {
+    const Scenario& scenario = loaded.scenario;
+    const bool has_regions = scenario.model == Model::relay ||
+                             scenario.topology.generator == "geographic" ||
+                             !loaded.topology.regions.empty();
+    if (loaded.regions || !has_regions) return {};
     const std::string& name = scenario.topology.regions;
     const auto text = named_text(files, name, folder, "regions", toml_bytes_max);
     if (!text) return unexpected(text.error());
     texts.update(as_bytes(*text));
     auto read = regions_from_toml(*text, name);
     if (!read) return unexpected(read.error());
-    return std::optional{*std::move(read)};
+    loaded.regions = *std::move(read);
+    return {};
 }
 
 Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
@@ -88,7 +93,7 @@ Result<void> check_regions(const LoadedScenario& loaded) {
     const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
     const auto beyond =
         std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
-    if (beyond == regions.end()) return {};
+    if (beyond == regions.end() || !needs_regions(loaded.topology, loaded.scenario)) return {};
     return unexpected(
         input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
                                 loaded.scenario.topology.file, *beyond,

@@ -15,17 +15,15 @@ namespace bezant::sim {
 // The steps of load_scenario that concern the network. A file's name is relative to `folder`, and
 // its text is added to `texts`.
 
-/// Reads the regions of a scenario; nothing if it needs none.
-[[nodiscard]] Result<std::optional<RegionModel>> read_regions(const Scenario& scenario,
-                                                              const FileReader& files,
-                                                              const std::string& folder,
-                                                              Sha256& texts);
+/// Reads `topology.regions` once, as soon as the scenario or its network is known to have regions.
+[[nodiscard]] Result<void> read_regions(LoadedScenario& loaded, const FileReader& files,
+                                        const std::string& folder, Sha256& texts);
 
 /// Generates the network of a scenario, or reads it from its file.
 [[nodiscard]] Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
                                             const std::string& folder, Sha256& texts);
 
-/// Checks that a network's participants are in regions of the model, if they are in regions.
+/// Checks that a network's participants are in regions of the model, if a link needs them.
 [[nodiscard]] Result<void> check_regions(const LoadedScenario& loaded);
 
 /// Checks that the scenario fits its network. The error names the key.

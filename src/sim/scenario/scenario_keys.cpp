@@ -59,6 +59,8 @@ std::vector<KeyEntry> run_keys() {
               "goes on and at its end."),
         entry("virtual_time_max", duration(seconds(1), ten_years), FIELD(virtual_time_max),
               "A run that takes longer in virtual time fails with \"no_convergence\"."),
+        entry("accept_deviations", deviation_kinds(), FIELD(accept_deviations),
+              "The kinds of deviation that you expect, such as [\"load\"]; they give no warning."),
     };
 }
 
@@ -67,8 +69,7 @@ std::vector<KeyEntry> network_keys() {
         entry("network.rules", networks(), FIELD(network.rules),
               "The built-in network whose rules apply; the keys below change some of them."),
         entry("network.signers", whole_number(0, signers_max), FIELD(network.signers),
-              "So many of the first participants sign the blocks, and nobody mines; 0: blocks are "
-              "mined."),
+              "The number of signers, who are the first participants; 0: blocks are mined."),
         entry("network.proof_of_work", proofs(), FIELD(network.proof_of_work),
               "\"real\": search nonces; \"sampled\": draw the time of the next block from the "
               "exact distribution."),
@@ -218,6 +219,9 @@ std::vector<KeyEntry> relay_keys() {
         entry("relay.one_at_a_time", yes_or_no(), FIELD(relay.one_at_a_time),
               "A participant sends the next block only when the previous one has arrived; "
               "otherwise as soon as that has been sent."),
+        entry("relay.push", relay_pushes(), FIELD(relay.push),
+              "Who sends a new tip to its peers unasked, in place of an announcement: nobody, its "
+              "miner, or all."),
         entry("relay.compact_share", share(), FIELD(relay.compact_share),
               "Share of participants that send and accept compact blocks."),
         entry("relay.compact_bytes", whole_number(1, bytes_max), FIELD(relay.compact_bytes),

@@ -14,8 +14,10 @@
 #include "core/text/toml_reader.hpp"
 #include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/inherited_limits.hpp"
 #include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/edge_list.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -264,6 +266,24 @@ void doubt_attackers_share(LoadedScenario& loaded) {
                     scenario.mining.weights.empty() ? "mining.shares" : "the network's file"));
 }
 
+/// Doubts a flag such as --seed and a --set that give one key two values.
+void doubt_overridden_flags(LoadedScenario& loaded, const ScenarioChoice& choice,
+                            const Settings& settings) {
+    const auto doubt = [&](const std::string& loser, const std::string& winner) {
+        loaded.doubts.push_back(fmt::format("{} changes nothing: {} overrides it", loser, winner));
+    };
+    for (const Setting& flag :
+         std::span{settings}.first(settings.size() - choice.settings.size())) {
+        if (const Setting* last = flag_of(flag.key, settings); last->value != flag.value)
+            doubt(flag.written, last->written);
+    }
+    for (const Setting* set :
+         {flag_of("topology.generator", settings), flag_of("topology.file", settings)}) {
+        if (set != nullptr && choice.topology && set->value != *choice.topology)
+            doubt(set->written, "--topology " + *choice.topology);
+    }
+}
+
 void doubt_long_search(LoadedScenario& loaded) {
     const Scenario& scenario = loaded.scenario;
     if (scenario.model == Model::relay || scenario.network.proof_of_work == ProofOfWork::sampled)
@@ -319,6 +339,22 @@ Error failure_of_network(const Scenario& scenario, const ScenarioChoice& choice,
                        problem.advice);
 }
 
+/// Generates or reads the network, with its regions.
+Result<void> take_network(LoadedScenario& loaded, const ScenarioChoice& choice,
+                          const LoaderAccess& access, const Source& source, Sha256& texts) {
+    const Scenario& scenario = loaded.scenario;
+    if (auto read = read_regions(loaded, access.files, source.folder, texts); !read) return read;
+    if (access.admit && !scenario.topology.generator.empty()) {
+        if (auto admitted = access.admit(scenario); !admitted) return admitted;
+    }
+    auto topology = make_network(loaded, access.files, choice.topology ? "" : source.folder, texts);
+    if (!topology)
+        return unexpected(failure_of_network(scenario, choice, access, topology.error()));
+    loaded.topology = *std::move(topology);
+    if (auto read = read_regions(loaded, access.files, source.folder, texts); !read) return read;
+    return check_regions(loaded);
+}
+
 }  // namespace
 
 ScenarioChoice without_flags(const ScenarioChoice& choice) {
@@ -346,6 +382,9 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
     replace_other_network(scenario.topology, *settings);
+    if (source->is_built_in && flag_of("mining.law", *settings) != nullptr &&
+        flag_of("mining.shares", *settings) == nullptr)
+        scenario.mining.shares.clear();
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -357,33 +396,30 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
                               : failure_of_misfit(choice, access, problem));
     };
     if (auto checked = check_topology_settings(scenario); !checked) return wrong(checked.error());
-    auto regions = read_regions(scenario, access.files, source->folder, texts);
-    if (!regions) return unexpected(regions.error());
-    loaded.regions = *std::move(regions);
-    if (access.admit && !scenario.topology.generator.empty()) {
-        if (auto admitted = access.admit(scenario); !admitted) return unexpected(admitted.error());
-    }
-    auto topology =
-        make_network(loaded, access.files, choice.topology ? "" : source->folder, texts);
-    if (!topology) {
-        return unexpected(failure_of_network(scenario, choice, access, topology.error()));
-    }
-    loaded.topology = *std::move(topology);
-    if (auto checked = check_regions(loaded); !checked) return unexpected(checked.error());
+    if (auto taken = take_network(loaded, choice, access, *source, texts); !taken)
+        return unexpected(taken.error());
     if (follows_network(scenario, choice, *settings))
         scenario.participants = loaded.topology.graph.node_count();
     if (auto checked = check_network(scenario, loaded.topology); !checked)
         return wrong(checked.error());
     loaded.doubts = doubts_about(scenario, *source, *settings);
     doubt_names(loaded, names.size(), choice);
-    doubt_attackers_share(loaded);
+    doubt_overridden_flags(loaded, choice, *settings);
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
+    doubt_attackers_share(loaded);
+    const auto is_flagged = [&](std::string_view key) {
+        return flag_of(key, *settings) != nullptr;
+    };
+    if (source->is_built_in) lift_inherited_limits(scenario, *read, is_flagged);
+    std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
     if (source->is_built_in) raise_allocation(scenario, *settings);
     doubt_long_search(loaded);
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);
+    loaded.topology = resolved_network(std::move(loaded.topology),
+                                       loaded.regions.value_or(RegionModel{}), scenario);
     loaded.source = texts.finish();
     return loaded;
 }

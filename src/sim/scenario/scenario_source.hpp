@@ -44,7 +44,7 @@ struct IdleSetting {
 /// A scenario that is ready to run, with its network.
 struct LoadedScenario {
     Scenario scenario;
-    Topology topology;
+    Topology topology;                   ///< resolved (resolved_network.hpp)
     std::optional<RegionModel> regions;  ///< only if the scenario needs them
     std::vector<std::string> remarks;    ///< notes for the user on values chosen for them
     std::vector<IdleSetting> idle;       ///< of the user, not of a built-in scenario

@@ -26,6 +26,36 @@ ValueKind<BlockRelay> block_relays() {
     return one_of<BlockRelay>({{"headers", BlockRelay::headers}, {"compact", BlockRelay::compact}});
 }
 
+ValueKind<RelayPush> relay_pushes() {
+    return one_of<RelayPush>(
+        {{"none", RelayPush::none}, {"miner", RelayPush::miner}, {"all", RelayPush::all}});
+}
+
+ValueKind<std::vector<DeviationKind>> deviation_kinds() {
+    using List = std::vector<DeviationKind>;
+    std::vector<std::pair<std::string_view, DeviationKind>> words;
+    for (unsigned i = 0; i <= std::to_underlying(DeviationKind::length); ++i)
+        words.emplace_back(to_text(static_cast<DeviationKind>(i)), static_cast<DeviationKind>(i));
+    const ValueKind<DeviationKind> one = one_of<DeviationKind>(words);
+    return {"list of deviations",
+            [one](const toml::node& node) -> Result<List> {
+                const toml::array* array = node.as_array();
+                List list;
+                for (std::size_t i = 0; i < (array != nullptr ? array->size() : 1); ++i) {
+                    const auto kind = one.read(array != nullptr ? (*array)[i] : node);
+                    if (!kind) return unexpected(kind.error());
+                    list.push_back(*kind);
+                }
+                return list;
+            },
+            [one](const List& list) {
+                std::string text;
+                for (const DeviationKind kind : list)
+                    text += (text.empty() ? "" : ", ") + one.write(kind);
+                return '[' + text + ']';
+            }};
+}
+
 ValueKind<Model> models() {
     return one_of<Model>({{"ledger", Model::ledger}, {"relay", Model::relay}});
 }

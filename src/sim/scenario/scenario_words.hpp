@@ -16,5 +16,8 @@ namespace bezant::sim {
 [[nodiscard]] ValueKind<LatencyKind> latency_kinds();
 [[nodiscard]] ValueKind<std::string> networks();
 [[nodiscard]] ValueKind<AttackKind> attacks();
+[[nodiscard]] ValueKind<RelayPush> relay_pushes();
+/// A list of them, or a single one.
+[[nodiscard]] ValueKind<std::vector<DeviationKind>> deviation_kinds();
 
 }  // namespace bezant::sim

@@ -5,11 +5,12 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <charconv>
+#include <cmath>
 #include <utility>
 
 #include "core/base/check.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "sim/topology/link_value.hpp"
 #include "sim/topology/node_hash_rates.hpp"
 
 namespace bezant::sim {
@@ -31,6 +32,16 @@ std::string in_one_line(std::string_view text) {
         result += text.substr(first, end - first);
         text.remove_prefix(end);
     }
+}
+
+/// pandas and NetworkX write a missing number as "nan".
+bool has_value(std::string_view text) { return !text.empty() && plain_title(text) != "nan"; }
+
+/// Whether an attribute only numbers the nodes, or says how a program such as Gephi draws them.
+bool is_of_drawing(std::string_view name) {
+    constexpr std::array<std::string_view, 10> titles{"",  "id", "x", "y", "z",
+                                                      "r", "g",  "b", "a", "size"};
+    return std::ranges::count(titles, name) > 0;
 }
 
 }  // namespace
@@ -118,7 +129,7 @@ GraphmlReader::Entered GraphmlReader::enter_node(XmlAttributes attributes) {
         return unexpected(declared.error());
     }
     node_ = *id;
-    facts_ = {};
+    facts_ = default_facts_;
     hash_rate_ = default_hash_rate_;
     return Element::node;
 }
@@ -187,7 +198,7 @@ GraphmlReader::Status GraphmlReader::close() {
     const Element element = elements_.back();
     elements_.pop_back();
     close_value(element);
-    if (element == Element::node) close_node();
+    if (element == Element::node) return close_node();
     return element == Element::edge ? close_edge() : close_hash_rate(element);
 }
 
@@ -208,6 +219,8 @@ void GraphmlReader::close_value(Element element) {
         return;
     }
     if (element != Element::key_default && element != Element::edge_data) return;
+    if (element == Element::key_default && key_.fact >= Fact::region)
+        default_facts_.at(static_cast<std::size_t>(key_.fact)) = in_one_line(text_);
     if (!key_.attribute) return;
     if (key_.attribute->meaning == LinkAttributes::Meaning::nothing)
         return attributes_.skip(*key_.attribute, trimmed(text_));
@@ -215,27 +228,31 @@ void GraphmlReader::close_value(Element element) {
     texts.set(key_.attribute->meaning, in_one_line(text_), text_line_);
 }
 
-void GraphmlReader::close_node() {
+GraphmlReader::Status GraphmlReader::close_node() {
     const auto fact = [this](Fact which) -> std::string& {
         return facts_.at(static_cast<std::size_t>(which));
     };
-    const auto number = [&](Fact which) -> std::optional<std::uint64_t> {
-        const std::string& text = fact(which);
-        std::uint64_t value = 0;
-        const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
-        const bool is_whole = error == std::errc{} && end == text.data() + text.size();
-        return is_whole ? std::optional{value} : std::nullopt;
-    };
-    NodeFacts facts;
-    facts.name = std::move(fact(fact(Fact::label).empty() ? Fact::name : Fact::label));
-    if (const auto region = number(Fact::region); region && *region < region_numbers_max)
-        facts.region = static_cast<std::uint32_t>(*region);
-    const auto upload = number(Fact::upload);
-    const auto download = number(Fact::download);
-    if (upload && download) facts.bandwidth = ParticipantBandwidth{*upload, *download};
-    facts.hash_rate = hash_rate_;
-    network_.describe(node_, std::move(facts));
-    node_.clear();
+    NodeFacts facts{.name = std::move(fact(fact(Fact::label).empty() ? Fact::name : Fact::label)),
+                    .hash_rate = hash_rate_};
+    if (const std::string& text = fact(Fact::region); has_value(text)) {
+        const auto number = node_hash_rate_from_text(text, line_);
+        const double region = number ? number->value_or(-1) : -1;
+        if (region < 0 || region >= region_numbers_max || region != std::floor(region)) {
+            return refuse(TopologyErrorKind::out_of_range,
+                          fmt::format("{} is no region_number; write a whole number from 0 to {}",
+                                      in_quotes(text), region_numbers_max - 1));
+        }
+        facts.region = static_cast<std::uint32_t>(region);
+    }
+    for (const auto& [which, field] :
+         {std::pair{Fact::upload, &facts.upload_bps}, {Fact::download, &facts.download_bps}}) {
+        if (!has_value(fact(which))) continue;
+        const auto bps = link_bandwidth_from_text(fact(which), line_);
+        if (!bps) return unexpected(bps.error());
+        *field = *bps;
+    }
+    network_.describe(std::exchange(node_, {}), std::move(facts));
+    return {};
 }
 
 GraphmlReader::Status GraphmlReader::close_edge() {
@@ -260,8 +277,6 @@ GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) {
         key.is_hash_rate = name == options_.hash_rate ||
                            (!title.empty() && title == plain_title(options_.hash_rate));
         has_hash_rate_key_ = has_hash_rate_key_ || key.is_hash_rate;
-        if (has_numbers && title.contains("hash") && options_.hash_rate.empty())
-            unread_hash_rate_ = name;
         if (has_numbers && node_numbers_.size() < node_numbers_named_max)
             node_numbers_.push_back(in_quotes(name));
     }
@@ -273,6 +288,10 @@ GraphmlReader::Key GraphmlReader::key_of(XmlAttributes attributes) {
          {"download_bps", Fact::download}}};
     for (const auto& [known, fact] : facts)
         if (domain != "edge" && name == known) key.fact = fact;
+    const bool is_unread = domain == "node" && has_numbers && key.fact == Fact::nothing &&
+                           !key.is_hash_rate && !is_of_drawing(name);
+    if (is_unread && unread_numbers_.size() < node_numbers_named_max)
+        unread_numbers_.push_back(in_quotes(name));
     return key;
 }
 
@@ -295,10 +314,14 @@ Result<Topology, TopologyError> GraphmlReader::finish() {
     }
     if (auto checked = check_hash_rate_key(); !checked) return unexpected(checked.error());
     auto topology = network_.finish(NodeOrder::by_appearance, attributes_, options_);
-    if (topology && !unread_hash_rate_.empty()) {
-        topology->notes.push_back({0, fmt::format("the nodes' {} is not read; if it is their hash "
-                                                  "rate, name it in topology.hash_rate_attribute",
-                                                  in_quotes(unread_hash_rate_))});
+    if (topology && !unread_numbers_.empty()) {
+        const bool is_one = unread_numbers_.size() == 1;
+        const std::string advice =
+            fmt::format("; if {} is their hash rate, name it in topology.hash_rate_attribute",
+                        is_one ? "it" : "one");
+        topology->notes.push_back(
+            {0, fmt::format("the nodes' {} {} not read{}", fmt::join(unread_numbers_, ", "),
+                            is_one ? "is" : "are", options_.hash_rate.empty() ? advice : "")});
     }
     return topology;
 }

@@ -95,7 +95,7 @@ private:
 
     [[nodiscard]] Key key_of(XmlAttributes attributes);
     [[nodiscard]] Status check_hash_rate_key() const;
-    void close_node();
+    Status close_node();
     Status close_edge();
     void close_value(Element element);
     Status close_hash_rate(Element element);
@@ -117,7 +117,8 @@ private:
 
     bool has_hash_rate_key_ = false;
     std::vector<std::string> node_numbers_;    // names of the nodes' attributes that have numbers
-    std::string unread_hash_rate_;             ///< an attribute of nodes that looks like one
+    std::vector<std::string> unread_numbers_;  // those of them that are not read
+    Facts default_facts_;                      // for nodes without a value
     std::optional<double> default_hash_rate_;  // for nodes without a value
     std::optional<double> hash_rate_;          // of the open node
 

@@ -15,6 +15,7 @@
 #include "sim/results/wording.hpp"
 #include "sim/topology/connectivity.hpp"
 #include "sim/topology/foreign_text.hpp"
+#include "sim/topology/link_value.hpp"
 #include "sim/topology/node_hash_rates.hpp"
 
 namespace bezant::sim {
@@ -43,6 +44,35 @@ std::string folded(std::string_view name) {
             letters.resize(letters.size() - no_break_space.size());
     }
     return letters;
+}
+
+/// Returns the bytes of the combining accent or kana voicing mark with which a text begins, or 0.
+std::size_t mark_bytes(std::string_view text) {
+    if (text >= "\u0300" && text < "\u0370") return 2;
+    return text.starts_with("\u3099") || text.starts_with("\u309a") ? 3 : 0;
+}
+
+bool has_mark(std::string_view text) {
+    while (!text.empty() && mark_bytes(text) == 0) text.remove_prefix(1);
+    return !text.empty();
+}
+
+std::string_view take_character(std::string_view& text) {
+    std::size_t size = 1;
+    while (size < text.size() && (static_cast<unsigned char>(text[size]) & 0xc0U) == 0x80) ++size;
+    return std::exchange(text, text.substr(size)).substr(0, size);
+}
+
+/// Whether `whole` has one character beyond ASCII wherever `parts` has a letter with marks, and is
+/// otherwise the same. That holds for the forms NFC and NFD of a name, and needs no Unicode table.
+bool may_be_composed(std::string_view whole, std::string_view parts) {
+    while (!whole.empty() && !parts.empty()) {
+        const std::string_view one = take_character(whole);
+        const std::string_view other = take_character(parts);
+        if (mark_bytes(parts) == 0 ? one != other : one.size() == 1 || one == other) return false;
+        while (mark_bytes(parts) > 0) take_character(parts);
+    }
+    return whole.empty() && parts.empty();
 }
 
 /// A value that links may lack.
@@ -239,13 +269,30 @@ void LabelledGraph::keep_largest_part(Members& members, Topology& topology) cons
 }
 
 void LabelledGraph::add_locations(const Members& members, Topology& topology) const {
+    // Returns how many nodes have the attribute, and notes it if only some do.
+    const auto count = [&](auto NodeFacts::* fact, std::string_view name, std::string_view result) {
+        const auto has_it = [&](NodeIndex node) { return (nodes_[node].facts.*fact).has_value(); };
+        const auto having = static_cast<std::size_t>(std::ranges::count_if(members, has_it));
+        if (having == 0 || having == members.size()) return having;
+        const NodeIndex first = *std::ranges::find_if_not(members, has_it);
+        topology.notes.push_back(
+            {nodes_[first].declared_line,
+             fmt::format("'{}' is missing for {} of {}, so {}; the first is {}", name,
+                         members.size() - having, counted(members.size(), "node"), result,
+                         in_quotes(ids_[first]))});
+        return having;
+    };
+    const std::size_t regions = count(&NodeFacts::region, "region_number", "it is not read");
+    const std::size_t uploads = count(&NodeFacts::upload_bps, "upload_bps", "theirs is unlimited");
+    const std::size_t downloads =
+        count(&NodeFacts::download_bps, "download_bps", "theirs is unlimited");
     for (const NodeIndex node : members) {
         const NodeFacts& facts = nodes_[node].facts;
-        if (facts.region) topology.regions.push_back(*facts.region);
-        if (facts.bandwidth) topology.bandwidths.push_back(*facts.bandwidth);
+        if (regions == members.size()) topology.regions.push_back(facts.region.value());
+        if (uploads + downloads == 0) continue;
+        topology.bandwidths.push_back({facts.upload_bps.value_or(link_bandwidth_bps_max),
+                                       facts.download_bps.value_or(link_bandwidth_bps_max)});
     }
-    if (topology.regions.size() < members.size()) topology.regions.clear();
-    if (topology.bandwidths.size() < members.size()) topology.bandwidths.clear();
 }
 
 LabelledGraph::Status LabelledGraph::add_hash_rates(const Members& members,
@@ -294,18 +341,26 @@ void LabelledGraph::note_similar_names(const Members& members, Topology& topolog
     };
     boost::unordered_flat_map<std::string, NodeIndex> by_letters;
     std::vector<std::pair<NodeIndex, NodeIndex>> similar;
+    constexpr std::size_t decomposed_names_max = 100;  // each is compared with all names
+    std::size_t decomposed = 0;
     for (const NodeIndex node : members) {
         const NodeIndex earlier = by_letters.try_emplace(folded(name_of(node)), node).first->second;
         if (name_of(earlier) != name_of(node)) similar.emplace_back(earlier, node);
+        if (!has_mark(name_of(node)) || ++decomposed > decomposed_names_max) continue;
+        const auto twin = std::ranges::find_if(members, [&](NodeIndex other) {
+            return may_be_composed(name_of(other), name_of(node));
+        });
+        if (twin != members.end()) similar.emplace_back(*twin, node);
     }
     if (similar.empty()) return;
     const auto [earlier, later] = similar.front();
-    topology.notes.push_back({nodes_[later].declared_line,
-                              fmt::format("kept {} whose name differs from another only in case or "
-                                          "spaces; the first is {} beside {}; "
-                                          "spell them alike if they are one",
-                                          counted(similar.size(), "participant"),
-                                          in_quotes(name_of(later)), in_quotes(name_of(earlier)))});
+    topology.notes.push_back(
+        {nodes_[later].declared_line,
+         fmt::format("kept {} whose name differs from another only in case or "
+                     "spaces, or in how accents are encoded; the first is {} beside {}; "
+                     "spell them alike if they are one",
+                     counted(similar.size(), "participant"), in_quotes(name_of(later)),
+                     in_quotes(name_of(earlier)))});
 }
 
 /// Notes ids that are numbers, but not those by which scenarios and results name the participants.

@@ -35,8 +35,9 @@ constexpr std::size_t node_id_bytes_max = 256;
 struct NodeFacts {
     /// A name for people, which other nodes may have too. It is not used if it cannot be a label.
     std::string name;
-    std::optional<std::uint32_t> region;            ///< counts only if all nodes have one
-    std::optional<ParticipantBandwidth> bandwidth;  ///< likewise
+    std::optional<std::uint32_t> region{};  ///< counts only if all nodes have one
+    std::optional<std::uint64_t> upload_bps{};
+    std::optional<std::uint64_t> download_bps{};
     std::optional<double> hash_rate;
 };
 

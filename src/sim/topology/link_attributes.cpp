@@ -166,7 +166,12 @@ Result<LinkTraits, TopologyError> LinkTexts::traits() const {
         if (!read) return unexpected(read.error());
         traits.bandwidth = both_ways(*read);
     }
-    if (const auto& back = of(Meaning::bandwidth_back); back && traits.bandwidth) {
+    if (const auto& back = of(Meaning::bandwidth_back); back) {
+        if (!traits.bandwidth) {
+            return unexpected(TopologyError{
+                TopologyErrorKind::malformed, back->line,
+                "the link has bandwidth_back_bps but no bandwidth; give both, or neither"});
+        }
         const auto read = link_bandwidth_from_text(back->text, back->line);
         if (!read) return unexpected(read.error());
         traits.bandwidth->from_high_bps = *read;

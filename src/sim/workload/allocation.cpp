@@ -34,16 +34,10 @@ struct WaitingPayments {
 };
 
 LoadPerBlock stream_load(const Scenario& scenario, const Parameters& parameters) {
-    const WorkloadSettings& workload = scenario.workload;
-    Duration interval = mean_time_of_block(parameters.first_target(), sum_of(hash_rates(scenario)));
-    if (schedule_of(scenario) != TargetSchedule::fixed)
-        interval = std::max(interval, seconds(parameters.block_interval_seconds));
-    const auto interval_us = static_cast<double>(interval.microseconds);
-    double blocks = static_cast<double>(workload.duration.microseconds) / interval_us;
-    if (workload.blocks > 0 && (blocks == 0 || workload.blocks < blocks)) blocks = workload.blocks;
-    return {.payments = workload.payments_per_1000_seconds * interval_us / 1e9,
+    const auto interval_us = static_cast<double>(expected_block_interval(scenario).microseconds);
+    return {.payments = scenario.workload.payments_per_1000_seconds * interval_us / 1e9,
             .capacity = parameters.block_bytes_max / typical_payment_bytes,
-            .blocks = blocks};
+            .blocks = expected_blocks(scenario)};
 }
 
 WaitingPayments waiting_in_stream(const Scenario& scenario, const Parameters& parameters) {
@@ -96,6 +90,22 @@ double coin_for_payment(const WorkloadSettings& workload) {
 }
 
 }  // namespace
+
+Duration expected_block_interval(const Scenario& scenario) {
+    const Parameters parameters = parameters_of(scenario, {});
+    const Duration first =
+        mean_time_of_block(parameters.first_target(), sum_of(hash_rates(scenario)));
+    if (schedule_of(scenario) == TargetSchedule::fixed) return first;
+    return std::max(first, seconds(parameters.block_interval_seconds));
+}
+
+double expected_blocks(const Scenario& scenario) {
+    const WorkloadSettings& workload = scenario.workload;
+    const double in_time = static_cast<double>(workload.duration.microseconds) /
+                           static_cast<double>(expected_block_interval(scenario).microseconds);
+    return workload.blocks > 0 && (in_time == 0 || workload.blocks < in_time) ? workload.blocks
+                                                                              : in_time;
+}
 
 Amount allocation_for_workload(const Scenario& scenario) {
     const Amount mined =

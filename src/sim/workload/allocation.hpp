@@ -5,6 +5,12 @@
 
 namespace bezant::sim {
 
+/// Returns the mean time between blocks at the first target, or the schedule's if that is longer.
+[[nodiscard]] Duration expected_block_interval(const Scenario& scenario);
+
+/// Returns how many blocks a stream has at that pace until one of its limits ends it.
+[[nodiscard]] double expected_blocks(const Scenario& scenario);
+
 /// Returns `network.allocation`, or more if the workload needs that.
 [[nodiscard]] Amount allocation_for_workload(const Scenario& scenario);
 

@@ -74,7 +74,7 @@ bool UserActions::mine(ParticipantId who) {
 }
 
 void UserActions::mined(ParticipantId who) {
-    if (std::erase(miners_, who) > 0 && !engine_.is_mining()) engine_.switch_miner(who, false);
+    if (std::erase(miners_, who) > 0 && !engine_.is_mining()) engine_.stop_miner(who);
 }
 
 void UserActions::keep_mining() {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "core/base/check.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/geographic.hpp"
 #include "sim/topology/topology_spec.hpp"
@@ -48,7 +49,7 @@ sim::RelayWorld relay_world_of(sim::Scenario scenario, const Plan& plan) {
     const auto topology = sim::topology_from_spec(scenario.topology.generator,
                                                   scenario.participants, random, &*regions);
     CHECK(topology, "the generator makes a network");
-    return sim::RelayWorld{scenario, *topology, *regions};
+    return sim::RelayWorld{scenario, resolved_network(*topology, *regions, scenario)};
 }
 
 double figure_of(const sim::AttackOutcome& outcome, std::string_view name) {

@@ -11,6 +11,7 @@
 #include "study/report/amount_column.hpp"
 #include "study/report/blocks/fields.hpp"
 #include "study/report/display_width.hpp"
+#include "study/report/population.hpp"
 #include "study/report/wrapped_text.hpp"
 
 namespace bezant::report {
@@ -254,6 +255,12 @@ void print_conclusion(std::ostream& out, const TextStyle& style, const sim::Summ
     out << fmt::format("  block propagation time: median {}, 90th percentile {}\n",
                        sim::span_text(summary.propagation.p50),
                        sim::span_text(summary.propagation.p90));
+    if (summary.propagation.offline + summary.propagation.unobserved > 0)
+        out << wrapped(style, "    ", population_text(summary.propagation));
+    if (summary.confirmation.censored > 0 && payments.pending > 0) {
+        out << wrapped(style, "  ", "time to confirmation: " + quantiles_text(summary.confirmation))
+            << wrapped(style, "    ", population_text(summary.confirmation));
+    }
     if (summary.digest.empty()) {  // real nodes: the run cannot be repeated
         out << fmt::format("  seed {}, {} of real nodes\n", summary.seed,
                            seconds_text(summary.virtual_time));

@@ -78,15 +78,12 @@ json::object summary_object(const RelaySummary& summary, std::string_view versio
                         {"events", summary.events},
                         {"agreement", {{"tips", 1}, {"height", summary.blocks.main_chain}}},
                         {"stale_share_expected", summary.stale_share_expected},
-                        {"propagation",
-                         {{"samples", summary.propagation.samples},
-                          {"p50_ms", milliseconds_of(summary.propagation.p50)},
-                          {"p90_ms", milliseconds_of(summary.propagation.p90)},
-                          {"p99_ms", milliseconds_of(summary.propagation.p99)},
-                          {"mean_ms", milliseconds_of(summary.propagation_mean)},
-                          {"half_ms", milliseconds_of(summary.half)},
-                          {"nine_tenths_ms", milliseconds_of(summary.nine_tenths)},
-                          {"spread", spread}}}};
+                        {"propagation", propagation_object(summary.propagation)}};
+    object["propagation"].as_object().insert(
+        {{"mean_ms", milliseconds_of(summary.propagation_mean)},
+         {"half_ms", milliseconds_of(summary.half)},
+         {"nine_tenths_ms", milliseconds_of(summary.nine_tenths)},
+         {"spread", spread}});
     // The theory is that of honest miners.
     if (summary.attack) object["stale_share_expected"] = nullptr;
     add_common_members(object, summary.blocks, summary.chain, summary.attack);

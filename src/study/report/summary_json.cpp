@@ -47,22 +47,21 @@ json::value attack_of(const std::optional<sim::AttackOutcome>& attack) {
     return object;
 }
 
-json::object propagation_of(const sim::Summary::Propagation& propagation) {
-    return {{"samples", propagation.samples},
-            {"p50_ms", milliseconds_of(propagation.p50)},
-            {"p90_ms", milliseconds_of(propagation.p90)},
-            {"p99_ms", milliseconds_of(propagation.p99)}};
-}
-
 json::object confirmation_of(const sim::Summary::Confirmation& confirmation) {
     json::object object{{"samples", confirmation.samples}};
-    const auto time = [&](std::string_view name, Duration value) {
-        object[name] = confirmation.samples == 0 ? json::value{} : json::value(seconds_of(value));
+    json::object more_than;
+    const auto time = [&](std::string_view name, Duration value, double share) {
+        object[name] = nullptr;
+        if (confirmation.samples + confirmation.censored > 0) object[name] = seconds_of(value);
+        more_than[name] = confirmation.is_bound(share);
     };
-    time("mean_seconds", confirmation.mean);
-    time("p50_seconds", confirmation.p50);
-    time("p90_seconds", confirmation.p90);
-    time("p99_seconds", confirmation.p99);
+    time("mean_seconds", confirmation.mean, 1);
+    time("p50_seconds", confirmation.p50, 0.5);
+    time("p90_seconds", confirmation.p90, 0.9);
+    time("p99_seconds", confirmation.p99, 0.99);
+    object["more_than"] = std::move(more_than);
+    object["censored"] = confirmation.censored;
+    object["left_out"] = json::object{{"refused", confirmation.refused}};
     return object;
 }
 
@@ -112,6 +111,15 @@ json::object whole(const sim::RunFailure& failure, const sim::World& world,
 }
 
 }  // namespace
+
+json::object propagation_object(const sim::Summary::Propagation& propagation) {
+    return {
+        {"samples", propagation.samples},
+        {"p50_ms", milliseconds_of(propagation.p50)},
+        {"p90_ms", milliseconds_of(propagation.p90)},
+        {"p99_ms", milliseconds_of(propagation.p99)},
+        {"left_out", {{"offline", propagation.offline}, {"unobserved", propagation.unobserved}}}};
+}
 
 void add_common_members(json::object& summary, const sim::Summary::Blocks& blocks,
                         const sim::ChainFigures& chain,
@@ -171,7 +179,7 @@ json::object summary_object(const sim::Summary& summary, std::string_view versio
                           {"height", summary.agreement.height.value},
                           {"tip", to_hex_reversed(summary.agreement.tip.view())}}},
                         {"ledger", ledger_of(summary.ledger)},
-                        {"propagation", propagation_of(summary.propagation)},
+                        {"propagation", propagation_object(summary.propagation)},
                         {"confirmation", confirmation_of(summary.confirmation)},
                         {"rejections", counts(summary.rejections, "reason")},
                         {"dropped_peers", counts(summary.dropped_peers, "misconduct")},

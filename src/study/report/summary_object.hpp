@@ -23,6 +23,9 @@ void add_common_members(boost::json::object& summary, const sim::Summary::Blocks
                         const sim::ChainFigures& chain,
                         const std::optional<sim::AttackOutcome>& attack);
 
+/// Returns the members of `propagation` that both models have.
+[[nodiscard]] json::object propagation_object(const sim::Summary::Propagation& propagation);
+
 /// Adds the members `deviations` and `warnings`. The second has the warnings of the settings, and
 /// then those of the deviations.
 void add_warnings(json::object& summary, std::span<const std::string> of_settings,

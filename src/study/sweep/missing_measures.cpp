@@ -5,8 +5,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "sim/results/wording.hpp"
 #include "study/report/measures.hpp"
 
 namespace bezant::sweep {
@@ -51,6 +53,64 @@ std::vector<std::uint32_t> cells_without(std::vector<std::uint32_t> cells,
     return cells;
 }
 
+/// Returns for each cell the first one that has the same value of this key. Keys that are tied
+/// together give the same list.
+std::vector<std::size_t> steps_of(const Plan& plan, std::size_t key) {
+    std::map<std::string_view, std::size_t> firsts;
+    std::vector<std::size_t> steps;
+    for (const auto& cell : plan.cells)
+        steps.push_back(firsts.emplace(cell[key].written, steps.size()).first->second);
+    return steps;
+}
+
+/// Warns of each axis along which all means stay exactly the same.
+std::vector<std::string> idle_axes(const Plan& plan, const Results& results,
+                                   const std::vector<std::uint32_t>& cells) {
+    std::map<std::vector<std::size_t>, std::vector<std::string_view>> axes;
+    for (std::size_t key = 0; key < plan.keys.size(); ++key)
+        axes[steps_of(plan, key)].push_back(plan.keys[key]);
+    std::vector<std::string> warnings;
+    for (const auto& [steps, keys] : axes) {
+        std::map<std::vector<std::size_t>, std::uint32_t> firsts;  // by the steps of the other axes
+        bool is_compared = false;
+        bool differs = false;
+        for (const std::uint32_t cell : cells) {
+            std::vector<std::size_t> others;
+            for (const auto& axis : axes)
+                others.push_back(&axis.first == &steps ? 0 : axis.first[cell]);
+            const std::uint32_t first = firsts.emplace(std::move(others), cell).first->second;
+            for (const auto& estimates : results.estimates) {
+                is_compared |= steps[first] != steps[cell] && estimates[cell].mean;
+                differs |= estimates[first].mean != estimates[cell].mean;
+            }
+        }
+        if (!is_compared || differs) continue;
+        warnings.push_back(
+            fmt::format("{} changed no measure of this sweep: all means are exactly equal; check "
+                        "that the runs reach what it sets",
+                        fmt::join(keys, " with ")));
+    }
+    return warnings;
+}
+
+/// Warns of the measures that are only lower bounds: of those that the plan names, or of the
+/// median.
+std::vector<std::string> lower_bounds(const Plan& plan, const Results& results) {
+    std::vector<std::string> warnings;
+    for (std::size_t i = 0; i < results.measures.size(); ++i) {
+        const std::string& name = results.measures[i].name;
+        const std::uint64_t runs = results.populations[i].sum().more_than;
+        if (runs == 0 || (plan.measures.empty() && name != "confirmation.p50_seconds")) continue;
+        std::uint32_t first = 0;
+        while (!results.populations[i].is_bound(first)) ++first;
+        warnings.push_back(
+            fmt::format("'{}' is only a lower bound in {}, because payments were unconfirmed at "
+                        "the end; the first is in {}",
+                        name, sim::counted(runs, "run"), cell_text(plan, first)));
+    }
+    return warnings;
+}
+
 }  // namespace
 
 RunKind run_kind_of(const sim::Scenario& scenario) {
@@ -91,9 +151,10 @@ Result<void> check_measures(const Results& results) {
 }
 
 std::vector<std::string> measure_warnings(const Plan& plan, const Results& results) {
-    if (plan.measures.empty()) return {};
     const auto cells = cells_with_good_runs(results);
-    std::vector<std::string> warnings;
+    std::vector<std::string> warnings = idle_axes(plan, results, cells);
+    std::ranges::move(lower_bounds(plan, results), std::back_inserter(warnings));
+    if (plan.measures.empty()) return warnings;
     for (std::size_t i = 0; i < results.measures.size(); ++i) {
         const auto& [name, kind] = results.measures[i];
         const auto without = cells_without(cells, results.estimates[i]);

@@ -30,7 +30,8 @@ struct RunKind {
 [[nodiscard]] Result<void> check_measures(const Results& results);
 
 /// Returns a warning for each measure that the plan names and that only some cells have, or that is
-/// an entry of a list of counts that no run has.
+/// an entry of a list of counts that no run has, or only a lower bound; and for each axis that
+/// has changed no measure.
 [[nodiscard]] std::vector<std::string> measure_warnings(const Plan& plan, const Results& results);
 
 }  // namespace bezant::sweep

@@ -12,7 +12,7 @@ namespace {
 
 std::optional<RunResult> run_to_end(const PreparedRun& run) {
     if (run.runner) return run.runner();
-    const auto model = report::make_run(run.scenario, run.topology, run.regions);
+    const auto model = report::make_run(run.scenario, run.topology);
     return result_of(*model, model->finish({}));
 }
 
@@ -33,12 +33,9 @@ PreparedRun prepared_run_of(sim::LoadedScenario loaded) {
         idle.push_back(setting.what);
     std::vector<std::string> doubts = sim::warnings_of(loaded);
     doubts.insert(doubts.end(), loaded.remarks.begin(), loaded.remarks.end());
-    return {std::move(loaded.scenario),
-            std::move(loaded.topology),
-            std::move(loaded.regions),
-            loaded.source,
-            std::move(idle),
-            std::move(doubts)};
+    return {std::move(loaded.scenario), std::move(loaded.topology),
+
+            loaded.source, std::move(idle), std::move(doubts)};
 }
 
 RunResult result_of(const report::ModelRun& run, const report::RunOutcome& outcome) {

@@ -35,7 +35,6 @@ struct RunResult {
 struct PreparedRun {
     sim::Scenario scenario;
     sim::Topology topology;
-    std::optional<sim::RegionModel> regions;  ///< only if participants just relay blocks
     Hash256 source;                     ///< a hash of the texts that the scenario was read from
     std::vector<sim::IdleKey> idle{};   ///< keys that the user set and that change nothing
     std::vector<std::string> doubts{};  ///< other warnings

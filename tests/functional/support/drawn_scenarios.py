@@ -11,7 +11,7 @@ OTHER_ATTACKS = ["double-spend", "race", "finney", "vector76", "majority", "forg
 VALUES = {
     "name": ["drawn"], "description": ["A drawn scenario"], "seed": [1], "participants": [PARTICIPANTS],
     "names": [list("ABCDEFGH")], "model": ["ledger"], "encode_messages": [True], "checkers": [False],
-    "virtual_time_max": ["3650 d"],
+    "virtual_time_max": ["3650 d"], "accept_deviations": [[]], "network.signers": [0],
     "network.rules": ["test", "local"], "network.proof_of_work": ["sampled"], "network.hashes_per_block": [20_000, 200_000],
     "network.schedule": ["fixed", "asert", "retarget", "realtime", "bounded"],
     "network.block_interval_seconds": [20, 60, 600],
@@ -32,6 +32,7 @@ VALUES = {
     "relay.message_time": ["10 ms"], "relay.message_bytes": [150], "relay.send_time": ["2 ms"], "relay.one_at_a_time": [True],
     "relay.compact_share": [1], "relay.compact_bytes": [500], "relay.churning_share": [0.5], "relay.failure_staying": [0.2],
     "relay.failure_churning": [0.5], "relay.missing_staying": [[0.1]], "relay.missing_churning": [[0.5]],
+    "relay.push": ["miner", "all"],
     "workload.kind": ["rounds"], "workload.rounds": [2, 8], "workload.payments_per_round": [0, 30], "workload.spread_time": ["1 s"],
     "workload.payments_per_1000_seconds": [0, 10, 40], "workload.payments_max": [50], "workload.blocks": [3, 40],
     "workload.duration": ["20 min", "2 h"], "workload.hops_max": [0, 1], "workload.amount_min": [0.01, 2],
@@ -104,6 +105,8 @@ def drawn_settings(random):
         settings |= {"attack.kind": random.choice(OTHER_ATTACKS), "workload.blocks": random.choice([2, 250])}
     if settings["model"] == "ledger" and random.random() < 0.2:
         settings["fault"] = random.choice(VALUES["fault"])
+    if "attack.kind" not in settings and random.random() < 0.1:
+        settings |= {"mining.shares": VALUES["mining.shares"][1], "mining.miners": 5}
     return without_conflicts(settings)
 
 

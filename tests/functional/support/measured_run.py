@@ -38,6 +38,8 @@ class MeasuredRun:
         self.attack = settings.get("attack.kind")
         self.is_stream = settings["workload.kind"] == "stream" and self.attack != "tamper"
         self.is_relay = settings["model"] == "relay"
+        # The tables do not say when a participant was off.
+        self.has_absences = any(key in settings for key in ("fault", "churn.until", "chaos.until"))
         self.duration = seconds_of(settings.get("workload.duration", "0 s"))
         last = max((int(block["found_us"]) / 1e6 for block in self.blocks), default=0)
         self.span = last if len(self.chain) >= settings["workload.blocks"] else max(last, self.duration)
@@ -47,7 +49,7 @@ class MeasuredRun:
             return list(csv.DictReader(file))
 
     def load_is_as_asked(self):
-        if self.is_relay or self.attack in ("forge", "tamper") or "action" in self.settings:
+        if self.is_relay or self.attack in ("forge", "tamper") or "action" in self.settings or self.has_absences:
             return None
         made = sum(row["payer"] not in self.attackers and row["made_us"] != "" for row in self.table("payments"))
         if not self.is_stream:
@@ -66,19 +68,19 @@ class MeasuredRun:
             return None
         if len(self.chain) > get("workload.blocks") + 10 and self.attack in (None, *STRATEGIES):
             return None  # blocks came after the end of the workload, and the tables do not say when that was
+        if self.has_absences or "hash_rate" in self.settings or "mining.switchers" in self.settings:
+            return None
         schedule, interval = RULES[get("network.rules", "classroom")]
         if not self.is_relay and get("network.schedule", schedule) != "fixed":
             asked = self.span / get("network.block_interval_seconds", interval)
             return verdict(sorted([len(self.chain), asked, len(self.blocks)])[1], asked)
-        if "hash_rate" in self.settings:
-            return None
         interval = get("network.block_interval_seconds") or get("network.hashes_per_block") / get("mining.hash_rate", 1_000)
         return verdict(len(self.blocks), self.span / interval)
 
     def asked_shares(self):
         """Returns the shares of the hash rate that the settings name, by participant."""
         get = self.settings.get
-        if "hash_rate" in self.settings or "mining.switchers" in self.settings:
+        if self.has_absences or "hash_rate" in self.settings or "mining.switchers" in self.settings:
             return {}
         if self.attack:
             is_given = self.attack in STRATEGIES and "attack.hash_share" in self.settings

@@ -42,8 +42,8 @@ TEST_F(MeasurementTest, CountsAnAttackersBlockFromItsPublication) {
     take(1, block, start + seconds(900));
     take(0, block, start + seconds(900) + milliseconds(20));
     EXPECT_EQ(measurement.history(block)->published, seconds(900));
-    EXPECT_EQ(measurement.propagation(block).count(), 1U);
-    EXPECT_LE(measurement.propagation(block).at(one_million), milliseconds(20));
+    EXPECT_EQ(measurement.propagation(block).samples, 1U);
+    EXPECT_LE(measurement.propagation(block).p99, milliseconds(20));
 }
 
 TEST_F(MeasurementTest, MeasuresHowFastABlockSpreads) {
@@ -63,9 +63,9 @@ TEST_F(MeasurementTest, MeasuresHowFastABlockSpreads) {
     EXPECT_EQ(history->reached[0], milliseconds(20));
     EXPECT_EQ(history->reached[2], milliseconds(50));
     EXPECT_EQ(history->hops, (std::vector<std::uint32_t>{1, 0, 2}));
-    const Quantiles times = measurement.propagation(block);
-    EXPECT_EQ(times.count(), 2U);
-    EXPECT_EQ(times.at(one_million), Duration{49'984});  // rounded down to its class
+    const Summary::Propagation times = measurement.propagation(block);
+    EXPECT_EQ(times.samples, 2U);
+    EXPECT_EQ(times.p99, Duration{49'984});  // rounded down to its class
     EXPECT_EQ(measurement.message_bytes(), 900U);
 }
 
@@ -76,8 +76,8 @@ TEST_F(MeasurementTest, LeavesStaleBlocksOut) {
     mine(1, stale, start);
     measurement.noticed(2, BlockLeftStale{stale}, start + seconds(1));
     EXPECT_EQ(measurement.history(stale)->reached[2], seconds(1));
-    EXPECT_EQ(measurement.propagation(good).count(), 0U);
-    EXPECT_EQ(measurement.propagation(stale).count(), 1U);
+    EXPECT_EQ(measurement.propagation(good).samples, 0U);
+    EXPECT_EQ(measurement.propagation(stale).samples, 1U);
     EXPECT_EQ(measurement.blocks_mined(), 2U);
 }
 
@@ -85,6 +85,7 @@ TEST_F(MeasurementTest, DropsTheHistoryOfABuriedBlockButKeepsItsTimes) {
     const BlockIndex first = ledger.add_good_block(genesis_index);
     mine(0, first, start);
     take(1, first, start + milliseconds(1));
+    measurement.stopped(2);
     BlockIndex tip = first;
     for (std::uint32_t i = 0; i < Measurement::buried_depth; ++i) {
         EXPECT_FALSE(measurement.history(first)->reached.empty());
@@ -96,7 +97,8 @@ TEST_F(MeasurementTest, DropsTheHistoryOfABuriedBlockButKeepsItsTimes) {
     EXPECT_EQ(measurement.history(first)->miner, ParticipantId{0});
     take(2, first, start + seconds(5'000));
     measurement.arriving(0, 2, BlockMessage{first}, 1);
-    EXPECT_EQ(measurement.propagation(tip).count(), 1U);
+    EXPECT_EQ(measurement.propagation(tip).samples, 1U);
+    EXPECT_EQ(measurement.propagation(tip).offline, Measurement::buried_depth + 1);
 }
 
 TEST_F(MeasurementTest, SortsCountsByFrequency) {

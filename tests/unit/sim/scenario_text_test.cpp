@@ -34,11 +34,11 @@ TEST(ScenarioText, OfEveryBuiltInScenarioReadsAsTheSameScenario) {
 
 /// A value that this key can have besides its default.
 std::string other_value(const ScenarioKey& key) {
-    constexpr std::array<std::string_view, 17> candidates{
+    constexpr std::array<std::string_view, 18> candidates{
         "100000",     "1",        "3",          "4000",         "true",
         "false",      "0.25",     "\"0.25\"",   "[0.25, 0.75]", "\"2 s\"",
         "\"zipf:1\"", "\"test\"", "\"stream\"", "\"sampled\"",  "\"asert\"",
-        "\"x\"",      "[1]"};
+        "\"x\"",      "[1]",      "\"load\""};
     for (const std::string_view value : candidates) {
         Scenario scenario;
         if (value != key.default_text && set_scenario_key(scenario, key.path, value))

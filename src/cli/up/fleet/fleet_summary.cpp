@@ -79,7 +79,7 @@ Result<Summary> summarise(Fleet& fleet, std::uint64_t payments) {
     auto ledger = ledger_of(fleet);
     if (!ledger) return unexpected{ledger.error()};
     summary.ledger = *std::move(ledger);
-    summary.propagation = sim::propagation_of(world.measurement().propagation(world.common_tip()));
+    summary.propagation = world.measurement().propagation(world.common_tip());
     summary.chain =
         world.measurement().chain_figures(world.common_tip(), world.scenario(), world.started_at());
     summary.chain.reorganisations.reset();

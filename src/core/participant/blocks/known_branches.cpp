@@ -28,9 +28,12 @@ bool KnownBranches::contains(BlockIndex block, const BlockTree& blocks) const {
 
 BlockIndex KnownBranches::last_shared(BlockIndex tip, const BlockTree& blocks) const {
     BlockIndex highest = genesis_index;
-    for (const BlockIndex branch : tips()) {
+    // The newest branch comes first, so that old stale ones need no search.
+    for (std::size_t i = count_; i-- > 0;) {
+        const BlockIndex branch = tips_[i];
+        if (blocks.height_of(branch) <= blocks.height_of(highest)) continue;
         const BlockIndex shared = blocks.fork_point(branch, tip);
-        if (blocks[shared].height > blocks[highest].height) highest = shared;
+        if (blocks.height_of(shared) > blocks.height_of(highest)) highest = shared;
     }
     return highest;
 }

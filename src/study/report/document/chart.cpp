@@ -75,9 +75,10 @@ ChartScale y_scale_of(const Chart& chart) {
     std::vector<double> values;
     std::vector<double> ends;
     for (const ChartSeries& series : chart.series) {
-        for (const auto& [x, y, interval] : series.points) {
-            values.push_back(y);
-            if (interval) ends.insert(ends.end(), {interval->low, interval->high});
+        for (const ChartPoint& point : series.points) {
+            values.push_back(point.y);
+            if (point.interval)
+                ends.insert(ends.end(), {point.interval->low, point.interval->high});
         }
     }
     return scale_for(chart.y, std::move(values), ends);
@@ -104,6 +105,7 @@ public:
         add_legend();
         add_y_axis();
         add_x_axis();
+        for (const std::string& note : chart.notes) add_note(note);
         for (const ChartSeries& series : chart.series) add_series(series);
     }
 
@@ -128,6 +130,12 @@ private:
     void add_warning() {
         const TextLines lines = lines_within(chart_.warning, bold_line_width);
         svg_ += svg_text(lines, "warning", 4, height_ + text_height - 2);
+        height_ += height_of_lines(lines);
+    }
+
+    void add_note(std::string_view note) {
+        const TextLines lines = lines_within(note, plot_right);
+        svg_ += svg_text(lines, "name", 4, height_ + text_height - 5);
         height_ += height_of_lines(lines);
     }
 
@@ -211,8 +219,8 @@ private:
         std::string path;
         for (const ChartPoint& point : series.points) {
             const double across = x(point.x);
-            if (path.empty()) {
-                path = fmt::format("M{:.1f} {:.1f}", across, y(point.y));
+            if (path.empty() || point.follows_gap) {
+                path += fmt::format("M{:.1f} {:.1f}", across, y(point.y));
             } else if (series.mark == ChartSeries::Mark::steps) {
                 path += fmt::format("H{:.1f}V{:.1f}", across, y(point.y));
             } else {
@@ -231,6 +239,12 @@ private:
             if (point.interval)
                 svg_ += pen.bar(across, y(point.interval->low), y(point.interval->high));
             svg_ += pen.marker(across, y(point.y));
+            if (point.is_ringed)
+                svg_ += fmt::format(R"(<circle class="mark" cx="{:.1f}" cy="{:.1f}" r="9"/>)",
+                                    across, y(point.y));
+            if (point.is_lower_bound)
+                svg_ += fmt::format(R"(<path class="mark" d="M{:.1f} {:.1f}v-16m-4 5l4-5l4 5"/>)",
+                                    across + 13, y(point.y));
         }
     }
 
@@ -245,7 +259,9 @@ private:
 };
 
 std::string description_of(const Chart& chart) {
-    return chart.warning.empty() ? chart.caption : chart.warning + ". " + chart.caption;
+    std::string text = chart.warning.empty() ? chart.caption : chart.warning + ". " + chart.caption;
+    for (const std::string& note : chart.notes) text += ' ' + note;
+    return text;
 }
 
 }  // namespace
@@ -274,6 +290,7 @@ std::string_view chart_style() {
     return ".chart text{font-size:13px;font-family:system-ui,'DejaVu Sans',sans-serif;fill:#1b2733}"
            ".chart .title{font-size:15px;font-weight:600}"
            ".chart .warning{font-weight:600;fill:#b3261e}"
+           ".chart .mark{fill:none;stroke:#b3261e;stroke-width:1.5}"
            ".chart .end{text-anchor:end}"
            ".chart .middle{text-anchor:middle}"
            ".chart .paper{fill:#fff}"
@@ -290,7 +307,8 @@ std::string chart_csv(const Chart& chart) {
     std::string csv = csv_line_of("series", "x", "y", "low", "high");
     const auto& categories = chart.x.categories;
     for (const ChartSeries& series : chart.series) {
-        for (const auto& [at, y, range] : series.points) {
+        for (const ChartPoint& point : series.points) {
+            const auto [at, y, range] = std::tie(point.x, point.y, point.interval);
             const std::string x = categories.empty() ? fmt::to_string(at)
                                                      : categories.at(static_cast<std::size_t>(at));
             csv += range ? csv_line_of(series.name, x, y, range->low, range->high)

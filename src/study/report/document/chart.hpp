@@ -20,6 +20,9 @@ struct ChartPoint {
     double x = 0;
     double y = 0;
     std::optional<statistics::Interval> interval{};
+    bool is_ringed = false;       ///< some of its runs were not as asked
+    bool is_lower_bound = false;  ///< drawn with an arrow that points up
+    bool follows_gap = false;     ///< no line leads to it
 };
 
 /// Points that belong together, in order of x.
@@ -53,6 +56,8 @@ struct Chart {
     /// One short line that is drawn in the picture, if its runs were not as asked. May be empty.
     std::string warning{};
     std::string legend_title{};  ///< what the labels of the series are values of; may be empty
+    std::vector<std::string>
+        notes{};  ///< drawn below the plot: what marks mean, and what is left out
 };
 
 /// The chart as an element of an HTML page that has `chart_style` among its styles.

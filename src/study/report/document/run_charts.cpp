@@ -13,6 +13,7 @@
 #include "study/report/deviation_words.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/plain_numbers.hpp"
+#include "study/report/population.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
@@ -71,8 +72,9 @@ Chart propagation_chart(const sim::Summary::Propagation& propagation) {
         .name = std::string{propagation_name},
         .title = "How fast blocks reach participants",
         .caption = fmt::format("The median time until a participant has a new block is {}, and the "
-                               "90th percentile {}.",
-                               sim::span_text(propagation.p50), sim::span_text(propagation.p90)),
+                               "90th percentile {} ({}).",
+                               sim::span_text(propagation.p50), sim::span_text(propagation.p90),
+                               population_text(propagation)),
         .x = {.label = fmt::format("Time since the block was found ({})", unit.name)},
         .y = {.label = "Share of participants", .is_share = true},
         .series = {std::move(measured)}};

@@ -6,6 +6,7 @@
 #include "sim/results/wording.hpp"
 #include "study/report/document/page.hpp"
 #include "study/report/document/rounded.hpp"
+#include "study/report/population.hpp"
 #include "study/report/text_style.hpp"
 #include "study/statistics/proportion.hpp"
 
@@ -45,6 +46,7 @@ void add_propagation(Page::Table& table, const sim::Summary::Propagation& times)
     table.rows.push_back({"Block propagation time, median", sim::span_text(times.p50)});
     table.rows.push_back({"… 90th percentile", sim::span_text(times.p90)});
     table.rows.push_back({"… 99th percentile", sim::span_text(times.p99)});
+    table.rows.push_back({"… population", population_text(times)});
 }
 
 std::string outcome_text(const sim::Summary& summary) {
@@ -134,6 +136,10 @@ std::string run_document(const sim::Summary& summary, const People& people,
     Page::Table table;
     add_blocks(table, summary.blocks);
     add_propagation(table, summary.propagation);
+    if (const auto& times = summary.confirmation; times.samples + times.censored > 0) {
+        table.rows.push_back({"Time to confirmation", quantiles_text(times)});
+        table.rows.push_back({"… population", population_text(times)});
+    }
     table.rows.push_back({"Virtual time", sim::seconds_text(summary.virtual_time)});
     table.rows.push_back({"Events", grouped(summary.events)});
     page.table(table);

@@ -101,8 +101,8 @@ private:
 class RelayRun final : public ModelRun {
 public:
     RelayRun(const sim::Scenario& scenario, const sim::Topology& topology,
-             const sim::RegionModel& regions, const RunOptions& options)
-        : topology_(topology), options_(options), world_(scenario, topology, regions) {
+             const RunOptions& options)
+        : topology_(topology), options_(options), world_(scenario, topology) {
         if (options.arrivals) world_.watch(arrivals_.emplace(options.arrivals));
     }
 
@@ -112,10 +112,15 @@ public:
         return {world_.progress(), Duration{static_cast<std::int64_t>(world_.engine().now_us())},
                 world_.engine().events()};
     }
-    sim::Topology network() const override { return world_.measured(topology_); }
+    sim::Topology network() const override {
+        sim::Topology drawn = topology_;
+        drawn.graph =
+            sim::measured_graph(drawn.graph, world_.scenario().link, world_.scenario().seed);
+        return drawn;
+    }
     std::vector<Table> tables() const override {
         if (!options_.tables) return {};
-        return tables_of(world_, network().graph, {topology_.graph.node_count(), topology_.labels});
+        return tables_of(world_, topology_.graph, {topology_.graph.node_count(), topology_.labels});
     }
     RunOutcome finish(const std::function<void()>& now_and_then) override {
         while (!world_.is_over()) {
@@ -154,10 +159,10 @@ private:
 }  // namespace
 
 std::unique_ptr<ModelRun> make_run(const sim::Scenario& scenario, const sim::Topology& topology,
-                                   const std::optional<sim::RegionModel>& regions,
+
                                    const RunOptions& options) {
     if (scenario.model == sim::Model::relay)
-        return std::make_unique<RelayRun>(scenario, topology, regions.value(), options);
+        return std::make_unique<RelayRun>(scenario, topology, options);
     return std::make_unique<LedgerRun>(scenario, topology, options);
 }
 

@@ -78,12 +78,11 @@ public:
 /// Makes the run of a scenario's model. The first three arguments must outlive it.
 [[nodiscard]] std::unique_ptr<ModelRun> make_run(const sim::Scenario& scenario,
                                                  const sim::Topology& topology,
-                                                 const std::optional<sim::RegionModel>& regions,
                                                  const RunOptions& options = {});
 
 [[nodiscard]] inline std::unique_ptr<ModelRun> make_run(const sim::LoadedScenario& loaded,
                                                         const RunOptions& options = {}) {
-    return make_run(loaded.scenario, loaded.topology, loaded.regions, options);
+    return make_run(loaded.scenario, loaded.topology, options);
 }
 
 }  // namespace bezant::report

@@ -193,18 +193,25 @@ std::array<ChartSeries, 2> series_of(const CellLayout& layout, std::size_t serie
                        .is_theory = true,
                        .points = {},
                        .label = "Theory"};
+    std::multimap<double, std::size_t> cells;
     for (std::size_t cell = 0; cell < layout.places.size(); ++cell) {
-        if (!layout.places[cell] || layout.places[cell]->series != series) continue;
-        const double x = layout.places[cell]->x;
-        const Estimate& estimate = results.estimates[measure][cell];
-        if (estimate.mean) measured.points.push_back({x, *estimate.mean, estimate.interval});
-        if (const auto& expected = results.theory[measure][cell])
-            theory.points.push_back({x, *expected});
+        if (const auto& place = layout.places[cell]; place && place->series == series)
+            cells.emplace(place->x, cell);
     }
-    // A line would claim values for the cells that have no theory.
-    if (theory.points.size() < measured.points.size()) theory.mark = Mark::points;
-    std::ranges::stable_sort(measured.points, {}, &report::ChartPoint::x);
-    std::ranges::stable_sort(theory.points, {}, &report::ChartPoint::x);
+    bool follows_gap = false;  // a line would claim a value for a cell that has no theory
+    for (const auto& [x, cell] : cells) {
+        if (const Estimate& estimate = results.estimates[measure][cell]; estimate.mean) {
+            measured.points.push_back(
+                {.x = x,
+                 .y = *estimate.mean,
+                 .interval = estimate.interval,
+                 .is_ringed = !results.remarks[cell].deviations.empty(),
+                 .is_lower_bound = results.populations[measure].is_bound(cell)});
+        }
+        const auto& expected = results.theory[measure][cell];
+        if (expected) theory.points.push_back({.x = x, .y = *expected, .follows_gap = follows_gap});
+        follows_gap = !expected;
+    }
     return {std::move(measured), std::move(theory)};
 }
 
@@ -227,8 +234,16 @@ report::Chart chart_of(const CellLayout& layout, const Results& results, std::si
                         .y = {.label = words.is_share() ? words.text : words.with_unit(),
                               .is_share = words.is_share()},
                         .series = {},
-                        .warning = deviations_line(results.remarks),
+
                         .legend_title = layout.legend_title};
+    if (const std::string line = deviations_line(results.remarks); !line.empty())
+        chart.notes.push_back(line + ". A ring marks their cells.");
+    const Population& population = results.populations[measure];
+    if (population.sum().more_than > 0) chart.notes.emplace_back("An arrow marks a lower bound.");
+    if (population.is_partial())
+        chart.notes.push_back(population_note(population, name));
+    else if (!population.cells.empty())
+        chart.caption += ' ' + population_note(population, name);
     for (std::size_t series = 0; series < layout.series.size(); ++series) {
         for (ChartSeries& drawn : series_of(layout, series, results, measure)) {
             if (!drawn.points.empty()) chart.series.push_back(std::move(drawn));

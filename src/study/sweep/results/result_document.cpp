@@ -10,6 +10,7 @@
 #include "study/report/document/page.hpp"
 #include "study/report/document/rounded.hpp"
 #include "study/report/text_style.hpp"
+#include "study/sweep/missing_measures.hpp"
 #include "study/sweep/results/result_charts.hpp"
 
 namespace bezant::sweep {
@@ -65,6 +66,9 @@ report::Page::Table figures_of(const Plan& plan, const Results& results, std::si
     report::Page::Table table{.head = head_of(plan, keys, words, has_theory), .rows = {}};
     const bool deviates = std::ranges::any_of(
         results.remarks, [](const CellRemarks& cell) { return !cell.deviations.empty(); });
+    const Population& population = results.populations[measure];
+    const bool is_partial = population.is_partial();
+    if (is_partial) table.head.insert(table.head.end(), {"Samples", "Censored", "Left out"});
     if (deviates) table.head.emplace_back("Runs not as asked");
     for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
         std::vector<std::string> row;
@@ -74,9 +78,11 @@ report::Page::Table figures_of(const Plan& plan, const Results& results, std::si
         const auto& theory = results.theory[measure][cell];
         row.push_back(std::to_string(estimate.runs));
         add_estimate(row, estimate);
+        if (population.is_bound(cell)) row[keys.size() + 1].insert(0, "more than ");
         if (has_theory)
             row.push_back(theory ? report::rounded_text(*theory * factor, estimate.interval) : "-");
         if (compares) add_estimate(row, scaled(results.differences[measure][cell], factor));
+        if (is_partial) std::ranges::move(population.fields(cell), std::back_inserter(row));
         if (deviates) row.push_back(std::to_string(results.remarks[cell].not_as_asked.value_or(0)));
         table.rows.push_back(std::move(row));
     }
@@ -130,6 +136,8 @@ std::string sweep_document(const Plan& plan, const SweepResult& result,
         page.paragraph(
             fmt::format("Changes are from {}, in runs with the same seeds.", baseline_text(plan)));
     }
+    for (const std::string& warning : measure_warnings(plan, results))
+        page.paragraph("Warning: " + warning);
     add_remark_paragraphs(page, plan, results.remarks);
     for (std::size_t i = 0; i < results.measures.size(); ++i) {
         const std::string& measure = results.measures[i].name;

@@ -10,6 +10,7 @@
 
 #include "core/base/hex.hpp"
 #include "study/report/measure_law.hpp"
+#include "study/report/population.hpp"
 #include "study/sweep/results/measure_words.hpp"
 
 namespace bezant::sweep {
@@ -59,7 +60,7 @@ constexpr const char* remark_tables =
     " reason TEXT NOT NULL, PRIMARY KEY (cell, number)) WITHOUT ROWID;";
 
 /// The measures of a plan that are stored: those that it names, their theory, and those that count
-/// the cases of which they are shares. Empty if it keeps all.
+/// their populations. Empty if it keeps all.
 std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
     std::set<std::string, std::less<>> stored;
     if (plan.measures.empty()) return stored;
@@ -68,6 +69,10 @@ std::set<std::string, std::less<>> stored_measures(const Plan& plan) {
         const auto whole = report::law_of(measure, {}).whole;
         if (!whole.empty()) stored.emplace(whole);
         if (auto theory = theory_of(measure); !theory.empty()) stored.insert(std::move(theory));
+        if (const auto names = report::population_measures(measure)) {
+            stored.insert({names->samples, names->censored, names->more_than});
+            stored.insert(names->left_out.begin(), names->left_out.end());
+        }
     };
     for (const std::string& measure : plan.measures) add(measure);
     if (plan.stop) add(plan.stop->measure);

@@ -131,7 +131,7 @@ Result<void> write_estimates(ResultFile& file, const Plan& plan, const std::stri
         add_more);
 }
 
-/// Appends the fields theory, no_theory, not_as_asked and deviations.
+/// Appends the fields from `theory` on.
 void add_remark_fields(Fields& fields, const Results& results, std::size_t cell,
                        const std::string& name) {
     const auto measure = static_cast<std::size_t>(
@@ -146,6 +146,10 @@ void add_remark_fields(Fields& fields, const Results& results, std::size_t cell,
     fields.push_back(lacks_theory ? remarks.no_theory->example : "");
     fields.push_back(remarks.not_as_asked ? fmt::to_string(*remarks.not_as_asked) : "");
     fields.push_back(std::move(kinds));
+    const Population& population = results.populations.at(measure);
+    std::ranges::move(population.fields(cell), std::back_inserter(fields));
+    fields.push_back(population.cells.empty() ? ""
+                                              : fmt::to_string(population.cells[cell].more_than));
 }
 
 Result<void> write_runs(ResultFile& file, const Plan& plan, const std::string& path) {
@@ -180,6 +184,8 @@ Results results_of(sqlite::Database& database, const Plan& plan,
                     .remarks = remarks_in(database, plan)};
     for (std::size_t i = 0; i < measures.size(); ++i)
         results.theory.push_back(theory_in(database, plan, measures[i].name, results.estimates[i]));
+    for (const KnownMeasure& each : measures)
+        results.populations.push_back(population_in(database, plan, each.name));
     const auto is_of_attack = [](const KnownMeasure& each) {
         return each.name.starts_with("attack.");
     };
@@ -206,7 +212,9 @@ Result<void> write_tables(ResultFile& file, const Plan& plan, const Results& res
     };
     done = write_estimates(file, plan, folder + "/cells.csv", "statistics",
                            {"measure", "n", "mean", "low", "high"},
-                           {"theory", "no_theory", "not_as_asked", "deviations"}, add_remarks);
+                           {"theory", "no_theory", "not_as_asked", "deviations", "samples",
+                            "censored", "left_out", "more_than"},
+                           add_remarks);
     if (!done) return done;
     return write_estimates(file, plan, folder + "/differences.csv", "differences",
                            {"baseline", "measure", "n", "mean", "low", "high"});

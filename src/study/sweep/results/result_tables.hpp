@@ -7,6 +7,7 @@
 
 #include "core/base/result.hpp"
 #include "study/sweep/estimate.hpp"
+#include "study/sweep/results/cell_population.hpp"
 #include "study/sweep/results/cell_remarks.hpp"
 #include "study/sweep/results/result_file.hpp"
 
@@ -32,6 +33,7 @@ struct Results {
     std::vector<std::uint32_t> runs;  ///< number of runs, by cell
     std::vector<FailedRun> failed;
     Remarks remarks{};
+    std::vector<Population> populations{};  ///< by measure
 
     /// Whether any cell has a theory of the measure with this number.
     [[nodiscard]] bool has_theory(std::size_t measure) const;

@@ -65,6 +65,9 @@ std::string table_of(const Plan& plan, const Results& results, std::size_t measu
     head.insert(head.end(), {"runs", "mean", "low", "high"});
     if (has_theory) head.emplace_back("theory");
     if (compares) head.insert(head.end(), {"change", "low", "high"});
+    const Population& population = results.populations[measure];
+    const bool is_partial = population.is_partial();
+    if (is_partial) head.insert(head.end(), {"samples", "censored", "left out"});
     Table table{std::move(head)};
     for (std::size_t cell = 0; cell < plan.cells.size(); ++cell) {
         const Estimate& estimate = results.estimates[measure][cell];
@@ -73,9 +76,11 @@ std::string table_of(const Plan& plan, const Results& results, std::size_t measu
         for (const KeyValue& value : plan.cells[cell]) row.push_back(value_text(value));
         row.push_back(fmt::format("{}", estimate.runs));
         add_numbers(row, estimate);
+        if (population.is_bound(cell)) row[plan.keys.size() + 1].insert(0, "> ");
         if (has_theory)
             row.push_back(theory ? report::rounded_text(*theory, estimate.interval) : "-");
         if (compares) add_numbers(row, results.differences[measure][cell]);
+        if (is_partial) std::ranges::move(population.fields(cell), std::back_inserter(row));
         if (const std::uint32_t runs = results.remarks[cell].not_as_asked.value_or(0); runs > 0)
             row.push_back(fmt::format("!{}", runs));
         table.add(std::move(row));
@@ -148,6 +153,13 @@ json::object json_of(const Plan& plan, const Results& results, std::size_t cell)
     for (std::size_t i = 0; i < results.measures.size(); ++i) {
         json::object measure = json_of(results.estimates[i][cell]);
         measure["theory"] = value_or_null(results.theory[i][cell]);
+        if (const auto& cells = results.populations[i].cells; !cells.empty()) {
+            const auto& [samples, censored, left_out, more_than] = cells[cell];
+            measure.insert({{"samples", samples},
+                            {"censored", censored},
+                            {"left_out", left_out},
+                            {"more_than", more_than}});
+        }
         measure["difference"] = nullptr;
         if (baseline != cell) {
             json::object difference = json_of(results.differences[i][cell]);
@@ -176,6 +188,9 @@ std::string result_text(const report::TextStyle& style, const Plan& plan,
     for (std::size_t i = 0; i < result.results.measures.size(); ++i) {
         text += '\n' + report::toned(style, report::Tone::strong, result.results.measures[i].name);
         text += '\n' + table_of(plan, result.results, i);
+        if (const Population& population = result.results.populations[i]; population.is_partial())
+            text += report::wrapped(style, "  ",
+                                    population_note(population, result.results.measures[i].name));
     }
     return text + remarks_text(style, plan, result.results.remarks) +
            failed_text(style, result.results.failed);

@@ -13,6 +13,7 @@
 
 #include "sim/relay/relay_engine.hpp"
 #include "sim/results/measurement.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/geographic.hpp"
 #include "tests/unit/sim/scenarios.hpp"
@@ -98,7 +99,7 @@ struct WholeRun {
 Summary::Propagation modelled(const WholeRun& run, const RelaySettings& relay) {
     Scenario scenario = run.scenario;
     scenario.relay = relay;
-    const RelayNetwork network{run.topology, run.regions, scenario};
+    const RelayNetwork network{resolved_network(run.topology, run.regions, scenario), scenario};
     RelayEngine engine{network, scenario.relay, Random{scenario.seed}};
     const Time start{run.world.now().microseconds - run.world.elapsed().microseconds};
     for (std::uint32_t index = 1; index < run.world.archive().blocks().size(); ++index) {
@@ -107,7 +108,7 @@ Summary::Propagation modelled(const WholeRun& run, const RelaySettings& relay) {
         engine.find_block(history.miner.value(), relay.block_bytes);
     }
     engine.finish();
-    return propagation_of(engine.times());
+    return propagation_of(engine.times(), engine.times().count());
 }
 
 double ratio_of(Duration one, Duration other) {

@@ -11,6 +11,7 @@
 
 #include "core/participant/messages/message_codec.hpp"
 #include "sim/relay/relay_world.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/topology/graph_distance.hpp"
 #include "tests/seeds.hpp"
 #include "tests/unit/sim/scenarios.hpp"
@@ -124,7 +125,7 @@ std::uint64_t expect_same_times(const Scenario& scenario, const Topology& topolo
     constexpr std::int64_t greeted_us = 1'000'000;
     if (!summary || whole.found.front().at_us < greeted_us) return 0;
 
-    const RelayNetwork network{topology, model, scenario};
+    const RelayNetwork network{resolved_network(topology, model, scenario), scenario};
     RelayEngine engine{network, scenario.relay, Random{scenario.seed}};
     RelayTimes relayed;
     engine.watch(relayed);
@@ -232,7 +233,7 @@ std::int64_t apart_us_a_hop(const Scenario& scenario, const Topology& topology,
     world.add_observer(whole);
     const auto summary = world.run();
     EXPECT_TRUE(summary) << text_of(summary.error());
-    const RelayNetwork network{topology, model, scenario};
+    const RelayNetwork network{resolved_network(topology, model, scenario), scenario};
     RelayEngine engine{network, scenario.relay, Random{scenario.seed}};
     RelayTimes relayed;
     engine.watch(relayed);

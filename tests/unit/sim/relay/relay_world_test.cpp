@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
 #include "sim/topology/generators/geographic.hpp"
@@ -46,6 +47,7 @@ Scenario one_block(std::uint32_t participants) {
     Scenario scenario;
     scenario.participants = participants;
     scenario.workload.kind = WorkloadKind::stream;
+    scenario.model = Model::relay;
     scenario.workload.blocks = 1;
     scenario.mining.miners = 1;
     scenario.relay.block_bytes = 125'000;
@@ -63,7 +65,8 @@ struct Arrivals final : RelayObserver {
 /// after it was found.
 std::vector<std::int64_t> arrivals_in_star(const Scenario& scenario) {
     const RegionModel regions = one_region();
-    RelayWorld world{scenario, Topology{*star(scenario.participants), {}, {}}, regions};
+    RelayWorld world{scenario, resolved_network(Topology{*star(scenario.participants), {}, {}},
+                                                regions, scenario)};
     Arrivals arrivals;
     world.watch(arrivals);
     (void)world.run();
@@ -105,7 +108,8 @@ TEST(RelayWorld, RequestsABlockFromTheFasterOfTwoPeersThatAnnounceIt) {
                       {{0, 1}, {0, 2}, {1, 3}, {2, 3}},
                       {link(10, 0), link(11, 0), link(10, 100'000), link(10, 1'000'000)}};
     const auto reaches_last = [&] {
-        RelayWorld world{scenario, Topology{graph, {}, {}}, one_region()};
+        RelayWorld world{scenario,
+                         resolved_network(Topology{graph, {}, {}}, one_region(), scenario)};
         Arrivals arrivals;
         world.watch(arrivals);
         (void)world.run();
@@ -134,7 +138,8 @@ TEST(RelayWorld, RequestsTheMissingPartOfACompactBlock) {
 
 /// Returns when participant 1 has the block of participant 0, its only neighbour, in milliseconds.
 std::int64_t arrival_over(const LinkTraits& link, const Scenario& scenario) {
-    RelayWorld world{scenario, Topology{Graph{2, {{0, 1}}, {link}}, {}, {}}, one_region()};
+    RelayWorld world{scenario, resolved_network(Topology{Graph{2, {{0, 1}}, {link}}, {}, {}},
+                                                one_region(), scenario)};
     Arrivals arrivals;
     world.watch(arrivals);
     (void)world.run();
@@ -173,15 +178,28 @@ TEST(RelayWorld, DelaysMessagesByJitterAndLoss) {
     EXPECT_GT(arrival_over(link, scenario), 10'000);
 }
 
-TEST(RelayNetwork, FollowsRegionsUnlessLinksHaveValues) {
-    const Graph ring_of_three{3, {{0, 1}, {1, 2}, {0, 2}}};
-    Scenario scenario;
-    EXPECT_TRUE(follows_regions({ring_of_three, {}, {}}, scenario));
+TEST(RelayNetwork, KeepsTheRegionsBandwidthWhenAKeyGivesTheLatency) {
+    const auto link_of = [](const Scenario& scenario) {
+        return resolved_network({*star(2), {}, {0, 0}}, one_region(), scenario).graph.traits(0);
+    };
+    Scenario scenario = one_block(2);
+    const LinkTraits regional = link_of(scenario);
+    ASSERT_TRUE(regional.latency && regional.bandwidth);
     scenario.link.latency_max = milliseconds(90);
-    EXPECT_FALSE(follows_regions({ring_of_three, {}, {}}, scenario));
-    EXPECT_TRUE(follows_regions({ring_of_three, {}, {0, 0, 0}}, scenario)) << "geographic";
-    const Graph with_latency{2, {{0, 1}}, {{.latency = seconds(1), .bandwidth = {}}}};
-    EXPECT_FALSE(follows_regions({with_latency, {}, {}}, {}));
+    EXPECT_EQ(link_of(scenario), (LinkTraits{.latency = {}, .bandwidth = regional.bandwidth}));
+}
+
+TEST(RelayWorld, PushesABlockInOneLatencyInsteadOfThree) {
+    const auto last_arrival_ms = [](RelayPush push) {
+        Scenario scenario = one_block(3);
+        scenario.relay.push = push;
+        const LinkTraits link{.latency = milliseconds(100), .bandwidth = {}};
+        RelayWorld world{scenario, Topology{Graph{3, {{0, 1}, {1, 2}}, {link, link}}, {}, {}}};
+        return world.run().value().nine_tenths.microseconds / 1'000;
+    };
+    EXPECT_EQ(last_arrival_ms(RelayPush::none), 600);
+    EXPECT_EQ(last_arrival_ms(RelayPush::miner), 400);
+    EXPECT_EQ(last_arrival_ms(RelayPush::all), 200);
 }
 
 TEST(RelayNetwork, LetsASenderGoOnWhileASlowReceiverIsStillDownloading) {
@@ -189,7 +207,7 @@ TEST(RelayNetwork, LetsASenderGoOnWhileASlowReceiverIsStillDownloading) {
     topology.bandwidths = {{.upload_bps = 10'000'000, .download_bps = 1},
                            {.upload_bps = 1, .download_bps = 1'000'000},
                            {.upload_bps = 1, .download_bps = 1'000'000}};
-    RelayWorld world{one_block(3), topology, one_region()};
+    RelayWorld world{one_block(3), resolved_network(topology, one_region(), one_block(3))};
     Arrivals arrivals;
     world.watch(arrivals);
     (void)world.run();
@@ -210,7 +228,8 @@ TEST(RelayWorld, SpreadsBlocksOverTheInternetAsSimBlockDoes) {
     for (int i = 1; i <= networks; ++i) {
         Scenario scenario = internet_scenario(600, 300);
         scenario.seed = static_cast<std::uint64_t>(i);
-        RelayWorld world{scenario, topology_of(scenario, regions), regions};
+        RelayWorld world{scenario,
+                         resolved_network(topology_of(scenario, regions), regions, scenario)};
         const RelaySummary summary = world.run().value();
         half += static_cast<double>(summary.half.microseconds) / 1e3 / networks;
         nine_tenths += static_cast<double>(summary.nine_tenths.microseconds) / 1e3 / networks;
@@ -226,7 +245,10 @@ TEST(RelayWorld, DependsOnTheSeedAlone) {
     for (const std::uint64_t seed : {1U, 2U, 1U, 3U, 2U}) {
         Scenario scenario = internet_scenario(100, 20);
         scenario.seed = seed;
-        digests.insert(RelayWorld{scenario, topology_of(scenario, regions), regions}.run()->digest);
+        digests.insert(RelayWorld{
+            scenario, resolved_network(topology_of(scenario, regions), regions, scenario)}
+                           .run()
+                           ->digest);
     }
     EXPECT_EQ(digests.size(), 3U);
 }
@@ -237,7 +259,7 @@ TEST(RelayWorld, DeliversTheMainChainToAllThroughManyForks) {
     Scenario scenario = internet_scenario(200, 300);
     scenario.network.hashes_per_block = 2'000'000;
     const Topology topology = topology_of(scenario, regions);
-    RelayWorld world{scenario, topology, regions};
+    RelayWorld world{scenario, resolved_network(topology, regions, scenario)};
     struct Counting final : RelayObserver {
         void reached(RelayBlockIndex block, ParticipantId who, std::uint64_t) override {
             EXPECT_TRUE(had.emplace(block, who).second) << "no participant receives a block twice";
@@ -262,23 +284,29 @@ TEST(RelayWorld, LetsSizesAndIntervalsGrow) {
     Scenario scenario = internet_scenario(20, 400);
     const RegionModel regions = internet();
     const Topology topology = topology_of(scenario, regions);
-    const Duration before = RelayWorld{scenario, topology, regions}.run()->virtual_time;
+    const Duration before =
+        RelayWorld{scenario, resolved_network(topology, regions, scenario)}.run()->virtual_time;
     scenario.relay.block_interval_last = seconds(1'800);  // from 600: 1,200 on average
-    const RelaySummary grown = RelayWorld{scenario, topology, regions}.run().value();
+    const RelaySummary grown =
+        RelayWorld{scenario, resolved_network(topology, regions, scenario)}.run().value();
     EXPECT_NEAR(static_cast<double>(grown.virtual_time.microseconds),
                 2 * static_cast<double>(before.microseconds),
                 0.15 * static_cast<double>(before.microseconds));
     scenario.relay.compact_share = 0;
-    const Duration half = RelayWorld{scenario, topology, regions}.run()->half;
+    const Duration half =
+        RelayWorld{scenario, resolved_network(topology, regions, scenario)}.run()->half;
     scenario.relay.block_bytes_last = 50'000'000;
-    EXPECT_GT((RelayWorld{scenario, topology, regions}.run()->half), half * 5);
+    EXPECT_GT((RelayWorld{scenario, resolved_network(topology, regions, scenario)}.run()->half),
+              half * 5);
 }
 
 TEST(RelayWorld, FailsIfBlocksAreFoundFasterThanTheySpread) {
     Scenario scenario = internet_scenario(20, 1'000'000);
     scenario.network.hashes_per_block = 10;  // a block each ten microseconds
     const RegionModel regions = internet();
-    const auto summary = RelayWorld{scenario, topology_of(scenario, regions), regions}.run();
+    const auto summary =
+        RelayWorld{scenario, resolved_network(topology_of(scenario, regions), regions, scenario)}
+            .run();
     ASSERT_FALSE(summary);
     EXPECT_EQ(summary.error().check, "no_convergence");
     EXPECT_NE(summary.error().detail.find("8192 blocks are under way"), std::string::npos);
@@ -290,7 +318,9 @@ TEST(RelayWorld, FailsIfBlocksTakeTooLong) {
     scenario.network.hashes_per_block = std::uint64_t{1} << 62U;
     scenario.mining.hash_rate = 1;
     const RegionModel regions = internet();
-    const auto summary = RelayWorld{scenario, topology_of(scenario, regions), regions}.run();
+    const auto summary =
+        RelayWorld{scenario, resolved_network(topology_of(scenario, regions), regions, scenario)}
+            .run();
     ASSERT_FALSE(summary);
     EXPECT_NE(summary.error().detail.find("virtual_time_max"), std::string::npos);
     EXPECT_TRUE(summary.error().advice.contains("virtual_time_max"));
@@ -300,7 +330,7 @@ TEST(RelayWorld, LetsMinersWinByTheirShare) {
     Scenario scenario = internet_scenario(10, 4'000);
     scenario.mining.shares = {500'000, 300'000, 200'000, 0, 0, 0, 0, 0, 0, 0};
     const RegionModel regions = internet();
-    RelayWorld world{scenario, topology_of(scenario, regions), regions};
+    RelayWorld world{scenario, resolved_network(topology_of(scenario, regions), regions, scenario)};
     (void)world.run();
     std::vector<double> won(10);
     for (const RelayBlockIndex block : world.main_chain())

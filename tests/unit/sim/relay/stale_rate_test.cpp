@@ -6,6 +6,7 @@
 
 #include "sim/relay/chain_growth.hpp"
 #include "sim/relay/relay_world.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
 #include "sim/topology/generators/geographic.hpp"
@@ -62,7 +63,8 @@ TEST(StaleRate, IsTheSameInBothModelsWhereMinersAreFarApart) {
     const Scenario scenario = on_distant_centres(1);
     const auto whole = World{scenario, topology.graph}.run();
     ASSERT_TRUE(whole) << text_of(whole.error());
-    const auto relayed = RelayWorld{scenario, topology, regions_of_2019()}.run();
+    const auto relayed =
+        RelayWorld{scenario, resolved_network(topology, regions_of_2019(), scenario)}.run();
     ASSERT_TRUE(relayed) << text_of(relayed.error());
     const Count one = count_of(whole->blocks);
     const Count other = count_of(relayed->blocks);
@@ -106,7 +108,8 @@ TEST(ExpectedStaleShare, AgreesWithSimulations) {
         scenario.workload.blocks = 6'000;
         Random random = Random{interval_s}.stream("topology");
         const auto topology = geographic(scenario.participants, regions, random);
-        const auto summary = RelayWorld{scenario, *topology, regions}.run();
+        const auto summary =
+            RelayWorld{scenario, resolved_network(*topology, regions, scenario)}.run();
         ASSERT_TRUE(summary) << text_of(summary.error());
         const Count count = count_of(summary->blocks);
         EXPECT_NEAR(summary->stale_share_expected, count.share(),

@@ -129,7 +129,7 @@ TEST(EveryNumber, OfHoursInARelayedBlockIsMeasuredWhole) {
     const auto loaded =
         load_built_in("hundred", {"model=relay", "participants=4", "topology.generator=line",
                                   "mining.miners=1", "link.latency=20min", "workload.blocks=1"});
-    const auto summary = RelayWorld{loaded->scenario, loaded->topology, *loaded->regions}.run();
+    const auto summary = RelayWorld{loaded->scenario, loaded->topology}.run();
     EXPECT_EQ(summary->propagation_mean, seconds(7'200))
         << "three messages for each of one, two and three links";
     EXPECT_EQ(summary->nine_tenths, seconds(10'800));

@@ -69,7 +69,7 @@ inline Trial try_out(const LoadedScenario& loaded, const std::function<bool(Dura
         .failure = RunFailure{
             .check = "completion", .detail = "given up", .seed = 0, .parts = {}, .attack = {}}};
     if (loaded.scenario.model == Model::relay) {
-        RelayWorld world{loaded.scenario, loaded.topology, *loaded.regions};
+        RelayWorld world{loaded.scenario, loaded.topology};
         const auto now = [&] {
             return Duration{static_cast<std::int64_t>(world.engine().now_us())};
         };

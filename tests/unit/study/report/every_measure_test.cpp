@@ -59,7 +59,7 @@ TabledRun run_with_tables(const std::string& name, const Settings& settings) {
     const LineSink sink = [&](std::string_view line) { arrivals.text += line; };
     TabledRun run;
     if (loaded.scenario.model == sim::Model::relay) {
-        sim::RelayWorld world{loaded.scenario, loaded.topology, *loaded.regions};
+        sim::RelayWorld world{loaded.scenario, loaded.topology};
         RelayArrivals watcher{sink};
         world.watch(watcher);
         const auto measures = measures_of(world.run().value());
@@ -174,9 +174,12 @@ TEST(EveryMeasure, OfWholeParticipantsAgreesWithTheTables) {
         EXPECT_EQ(run.sum("blocks", "payments", "main_chain", "1"),
                   summary.at("transactions.confirmed"));
         EXPECT_EQ(summary.at("confirmation.samples"), summary.at("transactions.confirmed"));
-        EXPECT_NEAR(
-            run.sum("payments", "confirmation_us") / summary.at("confirmation.samples") / 1e6,
-            summary.at("confirmation.mean_seconds"), 1e-5);
+        // Censored payments can only raise the mean.
+        const double excess =
+            summary.at("confirmation.mean_seconds") -
+            run.sum("payments", "confirmation_us") / summary.at("confirmation.samples") / 1e6;
+        EXPECT_GT(excess, -1e-5);
+        EXPECT_TRUE(excess < 1e-5 || summary.at("confirmation.censored") > 0);
         EXPECT_EQ(run.sum("payments", "fee") - run.sum("payments", "fee", "block", ""),
                   summary.at("ledger.fees"));
         EXPECT_EQ(run.sum("blocks", "reward") - run.sum("blocks", "fees"),

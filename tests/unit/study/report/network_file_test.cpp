@@ -33,7 +33,7 @@ TEST(NetworkFile, IsReadAsTheSameNetwork) {
                 network.labels.push_back(fmt::format("<{}> & \"ö\"", i));
         for (std::uint32_t i = 0; i < size && seed % 3 == 0; ++i) {
             network.regions.push_back(static_cast<std::uint32_t>(random.below(6)));
-            network.bandwidths.push_back({random.next() >> 8U, random.below(1'000'000)});
+            network.bandwidths.push_back({1 + (random.next() >> 16U), 1 + random.below(1'000'000)});
         }
         const auto read = sim::topology_from_graphml(network_file(network));
         ASSERT_TRUE(read) << read.error().message;

@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "core/base/hex.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
 #include "study/report/document/rounded.hpp"
@@ -38,7 +39,8 @@ Result<PreparedRun> relaying_ring(const Plan& plan, std::uint32_t cell, std::int
     }
     scenario.seed = static_cast<std::uint64_t>(seed);
     run.topology.graph = sim::ring(scenario.participants).value();
-    run.regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
+    const auto regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
+    run.topology = sim::resolved_network(run.topology, regions, run.scenario);
     run.source.bytes[0] = 1;
     return run;
 }
@@ -187,9 +189,9 @@ TEST_F(SweepResults, HaveNoMeanOfATheoryThatHeldInFewRuns) {
     EXPECT_EQ(result.results.theory[0],
               (std::vector<std::optional<double>>{0.25, std::nullopt, std::nullopt}));
     EXPECT_THAT(file_of(done, "cells.csv"),
-                HasSubstr(",0.25,,0,\n0,2,attack.theory_odds,38,0.25,"));
+                HasSubstr(",0.25,,0,,,,,\n0,2,attack.theory_odds,38,0.25,"));
     EXPECT_THAT(file_of(done, "cells.csv"),
-                HasSubstr("\n1,3,attack.theory_odds,37,,,,,it assumes more than 1,0,\n"));
+                HasSubstr("\n1,3,attack.theory_odds,37,,,,,it assumes more than 1,0,,,,,\n"));
     EXPECT_FALSE(result.results.differences[1][1].mean);
     EXPECT_THAT(
         theory_notes(done.plan, result.results.remarks),

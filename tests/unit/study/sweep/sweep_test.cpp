@@ -16,6 +16,7 @@
 #include <thread>
 
 #include "sim/relay/relay_world.hpp"
+#include "sim/scenario/resolved_network.hpp"
 #include "sim/scenario_file.hpp"
 #include "sim/topology/generators/generators.hpp"
 #include "study/sweep/parallel.hpp"
@@ -289,7 +290,7 @@ TEST_F(Sweep, StoresFailedRunsWithTheirErrors) {
     EXPECT_EQ(result.results.failed[1].seed, 2);
     EXPECT_THAT(result.results.failed[1].error, HasSubstr("no_convergence: "));
     EXPECT_THAT(file_of(failing, "runs.csv"), HasSubstr("\n0,1,2,1,\"no_convergence: "));
-    EXPECT_THAT(file_of(failing, "cells.csv"), HasSubstr("\n0,1,blocks.mined,0,,,,,,0,\n"));
+    EXPECT_THAT(file_of(failing, "cells.csv"), HasSubstr("\n0,1,blocks.mined,0,,,,,,0,,,,,\n"));
     EXPECT_THAT(result_text({}, failing.plan, result), HasSubstr("2 runs failed"));
     EXPECT_THAT(result_json(failing.plan, result), HasSubstr("\"failed\":2"));
 }
@@ -298,7 +299,8 @@ TEST_F(Sweep, HasNoMeasuresIfAllRunsFail) {
     const Task failing = task("seeds = 2\n[set]\nvirtual_time_max = \"1 s\"\n", "hopeless");
     EXPECT_EQ(good(failing).results.failed.size(), 2U);
     EXPECT_EQ(file_of(failing, "cells.csv"),
-              "cell,measure,n,mean,low,high,theory,no_theory,not_as_asked,deviations\n");
+              "cell,measure,n,mean,low,high,theory,no_theory,not_as_asked,deviations,samples,"
+              "censored,left_out,more_than\n");
 }
 
 // The stored measures of a run are exactly those of its summary.
@@ -440,11 +442,11 @@ TEST(ResultOf, HasOnlyMeasuresOfBlocksIfParticipantsJustRelayThem) {
     run.scenario.workload.kind = sim::WorkloadKind::stream;
     run.scenario.workload.blocks = 20;
     run.topology.graph = sim::ring(5).value();
-    run.regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
+    const auto regions = sim::regions_from_toml(*sim::built_in_file("internet_2019.toml")).value();
+    run.topology = sim::resolved_network(run.topology, regions, run.scenario);
     const RunResult result = result_of(run).value();
     EXPECT_EQ(result.error, "");
-    EXPECT_EQ(result.digest,
-              (sim::RelayWorld{run.scenario, run.topology, *run.regions}.run()->digest));
+    EXPECT_EQ(result.digest, (sim::RelayWorld{run.scenario, run.topology}.run()->digest));
     const auto half =
         std::ranges::find(result.measures, "propagation.half_ms", &report::Measure::name);
     ASSERT_NE(half, result.measures.end());

@@ -1,0 +1,89 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/scenario/inherited_limits.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/deviations/chance.hpp"
+#include "sim/workload/allocation.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+double as_seconds(Duration span) { return static_cast<double>(span.microseconds) / 1e6; }
+
+double expected_seconds(const Scenario& scenario) {
+    return expected_blocks(scenario) * as_seconds(expected_block_interval(scenario));
+}
+
+double expected_payments(const Scenario& scenario) {
+    return expected_seconds(scenario) * scenario.workload.payments_per_1000_seconds / 1'000;
+}
+
+/// Returns the time of the last fault or change of hash rates.
+Duration last_planned_event(const Scenario& scenario) {
+    Duration last;
+    for (const Fault& fault : scenario.faults) last = std::max(last, fault.at);
+    for (const HashRateChange& change : scenario.hash_rate_changes)
+        last = std::max(last, change.at);
+    return last;
+}
+
+/// Whether a count with the mean `large` is above `small` in every run.
+bool is_far_above(double large, double small) {
+    return large > 2 * small && is_beyond_chance(small, large);
+}
+
+}  // namespace
+
+void lift_inherited_limits(Scenario& scenario, const Scenario& built_in,
+                           const IsFlagged& is_flagged) {
+    WorkloadSettings& workload = scenario.workload;
+    if (workload.kind != WorkloadKind::stream) return;
+    const bool has_blocks = is_flagged("workload.blocks") && workload.blocks > 0;
+    const bool has_duration = is_flagged("workload.duration") && workload.duration > Duration{};
+    // Any other attack ends its run when it has reached its goal.
+    const bool has_length =
+        scenario.attack.kind == AttackKind::none || is_mining_strategy(scenario.attack.kind);
+    if (has_blocks || has_duration) {
+        if (!has_blocks) workload.blocks = 0;
+        if (!has_duration) workload.duration = {};
+    } else if (const Duration last = last_planned_event(scenario);
+               has_length && as_seconds(last) > expected_seconds(scenario)) {
+        workload.blocks = 0;
+        workload.duration = last + Duration{last.microseconds / 10};
+    }
+    const double before = expected_payments(built_in);
+    const bool is_other_load = is_flagged("workload.payments_per_1000_seconds") ||
+                               std::abs(expected_payments(scenario) - before) > 0.01 * before;
+    if (is_other_load && !is_flagged("workload.payments_max")) workload.payments_max = 0;
+}
+
+std::vector<std::string> doubts_about_limits(const Scenario& scenario,
+                                             const IsFlagged& is_flagged) {
+    const WorkloadSettings& workload = scenario.workload;
+    if (workload.kind != WorkloadKind::stream) return {};
+    std::vector<std::string> doubts;
+    const auto doubt = [&](std::string_view limit, std::string_view what) {
+        doubts.push_back(
+            fmt::format("workload.{0} ends {1}; set workload.{0} to 0 for no limit", limit, what));
+    };
+    const double in_time =
+        as_seconds(workload.duration) / as_seconds(expected_block_interval(scenario));
+    if (workload.blocks > 0 && in_time > 0) {
+        if (is_far_above(in_time, workload.blocks))
+            doubt("blocks", "the run long before workload.duration");
+        if (is_far_above(workload.blocks, in_time))
+            doubt("duration", "the run long before workload.blocks");
+    }
+    const double due = expected_payments(scenario);
+    if (workload.payments_max > 0 && is_flagged("workload.payments_per_1000_seconds") &&
+        !is_flagged("workload.payments_max") && due > workload.payments_max)
+        doubt("payments_max",
+              fmt::format("the payments after {} of about {:.0f}", workload.payments_max, due));
+    return doubts;
+}
+
+}  // namespace bezant::sim
