@@ -10,9 +10,9 @@
 
 #include "cli/lab/harmless_text.hpp"
 #include "cli/lab/kept_process.hpp"
-#include "cli/lab/log_tail.hpp"
-#include "cli/lab/program_mistakes.hpp"
+#include "cli/lab/process_mistakes.hpp"
 #include "cli/lab/start_error.hpp"
+#include "lab/running/log_tail.hpp"
 #include "lab/stages.hpp"
 
 namespace bezant::cli {
@@ -177,7 +177,7 @@ private:
     std::unique_ptr<KeptProcess> process_;
     PipedProgramOptions options_;
     std::string lead_;  ///< of each line of --verbose
-    LogTail log_;
+    lab::LogTail log_;
     /// What the program logs later, such as an error at the end of its input, would mislead.
     std::optional<std::string> log_at_timeout_;
     AnswerLines lines_;

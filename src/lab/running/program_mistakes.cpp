@@ -1,42 +1,22 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/lab/program_mistakes.hpp"
+#include "lab/running/program_mistakes.hpp"
 
 #include <fmt/format.h>
 
-#include <array>
-#include <csignal>
 #include <string_view>
-#include <utility>
 
 #include "sim/topology/foreign_text.hpp"
 
-namespace bezant::cli::program_mistake {
+namespace bezant::lab::program_mistake {
 
 namespace {
-
-std::string signal_with_cause(int number) {
-    constexpr auto known = std::to_array<std::pair<int, std::string_view>>({
-        {SIGSEGV, "SIGSEGV (a wrong pointer or index, or a recursion without end)"},
-        {SIGBUS, "SIGBUS (a wrong pointer)"},
-        {SIGABRT, "SIGABRT (an exception that nobody caught, or a failed assertion)"},
-        {SIGFPE, "SIGFPE (a division by zero)"},
-        {SIGILL, "SIGILL (an illegal instruction, as after a missing return)"},
-        {SIGTRAP, "SIGTRAP (a breakpoint or a failed check)"},
-        {SIGKILL, "SIGKILL (perhaps for using too much memory)"},
-        {SIGTERM, "SIGTERM"},
-        {SIGINT, "SIGINT"},
-        {SIGPIPE, "SIGPIPE"},
-    });
-    for (const auto& [signal, text] : known)
-        if (signal == number) return std::string{text};
-    return fmt::to_string(number);
-}
 
 std::string no_answer_within(const Silence& silence) {
     return fmt::format("Your node did not answer within {:g} s.", silence.seconds);
 }
 
 std::string_view advice_on_time(const Silence& silence) {
+    if (silence.is_time_fixed) return "If your node is only slow, make it faster.";
     return silence.is_first_event
                ? "If your node only starts slowly, build it before the test, or raise --timeout."
                : "If your node is only slow, make it faster, or raise --timeout.";
@@ -48,9 +28,7 @@ constexpr const char* one_line_rule =
 
 }  // namespace
 
-lab::Mistake crashed(ProcessEnd end, bool has_log) {
-    const std::string how = end.is_by_signal ? "by the signal " + signal_with_cause(end.number)
-                                             : fmt::format("with exit code {}", end.number);
+Mistake crashed(std::string_view how, bool has_log) {
     return {.name = "crashed",
             .what = fmt::format("Your node crashed before it answered: it ended {}.", how),
             .rule = fmt::format("A node answers every event, and runs until its input ends. {}",
@@ -58,7 +36,7 @@ lab::Mistake crashed(ProcessEnd end, bool has_log) {
                                         : "--events FILE saves the events for your debugger.")};
 }
 
-lab::Mistake exited(bool is_first_event) {
+Mistake exited(bool is_first_event) {
     return {.name = "exited",
             .what = fmt::format("Your node exited with code 0 before it answered {} event.",
                                 is_first_event ? "its first" : "this"),
@@ -67,7 +45,7 @@ lab::Mistake exited(bool is_first_event) {
                 "input ends."};
 }
 
-lab::Mistake no_line_end(const std::string& text, bool is_slow) {
+Mistake no_line_end(const std::string& text, bool is_slow) {
     return {
         .name = "no_line_end",
         .what = fmt::format("Your node wrote {}, but did not end the line.", sim::in_quotes(text)),
@@ -75,7 +53,7 @@ lab::Mistake no_line_end(const std::string& text, bool is_slow) {
         .is_slow = is_slow};
 }
 
-lab::Mistake not_flushed(const Silence& silence) {
+Mistake not_flushed(const Silence& silence) {
     return {.name = "not_flushed",
             .what = no_answer_within(silence) +
                     " Its output came only after the lab had closed its input.",
@@ -86,7 +64,7 @@ lab::Mistake not_flushed(const Silence& silence) {
             .is_slow = true};
 }
 
-lab::Mistake no_answer(const Silence& silence) {
+Mistake no_answer(const Silence& silence) {
     return {.name = "no_answer",
             .what = no_answer_within(silence) +
                     " It waited for more input, and ended without an answer when the input ended.",
@@ -96,7 +74,7 @@ lab::Mistake no_answer(const Silence& silence) {
             .is_slow = true};
 }
 
-lab::Mistake endless_loop(const Silence& silence) {
+Mistake endless_loop(const Silence& silence) {
     return {.name = "endless_loop",
             .what = fmt::format("{} {}It was still busy or asleep after the lab had closed its "
                                 "input.",
@@ -107,17 +85,17 @@ lab::Mistake endless_loop(const Silence& silence) {
             .is_slow = true};
 }
 
-lab::Mistake endless_line(const std::string& text) {
+Mistake endless_line(const std::string& text) {
     return {.name = "flood",
             .what = fmt::format("Your node wrote a line of more than 4 MB, which begins with {}.",
                                 sim::in_quotes(text)),
             .rule = one_line_rule};
 }
 
-lab::Mistake endless_blank_lines() {
+Mistake endless_blank_lines() {
     return {.name = "flood",
             .what = "Your node wrote blank lines without end, and no answer.",
             .rule = one_line_rule};
 }
 
-}  // namespace bezant::cli::program_mistake
+}  // namespace bezant::lab::program_mistake

@@ -7,7 +7,7 @@
 #include <string_view>
 #include <utility>
 
-namespace bezant::cli {
+namespace bezant::lab {
 
 /// Keeps the last lines of a log, each cut short, so that a log of any size takes little memory.
 class LogTail {
@@ -30,4 +30,4 @@ private:
     std::string unfinished_;
 };
 
-}  // namespace bezant::cli
+}  // namespace bezant::lab

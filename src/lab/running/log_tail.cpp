@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#include "cli/lab/log_tail.hpp"
+#include "lab/running/log_tail.hpp"
 
 #include <utility>
 
-namespace bezant::cli {
+namespace bezant::lab {
 
 namespace {
 
@@ -52,4 +52,4 @@ std::string LogTail::text() const {
     return text;
 }
 
-}  // namespace bezant::cli
+}  // namespace bezant::lab
