@@ -19,6 +19,8 @@ std::string cut_log_line(std::string_view line, std::size_t bytes_max) {
     return std::string{line.substr(0, size)} + "...";
 }
 
+bool is_java_frame(std::string_view line) { return line.starts_with("\tat "); }
+
 }  // namespace
 
 void LogTail::add(std::string_view bytes) {
@@ -41,12 +43,20 @@ void LogTail::end_line() {
     if (unfinished_.ends_with('\r')) unfinished_.pop_back();
     on_line_(cut_log_line(unfinished_, shown_log_line_bytes));
     lines_.push_back(cut_log_line(unfinished_, kept_log_line_bytes));
-    if (lines_.size() > log_lines_kept) lines_.pop_front();
+    if (lines_.size() > log_lines_kept) drop_line();
     unfinished_.clear();
+}
+
+void LogTail::drop_line() {
+    are_frames_dropped_ = is_java_frame(lines_.front());
+    if (!are_frames_dropped_) heading_ = lines_.front() + '\n';
+    lines_.pop_front();
 }
 
 std::string LogTail::text() const {
     std::string text;
+    if (!lines_.empty() && is_java_frame(lines_.front()))
+        text = heading_ + (are_frames_dropped_ ? "\t...\n" : "");
     for (const std::string& line : lines_) text += line + '\n';
     if (!unfinished_.empty()) text += cut_log_line(unfinished_, kept_log_line_bytes) + '\n';
     return text;

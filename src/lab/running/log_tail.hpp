@@ -10,6 +10,7 @@
 namespace bezant::lab {
 
 /// Keeps the last lines of a log, each cut short, so that a log of any size takes little memory.
+/// If they begin within a stack trace of Java, it also keeps the line that names the exception.
 class LogTail {
 public:
     /// `on_line` gets each line when it ends, cut much later than a kept one.
@@ -24,10 +25,13 @@ public:
 
 private:
     void end_line();
+    void drop_line();
 
     std::function<void(std::string_view)> on_line_;
     std::deque<std::string> lines_;
     std::string unfinished_;
+    std::string heading_;  ///< the last dropped line that is no frame, with its line feed
+    bool are_frames_dropped_ = false;  ///< since that line
 };
 
 }  // namespace bezant::lab

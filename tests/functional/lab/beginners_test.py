@@ -43,6 +43,14 @@ class MistakesTest(LabProgramTest):
         self.assertIn("exit code 1", failure["what"])
         self.assertEqual(failure["log"][-1], "KeyError: 'nonsense'")
 
+    def test_a_deep_trace_of_java_keeps_the_name_of_its_exception(self):
+        name = 'Exception in thread "main" java.lang.StackOverflowError'
+        frame = "    at Node.height(Node.java:7)"
+        for frames, later, expected in ((19, 0, [name] + 19 * [frame]), (20, 0, [name] + 20 * [frame]),
+                                        (1024, 0, [name, "    ..."] + 20 * [frame]), (1024, 20, 20 * ["later"])):
+            log = "\n".join(["earlier", name] + frames * ["\t" + frame.strip()] + later * ["later"])
+            self.assertEqual(self.assert_mistake("crashed", f"sys.exit({log!r})", *PATIENT)["log"], expected)
+
     def test_a_signal_is_named(self):
         code = "import resource; resource.setrlimit(resource.RLIMIT_CORE, (0, 0)); os.kill(os.getpid(), signal.SIGSEGV)"
         self.assertIn("SIGSEGV", self.assert_mistake("crashed", code, *PATIENT)["what"])
