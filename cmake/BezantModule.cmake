@@ -26,3 +26,8 @@ bezant_module(bezant web 1999962112 simulator.cpp digest_reply.cpp)
 bezant_module(phone class 268435456 phone.cpp)
 bezant_module(wallet light 268435456 wallet.cpp wallet_keys.cpp wallet_paying.cpp wallet_view.cpp)
 target_link_libraries(wallet.wasm PRIVATE bezant_web)
+
+# Only the target `lab_site` builds the lab's judge. It imports the functions that lab_host.cpp declares.
+bezant_module(lab lab 1999962112 lab.cpp lab_host.cpp)
+target_link_options(lab.wasm PRIVATE LINKER:--import-undefined)
+set_target_properties(lab.wasm bezant_lab PROPERTIES EXCLUDE_FROM_ALL ON)

@@ -13,22 +13,27 @@ add_custom_command(
   COMMENT "Configuring the simulator for browsers"
   VERBATIM)
 
+# bezant_npm_packages(SOURCE FOLDER "COMMENT"): the output FOLDER/installed, for which npm installs what SOURCE lists.
+function(bezant_npm_packages source folder comment)
+  set(lists ${source}/package.json ${source}/package-lock.json)
+  add_custom_command(
+    OUTPUT ${folder}/installed
+    DEPENDS ${lists}
+    COMMAND ${CMAKE_COMMAND} -E make_directory ${folder}
+    COMMAND ${CMAKE_COMMAND} -E copy ${lists} ${folder}
+    COMMAND npm ci --prefix ${folder} --omit=dev --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
+    COMMAND ${CMAKE_COMMAND} -E touch ${folder}/installed
+    COMMENT ${comment}
+    VERBATIM)
+endfunction()
+
 # Debian has no reader of QR codes for browsers, so the wallet's comes from npm.
-set(npm_lists ${PROJECT_SOURCE_DIR}/page/package.json ${PROJECT_SOURCE_DIR}/page/package-lock.json)
 set(npm_folder ${PROJECT_BINARY_DIR}/npm)
-add_custom_command(
-  OUTPUT ${npm_folder}/installed
-  DEPENDS ${npm_lists}
-  COMMAND ${CMAKE_COMMAND} -E make_directory ${npm_folder}
-  COMMAND ${CMAKE_COMMAND} -E copy ${npm_lists} ${npm_folder}
-  COMMAND npm ci --prefix ${npm_folder} --omit=dev --prefer-offline --ignore-scripts --no-audit --no-fund --loglevel=error
-  COMMAND ${CMAKE_COMMAND} -E touch ${npm_folder}/installed
-  COMMENT "Installing the wallet's scanner with npm"
-  VERBATIM)
+bezant_npm_packages(${PROJECT_SOURCE_DIR}/page ${npm_folder} "Installing the wallet's scanner with npm")
 list(TRANSFORM page_bundler APPEND :${npm_folder}/node_modules REGEX "^NODE_PATH=" OUTPUT_VARIABLE wallet_bundler)
 
-set(page_libraries ${BEZANT_NODE_PATH}/react ${BEZANT_NODE_PATH}/react-dom ${BEZANT_NODE_PATH}/scheduler
-                   ${BEZANT_NODE_PATH}/qrcode-generator ${npm_folder}/node_modules/qr)
+set(react_libraries ${BEZANT_NODE_PATH}/react ${BEZANT_NODE_PATH}/react-dom ${BEZANT_NODE_PATH}/scheduler)
+set(page_libraries ${react_libraries} ${BEZANT_NODE_PATH}/qrcode-generator ${npm_folder}/node_modules/qr)
 # libc++abi and compiler-rt come from the same source package as libc++.
 set(module_libraries ${module_folder}/libraries/libsodium ${module_folder}/libraries/expat ${module_folder}/libraries/fmtlib
                      /usr/include/boost/version.hpp /usr/include/toml++ /usr/lib/wasm32-wasi/libc.a

@@ -22,7 +22,7 @@ function(bezant_script_tests group pattern)
     string(REGEX REPLACE ".*/(.*)[._]test\\.[a-z]+$" "\\1" name ${file})
     list(TRANSFORM ARGN REPLACE "^FILE$" ${file} OUTPUT_VARIABLE command)
     bezant_script_test(${group}.${name} ${command})
-    if(group MATCHES "browser|class|club|site|wallet")  # a browser needs the processors of several other tests
+    if(group MATCHES "browser|class|club|lab|site|wallet")  # a browser needs the processors of several other tests
       set_tests_properties(${group}.${name} PROPERTIES PROCESSORS 2)
     endif()
   endforeach()
@@ -63,7 +63,7 @@ bezant_script_tests(python tests/python/*_test.py ${package_python} FILE WORKING
 
 set(page ${PROJECT_SOURCE_DIR}/page/test)
 bezant_script_tests(page page/test/*.test.ts ${page}/run FILE ${in_steps})
-foreach(group browser class club module truth wallet)
+foreach(group browser class club lab module truth wallet)
   bezant_script_tests(${group} page/test/${group}/*.test.ts ${page}/run FILE ${in_steps})
 endforeach()
 # Other tests add network interfaces, and Chromium on this host may then drop its requests.

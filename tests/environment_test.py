@@ -274,7 +274,9 @@ class FirstRun(System):
     def test_every_command_that_may_serve_a_page_builds_it(self):
         for words in ("class", "site out", "node --index --serve-wallets 0.0.0.0:1", "node --serve-wallets=a:1", "node --config a"):
             self.assertIn("site", self.targets_for(words), words)
-        for words in ("node --mine 1", "node --serve-wallets a:1 --help", "class -h", "wallet balance"):
+        self.assertEqual(self.targets_for("lab site lab.html"), ["lab_site", "bezant"])
+        for words in ("lab init site", "lab site --help", "node --mine 1", "node --serve-wallets a:1 --help", "class -h",
+                      "wallet balance"):
             self.assertEqual(self.targets_for(words), ["bezant"], words)
 
     def test_a_node_starts_where_its_page_cannot_be_built(self):

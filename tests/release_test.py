@@ -206,6 +206,7 @@ class ReleaseTest(FolderTest):
         for number, program in enumerate(self.programs):
             node = self.folder / str(number)
             run(program, "lab", "init", node, cwd=self.folder)
+            run(program, "lab", "site", node / "lab.html")
             self.assertEqual((node / "handout.md").read_bytes(), (SOURCE / "lab/handout.md").read_bytes())
             test = (program, "lab", "test", "--seed", 1, "--stage", "1,8", "--timeout", 60, "--", "python3", "node.py")
             self.assertEqual(attempt(*test, cwd=node).returncode, 1)

@@ -37,7 +37,7 @@ DIRECTLY_BELOW = {
     "web": ["study/report", "core/version"],
     "class": ["web"],
     "lab": ["web"],
-    "wasm": ["class", "core/light"],
+    "wasm": ["class", "lab", "core/light"],
     "system": ["core/participant"],
     "node/store": ["core/chain"],
     "node": ["node/store", "system", "system/sqlite", "core/light"],

@@ -84,11 +84,18 @@ class Selection(unittest.TestCase):
         run = {name for name in sources if name.startswith("src/study/mpi/")}
         self.assert_gate_runs(r"functional\.sweep", run)
         self.assert_gate_runs(r"class\..*", {name for name in sources if re.match("src/(cli/class|system)/", name)})
+        # The lab's module runs only with Pyodide, which the gate does not fetch.
+        run |= set(STEPS["labpage"].files_among({name for name in sources if name.startswith("src/wasm/lab")}))
         for tests, parts in self.PARTS.items():
             files = set().union(*map(sources_of, parts))
             self.assert_gate_runs(tests, files)
             run |= files
         self.assertEqual(sources - run, set(), "no test of the gate runs them")
+
+    def test_only_the_page_of_the_lab_fetches_its_packages(self):
+        for target in ("all", "site", "lab_site"):
+            commands = subprocess.check_output(["ninja", "-t", "commands", target], cwd=BUILD, text=True)
+            self.assertEqual("page/lab/package-lock.json" in commands, target == "lab_site", target)
 
     def test_every_script_selects_its_step_of_the_gate(self):
         in_gate, files = names_in("gate"), {str(ROOT / name): name for name in source_files()}

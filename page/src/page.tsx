@@ -52,7 +52,15 @@ function existing<Chosen extends Selection>(selection: Chosen, run: Run): Chosen
   return selection.number < counts[selection.kind].length ? selection : null;
 }
 
-export function Page({ session, navigation, shown }: { session: Session; navigation: Navigation; shown: Shown }): ReactNode {
+interface Props {
+  session: Session;
+  navigation: Pick<Navigation, "state" | "subscribe" | "move" | "restart"> & Partial<Pick<Navigation, "teach">>;
+  shown: Shown;
+  /** Stands in place of the usual header. */
+  header?: ReactNode;
+}
+
+export function Page({ session, navigation, shown, header }: Props): ReactNode {
   const { start, choice, run, player } = shown;
   const place = useSyncExternalStore(navigation.subscribe, navigation.state);
   const { view, isLoading } = place;
@@ -106,7 +114,7 @@ export function Page({ session, navigation, shown }: { session: Session; navigat
     <ClockContext.Provider value={player}>
       <div className="frame">
         <Boundary name="The menu" shows={run.number}>
-          <Header {...props} attack={() => open("attacks")} save={() => open("saving")} learn={() => navigation.teach()} />
+          {header ?? <Header {...props} attack={() => open("attacks")} save={() => open("saving")} learn={() => navigation.teach?.()} />}
         </Boundary>
         <main className="stage" data-run={run.number} aria-busy={isLoading}>
           <div className={`view ${view}`} ref={box}>

@@ -10,7 +10,12 @@ import type { Choice, Failure, NodeStart, Part, Start, Started } from "./protoco
 /** Whether a program serves this page. */
 export const isServed = !isSite();
 
-const channel: Channel = isServed ? new Server() : new Workers();
+let channel: Channel = isServed ? new Server() : new Workers();
+
+/** Sends all further requests to another simulator, such as one with a student's node in it. */
+export function replaceChannel(other: Channel): void {
+  channel = other;
+}
 
 const tooLong: Failure = {
   what: "This request is larger than the program allows.",
@@ -41,7 +46,8 @@ function errorOf(path: string, reply: Reply): ProgramError {
   });
 }
 
-function answerOf<Answer>(path: string, reply: Reply): Answer {
+/** Gives the JSON of a reply. Throws a ProgramError if it is a refusal. */
+export function answerOf<Answer>(path: string, reply: Reply): Answer {
   const answer = reply.status === 200 ? jsonOf(reply) : null;
   if (answer === null) throw errorOf(path, reply);
   return answer as Answer;

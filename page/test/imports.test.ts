@@ -30,7 +30,7 @@ function cyclesOf(imports: Map<string, string[]>): string[] {
 }
 
 void test("no module imports itself, directly or through others", () => {
-  const imports = importsIn(["src", "test"]);
+  const imports = importsIn(["src", "lab/src", "test"]);
   assert.ok(imports.get("src/main")?.includes("src/app"), "the imports were not found");
   assert.deepEqual(cyclesOf(imports), []);
 });

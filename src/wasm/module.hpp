@@ -7,7 +7,7 @@
 
 namespace bezant::web {
 
-// Each WebAssembly module defines these: simulator.cpp, phone.cpp and wallet.cpp.
+// Each WebAssembly module defines these: simulator.cpp, phone.cpp, wallet.cpp and lab.cpp.
 
 [[nodiscard]] Reply module_reply(std::string_view target, std::string_view body);
 /// Works a little between requests. Returns false if there is nothing more to do.

@@ -24,8 +24,8 @@ class SiteTest(ProgramTest):
         (self.parts / "index.html").write_text(" ".join(f'"{name}"' for name in PARTS))
         (self.parts / "version.txt").write_text(self.run_good("--version"))
 
-    def site(self, destination, status=0):
-        done = subprocess.run(["./bezant", "site", destination], cwd=self.folder, capture_output=True, text=True)
+    def site(self, destination, status=0, command=("site",)):
+        done = subprocess.run(["./bezant", *command, destination], cwd=self.folder, capture_output=True, text=True)
         self.assertEqual(done.returncode, status, done.stderr)
         return done.stderr
 
@@ -34,6 +34,19 @@ class SiteTest(ProgramTest):
         addresses = (self.folder / "One.HTML").read_text().split()
         self.assertEqual([base64.b64decode(address.strip('"').split(",")[1]).decode() for address in addresses],
                          [f"the content of {name}" for name in PARTS])
+
+    def test_the_lab_has_parts_and_a_version_of_its_own(self):
+        command, lab = ("lab", "site"), self.parts / "lab"
+        self.assertIn("must end in .html", self.site("node.py", 2, command))
+        self.assertIn("--target lab_site", self.site("lab.html", ENVIRONMENT, command))
+        lab.mkdir()
+        names = ("lab.wasm.gz", "python.wasm.gz", "python_stdlib.zip", *PARTS[1:])
+        for name in names:
+            (lab / name).write_text("lab")
+        (lab / "index.html").write_text(" ".join(f'"{name}"' for name in names))
+        (self.parts / "version.txt").rename(lab / "version.txt")
+        self.site("lab.html", 0, command)
+        self.assertEqual((self.folder / "lab.html").read_text().count(base64.b64encode(b"lab").decode()), len(names))
 
     def test_its_own_site_is_replaced(self):
         self.site("a/b")

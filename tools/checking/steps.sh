@@ -65,7 +65,8 @@ step_format() {
 step_layers() { logged python3 tools/check_layers.py; }
 step_scripts() {
     grep -rlZE '^#(!/usr/bin/env | shellcheck shell=)bash' run check bin .ci tools page/test | logged xargs -0 shellcheck -x &&
-        logged flake8 tools tools/mutate tests python bench lab &&
+        logged flake8 tools tools/mutate tests python bench lab page/lab/src &&
+        logged mypy --strict page/lab/src/worker/copies.py &&
         logged mypy --strict --python-version 3.9 lab/python &&
         MYPYPATH=lab/python logged mypy --strict --python-version 3.9 lab/solutions &&
         MYPYPATH=python logged mypy --strict --package bezant &&
@@ -109,6 +110,12 @@ step_lab() {
     build release bezant && BEZANT_LAB_LONG=1 run_tests release -j "$(((jobs + 1) / 2))" &&
         grep -o 'The solution in Python on .*' "$junit" | sed 's/^/   /'
 }
+# The types of page/lab need Pyodide and CodeMirror, which the gate does not fetch.
+step_labpage() {
+    install_npm_packages page && install_npm_packages page/lab && (cd page && logged npm run check:lab) &&
+        build release "bezant lab_site" && run_tests release -j "$jobs" &&
+        (cd page && BEZANT=$root/build/release/bezant npm run --silent measure:lab) | tee -a "$log"
+}
 step_python() { build release "bezant python" "${with_python[@]}" && run_tests release; }
 step_page() { install_npm_packages page && build release bezant && run_tests release; }
 step_views() { step_page; }
@@ -127,7 +134,7 @@ step_site() {
     done
 }
 step_doors() { install_npm_packages page && build release "bezant site" && run_tests release; }
-step_package() { build release "bezant site" && run_tests release -j 1 --timeout 3600; }
+step_package() { build release "bezant site lab_site" && run_tests release -j 1 --timeout 3600; }
 step_readme() { install_npm_packages page && build release "all site" && run_tests release --timeout 3600; }
 step_thread() {
     build tsan "bezant test_node test_rpc test_store test_stratum test_sweep test_system" &&

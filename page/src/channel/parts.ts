@@ -2,7 +2,8 @@
 // Loads the parts of a site that site.html names. They lie beside it, or in it as data: URLs.
 import { ProgramError } from "./channel";
 
-type PartName = "worker" | "module" | "licences";
+/** Only the lab has Python and its library. */
+type PartName = "worker" | "module" | "licences" | "python" | "library";
 
 const linkTo = (part: PartName): HTMLLinkElement | null => document.querySelector(`link#${part}`);
 
@@ -46,17 +47,18 @@ const beginsWith = (bytes: ArrayBuffer, magic: string): boolean =>
   String.fromCharCode(...new Uint8Array(bytes.slice(0, magic.length))) === magic;
 
 /** Some web servers unpack a .gz file on its way, so the bytes decide and not the name. */
-async function unpacked(bytes: ArrayBuffer): Promise<ArrayBuffer> {
+export async function loadUnpacked(part: PartName): Promise<ArrayBuffer> {
+  const bytes = await loadPart(part);
   if (!beginsWith(bytes, "\x1f\x8b")) return bytes;
   if (typeof DecompressionStream === "undefined") throw unfitBrowser("it has no DecompressionStream");
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer().catch(() => {
-    throw missing("module", "it is damaged");
+    throw missing(part, "it is damaged");
   });
 }
 
 async function compiledModule(): Promise<WebAssembly.Module> {
   if (typeof WebAssembly === "undefined") throw unfitBrowser("it has no WebAssembly");
-  const bytes = await unpacked(await loadPart("module"));
+  const bytes = await loadUnpacked("module");
   if (!beginsWith(bytes, "\0asm")) throw missing("module", "it is not WebAssembly");
   return WebAssembly.compile(bytes).catch((error: unknown) => {
     throw unfitBrowser(`its WebAssembly is too old or switched off (${String(error)})`);

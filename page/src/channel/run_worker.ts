@@ -13,20 +13,17 @@ const workerFailed = (why: string): Failure => ({
 });
 
 export class RunWorker {
-  private readonly worker: Worker;
+  protected readonly worker: Worker;
   /** The requests that wait for their replies, which come in the same order. */
   private readonly waiting: { resolve: (reply: Reply) => void; reject: (error: ProgramError) => void }[] = [];
   /** Why the worker has ended; null while it works. */
   private failure: Failure | null = null;
 
-  constructor({ script, module }: Code) {
+  constructor({ script, ...parts }: Code) {
     this.worker = new Worker(script);
-    this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
-      if ("failure" in data) this.end(data.failure);
-      else this.waiting.shift()?.resolve(data);
-    };
+    this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.receive(data);
     this.worker.onerror = (event) => this.end(workerFailed(event.message || "it did not start."));
-    this.send({ module });
+    this.send(parts);
   }
 
   /** Throws a ProgramError if the worker has ended, or ends before it replies. */
@@ -41,6 +38,11 @@ export class RunWorker {
     this.failure ??= failure;
     this.worker.terminate();
     for (const { reject } of this.waiting.splice(0)) reject(new ProgramError(this.failure));
+  }
+
+  protected receive(message: FromWorker): void {
+    if ("failure" in message) this.end(message.failure);
+    else this.waiting.shift()?.resolve(message);
   }
 
   private send(message: ToWorker): void {

@@ -13,14 +13,21 @@ function runOf(target: string, body = "{}"): number {
   return Number(new URLSearchParams(target.split("?")[1]).get("run") ?? (JSON.parse(body) as Partial<Started>).run);
 }
 
+let code: Promise<Code> | null = null;
+const newSimulator = async (): Promise<RunWorker> => new RunWorker(await (code ??= loadCode()));
+
 /** Evicts no run that is built: the page cancels each run that it no longer shows. */
 export class Workers implements Channel {
-  private code: Promise<Code> | null = null;
+  private readonly newWorker: () => Promise<RunWorker>;
   /** Has answered api/start, and takes the next run. */
   private idle: RunWorker | null = null;
   private readonly builds = new Set<RunWorker>();
   private readonly runs = new Map<number, RunWorker>();
   private lastRun = 0;
+
+  constructor(newWorker = newSimulator) {
+    this.newWorker = newWorker;
+  }
 
   async ask(target: string, body?: string): Promise<Reply> {
     if (target === "api/start") {
@@ -54,8 +61,7 @@ export class Workers implements Channel {
   }
 
   private async freeWorker(): Promise<RunWorker> {
-    const code = await (this.code ??= loadCode());
-    const worker = this.idle ?? new RunWorker(code);
+    const worker = this.idle ?? this.newWorker();
     this.idle = null;
     return worker;
   }

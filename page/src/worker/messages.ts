@@ -3,8 +3,18 @@
 import type { Reply } from "../channel/channel";
 import type { Failure } from "../protocol";
 
-/** First the module, then requests. A target starts with a slash. */
-export type ToWorker = { module: WebAssembly.Module } | { target: string; body: string };
+export interface WorkerParts {
+  module: WebAssembly.Module;
+}
+
+export interface WorkerRequest {
+  /** Starts with a slash. */
+  target: string;
+  body: string;
+}
+
+/** First the parts, then requests. */
+export type ToWorker = WorkerParts | WorkerRequest;
 
 /** One reply to each request, in their order. A failure may come at any time, and is the last message. */
 export type FromWorker = Reply | { failure: Failure };

@@ -16,6 +16,9 @@ interface Exports {
   advance(): number;
 }
 
+/** Answers the requests of a module that asks its script, as the lab's does (src/wasm/lab_host.cpp). */
+type Host = (request: string) => string;
+
 /** Values of errno in WASI preview 1. */
 const errno = { success: 0, badDescriptor: 8, notImplemented: 52 };
 const exitCodeWithoutMemory = 100;
@@ -38,10 +41,10 @@ export class Simulator {
   private output = "";
 
   /** Makes an instance at once. Outside a worker, older browsers allow only `start`. */
-  static of(module: WebAssembly.Module): Simulator {
+  static of(module: WebAssembly.Module, host?: Host): Simulator {
     const made = new Simulator();
     try {
-      return made.begin(new WebAssembly.Instance(module, made.importsOf(module)));
+      return made.begin(new WebAssembly.Instance(module, { ...made.importsOf(module), env: host ? made.callsTo(host) : {} }));
     } catch (error) {
       throw error instanceof RangeError ? new ProgramError(noMemory) : made.errorOf(error);
     }
@@ -102,6 +105,17 @@ export class Simulator {
     const imports: WebAssembly.ModuleImports = {};
     for (const { name } of WebAssembly.Module.imports(module)) imports[name] = known[name] ?? (() => errno.notImplemented);
     return { wasi_snapshot_preview1: imports };
+  }
+
+  private callsTo(host: Host): WebAssembly.ModuleImports {
+    let answer = new Uint8Array();
+    return {
+      host_request: (pointer: number, length: number) => {
+        answer = new TextEncoder().encode(host(new TextDecoder().decode(this.bytesAt(pointer, length))));
+        return answer.length;
+      },
+      host_answer: (pointer: number) => this.bytesAt(pointer).set(answer),
+    };
   }
 
   /** Each piece is a pointer and a length. */

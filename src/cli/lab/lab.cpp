@@ -11,7 +11,7 @@ Command add_lab(CLI::App& program) {
         program.add_subcommand("lab", "Write a node of your own in any language, and test it");
     app->require_subcommand(1);
     app->footer("Example: bezant lab init mynode && bezant lab test -- python3 mynode/node.py");
-    const std::array commands{add_lab_init(*app), add_lab_test(*app)};
+    const std::array commands{add_lab_init(*app), add_lab_test(*app), add_lab_site(*app)};
     return {app, [commands] {
                 for (const Command& command : commands)
                     if (command.app->parsed()) return command.run();

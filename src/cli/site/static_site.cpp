@@ -18,6 +18,7 @@ namespace {
 
 constexpr std::size_t site_file_bytes_max = 50'000'000;
 constexpr std::string_view module_name = "bezant.wasm.gz";
+constexpr std::string_view lab_folder = "lab/";
 constexpr std::string_view module_link = R"("data:application/gzip;base64,)";
 
 Result<std::string> content_of(const std::filesystem::path& path) {
@@ -26,20 +27,23 @@ Result<std::string> content_of(const std::filesystem::path& path) {
     return std::string{bytes->begin(), bytes->end()};
 }
 
-/// The site is built only on request, so one of an earlier version may be left.
-Result<std::filesystem::path> folder_of_site() {
+/// The site is built only on request, so one of an earlier version may be left. The lab's
+/// page is built by itself, and so has its own version.
+Result<std::filesystem::path> folder_of_site(bool is_lab) {
     const auto program = system::program_path();
     if (!program) return unexpected(program.error());
     const auto beside = program->parent_path();
     const auto installed = (beside / BEZANT_SITE_FOLDER).lexically_normal();
     for (const auto& folder : {beside / "site_files", installed}) {
-        const auto version = content_of(folder / "version.txt");
+        const auto version = content_of(folder / (is_lab ? lab_folder : "") / "version.txt");
         if (version && *version == fmt::format("bezant {}\n", program_version())) return folder;
     }
     return unexpected(environment_error(
-        fmt::format("{} has no pages for browsers of this version", installed.string()),
-        "start bin/bezant of the sources, which builds them; or install again after "
-        "'cmake --build --preset release --target site'"));
+        fmt::format("{} has no pages for {} of this version", installed.string(),
+                    is_lab ? "the lab" : "browsers"),
+        fmt::format("start bin/bezant of the sources, which builds them; or install again after "
+                    "'cmake --build --preset release --target {}'",
+                    is_lab ? "lab_site" : "site")));
 }
 
 Result<void> write_part(const std::filesystem::path& path, std::string_view content) {
@@ -67,7 +71,7 @@ bool is_name_of_page(const std::filesystem::path& path) {
 }
 
 Result<std::string> site_file(std::string_view name) {
-    const auto folder = folder_of_site();
+    const auto folder = folder_of_site(name.starts_with(lab_folder));
     if (!folder) return unexpected(folder.error());
     auto content = content_of(*folder / name);
     if (!content)
@@ -75,16 +79,24 @@ Result<std::string> site_file(std::string_view name) {
     return content;
 }
 
-Result<StaticSite> StaticSite::installed() {
+Result<StaticSite> StaticSite::installed() { return read("", {{module_name, "application/gzip"}}); }
+
+Result<StaticSite> StaticSite::installed_lab() {
+    return read(lab_folder, {{"lab.wasm.gz", "application/gzip"},
+                             {"python.wasm.gz", "application/gzip"},
+                             {"python_stdlib.zip", "application/zip"}});
+}
+
+Result<StaticSite> StaticSite::read(std::string_view folder, std::vector<File> files) {
     StaticSite site;
-    site.files_ = {{module_name, "application/gzip"},
-                   {"worker.js", "text/javascript;charset=utf-8"},
-                   {"main.js", "text/javascript;charset=utf-8"},
-                   {"main.css", "text/css;charset=utf-8"},
-                   {"licences.txt", "text/plain;charset=utf-8"},
-                   {"index.html", "text/html"}};
+    site.files_ = std::move(files);
+    site.files_.insert(site.files_.end(), {{"worker.js", "text/javascript;charset=utf-8"},
+                                           {"main.js", "text/javascript;charset=utf-8"},
+                                           {"main.css", "text/css;charset=utf-8"},
+                                           {"licences.txt", "text/plain;charset=utf-8"},
+                                           {"index.html", "text/html"}});
     for (File& file : site.files_) {
-        auto content = site_file(file.name);
+        auto content = site_file(fmt::format("{}{}", folder, file.name));
         if (!content) return unexpected(content.error());
         file.content = *std::move(content);
     }

@@ -22,6 +22,8 @@ class StaticSite {
 public:
     /// Reads the files that are installed with the program, or built beside it.
     [[nodiscard]] static Result<StaticSite> installed();
+    /// Reads the files of the lab's page instead, which cmake/BezantLabSite.cmake builds.
+    [[nodiscard]] static Result<StaticSite> installed_lab();
 
     /// Makes the folder if necessary. Other files in it stay. Files of the same names that are not
     /// Bezant's are an error.
@@ -36,6 +38,9 @@ private:
         std::string_view type;
         std::string content{};
     };
+
+    /// Reads these files, and those that every page has, from a folder of the site.
+    [[nodiscard]] static Result<StaticSite> read(std::string_view folder, std::vector<File> files);
 
     std::vector<File> files_;  ///< the page is the last, so that it never names a missing file
 };

@@ -1,0 +1,72 @@
+// SPDX-License-Identifier: Apache-2.0
+// The page's side of a worker that runs the student's node.
+import { loadCode, loadPart, loadUnpacked, type Code } from "../../src/channel/parts";
+import { RunWorker } from "../../src/channel/run_worker";
+import type { Failure } from "../../src/protocol";
+import type { FromWorker } from "../../src/worker/messages";
+import { answerSeconds, type LabParts, type Notice, type Rule, type Spot } from "./protocol";
+
+/** Python cannot stop a node within one long call, such as time.sleep. The page then ends the worker with this failure. */
+export const stuck: Failure = {
+  what: `Your node did not answer within ${answerSeconds} s.`,
+  advice: "Look for a loop that never ends, a call that waits, or a huge number.",
+};
+
+export class NodeWorker extends RunWorker {
+  /** Where a copy of the node has ended last. */
+  spot: Spot | null = null;
+  onProgress?: (rules: Rule[]) => void;
+  private becomeReady?: () => void;
+  /** Resolves when Python has started, or the worker has ended. */
+  private readonly ready = new Promise<void>((resolve) => (this.becomeReady = resolve));
+  /** Counts ticks, so that the time in which the device sleeps does not count. Null between events. */
+  private busySeconds: number | null = null;
+  private readonly ticks = setInterval(() => {
+    if (this.busySeconds !== null && (this.busySeconds += 1) > 2 * answerSeconds) this.end(stuck);
+  }, 1000);
+
+  async load(source: string): Promise<void> {
+    await this.ready;
+    this.worker.postMessage(source);
+  }
+
+  override end(failure?: Failure): void {
+    super.end(failure);
+    clearInterval(this.ticks);
+    this.becomeReady?.();
+  }
+
+  protected override receive(message: FromWorker | Notice): void {
+    if (!("notice" in message)) return super.receive(message);
+    this.busySeconds = message.notice === "busy" ? 0 : null;
+    if (message.notice === "ready") this.becomeReady?.();
+    else if (message.notice === "progress") this.onProgress?.(message.rules);
+    else if (message.notice === "end") this.spot = message.spot;
+  }
+}
+
+let parts: Promise<Code & LabParts> | null = null;
+let spare: Promise<NodeWorker> | null = null;
+
+async function loadParts(): Promise<Code & LabParts> {
+  const [code, python, library] = await Promise.all([loadCode(), loadUnpacked("python"), loadPart("library")]);
+  return { ...code, python, library };
+}
+
+const newWorker = async (): Promise<NodeWorker> => new NodeWorker(await (parts ??= loadParts()));
+
+/** Starts the next worker now, because Python takes seconds to start. Whoever takes it gets its failure. */
+export function prepareWorker(): void {
+  (spare ??= newWorker()).catch(() => undefined);
+}
+
+/** Gives a new worker with this node.py. It ends with the signal. */
+export async function workerWith(source: string, signal: AbortSignal): Promise<NodeWorker> {
+  const coming = spare ?? newWorker();
+  spare = null;
+  const worker = await coming;
+  signal.addEventListener("abort", () => worker.end());
+  if (signal.aborted) worker.end();
+  await worker.load(source);
+  return worker;
+}

@@ -1,0 +1,92 @@
+// SPDX-License-Identifier: Apache-2.0
+// Tests the node stage by stage, and keeps the last result of each.
+import { answerOf, failureOf } from "../../src/program";
+import type { Failure } from "../../src/protocol";
+import { type NodeWorker, prepareWorker, stuck, workerWith } from "./node_worker";
+import type { Mistake, Spot, Verdict } from "./protocol";
+import { Store } from "./store";
+
+export interface Result extends Verdict {
+  status: "running" | "passed" | "failed" | "stopped";
+  /** The text of node.py that was tested. */
+  source: string;
+  seed: string;
+  spot?: Spot | null;
+}
+
+interface State {
+  /** By the stage's number. */
+  results: Partial<Record<number, Result>>;
+  /** The stage that is being tested, or was tested last. */
+  stage: number | null;
+  isRunning: boolean;
+  /** What has gone wrong with the page, and not with the node. */
+  failure: Failure | null;
+}
+
+/** Gives the line to look at: where the node has ended, or the `raise NotImplementedError` that plumbing.py has logged. */
+function spotOf({ name, log }: Mistake, source: string, end: Spot | null): Spot | null {
+  if (["crashed", "exited", "endless_loop"].includes(name)) return end;
+  const [, message, missing] = /((\w+) is not written yet)\n$/.exec(log) ?? [];
+  const line = source.split("\n").findIndex((text) => text.includes(`NotImplementedError("${missing}")`)) + 1;
+  return message && line > 0 ? { line, message } : null;
+}
+
+export class Tester extends Store<State> {
+  private running = new AbortController();
+
+  constructor() {
+    super({ results: {}, stage: null, isRunning: false, failure: null });
+  }
+
+  readonly stop = (): void => this.running.abort();
+
+  /** Tests these stages until one fails, and calls `onStage` when each has begun. No other test may be running. */
+  async test(source: string, stages: number[], seed: string, onStage: (stage: number) => void): Promise<void> {
+    this.running = new AbortController();
+    const results = { ...this.current.results };
+    for (const stage of stages) delete results[stage];
+    this.change({ results, isRunning: true, failure: null });
+    const worker = workerWith(source, this.running.signal);
+    for (const stage of stages) {
+      const tested = this.testStage(worker, stage, { status: "running", source, seed, summary: "", rules: [] });
+      onStage(stage);
+      await tested;
+      if (this.current.results[stage]?.status !== "passed") break;
+    }
+    this.stop();
+    this.change({ isRunning: false });
+    prepareWorker();
+  }
+
+  private async testStage(coming: Promise<NodeWorker>, stage: number, result: Result): Promise<void> {
+    const note = (news: Partial<Result>): void => {
+      result = { ...result, ...news };
+      this.change({ stage, results: { ...this.current.results, [stage]: result } });
+    };
+    note({});
+    try {
+      const worker = await coming;
+      // A browser takes longer to show a case than the node takes to pass it.
+      let shownAt = 0;
+      worker.onProgress = (rules) => {
+        result = { ...result, rules };
+        if (result.status !== "running" || performance.now() - shownAt < 200) return;
+        shownAt = performance.now();
+        note({});
+      };
+      const target = `api/test?stage=${stage}&seed=${result.seed}`;
+      const verdict = answerOf<Verdict>(target, await worker.ask(target));
+      const { failure } = verdict;
+      note({ ...verdict, status: failure ? "failed" : "passed", spot: failure && spotOf(failure, result.source, worker.spot) });
+    } catch (error) {
+      const failure = failureOf(error);
+      if (failure === stuck) {
+        note({ status: "failed", failure: { name: "endless_loop", what: stuck.what, rule: stuck.advice, history: [], log: "" } });
+      } else {
+        note({ status: "stopped" });
+        if (!this.running.signal.aborted) this.change({ failure });
+      }
+    }
+  }
+}
