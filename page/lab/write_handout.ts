@@ -22,5 +22,5 @@ const markdown = new Marked({
   },
 });
 const html = markdown.parse(readFileSync(source, "utf8"), { async: false });
-// A wide table scrolls, so the keyboard must reach it.
-writeFileSync(output, html.replaceAll("<table>", '<table tabindex="0">').replaceAll("<th></th>", "<td></td>"));
+// A wide table or example scrolls, so the keyboard must reach it.
+writeFileSync(output, html.replace(/<(table|pre)>/g, '<$1 tabindex="0">').replaceAll("<th></th>", "<td></td>"));

@@ -45,12 +45,23 @@ json::object failure_in_json(const lab::Failure& failure) {
 
 json::array rules_in_json(const lab::StageResult& result) {
     json::array rules;
-    (void)result;
+    for (const lab::RuleResult& rule : result.rules) {
+        rules.emplace_back(json::object{{"name", rule.name},
+                                        {"isEarlier", rule.is_of_earlier_stage},
+                                        {"cases", rule.cases},
+                                        {"passed", rule.passed},
+                                        {"failed", rule.failed}});
+    }
     return rules;
 }
 
 Reply test_stage(lab::Stage stage, std::uint64_t seed) {
-    const auto result = lab::run_stage(stage, seed, lab::hosted_launcher());
+    const auto tell_progress = [](const lab::StageResult& so_far) {
+        lab::ask_host({{"type", "progress"}, {"rules", rules_in_json(so_far)}});
+        return true;
+    };
+    const auto result =
+        lab::run_stage(stage, seed, lab::hosted_launcher(), {.goes_on = tell_progress});
     if (!result) return failure_reply(500, result.error());
     json::object verdict{{"summary", result->summary}, {"rules", rules_in_json(*result)}};
     if (const auto& failure = result->failure) verdict["failure"] = failure_in_json(*failure);

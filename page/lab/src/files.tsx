@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Opening and saving node.py, and what the student is told about its storage.
 import { type ReactNode, useCallback, useEffect, useRef, useState, useSyncExternalStore } from "react";
+import { createPortal } from "react-dom";
 import { Dialog } from "../../src/chain/dialog";
 import { readSource } from "./source_file";
 import { starter } from "./starter";
@@ -90,7 +91,7 @@ export function FileButtons({ work }: { work: Work }): ReactNode {
       <button type="button" onClick={work.save} title="Ctrl+S">
         Save node.py
       </button>
-      {offer && <Question work={work} offer={offer} close={() => setOffer(null)} />}
+      {offer && createPortal(<Question work={work} offer={offer} close={() => setOffer(null)} />, document.body)}
     </>
   );
 }

@@ -19,7 +19,7 @@ export class NodeWorker extends RunWorker {
   private becomeReady?: () => void;
   /** Resolves when Python has started, or the worker has ended. */
   private readonly ready = new Promise<void>((resolve) => (this.becomeReady = resolve));
-  /** Counts ticks, so that the time in which the device sleeps does not count. Null between events. */
+  /** Counts ticks, so that the time in which the device sleeps does not count. Null while the worker is idle. */
   private busySeconds: number | null = null;
   private readonly ticks = setInterval(() => {
     if (this.busySeconds !== null && (this.busySeconds += 1) > 2 * answerSeconds) this.end(stuck);
@@ -38,10 +38,10 @@ export class NodeWorker extends RunWorker {
 
   protected override receive(message: FromWorker | Notice): void {
     if (!("notice" in message)) return super.receive(message);
-    this.busySeconds = message.notice === "busy" ? 0 : null;
     if (message.notice === "ready") this.becomeReady?.();
     else if (message.notice === "progress") this.onProgress?.(message.rules);
     else if (message.notice === "end") this.spot = message.spot;
+    else this.busySeconds = message.notice === "busy" ? 0 : null;
   }
 }
 

@@ -11,6 +11,8 @@ export const answerSeconds = 5;
 /** How many cases test a rule, and how many of them the node has passed and failed so far. */
 export interface Rule {
   name: string;
+  /** Whether it is a rule of an earlier stage. */
+  isEarlier: boolean;
   cases: number;
   passed: number;
   failed: number;
@@ -61,5 +63,5 @@ export interface LabParts extends WorkerParts {
   library: ArrayBuffer;
 }
 
-/** What a worker tells the page besides its replies. It is busy while the node works on an event. */
+/** What a worker tells the page besides its replies. It repeats "busy" as long as the node answers events. */
 export type Notice = { notice: "ready" | "busy" | "idle" } | { notice: "progress"; rules: Rule[] } | { notice: "end"; spot: Spot | null };

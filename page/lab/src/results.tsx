@@ -18,9 +18,23 @@ function RuleRow({ name, cases, passed, failed }: Rule): ReactNode {
       <span className="lab-sign" aria-hidden="true">
         {sign}
       </span>
-      <span>{name}</span>
+      <span>{withCode(name)}</span>
       <span className="soft small">{words}</span>
     </li>
+  );
+}
+
+function Rules({ title, rules }: { title: string; rules: Rule[] }): ReactNode {
+  if (rules.length === 0) return null;
+  return (
+    <>
+      <h3>{title}</h3>
+      <ul className="lab-rules">
+        {rules.map((rule) => (
+          <RuleRow key={rule.name} {...rule} />
+        ))}
+      </ul>
+    </>
   );
 }
 
@@ -83,12 +97,8 @@ export function Results({ stage, result, source, goTo, children }: Props): React
           )}
         </Explanation>
       )}
-      {rules.length > 0 && <h3>The rules of this stage</h3>}
-      <ul className="lab-rules">
-        {rules.map((rule) => (
-          <RuleRow key={rule.name} {...rule} />
-        ))}
-      </ul>
+      <Rules title="The rules of this stage" rules={rules.filter(({ isEarlier }) => !isEarlier)} />
+      <Rules title="Rules of earlier stages" rules={rules.filter(({ isEarlier }) => isEarlier)} />
     </>
   );
 }

@@ -67,14 +67,7 @@ export class Tester extends Store<State> {
     note({});
     try {
       const worker = await coming;
-      // A browser takes longer to show a case than the node takes to pass it.
-      let shownAt = 0;
-      worker.onProgress = (rules) => {
-        result = { ...result, rules };
-        if (result.status !== "running" || performance.now() - shownAt < 200) return;
-        shownAt = performance.now();
-        note({});
-      };
+      worker.onProgress = (rules) => note({ rules });
       const target = `api/test?stage=${stage}&seed=${result.seed}`;
       const verdict = answerOf<Verdict>(target, await worker.ask(target));
       const { failure } = verdict;

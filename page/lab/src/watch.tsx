@@ -53,6 +53,9 @@ export class Viewing extends Store<Position> {
   }
 }
 
+/** The title takes the focus, because on a button the space key would not pause the run. */
+const takeFocus = (title: HTMLElement | null): void => title?.focus();
+
 const tabs = [
   ["network", "Network"],
   ["chain", "Chain"],
@@ -64,7 +67,7 @@ export function Watch({ viewing, close }: { viewing: Viewing; close: () => void 
   const { view } = useSyncExternalStore(viewing.subscribe, viewing.state);
   const header = (
     <header className="header">
-      <h1>
+      <h1 className="lab-arrival" tabIndex={-1} ref={takeFocus}>
         <Logo /> Bezant
       </h1>
       <p className="scenario">{shown?.run.world.scenario}</p>
@@ -76,7 +79,7 @@ export function Watch({ viewing, close }: { viewing: Viewing; close: () => void 
         ))}
       </nav>
       <div className="tools">
-        <button type="button" className="primary" onClick={close} autoFocus>
+        <button type="button" className="primary" onClick={close}>
           Back to your code
         </button>
         <ThemeSwitch />

@@ -180,6 +180,8 @@ visit("axe finds nothing on any screen", async (page) => {
   await inspect(page, "opening");
   await press(page, "Test stage 1");
   await sees(page, "Stage 1 has failed");
+  await page.locator(".lab-rules [data-status=failed]").waitFor();
+  await sees(page, "not yet tried");
   await inspect(page, "failed");
   await load(page, solution);
   await press(page, "5 The longest chain");
@@ -192,6 +194,20 @@ visit("axe finds nothing on any screen", async (page) => {
   await page.locator("main.stage").waitFor();
   await page.keyboard.press("End");
   await inspect(page, "nodes");
+});
+
+visit("in the picture the student lets a node pay", async (page) => {
+  await load(page, solution);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.getByLabel("Seed").fill("1");
+  await press(page, "7 Ten copies");
+  await press(page, "Watch stage 7");
+  await page.locator(".aside").getByRole("button", { name: "Alice" }).first().click();
+  await page.getByRole("textbox", { name: "BZT", exact: true }).fill("1.2345");
+  await press(page, "Pay");
+  await page.locator('main[data-run="2"]').waitFor();
+  await sees(page, "1.2345 BZT");
+  assert.equal(await page.innerText(".scenario"), "ten copies of your node");
 });
 
 visit("the picture runs the student's node, and tells its mistake", async (page) => {

@@ -8,21 +8,38 @@ import { Python } from "./python";
 
 const tell = (message: Notice | FromWorker): void => postMessage(message);
 
+/** When each kind of notice was told last, since the judge was called. */
+const toldAt = new Map<string, number>();
+
+/** Tells at most four notices of a kind each second, and "idle" when the judge has returned. */
+function tellSeldom(message: Notice): void {
+  const now = performance.now();
+  if (now - (toldAt.get(message.notice) ?? -Infinity) < 250) return;
+  if (toldAt.size === 0) queueMicrotask(becomeIdle);
+  toldAt.set(message.notice, now);
+  tell(message);
+}
+
+function becomeIdle(): void {
+  toldAt.clear();
+  tell({ notice: "idle" });
+}
+
 function answer(python: Python, request: HostRequest): Turn | number | null {
   switch (request.type) {
     case "launch":
       return python.launch();
     case "event": {
-      tell({ notice: "busy" });
+      tellSeldom({ notice: "busy" });
       const turn = python.answer(request.copy, request.line);
-      tell(turn.end ? { notice: "end", spot: turn.end.spot } : { notice: "idle" });
+      if (turn.end) tell({ notice: "end", spot: turn.end.spot });
       return turn;
     }
     case "end":
       python.end(request.copy);
       return null;
     case "progress":
-      tell({ notice: "progress", rules: request.rules });
+      tellSeldom({ notice: "progress", rules: request.rules });
       return null;
   }
 }
