@@ -1,6 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page's side of a worker that runs the student's node.
-import { loadCode, loadPart, loadUnpacked, type Code } from "../../src/channel/parts";
+import { loadCode, loadPart, compiledModule, type Code } from "../../src/channel/parts";
 import { RunWorker } from "../../src/channel/run_worker";
 import type { Failure } from "../../src/protocol";
 import type { FromWorker } from "../../src/worker/messages";
@@ -49,7 +49,7 @@ let parts: Promise<Code & LabParts> | null = null;
 let spare: Promise<NodeWorker> | null = null;
 
 async function loadParts(): Promise<Code & LabParts> {
-  const [code, python, library] = await Promise.all([loadCode(), loadUnpacked("python"), loadPart("library")]);
+  const [code, python, library] = await Promise.all([loadCode(), compiledModule("python"), loadPart("library")]);
   return { ...code, python, library };
 }
 

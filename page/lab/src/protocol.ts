@@ -59,7 +59,7 @@ export type HostRequest =
 
 /** A worker's first message. When it is ready, it gets the text of node.py, and then requests. */
 export interface LabParts extends WorkerParts {
-  python: ArrayBuffer;
+  python: WebAssembly.Module;
   library: ArrayBuffer;
 }
 

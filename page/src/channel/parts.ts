@@ -47,7 +47,7 @@ const beginsWith = (bytes: ArrayBuffer, magic: string): boolean =>
   String.fromCharCode(...new Uint8Array(bytes.slice(0, magic.length))) === magic;
 
 /** Some web servers unpack a .gz file on its way, so the bytes decide and not the name. */
-export async function loadUnpacked(part: PartName): Promise<ArrayBuffer> {
+async function loadUnpacked(part: PartName): Promise<ArrayBuffer> {
   const bytes = await loadPart(part);
   if (!beginsWith(bytes, "\x1f\x8b")) return bytes;
   if (typeof DecompressionStream === "undefined") throw unfitBrowser("it has no DecompressionStream");
@@ -56,10 +56,10 @@ export async function loadUnpacked(part: PartName): Promise<ArrayBuffer> {
   });
 }
 
-async function compiledModule(): Promise<WebAssembly.Module> {
+export async function compiledModule(part: PartName): Promise<WebAssembly.Module> {
   if (typeof WebAssembly === "undefined") throw unfitBrowser("it has no WebAssembly");
-  const bytes = await loadUnpacked("module");
-  if (!beginsWith(bytes, "\0asm")) throw missing("module", "it is not WebAssembly");
+  const bytes = await loadUnpacked(part);
+  if (!beginsWith(bytes, "\0asm")) throw missing(part, "it is not WebAssembly");
   return WebAssembly.compile(bytes).catch((error: unknown) => {
     throw unfitBrowser(`its WebAssembly is too old or switched off (${String(error)})`);
   });
@@ -73,6 +73,6 @@ export interface Code {
 }
 
 export async function loadCode(): Promise<Code> {
-  const [module, script] = await Promise.all([compiledModule(), loadPart("worker")]);
+  const [module, script] = await Promise.all([compiledModule("module"), loadPart("worker")]);
   return { module, script: URL.createObjectURL(new Blob([script], { type: "text/javascript" })) };
 }

@@ -12,6 +12,23 @@ import { TurnWatch } from "./turn_watch";
 
 const sigint = 2;
 
+/**
+ * Starts Pyodide from the page's parts, which it would fetch. Python imports a function that polls a buffer for signals. A page on a
+ * disk has no memory that another thread could write to, so `poll` takes its place. A getter in the buffer doubles the time of a test.
+ */
+function load({ python, library }: LabParts, poll: () => number): Promise<PyodideAPI> {
+  return new Promise((resolve, reject) => {
+    const instantiateStreaming = async (_response: unknown, imports: WebAssembly.Imports): Promise<unknown> => {
+      imports.env._Py_CheckEmscriptenSignals_Helper = poll;
+      return { module: python, instance: await WebAssembly.instantiate(python, imports).catch(reject) };
+    };
+    Object.assign(WebAssembly, { instantiateStreaming });
+    Object.assign(globalThis, { fetch: () => Promise.resolve(new Response(library)) });
+    const lockFileContents = { info, packages: {} } as Lockfile;
+    loadPyodide({ indexURL: "file:///", lockFileContents, createPyodideModule, jsglobals: {} }).then(resolve, reject);
+  });
+}
+
 export class Python {
   private readonly pyodide: PyodideAPI;
   private readonly newCopy: () => PyCallable;
@@ -21,15 +38,10 @@ export class Python {
   /** The turn that has ended Python itself. */
   private fatalTurn: Turn | null = null;
 
-  static async start({ python, library }: LabParts): Promise<Python> {
-    // Pyodide would only log that this browser cannot compile it, and then wait for ever.
-    if (!WebAssembly.validate(python)) throw new Error("its WebAssembly is too old");
-    // Pyodide fetches these two files, and no others.
-    const fileAt = (address: URL): Response =>
-      String(address).endsWith(".wasm") ? new Response(python, { headers: { "Content-Type": "application/wasm" } }) : new Response(library);
-    Object.assign(globalThis, { fetch: (address: URL) => Promise.resolve(fileAt(address)) });
-    const lockFileContents = { info, packages: {} } as Lockfile;
-    return new Python(await loadPyodide({ indexURL: "file:///", lockFileContents, createPyodideModule, jsglobals: {} }));
+  static async start(parts: LabParts): Promise<Python> {
+    let python: Python | null = null;
+    python = new Python(await load(parts, () => (python?.watch.mustStop() ? sigint : 0)));
+    return python;
   }
 
   private constructor(pyodide: PyodideAPI) {
@@ -38,9 +50,7 @@ export class Python {
     pyodide.setStderr({ write: (bytes: Uint8Array) => this.watch.addLog(bytes) });
     this.write({ ...starter, "copies.py": copiesSource });
     this.newCopy = (pyodide.pyimport("copies") as PyProxy).Copy as () => PyCallable;
-    // Python polls this buffer for signals. A page on a disk has no memory that another thread could write to, so a getter answers.
-    const signals = Object.defineProperty({}, 0, { get: () => (this.watch.mustStop() ? sigint : 0), set: () => undefined });
-    pyodide.setInterruptBuffer(signals as Int32Array);
+    pyodide.setInterruptBuffer(new Int32Array(1)); // switches the polling on
   }
 
   write(files: Record<string, string>): void {

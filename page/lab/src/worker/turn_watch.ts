@@ -5,8 +5,8 @@ import { answerSeconds } from "../protocol";
 const outputMax = { bytes: 4_100_000, lines: 11_000 };
 /** The judge keeps only the end of a log. */
 const logCharactersKept = 100_000;
-/** Python polls every few microseconds, which is too often to read the clock. */
-const pollsPerLook = 64;
+/** Python polls about once a microsecond, which is too often to read the clock. */
+const pollsPerLook = 256;
 /** In the terminal a line is judged as soon as it is written, so a node that goes on after it is not waited for. */
 const looksAfterLine = 100;
 /** A longer time between two looks means that the device has slept. */
