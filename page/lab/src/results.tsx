@@ -40,7 +40,12 @@ function Rules({ title, rules }: { title: string; rules: Rule[] }): ReactNode {
 
 function Progress({ rules }: { rules: Rule[] }): ReactNode {
   const sum = (count: "cases" | "passed"): number => rules.reduce((total, rule) => total + rule[count], 0);
-  return <progress aria-label="Cases passed" max={sum("cases") || 1} value={sum("passed")} />;
+  const percent = Math.round((100 * sum("passed")) / (sum("cases") || 1));
+  return (
+    <div className="lab-progress" role="progressbar" aria-label="Cases passed" aria-valuenow={percent}>
+      <div style={{ width: `${percent}%` }} />
+    </div>
+  );
 }
 
 function Explanation({ mistake, children }: { mistake: Mistake; children: ReactNode }): ReactNode {

@@ -7,9 +7,7 @@ import { address, allBrowsers, file, solution, testInPage, testInTerminal } from
 const secondsSince = (start: number): string => ((performance.now() - start) / 1000).toFixed(1);
 
 console.log(`   lab.html: ${(statSync(file).size / 1e6).toFixed(1)} MB`);
-const started = performance.now();
 const expected = testInTerminal(solution, 1);
-console.log(`   all stages in the terminal: ${secondsSince(started)} s`);
 for (const { name, start } of allBrowsers) {
   const browser = await start();
   try {

@@ -11,10 +11,10 @@ const tell = (message: Notice | FromWorker): void => postMessage(message);
 /** When each kind of notice was told last, since the judge was called. */
 const toldAt = new Map<string, number>();
 
-/** Tells at most four notices of a kind each second, and "idle" when the judge has returned. */
+/** Tells at most one notice of a kind each second, and "idle" when the judge has returned. */
 function tellSeldom(message: Notice): void {
   const now = performance.now();
-  if (now - (toldAt.get(message.notice) ?? -Infinity) < 250) return;
+  if (now - (toldAt.get(message.notice) ?? -Infinity) < 1000) return;
   if (toldAt.size === 0) queueMicrotask(becomeIdle);
   toldAt.set(message.notice, now);
   tell(message);
