@@ -9,7 +9,7 @@ import { allowTranslation } from "./translation";
 export function openRoot(): (content: ReactNode) => void {
   const element = document.getElementById("page") ?? document.body;
   followTheme();
-  allowTranslation(element);
+  if (element.getAttribute("translate") !== "no") allowTranslation(element);
   const root = createRoot(element);
   return (content) => root.render(<Boundary name="This page">{content}</Boundary>);
 }

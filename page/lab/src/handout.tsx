@@ -24,7 +24,7 @@ async function saveLicences(): Promise<void> {
 
 export function Handout({ isShown }: { isShown: boolean }): ReactNode {
   return (
-    <article className="lab-text handout" aria-label="Handout" tabIndex={0} data-shown={isShown}>
+    <article className="lab-text handout" aria-label="Handout" translate="yes" tabIndex={0} data-shown={isShown}>
       <div className="welcome">
         <h2>From one hash to a network of ten</h2>
         <p>

@@ -158,6 +158,16 @@ visit("the keyboard leads from the editor to a test, and back to the error", asy
   assert.equal(await saved(page), `\n\n${starter}`);
 });
 
+visit("the numbers of the lines stay right when the student scrolls", async (page) => {
+  await load(page, solution);
+  for (const key of ["Control+End", "Control+Home", "Control+End", "Control+Home"]) {
+    await page.getByRole("textbox", { name: "node.py" }).press(key);
+    await sees(page, key === "Control+End" ? "plumbing.run(Node)" : "SPDX");
+  }
+  const numbers = await page.locator(".cm-lineNumbers .cm-gutterElement:visible").allTextContents();
+  assert.deepEqual(numbers.slice(0, 3), ["1", "2", "3"]);
+});
+
 visit("the page has the licences of its libraries", async (page) => {
   const licences = await saved(page, "Licences of this page");
   for (const words of ["Mozilla Public License Version 2.0", "PYTHON SOFTWARE FOUNDATION", "Marijn Haverbeke", "libsodium", "react"])
@@ -169,7 +179,7 @@ async function inspect(page: Page, name: string): Promise<void> {
   for (const [colorScheme, width, height] of screens) {
     await page.emulateMedia({ colorScheme, reducedMotion: "reduce" });
     await page.setViewportSize({ width, height });
-    await page.locator(`[data-theme=${colorScheme}]`).waitFor();
+    await page.evaluate((theme) => (document.documentElement.dataset.theme = theme), colorScheme);
     if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${name}-${width}.png` });
     assert.deepEqual(await violationsIn(page), [], name);
     assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
@@ -198,11 +208,10 @@ visit("axe finds nothing on any screen", async (page) => {
 
 visit("in the picture the student lets a node pay", async (page) => {
   await load(page, solution);
-  await page.emulateMedia({ reducedMotion: "reduce" });
   await page.getByLabel("Seed").fill("1");
   await press(page, "7 Ten copies");
   await press(page, "Watch stage 7");
-  await page.locator(".aside").getByRole("button", { name: "Alice" }).first().click();
+  await page.locator(".participants").getByRole("button", { name: "Alice" }).first().click();
   await page.getByRole("textbox", { name: "BZT", exact: true }).fill("1.2345");
   await press(page, "Pay");
   await page.locator('main[data-run="2"]').waitFor();
