@@ -12,6 +12,7 @@
 #include "cli/lab/kept_process.hpp"
 #include "cli/lab/process_mistakes.hpp"
 #include "cli/lab/start_error.hpp"
+#include "lab/running/answer_lines.hpp"
 #include "lab/running/log_tail.hpp"
 #include "lab/stages.hpp"
 
@@ -19,52 +20,8 @@ namespace bezant::cli {
 
 namespace {
 
-constexpr std::size_t answer_bytes_max = 4'000'000;
-constexpr std::size_t blank_lines_max = 10'000;  ///< before one answer
 /// How long a program that has not answered in time is watched after its input was closed.
 constexpr double seconds_after_input = 1;
-
-bool is_blank_output(std::string_view text) { return text.find_first_not_of(" \t\r") == text.npos; }
-
-/// Cuts a program's output into lines, and skips those that are blank.
-class AnswerLines {
-public:
-    void add(std::string_view bytes) { rest_ += bytes; }
-
-    /// Takes the next line, without a byte order mark and without its line feed. Returns nothing if
-    /// it has not ended yet, or is a flood.
-    std::optional<std::string> take() {
-        constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-        for (;;) {
-            if (rest_.starts_with(byte_order_mark)) rest_.erase(0, byte_order_mark.size());
-            const std::size_t end = rest_.find('\n');
-            if (end > answer_bytes_max || has_endless_blank_lines()) return std::nullopt;
-            std::string line = rest_.substr(0, end);
-            rest_.erase(0, end + 1);
-            blank_bytes_ = is_blank_output(line) ? blank_bytes_ + end : 0;
-            blank_lines_ = is_blank_output(line) ? blank_lines_ + 1 : 0;
-            if (blank_lines_ == 0) return line;
-        }
-    }
-
-    /// Returns the mistake, if it is a flood that `take` has found no line in.
-    [[nodiscard]] std::optional<lab::Mistake> flood() const {
-        if (has_endless_blank_lines()) return program_mistake::endless_blank_lines();
-        if (rest_.size() > answer_bytes_max) return program_mistake::endless_line(rest_);
-        return std::nullopt;
-    }
-
-    [[nodiscard]] const std::string& rest() const { return rest_; }
-
-private:
-    [[nodiscard]] bool has_endless_blank_lines() const {
-        return blank_lines_ > blank_lines_max || blank_bytes_ > answer_bytes_max;
-    }
-
-    std::string rest_;
-    std::size_t blank_lines_ = 0;
-    std::size_t blank_bytes_ = 0;
-};
 
 class PipedProgram final : public lab::Program {
 public:
@@ -150,7 +107,7 @@ private:
         if (auto flood = lines_.flood()) return *std::move(flood);
         if (!end_) return diagnose_silence();
         if (end_->number != 0) return program_mistake::crashed(*end_, !log().empty());
-        if (!is_blank_output(lines_.rest()))
+        if (!lab::is_blank_output(lines_.rest()))
             return program_mistake::no_line_end(lines_.rest(), false);
         return program_mistake::exited(!has_answered_);
     }
@@ -163,7 +120,7 @@ private:
         log_at_timeout_ = log();
         process_->close_input();
         if (next_line(seconds_after_input)) return program_mistake::not_flushed(silence);
-        if (!is_blank_output(lines_.rest()) && !lines_.flood())
+        if (!lab::is_blank_output(lines_.rest()) && !lines_.flood())
             return program_mistake::no_line_end(lines_.rest(), true);
         return end_ ? program_mistake::no_answer(silence) : program_mistake::endless_loop(silence);
     }
@@ -180,7 +137,7 @@ private:
     lab::LogTail log_;
     /// What the program logs later, such as an error at the end of its input, would mislead.
     std::optional<std::string> log_at_timeout_;
-    AnswerLines lines_;
+    lab::AnswerLines lines_;
     std::optional<ProcessEnd> end_;
     bool has_answered_ = false;
 };
