@@ -127,7 +127,11 @@ def answerer(make_node: Callable[[bytes, Block], object]) -> Callable[[str], str
             node = make_node(from_hex(event["private_key"]), event["genesis"])
         else:
             answer = _answer(node, event)
-        return json.dumps({"number": event["number"], **answer})
+        try:
+            return json.dumps({"number": event["number"], **answer})
+        except TypeError as error:
+            subject = event.get("what", event["type"])
+            raise TypeError(f"your answer to `{subject}` is no JSON; to_hex turns bytes into text. {error}") from None
 
     return answer_line
 

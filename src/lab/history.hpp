@@ -21,6 +21,7 @@ struct Setting {
     /// Whether a picture can show the history. Blocks and payments are then named by their makers,
     /// because the picture numbers them in the order of the whole network.
     bool is_pictured = false;
+    bool judges_balances = true;
 };
 
 /// An event at its time. The examiner adds `start`, and the questions for the node's state.

@@ -15,6 +15,17 @@ namespace bezant::lab {
 
 namespace {
 
+/// Whether the node has accepted theft, money from nothing, or a block without its work.
+bool admits_fraud(const RuleResult& rule) {
+    constexpr auto vital = std::to_array<std::string_view>(
+        {"bad_signature", "wrong_owner", "coin_already_spent", "unknown_coin", "duplicate_input",
+         "outputs_exceed_inputs", "coinbase_overclaims", "insufficient_work", "wrong_target",
+         "merkle_root_mismatch"});
+    if (!rule.failure || std::ranges::count(vital, rule.name) == 0) return false;
+    const std::string& name = rule.failure->mistake.name;
+    return name == rule.name || name == "invalid_parent" || name == "amount_overflow";
+}
+
 /// Plays the cases of a stage, and keeps the marks.
 class StageRun {
 public:
@@ -53,13 +64,17 @@ private:
     bool goes_on() {
         if (result_.failure && (!options_.runs_all_cases || fails_at_start_)) return false;
         if (!options_.goes_on || options_.goes_on(result_)) return true;
-        if (!result_.failure) result_.failure.emplace().mistake = out_of_time();
+        end_for_time();
         return false;
     }
 
+    void end_for_time() {
+        if (!result_.failure) result_.failure.emplace().mistake = out_of_time();
+    }
+
     void fail(RuleResult& rule, const Failure& failure) {
+        if (failure.mistake.name == out_of_time().name) return end_for_time();
         if (!result_.failure) result_.failure = failure;
-        if (failure.mistake.name == out_of_time().name) return;
         if (rule.failed++ == 0) rule.failure = failure;
     }
 
@@ -83,19 +98,32 @@ private:
             return {};
         }
         if (rule.failed > 0 && !controls_.contains(index)) return {};
-        auto failed = trial_.play(history_of(each, stage_, seed_));
+        History history = history_of(each, stage_, seed_);
+        history.setting.judges_balances = judges_balances_;
+        auto failed = trial_.play(history);
         if (!failed) return unexpected{failed.error()};
         if (!*failed) {
             ++rule.passed;
             passed_.insert(index);
             return {};
         }
-        fails_at_start_ = passed_.empty() && (*failed)->history.steps.empty();
-        const auto failure =
+        fails_at_start_ = passed_.empty() && (*failed)->history.steps.empty() &&
+                          (*failed)->failure.mistake.name != "wrong_balance";
+        auto failure =
             result_.failure ? (*failed)->failure : trial_.shortened(**std::move(failed), index > 0);
         if (!failure) return unexpected{failure.error()};
-        fail(rule, *failure);
-        return {};
+        if (is_simulated(stage_))
+            failure->history.insert(
+                failure->history.begin(),
+                "This case comes after the simulation, so the picture does not show it.");
+        if (failure->mistake.name != "wrong_balance" || is_simulated(stage_)) {
+            fail(rule, *failure);
+            return {};
+        }
+        // Every case asks for the balances, so a slip in them would cost every rule.
+        fail(rule_named(balances_rule), *failure);
+        judges_balances_ = false;
+        return options_.runs_all_cases ? play(index) : Result<void>{};
     }
 
     Stage stage_;
@@ -106,6 +134,7 @@ private:
     Trial trial_;
     std::set<std::size_t> controls_;  ///< indexes of cases, as in `passed_`
     std::set<std::size_t> passed_;
+    bool judges_balances_ = true;
     bool fails_at_start_ = false;  ///< so every case would fail
     StageResult result_;
 };
@@ -123,16 +152,19 @@ double StageResult::score() const {
         }
         return all == 0 ? 1 : passed / all;
     };
-    return rules.empty() ? 0 : share(false) * share(true);
+    double score = rules.empty() ? 0 : share(false) * (1 + share(true)) / 2;
+    for (const RuleResult& rule : rules) score *= admits_fraud(rule) ? 0.75 : 1;
+    return score;
 }
 
 Mistake out_of_time() {
-    return {.name = "out_of_time",
-            .what = "The test ended before this stage was finished.",
-            .rule =
-                "Rules that were not tested earn nothing. Is your node slow? Keep the coins after "
-                "each block, and do not check a whole chain again.",
-            .is_slow = true};
+    return {
+        .name = "out_of_time",
+        .what = "The test reached its time limit, or was ended, before this stage was finished.",
+        .rule =
+            "Rules that were not tested earn nothing. Is your node slow? Keep the coins after "
+            "each block, and do not check a whole chain again.",
+        .is_slow = true};
 }
 
 Result<StageResult> run_stage(Stage stage, std::uint64_t seed, const Launcher& launcher,

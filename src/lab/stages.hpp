@@ -52,7 +52,7 @@ struct RuleResult {
     std::size_t failed = 0;
     std::optional<Failure> failure{};  ///< the first
 
-    [[nodiscard]] bool has_passed() const { return passed > 0 && passed == cases; }
+    [[nodiscard]] bool has_passed() const { return passed > 0 && passed == cases && failed == 0; }
 };
 
 struct StageResult {
@@ -61,8 +61,7 @@ struct StageResult {
     Bytes ledger;         ///< of a simulation that passed: its chain as a ledger file
     std::vector<RuleResult> rules;
 
-    /// Returns the share of the stage's own rules that have passed, times that share of the rules
-    /// of earlier stages. It is 1 only if the stage has passed.
+    /// Returns the score of docs/lab.md, "Marks". It is 1 only if the stage has passed.
     [[nodiscard]] double score() const;
 };
 

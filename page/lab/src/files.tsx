@@ -32,16 +32,13 @@ function Question({ work, offer, close }: { work: Work; offer: Offer; close: () 
       </Dialog>
     );
   }
-  const saveAndReplace = (): void => {
-    work.save();
-    work.edit(offer.text);
-  };
+  // A page cannot know whether a download has succeeded, so saving leaves the question open.
   return (
     <Dialog title={`Replace your work with ${offer.name}?`} isNarrow close={close}>
       <p>The browser keeps only one node.py.</p>
       <form method="dialog" className="lab-row lab-choices">
-        <button className="primary" onClick={saveAndReplace}>
-          Save mine, then replace
+        <button type="button" className="primary" onClick={() => work.save()}>
+          Save mine first
         </button>
         <button onClick={() => work.edit(offer.text)}>Replace</button>
         <button>Cancel</button>

@@ -120,7 +120,8 @@ visit("files open as editors save them, and replace no work unasked", async (pag
   await open(page, "pass\n");
   await press(page, "Cancel");
   await open(page, "pass\n");
-  assert.equal(await saved(page, "Save mine, then replace"), `#mine${starter}`);
+  assert.equal(await saved(page, "Save mine first"), `#mine${starter}`);
+  await press(page, "Replace");
   const encoders: ((text: string) => Buffer)[] = [
     (text) => Buffer.from(`\ufeff${text.replaceAll("\n", "\r\n")}`),
     (text) => Buffer.from(`\ufeff${text}`, "utf16le"),

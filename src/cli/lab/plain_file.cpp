@@ -20,11 +20,20 @@ unexpected<Error> unwritable_plain_file(const std::filesystem::path& path, int e
 }  // namespace
 
 Result<void> write_plain_file(const std::filesystem::path& path, ByteView bytes) {
-    std::ofstream file{path, std::ios::binary | std::ios::trunc};
-    file.write(reinterpret_cast<const char*>(bytes.data()),
-               static_cast<std::streamsize>(bytes.size()));
+    // One write covers the old text, with spaces if that is longer. So a process that is killed
+    // leaves the old results or the new ones, and never an empty file.
+    std::error_code error;
+    const std::uintmax_t old_size = std::filesystem::file_size(path, error);
+    const bool overwrites =
+        !error && old_size < 2 * bytes.size() + 65'536 && access(path.c_str(), R_OK) == 0;
+    std::string text{bytes.begin(), bytes.end()};
+    if (overwrites && old_size > text.size()) text.resize(old_size, ' ');
+    std::ofstream file{path, std::ios::binary | (overwrites ? std::ios::in : std::ios::trunc)};
+    file << text;
     file.close();
     if (!file) return unwritable_plain_file(path, errno);
+    if (overwrites && truncate(path.c_str(), std::ssize(bytes)) != 0)
+        return unwritable_plain_file(path, errno);
     return {};
 }
 

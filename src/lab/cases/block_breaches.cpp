@@ -157,6 +157,7 @@ Tweak reward_with_output_of(std::uint64_t units) {
 
 Tweak all_of_the_reward_plus(std::uint64_t units) {
     return [units](Scene& at, Block& block) {
+        at.script.claim_fees(block);
         const Amount others = bezants(at.position == Position::alone ? 0 : 3);
         place_reward(at, block, reward_of(block)[0].amount.value - others.value + units);
     };
@@ -164,7 +165,8 @@ Tweak all_of_the_reward_plus(std::uint64_t units) {
 
 BlockPair more_than_several_fees(Scene& at) {
     const Payments payments = at.script.chained(at.coin(), 3);
-    return {block_with(at, payments, all_of_the_reward_plus(1)), block_with(at, payments)};
+    return {block_with(at, payments, all_of_the_reward_plus(1)),
+            block_with(at, payments, all_of_the_reward_plus(0))};
 }
 
 // The parent leaves its reward, and the valid block has a fee, which may also wait in the mempool.

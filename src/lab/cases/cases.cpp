@@ -9,6 +9,10 @@ Cases cases_of(Stage stage) {
     // A node must make blocks, or follow branches, before it meets breaches in such places.
     Cases cases;
     add_hashes(cases, stage);
+    if (stage > Stage::hashes && !is_simulated(stage))
+        cases.push_back({balances_rule, [](Script& s) {
+                             s.give(s.payment({s.coin(Person::first)}, Person::second));
+                         }});
     if (stage <= Stage::blocks) add_breaches(cases, stage);
     add_chains(cases, stage);
     add_making(cases, stage);

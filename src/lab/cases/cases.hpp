@@ -23,6 +23,9 @@ struct Case {
 /// The rule of a simulation, and of the cases that have what a simulation meets only by chance.
 inline constexpr std::string_view agreement_rule = "agreement";
 
+/// The rule that fails for a wrong balance in any case.
+inline constexpr std::string_view balances_rule = "balances";
+
 using Cases = std::vector<Case>;
 
 /// Returns the cases of a stage, the simplest first. No seed has a say in this list.

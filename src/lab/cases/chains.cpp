@@ -25,17 +25,14 @@ void climb_along_the_median(Script& s) {
     }
 }
 
-/// A block comes a second too early and then again, on the tip or before its parent. Then its
-/// descendants come before and after it is refused.
+/// A block comes a second too early and then again, on the tip or before its parent. It has no
+/// child, because a node may take that for invalid and drop it.
 Writer early_and_again(bool is_orphan) {
     return [is_orphan](Script& s) {
         const Block parent = s.block_at(s.genesis(), s.now() + 5);
         const Block early = s.block_at(parent, s.now() + s.parameters().future_seconds_max + 1);
-        const Block child = s.block(early);
-        if (is_orphan) s.give(child);
         s.give(is_orphan ? early : parent);
         s.give(is_orphan ? parent : early);
-        if (is_orphan) s.grow(child, 1);
         s.wait(1);
         s.give(early);
     };
@@ -310,6 +307,8 @@ void add_chains(Cases& cases, Stage stage) {
                                    {"invalid_block_changes_nothing", spend_from_a_refused_block}});
     }
     if (stage == Stage::longest_chain) add_forks(cases);
+    if (is_simulated(stage))
+        cases.push_back({agreement_rule, among_peers(0, tree_in_order({0, 0, 2}, {1, 3, 2}))});
     if (stage != Stage::gossip) return;
     add_mempools(cases);
     add_gossip(cases);

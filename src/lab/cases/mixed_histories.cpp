@@ -78,7 +78,9 @@ private:
     void make_block() {
         Payments taken;
         Branch branch = continued(taken);
-        branch.tip = script_.block(branch.tip, taken, {}, static_cast<Person>(choices_.below(5)));
+        branch.tip = script_.block(
+            branch.tip, taken, [this](Block& b) { script_.claim_fees(b); },
+            static_cast<Person>(choices_.below(5)));
         if (choices_.chance(1, 4))
             late_.push_back(branch.tip);
         else
@@ -122,8 +124,8 @@ void add_mixed_histories(Cases& cases, Stage stage) {
     if (stage < Stage::longest_chain) return;
     for (std::uint64_t i = 0; i < 5; ++i) {
         const std::uint64_t number = 10 * i + std::to_underlying(stage);
-        cases.push_back({is_simulated(stage) ? agreement_rule : "mixed_histories",
-                         [number](Script& s) { MixedHistory{s, number}.write(); }});
+        cases.push_back(
+            {"mixed_histories", [number](Script& s) { MixedHistory{s, number}.write(); }});
     }
 }
 

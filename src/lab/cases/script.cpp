@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "core/base/wide.hpp"
 #include "core/rules/header_rules.hpp"
 #include "lab/network.hpp"
 #include "sim/attacks/support/altered_block.hpp"
@@ -147,23 +146,18 @@ Block Script::block(const Block& parent, const Payments& payments, const BlockCh
     const BlockHash previous = block_hash(parent.header);
     const Height height = height_after(parent);
     parents_[previous] = parent.header;
-    std::uint64_t reward = subsidy_at(height, parameters()).value;
-    for (const Transaction& payment : payments) {
-        Wide in = 0;
-        Wide out = 0;
-        for (const Output& spent : spent_by(payment)) in += spent.amount.value;
-        for (const Output& made : payment.outputs) out += made.amount.value;
-        if (in > out) reward += static_cast<std::uint64_t>(in - out);
-    }
-    const Transaction coinbase{.inputs = {{.previous = {.transaction = any<TransactionId>(),
-                                                        .index = coinbase_output_index},
-                                           .public_key = key(miner).public_key(),
-                                           .signature = {}}},
-                               .outputs = {{.amount = Amount{reward}, .owner = owner(miner)}},
-                               .lock_height = height};
+    // A block is later than its parent, unless that one is far ahead on purpose.
+    const std::uint32_t later = parent.header.time < now_ + 100 ? parent.header.time + 2 : now_;
+    const Transaction coinbase{
+        .inputs = {{.previous = {.transaction = any<TransactionId>(),
+                                 .index = coinbase_output_index},
+                    .public_key = key(miner).public_key(),
+                    .signature = {}}},
+        .outputs = {{.amount = subsidy_at(height, parameters()), .owner = owner(miner)}},
+        .lock_height = height};
     Block block{.header = {.previous = previous,
                            .merkle_root = {},
-                           .time = std::max(now_, median_at(parent) + 1),
+                           .time = std::max({now_, later, median_at(parent) + 1}),
                            .target = parameters().first_target()},
                 .transactions = {coinbase}};
     block.transactions.insert(block.transactions.end(), payments.begin(), payments.end());
@@ -183,6 +177,14 @@ Block Script::block(const Block& parent, const Payments& payments, const BlockCh
 void Script::seal(Block& block) {
     block.header.merkle_root = merkle_root(block);
     sim::redo_work(block.header, parameters());
+}
+
+void Script::claim_fees(Block& block) const {
+    std::uint64_t& reward = block.transactions[0].outputs[0].amount.value;
+    for (const Transaction& payment : std::span{block.transactions}.subspan(1)) {
+        for (const Output& spent : spent_by(payment)) reward += spent.amount.value;
+        for (const Output& made : payment.outputs) reward -= made.amount.value;
+    }
 }
 
 Block Script::block_at(const Block& parent, std::uint32_t time) {

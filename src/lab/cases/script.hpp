@@ -79,10 +79,12 @@ public:
     /// Returns payments of which each spends an output of the one before.
     [[nodiscard]] Payments chained(OutPoint coin, std::size_t count);
 
-    /// Returns a block whose miner takes all that it may. It is signed and mined after `change`
-    /// was applied.
+    /// Returns a block whose miner takes the subsidy alone, so that a node which miscounts fees
+    /// loses only the rules about them. It is signed and mined after `change` was applied.
     [[nodiscard]] Block block(const Block& parent, const Payments& payments = {},
                               const BlockChange& change = {}, Person miner = Person::miner);
+    /// Adds the fees of its valid payments to the coinbase of a block that is not yet signed.
+    void claim_fees(Block& block) const;
     [[nodiscard]] Block block_at(const Block& parent, std::uint32_t time);
     /// Returns a block of another miner.
     [[nodiscard]] Block rival(const Block& parent, const Payments& payments = {});

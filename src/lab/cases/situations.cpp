@@ -55,8 +55,10 @@ void give_child(Script& s, Transaction parent) {
 void into_the_mempool(Scene& at, const Pair<Payments>& pair) {
     give_chain(at);
     at.script.give(at.pending);
-    at.script.give(pair.invalid);
-    at.script.give(pair.invalid.back());
+    if (pair.invalid != pair.valid) {
+        at.script.give(pair.invalid);
+        at.script.give(pair.invalid.back());
+    }
     at.script.give(pair.valid);
 }
 
@@ -261,7 +263,7 @@ std::vector<Situation> situations_of(Stage stage) {
          .positions = alone,
          .height = 0},
         {.stage = Stage::among_strangers,
-         .rule = agreement_rule,
+         .rule = "valid_block",
          .blocks = blocks_of_peers,
          .positions = {Position::middle}},
     };

@@ -106,7 +106,8 @@ Result<Answer, Mistake> Examiner::judge(const Step& step) {
         const auto state = ask(Status{});
         if (!state) return state;
         verdict = check_tip(state->tip);
-        if (verdict) verdict = check_balances(state->balances, before);
+        if (verdict && history_.setting.judges_balances)
+            verdict = check_balances(state->balances, before);
         if (verdict) verdict = check_mempool(state->mempool, before);
         if (verdict) verdict = check_gossip(answer->sends, before);
     }
@@ -126,6 +127,8 @@ bool Examiner::learn() {
     if (arrived == nullptr) return true;
     added_ = blocks_.add(arrived->block, time_);
     for (const Valid* higher : added_) {
+        // The first block that became valid is the one that has just arrived.
+        if (higher != added_.front()) were_orphans_.insert(higher);
         if (higher->height <= tip_->height) continue;
         for (const Valid* at = higher; !blocks_.is_on_chain(*at, *tip_);
              at = blocks_.valid(at->block.header.previous)) {

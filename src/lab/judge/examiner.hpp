@@ -118,6 +118,7 @@ private:
     KnownBlocks blocks_;
     const Valid* tip_;
     std::vector<const Valid*> added_;
+    std::set<const Valid*> were_orphans_;
     std::vector<Transaction> mempool_;  ///< each after those whose outputs it spends
     std::set<std::string> peers_;
     std::set<Hash256> arrived_;  ///< the hashes of all bytes of each payment and block

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <algorithm>
+
 #include "core/base/hex.hpp"
 #include "lab/judge/examiner.hpp"
 
@@ -65,13 +67,16 @@ unexpected<Mistake> Examiner::invalid_tip(const BlockHash& reported) {
 unexpected<Mistake> Examiner::tip_too_low(const Valid& reported, const Valid& best) {
     const std::string stays = fmt::format("Its tip is {}.", narrator_.name(reported.hash));
     const std::string name = narrator_.name(best.hash);
-    // The first block that became valid is the one that has just arrived.
-    if (&best != added_.front()) {
+    const auto branch = blocks_.chain_to(best);
+    const auto is_unproven_orphan = [&](const Valid* block) {
+        return were_orphans_.contains(block) && !blocks_.is_on_chain(*block, *tip_);
+    };
+    if (std::ranges::any_of(branch, is_unproven_orphan)) {
         return mistake(
             "orphan_dropped",
             fmt::format("Your node has all blocks up to {}, and they are valid. {}", name, stays),
             "A block that comes before its parent waits, and is checked when "
-            "the parent is there." +
+            "the parent is there. Several may wait for one parent." +
                 hints_on_valid(best));
     }
     if (best.block.header.previous != tip_->hash) {
@@ -117,7 +122,8 @@ std::string Examiner::rule_of_balances(const Before& before) const {
                "of the coinbase count at once.";
     }
     if (std::holds_alternative<Start>(event()))
-        return "At the start, the coins are the outputs of the genesis block, counted in units.";
+        return "At the start, the coins are the outputs of the genesis block, counted in units. "
+               "Add up all coins of each owner.";
     if (!std::holds_alternative<BlockArrives>(event()))
         return "Only a new tip changes the balances. A payment in the mempool does not.";
     return added_.empty() ? "A block that is not accepted changes nothing, even if some of its "

@@ -55,11 +55,14 @@ std::uint64_t add_limits(Hints& hints, const Transaction& payment, const Coins& 
 
 void add_limits(Hints& hints, const KnownBlocks::Valid& valid, const Parameters& parameters) {
     const auto& transactions = valid.block.transactions;
-    hints.add(transactions.size() > 2, "The fees of all payments of a block add up.");
+    const bool takes_fees =
+        sum_of(transactions[0].outputs) > subsidy_at(valid.height, parameters).value;
+    hints.add(takes_fees && transactions.size() > 2, "The fees of all payments of a block add up.");
+    hints.add(!takes_fees && transactions.size() > 2, "Do your Merkle roots pass stage 1?");
     std::uint64_t reward = subsidy_at(valid.height, parameters).value;
     for (const Transaction& payment : std::span{transactions}.subspan(1))
         reward += add_limits(hints, payment, valid.coins, valid.height, parameters);
-    hints.add(transactions.size() == 2 || sum_of(transactions[0].outputs) < reward,
+    hints.add(takes_fees || sum_of(transactions[0].outputs) < reward,
               "A miner may take the subsidy and the fees, or less.");
     hints.add(transactions[0].outputs.size() != 1,
               "A coinbase may have no outputs, or several, to any owners.");

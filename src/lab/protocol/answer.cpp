@@ -198,15 +198,17 @@ void check_members(AnswerReader& reader, const json::object& answer, const NodeE
 
 Mistake no_json(std::string_view line, const Error& error) {
     const std::string_view text = line.substr(std::min(line.find_first_not_of(" \t"), line.size()));
-    Mistake mistake{.name = "not_json",
-                    .what = "Your node wrote a line that is no JSON object: " + excerpt(line),
-                    .rule =
-                        "Standard output is only for answers. Write debugging text to "
-                        "standard error, which the lab shows as your log."};
+    Mistake mistake{
+        .name = "not_json",
+        .what = "Your node wrote a line that is no JSON object: " + excerpt(line),
+        .rule =
+            "Standard output is only for answers. Write debugging text to "
+            "standard error, which the lab shows as your log. The starter's `log` does that."};
     if (text.starts_with("{'")) {
         mistake.rule =
             "JSON has double quotes. Write answers with a JSON library, such as "
-            "Python's json.dumps, and debugging text to standard error.";
+            "Python's json.dumps, and debugging text to standard error, as the starter's `log` "
+            "does.";
     } else if (text.find_first_not_of("{ \t") == std::string_view::npos) {
         mistake.rule = "An answer is a single line. Write the JSON without indentation.";
     } else if (text.starts_with("{\"")) {

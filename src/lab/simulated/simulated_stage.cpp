@@ -102,8 +102,9 @@ void seat_student(web::RunSetup& setup, const std::shared_ptr<Sitting>& sitting)
     setup.interruption = [sitting]() -> std::optional<Error> {
         if (!sitting->failed) return sitting->error;
         const Mistake& mistake = sitting->failed->failure.mistake;
-        return check_error(fmt::format("Your node, as {}, has made a mistake", sitting->culprit),
-                           mistake.what + " " + mistake.rule);
+        return check_error(
+            fmt::format("Your node, as {}, has made a mistake", sitting->culprit),
+            mistake.what + " The test of this stage shortens the history, and gives hints.");
     };
     setup.around_attack = [sitting](std::unique_ptr<sim::Attack> attack) {
         return std::make_unique<Seating>(std::move(attack), sitting);

@@ -37,7 +37,7 @@ class MeritTest(ProgramTest):
         slipped = self.stages([('payment["version"] == 1', 'payment["version"] <= 1')], "2,3,8")
         self.assertEqual(list(map(lost_rules, careless)), [set(), rules, rules])
         self.assertEqual(list(map(lost_rules, slipped)), [{"unknown_transaction_version"}] * 3)
-        self.assertGreater(sum(each["score"] for each in slipped), sum(each["score"] for each in careless) + 0.25)
+        self.assertGreater(sum(each["score"] for each in slipped), sum(each["score"] for each in careless) + 0.75)
 
     def test_to_accept_or_refuse_everything_earns_no_rule(self):
         accepts = [("        self.fees += apply_payment(self.genesis_hash, payment, self.coins, self.height)", "        pass")]
@@ -45,7 +45,18 @@ class MeritTest(ProgramTest):
             lost = lost_rules(self.stages(changes, 2)[0])
             self.assertLessEqual({"bad_signature", "wrong_owner", "locked", "no_inputs", "coin_already_spent"}, lost)
         for condition in "False", "True":
-            self.assertEqual(self.stages([("if not condition:", f"if {condition}:")], 3)[0]["score"], 0)
+            self.assertLess(self.stages([("if not condition:", f"if {condition}:")], 3)[0]["score"], 0.05)
+
+    def test_a_slip_that_shows_in_many_histories_costs_one_rule(self):
+        for about, stage, rule in (("a balance is the last coin", 2, "balances"),
+                                   ("the mempool changes the balances", 2, "balances"),
+                                   ("the fees are forgotten in the check", 3, "coinbase_overclaims"),
+                                   ("a block must be later than its parent", 3, "time_too_early")):
+            self.assertEqual(lost_rules(self.stages(mistakes(about), stage)[0]), {rule}, about)
+
+    def test_a_node_may_drop_the_orphans_of_a_block_that_came_too_early(self):
+        drop = '                self.orphans.pop(str(rule) == "time_too_late" and block_hash(block["header"]), None)\n'
+        self.assertEqual(self.stages([("                continue\n", drop + "                continue\n")], 5)[0]["score"], 1)
 
     def test_a_node_without_orphans_keeps_the_rules_that_it_checks(self):
         stage, = self.stages(mistakes("a block before its parent is dropped"), 5)

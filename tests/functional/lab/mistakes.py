@@ -212,7 +212,7 @@ CHAINS = [
         "block: Block, now: int) -> Chain:", "block, now, tip):", "block, now)\n", "block, now, (added or [self.tip])[-1])\n",
         "    coins = dict(parent.coins)\n", "    coins = dict(tip.coins)\n    for each in payments:\n"
         "        apply_payment(genesis_hash, each, coins, height)\n    coins = dict(parent.coins)\n"),
-    row("an orphan's time is not checked", 5, "time_too_late", '["previous"]], block, now)',
+    row("an orphan's time is not checked", 5, "time_too_late invalid_parent", '["previous"]], block, now)',
         '["previous"]], block, now if block is first else 2**32)'),
     row("a side block is checked against the tip's times", 5, "no_reorganisation time_too_early",
         "block: Block, now: int) -> Chain:", "block, now, tip):", "block, now)\n", "block, now, (added or [self.tip])[-1])\n",

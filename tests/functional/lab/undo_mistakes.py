@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-"""Thirty mistakes, written from the handout alone. Each is a list of replacements in undo_node.py."""
+"""Mistakes that were written from the handout alone. Each is a list of replacements in undo_node.py."""
 
 MISTAKES = [
     ("The Merkle tree looks for a lone node by the number of transactions, not by that of the level.",
@@ -56,9 +56,6 @@ MISTAKES = [
       ("if not median_time(parent) <", "if not self.medians.setdefault(parent.height, median_time(parent)) <")]),
     ("One invalid orphan ends the loop over the waiting orphans.",
      [('event["time"]):\n                continue', 'event["time"]):\n                break')]),
-    ("The orphans of a refused block are dropped, even if it has only come too early.",
-     [('event["time"]):\n                continue',
-       'event["time"]):\n                self.orphans.pop(block_hash(candidate["header"]), None)\n                continue')]),
     ("The payments of the blocks that were left return newest block first.",
      [("for entry in reversed(left):", "for entry in left:")]),
     ("The outputs of the old mempool stay known when it is filled anew.",

@@ -49,7 +49,8 @@ std::vector<std::string> verdicts_of(const History& history) {
 
 /// Returns the reasons that count for a rule of the lab; none if it is no consensus rule.
 std::vector<std::string> reasons_of(std::string_view rule) {
-    if (rule == "extra_coinbase") return {"extra_coinbase", "unexpected_coinbase"};
+    if (rule == "extra_coinbase" || rule == "unknown_coin")
+        return {std::string{rule}, "unexpected_coinbase"};
     if (rule == "outputs_exceed_inputs" || rule == "coinbase_overclaims")
         return {std::string{rule}, "amount_overflow"};
     for (std::size_t i = 0; i < reason_count; ++i) {
