@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import csv
 import io
+import math
 import os
 import sys
 from collections import Counter
@@ -56,6 +57,10 @@ def _graphml_of(graph: Any) -> str:
     if len({str(node) for node in graph}) < len(graph):
         raise wrong("network", graph, "two of its nodes have the same text, such as 1 and '1'; rename one")
     plain = networkx.MultiDiGraph() if graph.is_directed() else networkx.MultiGraph()
+    # An undirected link has no first end. An export has bandwidth_back_bps from the higher number to the lower.
+    numbers = list(map(str, range(len(graph))))
+    if set(map(str, graph)) == set(numbers):
+        plain.add_nodes_from(numbers)
     # read_graphml keeps the defaults of a file apart.
     of_nodes, of_edges = (_plain(graph.graph.get(f"{kind}_default", {})) for kind in ("node", "edge"))
     plain.add_nodes_from((str(node), of_nodes | _plain(data)) for node, data in graph.nodes(data=True))
@@ -67,7 +72,7 @@ def _plain(attributes: dict[Any, Any]) -> dict[str, float | str]:
     """GraphML has only numbers and texts, and one type for each attribute."""
     texts = ("name", "label", "region")
     return {str(name): float(value) if (is_number(value) or is_truth(value)) and name not in texts else text_of(value)
-            for name, value in attributes.items() if value is not None}
+            for name, value in attributes.items() if value is not None and not (is_number(value) and math.isnan(value))}
 
 
 def _csv_of(frame: Any) -> str:

@@ -22,7 +22,7 @@ from .errors import InputError, RunError, warn
 if TYPE_CHECKING:
     import pandas
 
-_NOBODY_ACTS = ('workload.kind="stream"', 'workload.duration="1 us"', "workload.payments_per_1000_seconds=0")
+_NOBODY_ACTS = ('workload.kind="stream"', 'workload.duration="1 us"', "workload.blocks=0", "workload.payments_per_1000_seconds=0")
 _NO_PAGE = "it was made step by step; simulate with the settings action and fault, or with a workload"
 
 
@@ -97,7 +97,14 @@ class World(WorldControl):
             raise InputError(f"{who.name} cannot pay {amount} BZT and a fee of {fee}: {refusal}; its balance is {who.balance}")
 
     def add_link(self, one: Who, other: Who, latency: Span | None = None, bandwidth_bps: int | None = None) -> None:
-        """Links two participants. The latency is one way, such as "30 ms". A value that is left out comes from the keys `link`."""
+        """Links two participants. The latency is one way, such as "30 ms".
+
+        A value may be left out if the network's links take theirs from the keys of `link`.
+        """
+        given = {"latency": latency, "bandwidth_bps": bandwidth_bps}
+        for (name, value), is_needed in zip(given.items(), self._control.links_have_values()):
+            if is_needed and value is None:
+                raise InputError(f"the links of this network have their own values; give the new one its {name}")
         delay = None if latency is None else microseconds_of("latency", latency)
         if delay is not None and delay > 3_600 * 10**6:
             raise wrong("latency", latency, 'give at most an hour; a number means seconds, so write "30 ms" for milliseconds')

@@ -100,6 +100,11 @@ void bind_questions(py::class_<Control, std::shared_ptr<Control>>& control) {
              [](const Control& self, ParticipantId one, ParticipantId other) {
                  return one != other && self.world().has_link(sim::edge_of(one, other));
              })
+        .def("links_have_values",
+             [](const Control& self) {
+                 const sim::LinkTraits first = self.world().graph().traits(0);
+                 return std::pair{first.latency.has_value(), first.bandwidth.has_value()};
+             })
         .def("has_discovery",
              [](const Control& self) { return self.world().scenario().discovery.on; })
         .def("is_running",

@@ -165,6 +165,7 @@ struct WorkloadSettings {
     Duration duration{};
     /// Participants that neither pay nor are paid. It is no key: a world puts its attackers here.
     std::vector<std::uint32_t> excluded{};
+    Duration duration_min{};  ///< stream: `blocks` does not end it before this time
 };
 
 enum class FaultKind : std::uint8_t {
@@ -292,6 +293,7 @@ struct AttackSettings {
     /// A miner with a strategy publishes its whole branch when that leads and is this long.
     std::optional<std::uint32_t> branch_max{};
     std::vector<FurtherAttacker> further{};
+    bool has_its_links = false;  ///< the network has those of `connections` already. It is no key
 };
 
 /// Returns the numbers of all attackers, the first one first; none without an attack.

@@ -168,7 +168,7 @@ struct Summary {
         Duration p90;
         Duration p99;
         std::uint64_t censored = 0;  ///< payments that are not confirmed at the end
-        std::uint64_t refused = 0;   ///< left out, because no mempool took them from their maker
+        std::uint64_t refused = 0;   ///< left out: invalid on the main chain, or never in a mempool
         /// The estimated share of payments that wait longer than the longest time in the run. The
         /// mean, and each quantile among these payments, is then only a lower bound.
         double beyond = 0;

@@ -94,7 +94,8 @@ class Export:
         return "saved.graphml"
 
     def as_edge_list(self):
-        rows = [edge.attrib | {self.names[data.get("key")]: data.text for data in edge} for edge in self.tree.iterfind(".//{*}edge")]
+        rows = [edge.attrib | {self.names[data.get("key")]: data.text for data in edge}
+                for edge in self.tree.iterfind(".//{*}edge")]
         with open(self.folder / "saved.csv", "w", newline="") as file:
             table = csv.DictWriter(file, max(rows, key=len))
             table.writeheader()
@@ -134,6 +135,13 @@ class NetworksTest(RunTest):
                     if after.returncode != GOOD or measures_of(json.loads(after.stdout)) == measures_of(before):
                         self.assertRegex(after.stderr, f"{name}|topology.regions to")
 
+    def test_both_models_link_several_attackers_alike(self):
+        settings = {"participants": 20, "topology.generator": "ring", "seed": 2, "link.latency": "9 ms", "attack.kind": "selfish",
+                    "attack.connections": 0.3, "attack.hash_share": 0.2, "attacker": [{"participant": 5}]}
+        for model in MODELS:
+            self.run_with(drawn_stream(random.Random(0), model) | settings, "--out", model)
+        self.assertEqual(*((self.folder / model / "network.graphml").read_text() for model in MODELS))
+
     def test_a_key_of_links_changes_only_its_own_attribute(self):
         def exported(settings):
             shutil.rmtree(self.folder / "first", ignore_errors=True)
@@ -157,6 +165,7 @@ class NamedInputsTest(RunTest):
                              (["--topology=ring.graphml"], "'power' is not read"),
                              (["--topology=ring.graphml", *selfish], "not from the network's file"),
                              (["--set=model=relay", "--set=link.latency=1ms", "--set=relay.block_bytes=9"], "limited bandwidth"),
+                             (["--set=mining.miners=2", "--set=hash_rate=[{at=1,factor=9,participants=[5]}]"], "no hash rate"),
                              (["--topology=names.csv"], "how accents are encoded")):
             self.assertIn(words, " ".join(self.run_with(drawn_stream(random.Random(0), "ledger"), *flags)["warnings"]))
 
@@ -202,6 +211,22 @@ class LengthTest(RunTest):
             self.assertIn(f"workload.{limit} ends", run["warnings"][0])
             self.assertEqual(run["transactions"]["created"], 3)
 
+    def test_a_late_event_never_shortens_a_run_and_is_always_reached(self):
+        for factor in (0.1, 10):
+            run = self.built_in("compact", "participants=4", "topology.generator=line", "workload.payments_per_1000_seconds=0",
+                                f"hash_rate=[{{at=100,factor={factor}}},{{at=2500,factor=1}}]")
+            self.assertEqual((run["blocks"]["main_chain"] >= 60, run["virtual_seconds"] > 2_500, run["warnings"]), (True, True, []))
+
+    def test_a_run_may_last_more_than_a_year(self):
+        run = self.built_in("internet", "participants=2", "workload.duration=400d", "network.block_interval_seconds=86400")
+        self.assertGreaterEqual(run["virtual_seconds"], 400 * 86_400)
+
+    def test_the_difficulty_of_a_built_in_scenario_yields_to_an_interval(self):
+        settings = ["participants=9", "workload.blocks=60", "workload.payments_per_1000_seconds=0", "network.schedule=asert",
+                    "network.block_interval_seconds=60", "hash_rate=[{at=100,factor=0.9}]"]
+        self.assertGreater(self.built_in("hundred", *settings)["block_interval_seconds"], 40)
+        self.assertIn("first target", self.built_in("hundred", *settings, "network.hashes_per_block=1000000")["warnings"][0])
+
     def built_in(self, name, *settings):
         return json.loads(self.run_good("simulate", name, "--json", *(f"--set={each}" for each in settings)))
 
@@ -218,6 +243,17 @@ class PopulationTest(RunTest):
             self.assertEqual(times["samples"] + times["left_out"]["offline"], 7 * run["blocks"]["main_chain"])
             self.assertEqual((times["left_out"]["offline"] > 0, times["p90_ms"] < 500), (settings is churn,) * 2)
 
+    def test_arrivals_on_a_branch_that_loses_much_later_do_not_count(self):
+        turns = [("leave", 1, [4, 5, 6, 7]), ("leave", 18_000, [0, 1, 2, 3]), ("restart", 18_001, [4, 5, 6, 7]),
+                 ("restart", 45_000, [0, 1, 2, 3])]
+        faults = [{"kind": kind, "at": at, "participants": who} for kind, at, who in turns]
+        run = self.run_with(self.STREAM | {"fault": faults, "workload.blocks": 280, "workload.payments_per_1000_seconds": 0})
+        self.assertEqual(run["propagation"]["samples"] + run["propagation"]["left_out"]["offline"], 7 * run["blocks"]["main_chain"])
+
+    def test_the_loser_of_a_conflict_does_not_wait(self):
+        times = json.loads(self.run_good("simulate", "--attack=double-spend", "--json"))["confirmation"]
+        self.assertEqual((times["censored"], times["left_out"], any(times["more_than"].values())), (0, {"refused": 1}, False))
+
     def test_an_overloaded_median_is_a_bound_in_every_output(self):
         plan = {"measures": ["confirmation.p50_seconds"], "grid.workload.payments_per_1000_seconds": [20, 1_000]}
         result = self.sweep(self.STREAM | {"network.block_bytes_max": 2_000}, plan, "--report", "report.html")
@@ -226,6 +262,7 @@ class PopulationTest(RunTest):
         self.assertEqual((light["more_than"], heavy["more_than"]), ("0", "1"))
         self.assertGreater(int(heavy["censored"]), 3 * int(heavy["samples"]))
         self.assertGreater(float(heavy["mean"]), 5 * float(light["mean"]))
+        self.assertIn("confirmation.more_than.p50_seconds", (self.folder / "out/runs.csv").read_text())
         self.assertRegex(result.stdout, r"1000 +1 +> \d")
         self.assertIn("only a lower bound in 1 run", result.stderr)
         report = (self.folder / "report.html").read_text()

@@ -56,7 +56,13 @@ class SameAsTheProgram(TestCase):
     def test_an_exported_network_survives_networkx(self):
         first = summary_of_program("gervais", "--participants=100", "--set=workload.blocks=20", "--out", self.folder / "first")
         graph = networkx.read_graphml(self.folder / "first/network.graphml")
-        self.assertEqual(bezant.simulate("gervais", network=graph, settings={"workload.blocks": 20}).digest, first["digest"])
+        table = networkx.to_pandas_edgelist(graph)
+        reordered = networkx.from_pandas_edgelist(table[::-1], edge_attr=True)
+        reordered.add_nodes_from(graph.nodes(data=True))
+        for network in graph, reordered:
+            self.assertEqual(bezant.simulate("gervais", network=network, settings={"workload.blocks": 20}).digest, first["digest"])
+        with self.warns("give the nodes upload_bps"):
+            bezant.simulate("gervais", network=table, settings={"workload.blocks": 2})
 
 
 class Arguments(TestCase):

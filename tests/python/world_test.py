@@ -63,6 +63,8 @@ class Steps(TestCase):
             world.add_link(2, 0)
         with self.refuses("there is no link"):
             world.mend(0, 1)
+        with self.refuses("give the new one its latency"):
+            bezant.World(network=[(0, 1, 5), (1, 2, 5)]).add_link(0, 2)
         world.add_link(1, 2, latency="400 ms")
         self.assertGreater(world.finish().summary["propagation"]["p50_ms"], 1_190)
 

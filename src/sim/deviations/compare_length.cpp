@@ -32,7 +32,8 @@ std::optional<Deviation> compare_stream(const EndedRun& run) {
     if (duration > 0 && span > 1.1 * duration)
         return length_deviation(duration, span, "s", attack_went_on);
     const auto height = static_cast<double>(run.height);
-    if (run.wishes.are_blocks_given && is_longer(height, asked.blocks)) {
+    if (run.wishes.are_blocks_given && is_longer(height, asked.blocks) &&
+        span > 1.1 * in_seconds(asked.duration_min)) {
         return length_deviation(
             asked.blocks, height, "blocks",
             has_goal ? attack_went_on : "it goes on until all participants agree");

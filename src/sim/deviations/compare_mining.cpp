@@ -97,7 +97,11 @@ std::optional<Deviation> compare_block_interval(const EndedRun& run) {
         census.hashes().effective / rate_in_use(scenario) / first_hashes_per_block(parameters);
     if (schedule_of(scenario) != TargetSchedule::fixed) {
         // How a schedule follows a change that the scenario asks for is a result.
-        if (run.census.have_rates_changed || !run.census.faults.first_disturbance().empty())
+        const auto rate = static_cast<double>(scenario.mining.hash_rate);
+        const bool began_as_asked = !differs_clearly(first_hashes_per_block(parameters) / rate,
+                                                     parameters.block_interval_seconds);
+        if (began_as_asked &&
+            differs_clearly(census.hashes().effective, rate * rate_in_use(scenario) * span))
             return std::nullopt;
         expected = span / parameters.block_interval_seconds;
         blocks = std::min(blocks, std::max(expected, static_cast<double>(run.height)));

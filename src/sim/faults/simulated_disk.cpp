@@ -6,25 +6,35 @@
 namespace bezant::sim {
 
 Result<void, StorageError> SimulatedDisk::append(BlockIndex block) {
-    blocks_.push_back(block);
+    const auto position = static_cast<std::uint32_t>(appended());
+    const std::uint32_t offset = block.value - position;
+    if (runs_.empty() || runs_.back().offset != offset) runs_.push_back({position, offset});
+    ++runs_.back().end;
     return {};
 }
 
 // The tip need not be stored: a participant finds it again from the blocks in their order.
 Result<void, StorageError> SimulatedDisk::sync(BlockIndex /*tip*/) {
-    synced_ = blocks_.size();
+    synced_ = appended();
     return {};
 }
 
 Result<std::vector<BlockIndex>, StorageError> SimulatedDisk::load() {
-    return std::vector<BlockIndex>(blocks_.begin(),
-                                   blocks_.begin() + static_cast<std::ptrdiff_t>(synced_));
+    std::vector<BlockIndex> blocks;
+    for (const Run& run : runs_) {
+        while (blocks.size() < std::min<std::size_t>(run.end, synced_))
+            blocks.push_back(BlockIndex{static_cast<std::uint32_t>(blocks.size()) + run.offset});
+    }
+    return blocks;
 }
 
 void SimulatedDisk::sync_first(std::size_t count) {
-    synced_ = std::max(synced_, std::min(count, blocks_.size()));
+    synced_ = std::max(synced_, std::min(count, appended()));
 }
 
-void SimulatedDisk::crash() { blocks_.resize(synced_); }
+void SimulatedDisk::crash() {
+    while (runs_.size() > 1 && runs_[runs_.size() - 2].end >= synced_) runs_.pop_back();
+    if (!runs_.empty()) runs_.back().end = static_cast<std::uint32_t>(synced_);
+}
 
 }  // namespace bezant::sim

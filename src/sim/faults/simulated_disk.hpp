@@ -26,11 +26,17 @@ public:
     [[nodiscard]] const Bytes& peers() const { return peers_; }
 
     /// The number of blocks on the disk, safe or not.
-    [[nodiscard]] std::size_t appended() const { return blocks_.size(); }
+    [[nodiscard]] std::size_t appended() const { return runs_.empty() ? 0 : runs_.back().end; }
     [[nodiscard]] std::size_t synced() const { return synced_; }
 
 private:
-    std::vector<BlockIndex> blocks_;
+    /// Blocks with consecutive indexes, as most are. An entry for each block would be most of the
+    /// memory that a long run gains.
+    struct Run {
+        std::uint32_t end;     ///< how many blocks the disk has up to the last of them
+        std::uint32_t offset;  ///< each one's index minus its position on the disk, modulo 2^32
+    };
+    std::vector<Run> runs_;
     std::size_t synced_ = 0;
     Bytes peers_;
 };

@@ -6,6 +6,7 @@
 #include <tuple>
 #include "core/base/wide.hpp"
 #include "sim/results/waiting_times.hpp"
+#include "sim/workload/payment_outcomes.hpp"
 
 namespace bezant::sim {
 
@@ -167,7 +168,7 @@ void Measurement::retire_histories(BlockIndex tip) {
 bool Measurement::is_still_spreading(BlockIndex block) const {
     const BlockHistory* found = history(block);
     for (ParticipantId who = 0; found != nullptr && who < found->reached.size(); ++who) {
-        if (!found->reached[who] && !is_off_[who] && !adversaries_.contains(who)) return true;
+        if (!found->reached[who] && !adversaries_.contains(who)) return true;
     }
     return false;
 }
@@ -190,20 +191,17 @@ Summary::Propagation Measurement::propagation(BlockIndex tip) const {
 Summary::Confirmation Measurement::confirmation(BlockIndex tip, Time end) const {
     std::vector<Duration> confirmed;
     confirmed.reserve(made_.size());
-    std::vector<bool> is_confirmed(made_.size());
     for (std::size_t i = 0; i < histories_.size(); ++i) {
         if (!archive_.blocks().is_ancestor(histories_[i].block, tip)) continue;
         end = std::max(end, histories_[i].published_at());
         for (const TransactionIndex payment : bodies_[i]) {
-            const auto since = made_at(payment);
-            if (!since) continue;
-            confirmed.push_back(histories_[i].published_at() - *since);
-            is_confirmed[payment.value] = true;
+            if (const auto since = made_at(payment))
+                confirmed.push_back(histories_[i].published_at() - *since);
         }
     }
     std::vector<Duration> waiting;
-    for (std::size_t i = 0; i < made_.size(); ++i) {
-        if (made_[i] != Time{} && !is_confirmed[i]) waiting.push_back(end - made_[i]);
+    for (const TransactionIndex payment : confirmable_payments(archive_, tip)) {
+        if (const auto since = made_at(payment)) waiting.push_back(end - *since);
     }
     return waiting_times(std::move(confirmed), std::move(waiting));
 }

@@ -20,9 +20,10 @@
 namespace bezant::sim {
 
 /// Counts what happens, and measures how fast blocks spread. The time at which each participant got
-/// a block is kept until the block is `buried_depth` below the best tip, and all that run have that
-/// tip's block of its height. Then these times go into the quantiles if the block is on that tip's
-/// chain, and are dropped, so that memory does not grow with participants times blocks.
+/// a block is kept until the block is `buried_depth` below the best tip, and all honest
+/// participants have that tip's block of its height. Then these times go into the quantiles if the
+/// block is on that tip's chain, and are dropped, so that memory does not grow with participants
+/// times blocks.
 class Measurement {
 public:
     static constexpr std::uint32_t buried_depth = 100;
@@ -49,8 +50,8 @@ public:
     /// Returns the times from the publication of a block to its acceptance by each other
     /// participant, for all blocks on the chain of this tip. Honest miners publish at once.
     [[nodiscard]] Summary::Propagation propagation(BlockIndex tip) const;
-    /// Returns the times to confirmation on the chain of this tip. Other payments have waited
-    /// until mining ended: at `end`, or with the last block.
+    /// Returns the times to confirmation on the chain of this tip. Those that are still valid have
+    /// waited until mining ended: at `end`, or with the last block.
     [[nodiscard]] Summary::Confirmation confirmation(BlockIndex tip, Time end) const;
     /// Returns the figures of the chain of this tip, in a run that began at `start`.
     [[nodiscard]] ChainFigures chain_figures(BlockIndex tip, const Scenario& scenario,

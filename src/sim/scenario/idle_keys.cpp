@@ -198,7 +198,9 @@ constexpr std::array rules{
          },
          "with model = \"relay\" the time of a block is always drawn"},
     Rule{"network.hashes_per_block",
-         [](const Situation& at) { return interval_sets_target(at.scenario); },
+         [](const Situation& at) {
+             return at.scenario.network.hashes_per_block && interval_sets_target(at.scenario);
+         },
          "network.block_interval_seconds sets the difficulty"},
 
     Rule{"topology.latency_attribute", has_no_file, no_file},
@@ -249,6 +251,11 @@ constexpr std::array rules{
     Rule{"workload.payments_max", has_rounds, only_stream},
     Rule{"workload.blocks", has_rounds, only_stream},
     Rule{"workload.duration", has_rounds, only_stream},
+    Rule{"workload.duration_min", has_rounds, only_stream},
+    Rule{"workload.duration_min", is_relay, only_ledger},
+    Rule{"workload.duration_min",
+         [](const Situation& at) { return at.scenario.workload.blocks == 0; },
+         "it counts only with workload.blocks"},
     Rule{"workload.payments_per_1000_seconds", is_relay, only_ledger},
     Rule{"workload.payments_max", has_no_payments, no_payments},
     Rule{"workload.hops_max", has_no_payments, no_payments},

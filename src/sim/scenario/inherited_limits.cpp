@@ -6,6 +6,8 @@
 #include <algorithm>
 
 #include "sim/deviations/chance.hpp"
+#include "sim/scenario/key_fields.hpp"
+#include "sim/scenario_file.hpp"
 #include "sim/workload/allocation.hpp"
 
 namespace bezant::sim {
@@ -38,10 +40,10 @@ bool is_far_above(double large, double small) {
 
 }  // namespace
 
-void lift_inherited_limits(Scenario& scenario, const Scenario& built_in,
-                           const IsFlagged& is_flagged) {
+void lift_inherited_limits(Scenario& scenario, const IsFlagged& is_flagged) {
     WorkloadSettings& workload = scenario.workload;
     if (workload.kind != WorkloadKind::stream) return;
+    const double seconds_before = expected_seconds(scenario);
     const bool has_blocks = is_flagged("workload.blocks") && workload.blocks > 0;
     const bool has_duration = is_flagged("workload.duration") && workload.duration > Duration{};
     // Any other attack ends its run when it has reached its goal.
@@ -50,15 +52,34 @@ void lift_inherited_limits(Scenario& scenario, const Scenario& built_in,
     if (has_blocks || has_duration) {
         if (!has_blocks) workload.blocks = 0;
         if (!has_duration) workload.duration = {};
-    } else if (const Duration last = last_planned_event(scenario);
-               has_length && as_seconds(last) > expected_seconds(scenario)) {
-        workload.blocks = 0;
-        workload.duration = last + Duration{last.microseconds / 10};
+    } else if (has_length && !is_flagged("workload.duration_min")) {
+        const Duration last = last_planned_event(scenario);
+        Duration& limit = workload.blocks > 0 ? workload.duration_min : workload.duration;
+        limit = std::max(limit, last + Duration{last.microseconds / 10});
     }
-    const double before = expected_payments(built_in);
-    const bool is_other_load = is_flagged("workload.payments_per_1000_seconds") ||
-                               std::abs(expected_payments(scenario) - before) > 0.01 * before;
+    // It does not go by their values, so that all cells of a sweep are treated alike.
+    constexpr std::array keys_of_length{"workload.payments_per_1000_seconds",
+                                        "workload.blocks",
+                                        "workload.duration",
+                                        "workload.duration_min",
+                                        "network.rules",
+                                        "network.schedule",
+                                        "network.block_interval_seconds",
+                                        "network.hashes_per_block",
+                                        "mining.hash_rate",
+                                        "hash_rate",
+                                        "churn.until",
+                                        "chaos.until"};
+    const bool is_other_load = expected_seconds(scenario) > 1.2 * seconds_before ||
+                               std::ranges::any_of(keys_of_length, is_flagged);
     if (is_other_load && !is_flagged("workload.payments_max")) workload.payments_max = 0;
+}
+
+void lift_time_limit(Scenario& scenario) {
+    if (scenario.workload.kind == WorkloadKind::stream &&
+        !is_key_set(scenario, "virtual_time_max") &&
+        2 * expected_seconds(scenario) > as_seconds(scenario.virtual_time_max))
+        scenario.virtual_time_max = ten_years;
 }
 
 std::vector<std::string> doubts_about_limits(const Scenario& scenario,

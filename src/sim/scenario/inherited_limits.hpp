@@ -14,9 +14,11 @@ namespace bezant::sim {
 using IsFlagged = std::function<bool(std::string_view key)>;
 
 /// Lifts each limit of a built-in scenario's stream that would cut short what the user has set
-/// (docs/scenarios.md, "Limits of built-in scenarios"). Both scenarios must be valid.
-void lift_inherited_limits(Scenario& scenario, const Scenario& built_in,
-                           const IsFlagged& is_flagged);
+/// (docs/scenarios.md, "Limits of built-in scenarios"). The scenario must be valid.
+void lift_inherited_limits(Scenario& scenario, const IsFlagged& is_flagged);
+
+/// Raises `virtual_time_max` to its maximum if it is not set and the stream may reach it.
+void lift_time_limit(Scenario& scenario);
 
 /// Returns a sentence for each limit of a valid scenario that will override another setting.
 [[nodiscard]] std::vector<std::string> doubts_about_limits(const Scenario& scenario,

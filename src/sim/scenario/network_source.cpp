@@ -88,12 +88,18 @@ Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& fi
     return *std::move(read);
 }
 
-Result<void> check_regions(const LoadedScenario& loaded) {
+Result<void> check_regions(LoadedScenario& loaded) {
     const auto& regions = loaded.topology.regions;
     const std::size_t count = loaded.regions ? loaded.regions->regions.size() : SIZE_MAX;
     const auto beyond =
         std::ranges::find_if(regions, [count](std::uint32_t region) { return region >= count; });
     if (beyond == regions.end() || !needs_regions(loaded.topology, loaded.scenario)) return {};
+    if (loaded.scenario.model == Model::ledger) {
+        loaded.doubts.push_back(
+            fmt::format("region_number is not read: topology.regions has no region {}", *beyond));
+        loaded.topology.regions.clear();
+        return {};
+    }
     return unexpected(
         input_error(fmt::format("{}: a participant is in region {}, but {} has regions 0 to {}",
                                 loaded.scenario.topology.file, *beyond,

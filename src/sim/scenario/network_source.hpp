@@ -23,8 +23,9 @@ namespace bezant::sim {
 [[nodiscard]] Result<Topology> make_network(const LoadedScenario& loaded, const FileReader& files,
                                             const std::string& folder, Sha256& texts);
 
-/// Checks that a network's participants are in regions of the model, if a link needs them.
-[[nodiscard]] Result<void> check_regions(const LoadedScenario& loaded);
+/// Checks that a network's participants are in regions of the model, if a link needs them. Full
+/// nodes run without such regions, with a doubt.
+[[nodiscard]] Result<void> check_regions(LoadedScenario& loaded);
 
 /// Checks that the scenario fits its network. The error names the key.
 [[nodiscard]] Result<void> check_network(const Scenario& scenario, const Topology& topology);

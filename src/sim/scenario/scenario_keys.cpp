@@ -264,6 +264,8 @@ std::vector<KeyEntry> workload_keys() {
               "Length of the main chain at which the run ends; 0: no limit (kind \"stream\")."),
         entry("workload.duration", duration(no_time, ten_years), FIELD(workload.duration),
               "Virtual time after which the run ends; 0: no limit (kind \"stream\")."),
+        entry("workload.duration_min", duration(no_time, ten_years), FIELD(workload.duration_min),
+              "Virtual time before which `workload.blocks` does not end the run."),
         entry("workload.hops_max", whole_number(0, participant_count_max), FIELD(workload.hops_max),
               "Maximum distance between payer and payee, in links; 0: no limit."),
         entry("workload.amount_min", amount(), FIELD(workload.amount_min),

@@ -10,10 +10,9 @@
 #include <vector>
 
 #include "core/base/suggestion.hpp"
-#include "core/ledger/target.hpp"
 #include "core/text/toml_reader.hpp"
-#include "sim/links/network_parameters.hpp"
 #include "sim/results/wording.hpp"
+#include "sim/scenario/doubts.hpp"
 #include "sim/scenario/inherited_limits.hpp"
 #include "sim/scenario/network_source.hpp"
 #include "sim/scenario/participant_names.hpp"
@@ -161,6 +160,17 @@ void replace_other_network(TopologySettings& topology, const Settings& settings)
     if (sets_file && !sets_generator && !topology.file.empty()) topology.generator.clear();
 }
 
+/// Drops the keys of a built-in scenario that would override what a flag sets.
+void drop_displaced_keys(Scenario& scenario, const Settings& settings) {
+    const auto displaces = [&](std::string_view key, std::string_view other) {
+        return flag_of(key, settings) != nullptr && flag_of(other, settings) == nullptr;
+    };
+    if (displaces("mining.law", "mining.shares")) scenario.mining.shares.clear();
+    if (displaces("network.block_interval_seconds", "network.hashes_per_block") &&
+        scenario.network.block_interval_seconds)
+        scenario.network.hashes_per_block.reset();
+}
+
 /// Raises the allocation of a built-in scenario to what its workload needs, unless a flag sets it
 /// or its number of coins is fixed.
 void raise_allocation(Scenario& scenario, const Settings& settings) {
@@ -251,21 +261,6 @@ void doubt_names(LoadedScenario& loaded, std::size_t count, const ScenarioChoice
                                         count, loaded.scenario.participants));
 }
 
-/// Doubts a hash rate that a list or a file gives to an attacker, since the attack replaces it.
-void doubt_attackers_share(LoadedScenario& loaded) {
-    const Scenario& scenario = loaded.scenario;
-    const auto counts = [&](std::string_view key) {
-        return reason_for_idleness(key, scenario, loaded.topology).empty();
-    };
-    if (scenario.mining.shares.empty() && scenario.mining.weights.empty()) return;
-    if (!counts("attack.hash_share") || !counts("mining.shares")) return;
-    loaded.doubts.push_back(
-        fmt::format("the attacker's hash rate comes from attack.hash_share{}, not from {}; the "
-                    "others divide the rest",
-                    scenario.attack.hash_share ? "" : " or its default",
-                    scenario.mining.weights.empty() ? "mining.shares" : "the network's file"));
-}
-
 /// Doubts a flag such as --seed and a --set that give one key two values.
 void doubt_overridden_flags(LoadedScenario& loaded, const ScenarioChoice& choice,
                             const Settings& settings) {
@@ -282,17 +277,6 @@ void doubt_overridden_flags(LoadedScenario& loaded, const ScenarioChoice& choice
         if (set != nullptr && choice.topology && set->value != *choice.topology)
             doubt(set->written, "--topology " + *choice.topology);
     }
-}
-
-void doubt_long_search(LoadedScenario& loaded) {
-    const Scenario& scenario = loaded.scenario;
-    if (scenario.model == Model::relay || scenario.network.proof_of_work == ProofOfWork::sampled)
-        return;
-    constexpr unsigned bits_max = 40;  // three hours at 10^8 hashes a second
-    const auto target = target_from_compact(parameters_of(scenario, {}).first_target());
-    if (work_of_target(target.value()).bit_length() > bits_max)
-        loaded.doubts.emplace_back(
-            "a real search for one block takes hours or more; add --pow sampled");
 }
 
 /// Gives the participants their names.
@@ -382,9 +366,7 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
         return unexpected(as_kind(ErrorKind::usage, done.error()));
     drop_wrong_description(scenario, choice);
     replace_other_network(scenario.topology, *settings);
-    if (source->is_built_in && flag_of("mining.law", *settings) != nullptr &&
-        flag_of("mining.shares", *settings) == nullptr)
-        scenario.mining.shares.clear();
+    if (source->is_built_in) drop_displaced_keys(scenario, *settings);
     std::vector<std::string> names;
     const auto changes_number = take_names(loaded, *source, *settings, names);
     if (!changes_number) return unexpected(changes_number.error());
@@ -408,18 +390,19 @@ Result<LoadedScenario> load_scenario(const ScenarioChoice& choice, const LoaderA
     if (auto checked = label(loaded, std::move(names)); !checked) return wrong(checked.error());
     if (auto taken = take_hash_rates(loaded); !taken) return wrong(taken.error());
     if (auto checked = check_scenario(scenario); !checked) return wrong(checked.error());
-    doubt_attackers_share(loaded);
     const auto is_flagged = [&](std::string_view key) {
         return flag_of(key, *settings) != nullptr;
     };
-    if (source->is_built_in) lift_inherited_limits(scenario, *read, is_flagged);
+    if (source->is_built_in) lift_inherited_limits(scenario, is_flagged);
+    lift_time_limit(scenario);
     std::ranges::move(doubts_about_limits(scenario, is_flagged), std::back_inserter(loaded.doubts));
     if (source->is_built_in) raise_allocation(scenario, *settings);
-    doubt_long_search(loaded);
+    doubt_values(loaded, source->is_built_in && !is_flagged("relay.block_bytes"));
     loaded.idle = idle_settings(loaded, *source, *settings, choice.runner);
     if (choice.topology) note_idle_topology(loaded, *choice.topology);
     loaded.topology = resolved_network(std::move(loaded.topology),
                                        loaded.regions.value_or(RegionModel{}), scenario);
+    scenario.attack.has_its_links = true;
     loaded.source = texts.finish();
     return loaded;
 }

@@ -237,12 +237,13 @@ GraphmlReader::Status GraphmlReader::close_node() {
     if (const std::string& text = fact(Fact::region); has_value(text)) {
         const auto number = node_hash_rate_from_text(text, line_);
         const double region = number ? number->value_or(-1) : -1;
-        if (region < 0 || region >= region_numbers_max || region != std::floor(region)) {
-            return refuse(TopologyErrorKind::out_of_range,
-                          fmt::format("{} is no region_number; write a whole number from 0 to {}",
-                                      in_quotes(text), region_numbers_max - 1));
+        if (region >= 0 && region < region_numbers_max && region == std::floor(region)) {
+            facts.region = static_cast<std::uint32_t>(region);
+        } else if (!wrong_region_) {
+            wrong_region_ = {
+                line_, fmt::format("region_number is not read: {} is no whole number from 0 to {}",
+                                   in_quotes(text), region_numbers_max - 1)};
         }
-        facts.region = static_cast<std::uint32_t>(region);
     }
     for (const auto& [which, field] :
          {std::pair{Fact::upload, &facts.upload_bps}, {Fact::download, &facts.download_bps}}) {
@@ -314,6 +315,7 @@ Result<Topology, TopologyError> GraphmlReader::finish() {
     }
     if (auto checked = check_hash_rate_key(); !checked) return unexpected(checked.error());
     auto topology = network_.finish(NodeOrder::by_appearance, attributes_, options_);
+    if (topology && wrong_region_) topology->notes.push_back(*wrong_region_);
     if (topology && !unread_numbers_.empty()) {
         const bool is_one = unread_numbers_.size() == 1;
         const std::string advice =

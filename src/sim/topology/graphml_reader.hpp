@@ -115,6 +115,7 @@ private:
     LinkTexts defaults_;         // the keys' defaults, for edges without a value
     LinkTexts values_;           // of the open edge
 
+    std::optional<TopologyNote> wrong_region_;
     bool has_hash_rate_key_ = false;
     std::vector<std::string> node_numbers_;    // names of the nodes' attributes that have numbers
     std::vector<std::string> unread_numbers_;  // those of them that are not read

@@ -101,10 +101,11 @@ Duration expected_block_interval(const Scenario& scenario) {
 
 double expected_blocks(const Scenario& scenario) {
     const WorkloadSettings& workload = scenario.workload;
-    const double in_time = static_cast<double>(workload.duration.microseconds) /
-                           static_cast<double>(expected_block_interval(scenario).microseconds);
-    return workload.blocks > 0 && (in_time == 0 || workload.blocks < in_time) ? workload.blocks
-                                                                              : in_time;
+    const auto interval_us = static_cast<double>(expected_block_interval(scenario).microseconds);
+    const double in_time = static_cast<double>(workload.duration.microseconds) / interval_us;
+    const double blocks = std::max<double>(
+        workload.blocks, static_cast<double>(workload.duration_min.microseconds) / interval_us);
+    return workload.blocks > 0 && (in_time == 0 || blocks < in_time) ? blocks : in_time;
 }
 
 Amount allocation_for_workload(const Scenario& scenario) {

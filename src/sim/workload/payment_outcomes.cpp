@@ -76,4 +76,22 @@ Summary::Transactions payment_outcomes(
     return outcomes;
 }
 
+std::vector<TransactionIndex> confirmable_payments(const Archive& archive, BlockIndex tip) {
+    const CoinsAtTip coins = archive.coins_at(tip);
+    std::vector<TransactionIndex> payments;
+    Ids ids;
+    archive.transactions().for_each_known(
+        [&](TransactionIndex payment, const TransactionFact& fact) {
+            if (fact.transaction.is_coinbase()) return;
+            for (const CoinIndex coin : fact.spends) {
+                if (coins.at(coin).state != CoinState::unspent &&
+                    !ids.contains(archive.coins().outpoint(coin).transaction))
+                    return;
+            }
+            payments.push_back(payment);
+            ids.insert(fact.id);
+        });
+    return payments;
+}
+
 }  // namespace bezant::sim

@@ -20,4 +20,9 @@ namespace bezant::sim {
     const Archive& archive, BlockIndex tip, const std::function<bool(TransactionIndex)>& is_held,
     const std::function<bool(TransactionIndex)>& was_turned_down);
 
+/// Returns the payments that a block on this tip could still confirm: their coins are unspent, or
+/// are outputs of other such payments.
+[[nodiscard]] std::vector<TransactionIndex> confirmable_payments(const Archive& archive,
+                                                                 BlockIndex tip);
+
 }  // namespace bezant::sim

@@ -103,7 +103,8 @@ bool StreamWorkload::has_reached_end() const {
     const Timeline& timeline = engine_.timeline();
     const bool time_over =
         settings_.duration > Duration{} && timeline.now() - timeline.start() >= settings_.duration;
-    return long_enough || time_over;
+    return time_over ||
+           (long_enough && timeline.now() - timeline.start() >= settings_.duration_min);
 }
 
 void StreamWorkload::update() {

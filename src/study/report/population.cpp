@@ -28,7 +28,7 @@ std::string population_text(const sim::Summary::Confirmation& times) {
            (times.censored == 0
                 ? ""
                 : fmt::format(", {} of them unconfirmed at the end", grouped(times.censored))) +
-           left_out_text(times.refused, "refused or kept secret");
+           left_out_text(times.refused, "invalid or kept secret");
 }
 
 std::string quantiles_text(const sim::Summary::Confirmation& times) {
@@ -48,7 +48,7 @@ std::optional<PopulationMeasures> population_measures(std::string_view measure) 
         names.left_out = {group + ".left_out.refused"};
         names.explanation =
             "Censored payments were unconfirmed at the end, and count with their wait so far. "
-            "Those left out were refused or kept secret.";
+            "Those left out were invalid or kept secret.";
     } else if (group == "propagation" && name.ends_with("_ms")) {
         names.left_out = {group + ".left_out.offline", group + ".left_out.unobserved"};
         names.explanation =

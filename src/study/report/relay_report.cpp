@@ -25,7 +25,7 @@ void print_blocks(std::ostream& out, const TextStyle& style, const RelaySummary&
     out << fmt::format("  found{:>28}", grouped(mined));
     if (mined > 0)
         out << fmt::format("   one in {:.1f} s",
-                           seconds_of(summary.virtual_time) / static_cast<double>(mined));
+                           seconds_of(summary.chain.span()) / static_cast<double>(mined));
     out << fmt::format("\n  on the main chain{:>16}\n", grouped(main_chain));
     out << fmt::format("  stale{:>28}   {:.2f} %", grouped(stale),
                        100 * summary.blocks.stale_share());

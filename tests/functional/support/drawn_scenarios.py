@@ -32,7 +32,7 @@ VALUES = {
     "relay.message_time": ["10 ms"], "relay.message_bytes": [150], "relay.send_time": ["2 ms"], "relay.one_at_a_time": [True],
     "relay.compact_share": [1], "relay.compact_bytes": [500], "relay.churning_share": [0.5], "relay.failure_staying": [0.2],
     "relay.failure_churning": [0.5], "relay.missing_staying": [[0.1]], "relay.missing_churning": [[0.5]],
-    "relay.push": ["miner", "all"],
+    "relay.push": ["miner", "all"], "workload.duration_min": ["1 s"],
     "workload.kind": ["rounds"], "workload.rounds": [2, 8], "workload.payments_per_round": [0, 30], "workload.spread_time": ["1 s"],
     "workload.payments_per_1000_seconds": [0, 10, 40], "workload.payments_max": [50], "workload.blocks": [3, 40],
     "workload.duration": ["20 min", "2 h"], "workload.hops_max": [0, 1], "workload.amount_min": [0.01, 2],

@@ -85,7 +85,7 @@ TEST_F(MeasurementTest, DropsTheHistoryOfABuriedBlockButKeepsItsTimes) {
     const BlockIndex first = ledger.add_good_block(genesis_index);
     mine(0, first, start);
     take(1, first, start + milliseconds(1));
-    measurement.stopped(2);
+    measurement.distrust(2);
     BlockIndex tip = first;
     for (std::uint32_t i = 0; i < Measurement::buried_depth; ++i) {
         EXPECT_FALSE(measurement.history(first)->reached.empty());
@@ -98,7 +98,7 @@ TEST_F(MeasurementTest, DropsTheHistoryOfABuriedBlockButKeepsItsTimes) {
     take(2, first, start + seconds(5'000));
     measurement.arriving(0, 2, BlockMessage{first}, 1);
     EXPECT_EQ(measurement.propagation(tip).samples, 1U);
-    EXPECT_EQ(measurement.propagation(tip).offline, Measurement::buried_depth + 1);
+    EXPECT_EQ(measurement.propagation(tip).unobserved, 2 * Measurement::buried_depth + 1);
 }
 
 TEST_F(MeasurementTest, SortsCountsByFrequency) {

@@ -3,6 +3,8 @@
 
 #include <gmock/gmock.h>
 
+#include "core/base/random.hpp"
+
 namespace bezant::sim {
 namespace {
 
@@ -29,6 +31,22 @@ TEST(SimulatedDisk, SyncsInTheOrderOfWriting) {
     disk.crash();
     disk.sync_first(3);
     EXPECT_EQ(disk.synced(), 2U);
+}
+
+TEST(SimulatedDisk, HoldsWhatAPlainListHolds) {
+    Random random{1};
+    SimulatedDisk disk;
+    std::vector<BlockIndex> plain;
+    BlockIndex block{1'000};
+    for (int step = 0; step < 2'000; ++step) {
+        block.value += random.chance(1, 4) ? static_cast<std::uint32_t>(random.below(9)) - 4 : 1;
+        ASSERT_TRUE(disk.append(plain.emplace_back(block)));
+        if (random.chance(1, 5)) disk.sync_first(plain.size() - random.index_below(2));
+        if (!random.chance(1, 9)) continue;
+        disk.crash();
+        plain.resize(disk.synced());
+        ASSERT_EQ(disk.load().value(), plain);
+    }
 }
 
 }  // namespace

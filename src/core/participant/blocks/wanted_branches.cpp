@@ -10,10 +10,11 @@ namespace bezant {
 
 namespace {
 
-bool is_wanted_branch(const ParticipantState& self, BlockIndex last) {
-    const BlockTree& blocks = self.archive.blocks();
-    return !self.chain.is_connected(last) && blocks[last].work >= blocks[self.chain.tip()].work &&
-           !self.chain.violation(last) && !self.chain.is_set_aside(last);
+// Peers know old stale tips. Their work rules them out with the fewest reads of memory.
+bool is_wanted_branch(const ParticipantState& self, BlockIndex last, const Uint256& own_work) {
+    return last != self.chain.tip() && self.archive.blocks()[last].work >= own_work &&
+           !self.chain.is_connected(last) && !self.chain.violation(last) &&
+           !self.chain.is_set_aside(last);
 }
 
 /// Returns the height of the branch's first block that is not connected. All connected blocks come
@@ -42,10 +43,11 @@ std::size_t useful_window(const ParticipantState& self) {
 
 std::vector<BlockIndex> wanted_branches(ParticipantState& self) {
     const BlockTree& blocks = self.archive.blocks();
+    const Uint256& own_work = blocks[self.chain.tip()].work;
     std::vector<BlockIndex> wanted;
     const auto consider = [&](BlockIndex last) {
         const auto leads_to = [&](BlockIndex other) { return blocks.is_ancestor(last, other); };
-        if (is_wanted_branch(self, last) && std::ranges::none_of(wanted, leads_to))
+        if (is_wanted_branch(self, last, own_work) && std::ranges::none_of(wanted, leads_to))
             wanted.push_back(last);
     };
     consider(self.chain.best_header());

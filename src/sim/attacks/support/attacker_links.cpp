@@ -67,7 +67,7 @@ void link_one_attacker(NodeIndex attacker, PartsPerMillion connections, const Ra
 }  // namespace
 
 void link_attacker(const Scenario& scenario, Graph& graph) {
-    if (!scenario.attack.connections) return;
+    if (!scenario.attack.connections || scenario.attack.has_its_links) return;
     const Random random = Random{scenario.seed}.stream("attacker's links");
     link_one_attacker(scenario.attack.attacker, *scenario.attack.connections, random, graph);
     for (const FurtherAttacker& further : scenario.attack.further) {

@@ -52,7 +52,7 @@ Population population_in(sqlite::Database& database, const Plan& plan, const std
 std::string population_note(const Population& population, const std::string& measure) {
     const CellPopulation all = population.sum();
     const std::string samples =
-        "All runs have " + report::counted(all.samples, "sample", "samples");
+        "Together the runs have " + report::counted(all.samples, "sample", "samples");
     if (!population.is_partial()) return samples + ", and leave none out.";
     return fmt::format("{}, {} censored and {} left out. {}", samples,
                        report::grouped(all.censored), report::grouped(all.left_out),

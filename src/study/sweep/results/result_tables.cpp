@@ -10,6 +10,7 @@
 
 #include "core/text/csv.hpp"
 #include "study/report/deviation_words.hpp"
+#include "study/report/population.hpp"
 #include "study/statistics/sample_mean.hpp"
 #include "study/sweep/results/measure_words.hpp"
 
@@ -152,19 +153,45 @@ void add_remark_fields(Fields& fields, const Results& results, std::size_t cell,
                                               : fmt::to_string(population.cells[cell].more_than));
 }
 
-Result<void> write_runs(ResultFile& file, const Plan& plan, const std::string& path) {
+/// Adds the names of the counts behind each statistic that lacks some times, unless they are there.
+/// Returns their columns for a query of the view `results`.
+std::string add_population_columns(Fields& head, const Results& results) {
+    std::string columns;
+    for (std::size_t i = 0; i < results.measures.size(); ++i) {
+        if (!results.populations[i].is_partial()) continue;
+        const auto measures = report::population_measures(results.measures[i].name).value();
+        Fields names = measures.left_out;
+        names.insert(names.begin(), measures.samples);
+        if (results.populations[i].sum().censored > 0)
+            names.insert(names.end(), {measures.censored, measures.more_than});
+        for (const std::string& name : names) {
+            if (std::ranges::count(head, name) > 0 || name.contains('\'')) continue;
+            head.push_back(name);
+            columns += fmt::format(
+                ", (SELECT value FROM measures WHERE cell = results.cell AND number = "
+                "results.number AND measure = '{}')",
+                name);
+        }
+    }
+    return columns;
+}
+
+Result<void> write_runs(ResultFile& file, const Plan& plan, const Results& results,
+                        const std::string& path) {
     Fields head{"cell", "number", "seed"};
     head.insert(head.end(), plan.keys.begin(), plan.keys.end());
     head.insert(head.end(), {"error", "digest"});
     for (const KnownMeasure& measure : file.measures()) head.push_back(measure.name);
     // The view lacks this column: released programs would take it for a measure.
     head.emplace_back("deviations");
+    const std::string populations = add_population_columns(head, results);
     const char* kinds =
         "(SELECT group_concat(kind, ' ') FROM (SELECT DISTINCT kind FROM deviations"
         " WHERE cell = results.cell AND number = results.number ORDER BY kind))";
-    return write_csv(file, path, head,
-                     fmt::format("SELECT *, {} FROM results ORDER BY cell, number",
-                                 has_table(file.database(), "deviations") ? kinds : "NULL"));
+    return write_csv(
+        file, path, head,
+        fmt::format("SELECT *, {}{} FROM results ORDER BY cell, number",
+                    has_table(file.database(), "deviations") ? kinds : "NULL", populations));
 }
 
 }  // namespace
@@ -204,7 +231,7 @@ Results results_of(sqlite::Database& database, const Plan& plan,
 
 Result<void> write_tables(ResultFile& file, const Plan& plan, const Results& results,
                           const std::string& folder) {
-    auto done = write_runs(file, plan, folder + "/runs.csv");
+    auto done = write_runs(file, plan, results, folder + "/runs.csv");
     if (!done) return done;
     const auto add_remarks = [&](const sqlite::Statement& row, Fields& fields) {
         add_remark_fields(fields, results, static_cast<std::size_t>(row.integer(0)),

@@ -30,6 +30,7 @@ std::vector<std::string> values_of(const ScenarioKey& key) {
         {"participant.mempool_bytes_max", {"10000"}},
         {"chaos.until", {"3min"}},
         {"workload.duration", {"30d"}},
+        {"workload.duration_min", {"3d"}},
         {"link.bandwidth_bps", {"100000"}},
         {"attack.kind", {"none", "selfish", "withholding"}}};
     static const std::map<std::string_view, std::vector<std::string>> by_type{

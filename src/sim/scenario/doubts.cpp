@@ -1,0 +1,97 @@
+// SPDX-License-Identifier: Apache-2.0
+#include "sim/scenario/doubts.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "core/ledger/target.hpp"
+#include "sim/links/network_parameters.hpp"
+#include "sim/mining/hash_rate.hpp"
+#include "sim/scenario_file.hpp"
+
+namespace bezant::sim {
+
+namespace {
+
+/// Doubts a hash rate that a list or a file gives to an attacker, since the attack replaces it.
+void doubt_attackers_share(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    const auto counts = [&](std::string_view key) {
+        return reason_for_idleness(key, scenario, loaded.topology).empty();
+    };
+    if (scenario.mining.shares.empty() && scenario.mining.weights.empty()) return;
+    if (!counts("attack.hash_share") || !counts("mining.shares")) return;
+    loaded.doubts.push_back(
+        fmt::format("the attacker's hash rate comes from attack.hash_share{}, not from {}; the "
+                    "others divide the rest",
+                    scenario.attack.hash_share ? "" : " or its default",
+                    scenario.mining.weights.empty() ? "mining.shares" : "the network's file"));
+}
+
+void doubt_long_search(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.model == Model::relay || scenario.network.proof_of_work == ProofOfWork::sampled)
+        return;
+    constexpr unsigned bits_max = 40;  // three hours at 10^8 hashes a second
+    const auto target = target_from_compact(parameters_of(scenario, {}).first_target());
+    if (work_of_target(target.value()).bit_length() > bits_max)
+        loaded.doubts.emplace_back(
+            "a real search for one block takes hours or more; add --pow sampled");
+}
+
+void doubt_idle_changes(LoadedScenario& loaded) {
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.hash_rate_changes.empty() || scenario.attack.kind != AttackKind::none) return;
+    const std::vector<HashRate> rates = hash_rates(scenario);
+    for (const HashRateChange& change : scenario.hash_rate_changes) {
+        for (const std::uint32_t who : change.participants) {
+            if (rates[who].per_million_seconds > 0) continue;
+            return loaded.doubts.push_back(
+                fmt::format("hash_rate changes nothing for participant {}: it starts with no hash "
+                            "rate; give it a share",
+                            who));
+        }
+    }
+}
+
+void doubt_unequal_links(LoadedScenario& loaded) {
+    constexpr std::uint64_t ratio_max = 20;  // SimBlock's regions stay below it
+    const Topology& network = loaded.topology;
+    if (loaded.scenario.topology.file.empty() || !network.bandwidths.empty()) return;
+    std::uint64_t slowest = UINT64_MAX;
+    std::uint64_t fastest = 0;
+    for (std::size_t i = 0; i < network.graph.edges().size(); ++i) {
+        const auto link = network.graph.traits(i).bandwidth;
+        if (!link) continue;
+        slowest = std::min({slowest, link->from_low_bps, link->from_high_bps});
+        fastest = std::max({fastest, link->from_low_bps, link->from_high_bps});
+    }
+    if (fastest / slowest < ratio_max) return;
+    loaded.doubts.push_back(fmt::format(
+        "the links' bandwidths differ by a factor of {}, and a slow link holds up its sender's "
+        "other uploads; if the receivers are the slow ones, give the nodes upload_bps in GraphML",
+        fastest / slowest));
+}
+
+}  // namespace
+
+void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
+    doubt_attackers_share(loaded);
+    doubt_long_search(loaded);
+    doubt_idle_changes(loaded);
+    const Scenario& scenario = loaded.scenario;
+    if (scenario.model != Model::relay) return;
+    doubt_unequal_links(loaded);
+    if (!is_size_inherited || !is_key_set(scenario, "relay.block_bytes") ||
+        is_key_set(scenario, "link.bandwidth_bps"))
+        return;
+    if (const auto reason = reason_for_idleness("relay.block_bytes", scenario, loaded.topology);
+        !reason.empty())
+        loaded.doubts.push_back(
+            fmt::format("the scenario's size of blocks plays no part: {}; set link.bandwidth_bps, "
+                        "to 0 if you want that",
+                        reason));
+}
+
+}  // namespace bezant::sim
