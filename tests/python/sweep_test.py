@@ -14,7 +14,7 @@ from bezant._fingerprint import fingerprint_of
 from common import TestCase, honest, program, python, selfish
 
 GRID = {"link.latency_max": ["80 ms", "2 s"]}
-QUICK = {"workload.rounds": 1}
+QUICK = {"workload.rounds": 1, "workload.spread_time": "1 min"}
 POOR = {"network.allocation": 10, "workload.amount_min": 100, "workload.amount_max": 100}
 
 

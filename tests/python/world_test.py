@@ -69,8 +69,7 @@ class Steps(TestCase):
         self.assertGreater(world.finish().summary["propagation"]["p50_ms"], 1_190)
 
     def test_one_order_gives_one_block_however_easy_it_is(self):
-        world = bezant.World(settings={"workload.kind": "stream", "workload.duration": "1 us", "network.hashes_per_block": 1,
-                                       "network.proof_of_work": "sampled"})
+        world = bezant.World(automatic=False, settings={"network.hashes_per_block": 1, "network.proof_of_work": "sampled"})
         world.run_for(5)
         for _ in range(100):
             world.mine("Alice")

@@ -12,12 +12,15 @@ import os
 import random
 import re
 import shutil
+import sys
 import tomllib
 import unittest
+from pathlib import Path
 from xml.etree import ElementTree
 
-from support.drawn_scenarios import GRAPHML, toml_of
-from support.program import CHECK_FAILED, GOOD, INPUT, SOURCE, ProgramTest, bezant
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.drawn_scenarios import GRAPHML, toml_of  # noqa: E402
+from support.program import CHECK_FAILED, GOOD, INPUT, SOURCE, ProgramTest, bezant  # noqa: E402
 
 DRAWS = max(1, int(os.environ.get("BEZANT_SEEDS", 100)) // 100)
 MODELS = ["ledger", "relay"]

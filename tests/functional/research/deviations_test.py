@@ -5,12 +5,15 @@ import json
 import os
 import random
 import shutil
+import sys
 import unittest
 from collections import Counter
+from pathlib import Path
 
-from support.drawn_scenarios import VALUES, drawn_settings, write_scenario
-from support.measured_run import MeasuredRun
-from support.program import GOOD, ProgramTest, bezant
+sys.path.append(str(Path(__file__).resolve().parents[1]))
+from support.drawn_scenarios import VALUES, drawn_settings, write_scenario  # noqa: E402
+from support.measured_run import MeasuredRun  # noqa: E402
+from support.program import GOOD, ProgramTest, bezant  # noqa: E402
 
 KINDS = ["load", "block_interval", "hash_share", "gamma", "partition", "length"]
 SCENARIOS = 2 * int(os.environ.get("BEZANT_SEEDS", 100))
