@@ -146,7 +146,8 @@ participants = 6
             for text in (done.stdout, report):
                 self.assertRegex(text, r"(?s)No theory for cell 2.*it\s+assumes\s+no\s+delays")
             self.assertEqual([line.endswith(" !2") for line in done.stdout.splitlines()[5:8]], [False, True, False])
-            self.assertIn(">Not as asked in 2 of 6 runs: load</text>", chart.read_text())
+            self.assertIn(">Not as asked in 2 of 6 runs: load. A ring marks their cells.</text>", chart.read_text())
+            self.assertEqual(chart.read_text().count('<circle class="mark"'), 1)
         cells = json.loads(self.run_good("sweep", "--show", "out", "--json"))["cells"]
         self.assertEqual([(cell["not_as_asked"], list(cell["deviations"]), bool(cell["no_theory"])) for cell in cells],
                          [(0, [], False), (2, ["load"], False), (0, [], True)])

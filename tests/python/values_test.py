@@ -167,5 +167,5 @@ class Networks(TestCase):
             links = [("New York", "Paris"), ("Paris", twin)]
             (self.folder / "links.csv").write_text("".join(f'"{one}","{other}"\n' for one, other in links), "utf-8")
             for form in (links, networkx.Graph(links), self.folder / "links.csv"):
-                with self.subTest(twin=twin, form=form), self.warns(f"in case or spaces.*; the first is '{twin}' beside 'New York'"):
+                with self.subTest(twin=twin, form=form), self.warns(f"case or spaces.*; the first is '{twin}' beside 'New York'"):
                     self.assertEqual(len(run_of(form).names), 3)

@@ -38,9 +38,6 @@ public:
     explicit Reader(Plan& plan) : plan_(plan) {}
 
     Outcome read(const toml::table& table, const PlanChanges& changes) {
-        if (table.empty())
-            return error_at(table, "the plan is empty",
-                            "write at least scenario = \"NAME\"; docs/sweeps.md has examples");
         for (const auto& [key, node] : table) {
             if (auto done = read_one(key.str(), node); !done) return done;
         }

@@ -20,7 +20,7 @@ from xml.etree import ElementTree
 
 sys.path.append(str(Path(__file__).resolve().parents[1]))
 from support.drawn_scenarios import GRAPHML, toml_of  # noqa: E402
-from support.program import CHECK_FAILED, GOOD, INPUT, SOURCE, ProgramTest, bezant  # noqa: E402
+from support.program import CHECK_FAILED, GOOD, SOURCE, ProgramTest, bezant  # noqa: E402
 
 DRAWS = max(1, int(os.environ.get("BEZANT_SEEDS", 100)) // 100)
 MODELS = ["ledger", "relay"]
@@ -171,10 +171,6 @@ class NamedInputsTest(RunTest):
                              (["--set=mining.miners=2", "--set=hash_rate=[{at=1,factor=9,participants=[5]}]"], "no hash rate"),
                              (["--topology=names.csv"], "how accents are encoded")):
             self.assertIn(words, " ".join(self.run_with(drawn_stream(random.Random(0), "ledger"), *flags)["warnings"]))
-
-    def test_an_empty_plan_is_refused(self):
-        (self.folder / "plan.toml").write_text("# nothing yet\n")
-        self.assert_refused(INPUT, "the plan is empty", "sweep", "plan.toml")
 
 
 class LengthTest(RunTest):

@@ -106,6 +106,7 @@ def drawn_settings(random):
     if settings["model"] == "ledger" and random.random() < 0.2:
         settings["fault"] = random.choice(VALUES["fault"])
     if "attack.kind" not in settings and random.random() < 0.1:
+        settings = without(settings, "fault", "churn.", "chaos.", "hash_rate", "mining.switch")
         settings |= {"mining.shares": VALUES["mining.shares"][1], "mining.miners": 5}
     return without_conflicts(settings)
 

@@ -34,7 +34,7 @@ std::vector<std::string> written(const Plan& plan, std::size_t key) {
 }
 
 TEST(PlanFile, WithoutKeysHasOneCell) {
-    const Plan plan = plan_of("name = \"plain\"");
+    const Plan plan = plan_of("");
     EXPECT_EQ(plan.scenario, "classroom");
     EXPECT_EQ(plan.cells.size(), 1U);
     EXPECT_EQ(plan.runs(), 10U);
