@@ -126,6 +126,7 @@ for (const { name } of start.attacks) {
       checkCards(run, what);
       const subject = { block: genesis, payments: [], who: null, at: run.now };
       assert.ok(run.result?.attack);
+      assert.doesNotMatch(run.result.attack.detail, /[a-z]_[a-z]/, "a verdict has words, and no names for programs");
       const verdict = [aimText(run, start.attacks), verdictText(run.result.attack)];
       assert.deepEqual(untrue(new Witness(run, blockNames(run)), subject, ...verdict), [], what);
       const isTakenBack = run.result.attack.succeeded && /race|finney|vector76|majority|partition/.test(name);

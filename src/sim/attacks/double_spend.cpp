@@ -108,10 +108,9 @@ AttackOutcome DoubleSpend::outcome(const World& world) const {
 Sentence DoubleSpend::explain(bool is_victim_paid) const {
     const Sentence attacker = named(settings_.attacker);
     const Sentence victim = named(trade_.victim());
-    const Sentence text = sentence(
-        "Only {} is confirmed: a coin can be spent only once in a chain (rule "
-        "coin_already_spent). ",
-        name_payment(is_victim_paid));
+    const Sentence text =
+        sentence("Only {} is confirmed: a coin can be spent only once in a chain. ",
+                 name_payment(is_victim_paid));
     if (is_victim_paid)
         return sentence("{}{} has its money, and {} gained nothing.", text, victim, attacker);
     return sentence(

@@ -114,6 +114,8 @@ AttackOutcome EmptyBlocks::outcome(const World& world) const {
         "blocks on average, instead of 1, and then the other miners confirmed them. {3} lost all "
         "fees.",
         found.own, found.main_chain(), waited, named(settings_.attacker));
+    if (!outcome.succeeded)
+        outcome.detail = sentence("{} has no block in the main chain.", named(settings_.attacker));
     Sentence broken = broken_assumption(world, {.first_seen_rule = false});
     if (broken.empty() && full_blocks_ > 0) {
         broken = "it assumes that blocks have room for all payments, but " +

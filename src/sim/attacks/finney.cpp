@@ -86,17 +86,17 @@ AttackOutcome Finney::outcome(const World& world) const {
             sentence("{} never found a block with the payment back to itself.", attacker);
     } else if (outcome.succeeded) {
         outcome.detail = sentence(
-            "{0} watched for {1}, but could not see that a secret block had already spent the "
-            "coin. {2} has the goods and the coin, and {0} has neither. No rule was broken: {0} "
-            "would have lost nothing if it had waited for a confirmation.",
-            victim, span_text(patience), attacker);
+            "{} watched for {}, but could not see that a secret block had already spent the coin. "
+            "{}",
+            victim, span_text(patience), trade_.success_verdict());
     } else if (!failure_.empty()) {
         outcome.detail = sentence("{} {}.", attacker, failure_);
+    } else if (trade_.is_paid(world)) {
+        outcome.detail =
+            sentence("The others built on another block, so {} lost the reward of its own. {}",
+                     attacker, trade_.failure_verdict(world));
     } else {
-        outcome.detail = sentence(
-            "Others found a block before {0} published its own, so the payment to {1} stands. {0} "
-            "lost the coin and the reward of its block.",
-            attacker, victim);
+        outcome.detail = trade_.failure_verdict(world);
     }
     state_theory(
         outcome,

@@ -129,14 +129,17 @@ AttackOutcome Flood::outcome(const World& world) const {
         {"honest_payments", "payments of the others", static_cast<double>(honest.made), {}},
         {"honest_confirmed", "of them confirmed", static_cast<double>(honest.confirmed),
          static_cast<double>(honest.made)}};
-    outcome.detail =
-        spam_.empty() ? sentence("{} never had a coin to split.", named(settings_.attacker))
-                      : sentence(
-                            "A full mempool drops the payments with the lowest fees. So no mempool "
-                            "ever had more than {} of the {} bytes allowed, and {} of {} "
-                            "payments of the others were confirmed. {} gained nothing.",
-                            fullest_, pool_bytes_max_, honest.confirmed, honest.made,
-                            named(settings_.attacker));
+    const Sentence attacker = named(settings_.attacker);
+    if (spam_.empty()) {
+        outcome.detail = sentence("{} never had a coin to split.", attacker);
+        return outcome;
+    }
+    outcome.detail = sentence(
+        "A full mempool drops the payments with the lowest fees. No mempool ever had more than {} "
+        "of the {} bytes allowed, and {} of {} payments of the others were confirmed. {}",
+        fullest_, pool_bytes_max_, honest.confirmed, honest.made,
+        honest.is_one_kept_out ? Sentence{"At least one was still unconfirmed after six blocks."}
+                               : sentence("{} gained nothing.", attacker));
     return outcome;
 }
 

@@ -97,11 +97,9 @@ AttackOutcome Forge::outcome(const World& world) const {
                           .detail = {},
                           .story = story_.steps(),
                           .theory_odds = {}};
-    std::string reasons;
     std::size_t drops = 0;
     for (const Attempt& attempt : attempts_) {
         outcome.succeeded |= is_confirmed(world.archive(), attempt.payment, world.common_tip());
-        if (!attempt.reason.empty()) reasons += (reasons.empty() ? "" : ", ") + attempt.reason;
         drops += attempt.dropped_by.size();
     }
     if (attempts_.empty()) {
@@ -110,11 +108,11 @@ AttackOutcome Forge::outcome(const World& world) const {
         outcome.detail = "A forged payment is confirmed, which must never happen.";
     } else {
         outcome.detail = sentence(
-            "None of {0} was accepted, since each breaks a rule: {1}. Peers check a payment before "
-            "they pass it on, so these went no further. Nobody lost anything. {2} gained nothing, "
-            "and was disconnected {3}.",
-            counted(attempts_.size(), "forged payment"), reasons.empty() ? "none" : reasons,
-            named(settings_.attacker), counted(drops, "time"));
+            "None of {0} was accepted: only its owner can spend a coin, and only for what it is "
+            "worth. Peers check a payment before they pass it on, so these went no further. Nobody "
+            "lost anything. {1} gained nothing, and was disconnected {2}.",
+            counted(attempts_.size(), "forged payment"), named(settings_.attacker),
+            counted(drops, "time"));
     }
     return outcome;
 }

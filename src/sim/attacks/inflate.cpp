@@ -61,9 +61,8 @@ void Inflate::noticed(AttackControl& control, ParticipantId who, const Notice& n
 void Inflate::refused(Duration at, ParticipantId who, const Rejection& rejection) {
     plan_.is_greedy = false;
     refused_by_.push_back(who);
-    rejection_ = shortened(to_text(rejection));
     story_.tell(StepKind::refusal, at,
-                sentence("{} refuses the block: {}", named(who), rejection_));
+                sentence("{} refuses the block: {}", named(who), shortened(to_text(rejection))));
 }
 
 AttackOutcome Inflate::outcome(const World& world) const {
@@ -86,10 +85,10 @@ AttackOutcome Inflate::outcome(const World& world) const {
             "A block that creates too much money is in the chain, which must never happen.";
     } else {
         outcome.detail = sentence(
-            "Everyone adds up the sums of a block before building on it. {0} refused this one: "
-            "{1}. Nobody else lost anything. {2} lost the reward of {3} and the work in it, and "
-            "was disconnected by {4}.",
-            named(refused_by_), rejection_, attacker, counted(plan_.blocks.size(), "block"),
+            "Everyone adds up the sums of a block before building on it. {0} refused this one: a "
+            "miner may take only the subsidy and the fees. Nobody else lost anything. {1} lost the "
+            "reward of {2} and the work in it, and was disconnected by {3}.",
+            named(refused_by_), attacker, counted(plan_.blocks.size(), "block"),
             named(dropped_by_));
     }
     return outcome;

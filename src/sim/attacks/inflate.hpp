@@ -39,7 +39,6 @@ private:
     Plan plan_;
     std::vector<ParticipantId> refused_by_;
     std::vector<ParticipantId> dropped_by_;
-    std::string rejection_;
     Patience patience_{200};
     Story story_;
 };

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "sim/attacks/support/branch_miner.hpp"
-#include "sim/attacks/support/crafted_payment.hpp"
 #include "sim/attacks/support/roles.hpp"
 #include "sim/attacks/theory/assumptions.hpp"
 #include "sim/attacks/theory/delayed_race.hpp"
@@ -12,6 +11,27 @@
 #include "sim/world.hpp"
 
 namespace bezant::sim {
+
+namespace {
+
+/// Explains why a secret branch with this share of the hash rate has outrun the public chain.
+Sentence cause_of_win(const World& world, const Sentence& attacker, PartsPerMillion share) {
+    // After a fault the share at the start says nothing about the race.
+    if (!broken_assumption(world, {.first_seen_rule = false, .no_delays = false}).empty())
+        return "The secret branch grew faster than the public chain.";
+    if (2 * share < one_million) {
+        return sentence(
+            "{} had only {:.1f} % of the hash rate. A minority needs luck or a slow network, and "
+            "its luck is rarer with each confirmation.",
+            attacker, percent(share));
+    }
+    return sentence(
+        "{} had {:.1f} % of the hash rate, so more confirmations would only have delayed it. "
+        "Payments are safe only as long as most of the hash rate is honest.",
+        attacker, percent(share));
+}
+
+}  // namespace
 
 Majority::Majority(const AttackSettings& settings)
     : BranchAttack(settings,
@@ -131,20 +151,16 @@ AttackOutcome Majority::outcome(const World& world) const {
     if (outcome.succeeded) {
         outcome.detail = sentence(
             "{0} undid a payment that {1} had seen with {2}. {0} has the goods and the coin, and "
-            "{1} "
-            "has neither. No rule was broken: everyone follows the chain with most work, and {0} "
-            "did "
-            "most of it. Payments are safe only as long as most of the hash rate is honest.",
-            attacker, victim, counted(trade_.confirmations_seen(), "confirmation"));
-    } else if (!is_confirmed(world.archive(), trade_.to_victim(), world.common_tip())) {
-        outcome.detail = sentence("{} {}. The payment to {} is not confirmed.", attacker,
-                                  failure_.empty() ? "did not get the goods" : failure_, victim);
+            "{1} has neither. No rule was broken: everyone follows the chain with most work. {3}",
+            attacker, victim, counted(trade_.confirmations_seen(), "confirmation"),
+            cause_of_win(world, attacker, hash_share_));
+    } else if (failure_.empty()) {
+        outcome.detail = trade_.failure_verdict(world);
     } else {
-        outcome.detail = sentence(
-            "{} {}. Everyone follows the chain with most work, so the payment to {} stands. The "
-            "rewards of the secret blocks are lost.",
-            attacker, failure_.empty() ? "did not get its branch accepted" : failure_, victim);
+        outcome.detail = sentence("{} {}. {}", attacker, failure_, trade_.failure_verdict(world));
     }
+    if (block_ != no_block && trade_.is_paid(world))
+        outcome.detail += " The rewards of the secret blocks are lost.";
     state_theory(outcome, broken_assumption(world, {.no_delays = false}),
                  fmt::format("In theory, this attack succeeds in {:.3f} % of all runs, if blocks "
                              "spread as they did here.",

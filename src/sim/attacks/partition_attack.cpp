@@ -173,12 +173,13 @@ AttackOutcome PartitionAttack::outcome(const World& world) const {
             "broken: confirmations count the work of one side only. Blocks that come much more "
             "slowly than usual are a warning to wait.",
             victim, attacker);
-    } else {
+    } else if (trade_.is_paid(world) && trade_.undone() == 0) {
         outcome.detail = sentence(
-            "The side of {0} did more work than the other, and everyone follows the chain with "
-            "most "
-            "work. So {0} is paid, and {1} gained nothing.",
-            victim, attacker);
+            "Everyone follows the chain with most work, and that is the one from the side of {}. "
+            "{}",
+            victim, trade_.failure_verdict(world));
+    } else {
+        outcome.detail = trade_.failure_verdict(world);
     }
     state_theory(outcome, broken_assumption(world, {}), odds_text(outcome.theory_odds.value()));
     return trade_.with_loss(std::move(outcome));

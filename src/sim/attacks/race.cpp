@@ -42,7 +42,8 @@ void Race::payments_spread(const World& world, const std::vector<Holder>& holder
 
 void Race::noticed(AttackControl& control, ParticipantId who, const Notice& notice) {
     watch_progress(control, notice);
-    if (is_over_ || !trade_.is_signed()) return;
+    // The victim may see a confirmation in a rival of the block that has ended the race.
+    if ((is_over_ && !std::holds_alternative<TipMoved>(notice)) || !trade_.is_signed()) return;
     const World& world = control.world();
     const bool was_accepted = trade_.is_accepted();
     if (who == trade_.victim()) trade_.on_victim_notice(world.archive(), notice);
@@ -79,22 +80,16 @@ AttackOutcome Race::outcome(const World& world) const {
         outcome.detail = sentence("{} never had a coin to spend.", attacker);
     } else if (outcome.succeeded) {
         outcome.detail = sentence(
-            "{0} handed over goods for {1} BZT and will never be paid, since the coin is spent. "
-            "{2} has the goods and the coin. No rule was broken: a payment in no block can still "
-            "be replaced. {0} would have lost nothing if it had waited for a confirmation.",
-            victim, to_text(trade_.amount()), attacker);
-    } else if (!is_confirmed(world.archive(), trade_.to_victim(), world.common_tip()) &&
-               !trade_.is_reversed(world)) {
-        outcome.detail = "The run ended before a block confirmed one of the two payments.";
+            "{} handed over goods for {} BZT, but a payment in no block can still be replaced. {}",
+            victim, to_text(trade_.amount()), trade_.success_verdict());
     } else if (!trade_.is_accepted()) {
-        outcome.detail = sentence(
-            "{} saw the other payment in time, and handed over nothing. {} gained nothing.", victim,
-            attacker);
+        outcome.detail = sentence("{} did not get its payment first, and handed over nothing. {}",
+                                  victim, trade_.failure_verdict(world));
+    } else if (trade_.is_paid(world)) {
+        outcome.detail = sentence("The block was found by a miner that held the payment to {}. {}",
+                                  victim, trade_.failure_verdict(world));
     } else {
-        outcome.detail = sentence(
-            "The block was found by a miner that had seen the payment to {0} first. {0} is paid, "
-            "and {1} gained nothing.",
-            victim, attacker);
+        outcome.detail = trade_.failure_verdict(world);
     }
     if (held_back_)
         state_theory(outcome,

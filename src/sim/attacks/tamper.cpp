@@ -67,10 +67,6 @@ void Tamper::offer(AttackControl& control, const AlteredBlock& version) {
     newcomer_->reconnect_to_attacker(control);
 }
 
-void Tamper::record_check(std::string_view check, Height height) {
-    checks_ += fmt::format("{}{} at block {}", checks_.empty() ? "" : ", ", check, height.value);
-}
-
 // A ledger file proves its work, so there is none if work is only sampled.
 void Tamper::verify_file(const AttackControl& control, const AlteredBlock& version) {
     const Archive& archive = control.world().archive();
@@ -82,7 +78,6 @@ void Tamper::verify_file(const AttackControl& control, const AlteredBlock& versi
         return story_.tell(StepKind::observation, at, "As a file, this ledger is found valid");
     const LedgerViolation& violation = verdict.error();
     CHECK(violation.height, "the file's frame is intact: only a block can be invalid");
-    record_check(violation.check, *violation.height);
     story_.tell(StepKind::refusal, at,
                 fmt::format("As a file, this ledger is refused at block {}: {}",
                             violation.height->value, shortened(violation.detail)));
@@ -103,9 +98,6 @@ void Tamper::noticed(AttackControl& control, ParticipantId who, const Notice& no
     const Duration at = control.world().elapsed();
     const Archive& archive = control.world().archive();
     const BlockTree& blocks = archive.blocks();
-    if (const auto* refused = std::get_if<BlockRefused>(&notice);
-        refused != nullptr && archive.parameters().proof_of_work == ProofOfWork::sampled)
-        record_check(to_text(refused->rejection.reason), blocks[refused->block].height);
     if (const auto text = newcomer_->describe_refusal(notice, blocks, lie_))
         story_.tell(StepKind::refusal, at, *text);
     if (const auto* moved = std::get_if<TipMoved>(&notice))
@@ -142,16 +134,16 @@ AttackOutcome Tamper::outcome(const World& world) const {
     const Participant* newcomer = world.participant(newcomer_->self());
     outcome.succeeded =
         newcomer == nullptr || !blocks.is_ancestor(buried_->block, newcomer->chain().tip());
+    const Sentence deceived = named(newcomer_->self());
+    const Sentence ending = caught_up_at_ ? sentence(
+                                                "{} took the true ledger at {}, since it has more "
+                                                "work, and nobody lost anything.",
+                                                deceived, seconds_text(*caught_up_at_))
+                                          : sentence("{} never got the true ledger.", deceived);
     outcome.detail = sentence(
-        "{} changed block {} in {} ways, and hid one more trace each time. These rules gave it "
-        "away: {}. {} {}.",
-        named(settings_.attacker), blocks[buried_->block].height.value, versions_.size(), checks_,
-        named(newcomer_->self()),
-        caught_up_at_
-            ? fmt::format(
-                  "took the true ledger at {}, since it has more work, and nobody lost anything",
-                  seconds_text(*caught_up_at_))
-            : "never got the true ledger");
+        "{} changed block {} in {} ways, and hid one more trace each time. One trace always stays: "
+        "hashes and signatures tie a payment to its block, and a block to the next. {}",
+        named(settings_.attacker), blocks[buried_->block].height.value, versions_.size(), ending);
     return outcome;
 }
 

@@ -33,7 +33,6 @@ private:
     void start_telling(AttackControl& control);
     void offer(AttackControl& control, const AlteredBlock& version);
     void tell_truth(AttackControl& control);
-    void record_check(std::string_view check, Height height);
     void verify_file(const AttackControl& control, const AlteredBlock& version);
     void newcomer_moved(Duration at, const BlockTree& blocks, BlockIndex tip);
 
@@ -47,7 +46,6 @@ private:
     std::optional<BuriedPayment> buried_;
     BlockIndex true_tip_ = no_block;  ///< the common tip when the attack began
     std::vector<AlteredBlock> versions_;
-    std::string checks_;  ///< the rules that the changes broke, in order
     std::optional<Duration> caught_up_at_;
     Story story_;
 };

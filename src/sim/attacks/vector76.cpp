@@ -95,21 +95,19 @@ AttackOutcome Vector76::outcome(const World& world) const {
     } else if (outcome.succeeded) {
         outcome.detail = sentence(
             "The others built on another block than the one that {0} saw first, so the payment to "
-            "{0} is undone. {1} has the goods and the coin, and {0} has neither. No rule was "
-            "broken: {0} would have lost nothing if it had waited for a second confirmation.",
-            victim, attacker);
+            "{0} is undone. {1}",
+            victim, trade_.success_verdict());
     } else if (!failure_.empty()) {
         outcome.detail = sentence("{} {}.", attacker, failure_);
-    } else if (is_delivered_) {
-        outcome.detail = sentence(
-            "{0} itself found the next block, on top of the one with its "
-            "payment. So {0} is paid, and {1} gained nothing.",
-            victim, attacker);
+    } else if (!is_delivered_) {
+        outcome.detail = sentence("{} saw no confirmation, and handed over nothing. {}", victim,
+                                  trade_.failure_verdict(world));
+    } else if (world.archive().blocks().is_ancestor(block_, world.common_tip())) {
+        outcome.detail =
+            sentence("The block of {} stayed in the chain, and the payment with it. {}", attacker,
+                     trade_.failure_verdict(world));
     } else {
-        outcome.detail = sentence(
-            "{0} itself had found the other block, so it saw no "
-            "confirmation and handed over nothing. {1} gained nothing.",
-            victim, attacker);
+        outcome.detail = trade_.failure_verdict(world);
     }
     state_theory(
         outcome,

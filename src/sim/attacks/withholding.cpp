@@ -116,6 +116,10 @@ AttackOutcome Withholding::outcome(const World& world) const {
         "their chain grew by {1}. They lost nothing but the time of a request. {0} lost the work "
         "and the rewards of {2}.",
         named(settings_.attacker), counted(share.others, "block"), counted(blocks_, "block"));
+    if (outcome.succeeded) {
+        outcome.detail = sentence("{} has {} in the main chain, although it meant to send none.",
+                                  named(settings_.attacker), counted(share.own, "block"));
+    }
     return outcome;
 }
 

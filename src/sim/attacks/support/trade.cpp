@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/attacks/support/crafted_payment.hpp"
+#include "sim/results/wording.hpp"
 #include "sim/world.hpp"
 
 namespace bezant::sim {
@@ -51,9 +52,28 @@ void Trade::victim_moved(const Archive& archive, const TipChange& change) {
     confirmations_seen_ = std::max(confirmations_seen_, confirmations_);
 }
 
+Sentence Trade::failure_verdict(const World& world) const {
+    if (is_paid(world))
+        return sentence("{} is paid, and {} took nothing back.", named(victim_), named(attacker_));
+    if (is_reversed(world))
+        return sentence("{} has its coin back, but got no goods.", named(attacker_));
+    return "Neither of the two payments is confirmed.";
+}
+
+Sentence Trade::success_verdict() const {
+    return sentence(
+        "{0} has the goods and the coin, and {1} has neither. No rule was broken: {1} would have "
+        "lost nothing if it had waited for {2}.",
+        named(attacker_), named(victim_), counted(confirmations_seen_ + 1, "confirmation"));
+}
+
+bool Trade::is_paid(const World& world) const {
+    return is_signed() && is_confirmed(world.archive(), to_victim_, world.common_tip());
+}
+
 bool Trade::is_reversed(const World& world) const {
     return is_signed() && is_confirmed(world.archive(), to_self_, world.common_tip()) &&
-           !is_confirmed(world.archive(), to_victim_, world.common_tip());
+           !is_paid(world);
 }
 
 }  // namespace bezant::sim

@@ -42,6 +42,13 @@ public:
     /// Returns how many blocks the victim undid when it lost the payment; 0 if it did not.
     [[nodiscard]] std::size_t undone() const { return undone_; }
 
+    /// Says where the coin is at the end of an attack that has failed.
+    [[nodiscard]] Sentence failure_verdict(const World& world) const;
+    /// Says what the victim of a successful attack has lost, and which wait would have saved it.
+    [[nodiscard]] Sentence success_verdict() const;
+
+    /// Tells at the end whether the victim's payment is confirmed.
+    [[nodiscard]] bool is_paid(const World& world) const;
     /// Tells at the end whether the coin is back and the victim has nothing.
     [[nodiscard]] bool is_reversed(const World& world) const;
     /// Returns the outcome with the victim's loss, if it says that the attack has succeeded.

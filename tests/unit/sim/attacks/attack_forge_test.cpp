@@ -92,10 +92,11 @@ TEST(ForgeAttack, ReportsAllForgeriesInTheClassroomForEverySeed) {
         const AttackRun run{test::attacked(test::classroom(seed), AttackKind::forge, 9),
                             test::ten_participants()};
         ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
-        EXPECT_THAT(run.outcome().detail,
-                    HasSubstr("breaks a rule: wrong_owner, bad_signature, amount_overflow, "
-                              "outputs_exceed_inputs."))
-            << run.seed_text();
+        std::string story;
+        for (const auto& step : run.outcome().story) story += step.what;
+        for (const char* rule :
+             {"wrong_owner", "bad_signature", "amount_overflow", "outputs_exceed_inputs"})
+            EXPECT_THAT(story, HasSubstr(rule)) << run.seed_text();
     }
 }
 

@@ -96,12 +96,12 @@ TEST(TamperAttack, IsRefusedWithSampledWorkToo) {
 TEST(TamperAttack, ReportsTheRuleAndTheBlockThatGaveItAway) {
     const AttackRun run = tamper(1, ProofOfWork::searched);
     const std::uint32_t height = altered_height(run).value;
-    std::string checks;
+    std::string story;
+    for (const auto& step : run.outcome().story) story += step.what;
     for (const std::string_view check :
          {"merkle_root_mismatch", "insufficient_work", "coinbase_bad_signature", "bad_signature"})
-        checks += fmt::format("{} at block {}, ", check, height);
-    checks += fmt::format("unknown_parent at block {}", height + 1);
-    EXPECT_THAT(run.outcome().detail, HasSubstr(checks));
+        EXPECT_THAT(story, HasSubstr(fmt::format("at block {}: {}", height, check)));
+    EXPECT_THAT(story, HasSubstr(fmt::format("at block {}: unknown_parent", height + 1)));
 }
 
 // The same changes, each verified as a file.
