@@ -12,7 +12,7 @@ import type { OwnClass } from "../../src/class/rooms/own_classes";
 import { command } from "../browser/program";
 import { eventually, openBrowser } from "../browser/visit";
 import { School } from "./school";
-import { look } from "./student";
+import { look, Student } from "./student";
 
 async function schoolOf(context: TestContext): Promise<School> {
   const school = await new School().start();
@@ -113,6 +113,28 @@ void test("two teachers hold classes through Caddy from browsers alone, and the 
   await ben.phone.goto(`${address}wall/#${ben.code}`);
   await ben.phone.getByText("This link opens no class").waitFor();
   assert.equal(school.log, "");
+});
+
+void test("the server has the lessons, and its outage makes no phone ask for a new address", async (context) => {
+  const [school, browser] = [await schoolOf(context), await openBrowser()];
+  context.after(() => browser.close());
+  const reader = await visitor(browser, school.address, 375);
+  await look(reader, "rooms-lessons");
+  const module = reader.waitForResponse(`${school.address}lessons/bezant.wasm.gz`);
+  await reader.getByRole("link", { name: "Take the lessons" }).click();
+  await reader.getByRole("button", { name: "Start" }).first().click();
+  assert.equal((await module).status(), 200);
+  assert.equal((await fetch(`${school.address}lessons`)).url, `${school.address}lessons/`);
+  for (const path of ["lessons/version.txt", "lessonsmain.js"]) assert.equal((await fetch(school.address + path)).status, 404, path);
+  await reader.close();
+
+  const ann = await Student.open(browser, `${school.address}join/#${(await school.make()).code}`, "Ann", [], (page) => page.clock.install());
+  await ann.press("Join");
+  await ann.sees("You are in");
+  await school.kill();
+  await ann.sees("No connection");
+  await ann.page.clock.runFor(15_000);
+  assert.equal(await ann.page.getByLabel("new address").count(), 0);
 });
 
 void test("only the password makes a class and only its own secret opens a wall, also from loopback", async (context) => {

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "cli/class/class_pages.hpp"
 
+#include <algorithm>
 #include <utility>
 
-#include "cli/site/static_site.hpp"
 #include "system/http/page_file.hpp"
 
 namespace bezant::cli {
@@ -27,7 +27,21 @@ Result<ClassPages> ClassPages::read() {
         if (!content) return unexpected(content.error());
         pages.files_[name] = *std::move(content);
     }
+    auto lessons = StaticSite::installed();
+    if (!lessons) return unexpected(lessons.error());
+    pages.lessons_ = *std::move(lessons);
     return pages;
+}
+
+// The site's page has its content policy in its head.
+std::optional<system::HttpResponse> ClassPages::lessons_file(std::string_view path) const {
+    if (!path.starts_with('/')) return std::nullopt;
+    const std::string_view name = path == "/" ? "index.html" : path.substr(1);
+    const auto found = std::ranges::find(lessons_.files(), name, &StaticSite::File::name);
+    if (found == lessons_.files().end()) return std::nullopt;
+    return system::HttpResponse{.content_type = found->type,
+                                .body = found->content,
+                                .more_headers = {{"Referrer-Policy", "no-referrer"}}};
 }
 
 std::optional<system::HttpResponse> ClassPages::file(std::string_view page,

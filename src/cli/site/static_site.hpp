@@ -32,13 +32,14 @@ public:
     /// page.
     [[nodiscard]] Result<void> write_as_one_file(const std::filesystem::path& path) const;
 
-private:
     struct File {
         std::string_view name;
         std::string_view type;
         std::string content{};
     };
+    [[nodiscard]] const std::vector<File>& files() const { return files_; }
 
+private:
     /// Reads these files, and those that every page has, from a folder of the site.
     [[nodiscard]] static Result<StaticSite> read(std::string_view folder, std::vector<File> files);
 

@@ -16,6 +16,8 @@ import type { ScreenProps } from "./parts";
 import { Ticker } from "./ticker";
 
 const refreshMilliseconds = 200;
+/** A server of many classes has this page under /join/, and keeps its address. */
+const hasFixedAddress = location.pathname.endsWith("/join/");
 
 function useView(device: Device): [PhoneView, () => void] {
   const [view, setView] = useState(() => device.view());
@@ -82,7 +84,7 @@ export function Phone({ device, ...start }: { device: Device; hasAsked: boolean 
   const screen = self >= 0 && ledger && status ? { view, ledger, status, self, act } : undefined;
   const isOver = screen?.status.task === endTask;
   useWakeLock(isIn && !isOver);
-  const move = !isConnected && !denial && !isOver && visit.id !== "" && <MoveAway visit={visit} />;
+  const move = !isConnected && !denial && !isOver && visit.id !== "" && !hasFixedAddress && <MoveAway visit={visit} />;
   const isWaiting = (start.hasAsked || hasTyped) && !denial;
   return (
     <div className="phone">

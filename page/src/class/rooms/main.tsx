@@ -39,6 +39,9 @@ function Students(): ReactNode {
           Join a class
         </button>
       </form>
+      <p>
+        <a href="lessons/">Take the lessons on your own</a>
+      </p>
     </section>
   );
 }

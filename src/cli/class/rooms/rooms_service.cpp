@@ -18,6 +18,7 @@ namespace {
 constexpr std::string_view making_path = "/api/rooms";
 constexpr std::string_view join_prefix = "/join";
 constexpr std::string_view wall_prefix = "/wall";
+constexpr std::string_view lessons_prefix = "/lessons";
 
 /// Errors of the server's disk name its paths, so only its log gets them.
 web::Reply room_failure(const Error& error) {
@@ -79,7 +80,7 @@ private:
     }
 
     [[nodiscard]] system::HttpResponse page_at(std::string_view path) const {
-        if (path == join_prefix || path == wall_prefix)
+        if (path == join_prefix || path == wall_prefix || path == lessons_prefix)
             return {.status = 308,
                     .more_headers = {{"Location", fmt::format("{}/", path.substr(1))}}};
         auto file = pages_.file("rooms", path);
@@ -87,6 +88,8 @@ private:
             file = pages_.file("phone", path.substr(join_prefix.size()));
         if (!file && path.starts_with(wall_prefix))
             file = pages_.file("wall", path.substr(wall_prefix.size()));
+        if (!file && path.starts_with(lessons_prefix))
+            file = pages_.lessons_file(path.substr(lessons_prefix.size()));
         return file
                    ? *std::move(file)
                    : system::HttpResponse{.status = 404, .body = "there is nothing at this path\n"};
