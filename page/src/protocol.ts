@@ -223,10 +223,10 @@ export type Event = { at: number } & (
   | { kind: "notPaid"; who: ParticipantNumber; detail: string }
   /** The participant disconnected a peer; `detail` names the misconduct. */
   | { kind: "peerDropped"; who: ParticipantNumber; detail: string }
-  /** Only in a class: a student tries to cheat, with this block or payment. */
-  | { kind: "cheat"; who: ParticipantNumber; cheat: "twice" | "forge" | "inflate" | "tamper"; block?: BlockNumber; payment?: PaymentNumber }
-  /** A fault or a repair. A class that commit becb13a saved has only the sentence. */
-  | { kind: "fault"; fault?: FaultKind; participants?: ParticipantNumber[]; detail: string }
+  /** Only in a class: a student tries to cheat, with this block or payment. `rival` is the first payment of a double spend. */
+  | { kind: "cheat"; who: ParticipantNumber; cheat: "twice" | "forge" | "inflate" | "tamper"; block?: BlockNumber; payment?: PaymentNumber; rival?: PaymentNumber }
+  /** A fault or a repair. A class that commit becb13a saved has only the sentence. A publication names its team, and the payment at stake. */
+  | { kind: "fault"; fault?: FaultKind; participants?: ParticipantNumber[]; team?: ParticipantNumber[]; payment?: PaymentNumber; detail: string }
 );
 
 /** Only a class has the last two: the teacher splits it, and a student publishes secret blocks. */

@@ -7,7 +7,7 @@ import { drawnBlocks, rowsOf } from "../src/chain/tree";
 import type { ClassState, Team, Wall } from "../src/class/protocol";
 import { endTask } from "../src/class/tasks";
 import { commonChain, type Scene } from "../src/class/wall/facts/chains";
-import { attemptsOf } from "../src/class/wall/facts/cheats";
+import { attemptsOf, contestsIn } from "../src/class/wall/facts/cheats";
 import { cutOf } from "../src/class/wall/facts/cut";
 import { hintOf, patienceSeconds } from "../src/class/wall/facts/hints";
 import { isTakenBack, publicationsOf, raceOf } from "../src/class/wall/facts/race";
@@ -30,15 +30,46 @@ const refusal = (who: ParticipantNumber, number: BlockNumber, rule: string): Eve
 const later = ({ run, moment }: Scene, now: number): Scene => ({ run: { ...run, now }, moment });
 
 void test("the spread keeps to a payment for a while, and then takes the newest", () => {
-  assert.equal(spreadOf(sceneOf({ events: [] })), null);
+  assert.equal(spreadOf(sceneOf({ events: [] }), []), null);
   const events: Event[] = [
     { at: 1, kind: "paid", who: alice, payment: first },
     { at: 1.5, kind: "held", who: bob, payment: first },
     { at: 2, kind: "paid", who: alice, payment: second },
   ];
   const scene = sceneOf({ events, payments });
-  assert.deepEqual(spreadOf(scene), { payment: first, heard: new Map([[alice, 0], [bob, 0.5]]), fate: "waiting" });
-  assert.equal(spreadOf(later(scene, 1 + followedSeconds))?.payment, second);
+  assert.deepEqual(spreadOf(scene, []), { payment: first, heard: new Map([[alice, 0], [bob, 0.5]]), fate: "waiting" });
+  assert.equal(spreadOf(later(scene, 1 + followedSeconds), [])?.payment, second);
+});
+
+void test("a simulated payment never takes the place of a person's", () => {
+  const students = [{ isSimulated: false }, { isSimulated: true }];
+  const own: Event = { at: 20, kind: "paid", who: alice, payment: first };
+  for (let at = 1; at < 40; at += 1) {
+    const simulated: Event = { at, kind: "paid", who: bob, payment: second };
+    assert.equal(spreadOf(sceneOf({ events: [simulated], payments }), students)?.payment, second);
+    assert.equal(spreadOf(sceneOf({ events: at < own.at ? [simulated, own] : [own, simulated], payments }), students)?.payment, first);
+  }
+});
+
+void test("a double spend is decided only when most ledgers have one payment, and nobody has the other", () => {
+  const blocks = [first, second].map((each) => ({ ...block(genesis, 1, bob), payments: [each] }));
+  const states = ["none", "pool 0", "pool 1", "chain 0", "chain 1"];
+  for (const all of states.flatMap((a) => states.flatMap((b) => states.map((c) => [a, b, c])))) {
+    const held = [alice, bob, carol].flatMap((who): Event[] => {
+      const which = Number(all[who].at(-1));
+      if (all[who] === "none") return [];
+      return [all[who].startsWith("pool") ? { at: 1, kind: "held", who, payment: paymentNumber(which) } : tip(1, who, blockNumber(which + 1))];
+    });
+    const refused: Event = { at: 1, kind: "paymentRefused", who: bob, payment: second, rule: "conflict", detail: "" };
+    const scene = sceneOf({ events: [{ at: 1, kind: "cheat", who: alice, cheat: "twice", payment: second, rival: first }, refused, ...held], blocks, payments });
+    const [attempt] = attemptsOf(scene.run);
+    const { stage, camps } = contestsIn(scene)(attempt);
+    const count = (ending: string): number => all.filter((state) => state.endsWith(ending)).length;
+    const isDecided = [0, 1].some((which) => count(`chain ${which}`) >= 2 && count(`${1 - which}`) === 0);
+    assert.deepEqual([attempt.rule, stage], [null, isDecided ? "decided" : count("none") === 3 ? "gone" : "open"], all.join());
+    assert.deepEqual(camps.map(({ students }) => students.length), [count("0"), count("1")], all.join());
+    assert.equal(hintOf(later(scene, 100), wallAt(4), 0), stage === "open" ? "mine" : "cheat");
+  }
 });
 
 void test("the common chain stays when the students leave", () => {
@@ -57,10 +88,10 @@ void test("each cheat has the refusals that follow it", () => {
     { at: 1, kind: "cheat", who: carol, cheat: "tamper", block: one },
   ];
   assert.deepEqual(attemptsOf(sceneOf({ events, payments, blocks: [block(genesis, 1, null)] }).run), [
-    { who: alice, cheat: "tamper", rule: "insufficient_work", refusers: [bob] },
-    { who: bob, cheat: "tamper", rule: "insufficient_work", refusers: [carol] },
-    { who: alice, cheat: "twice", rule: "conflict", refusers: [bob] },
-    { who: carol, cheat: "tamper", rule: null, refusers: [] },
+    { who: alice, cheat: "tamper", rule: "insufficient_work", refusers: [bob], rivals: [] },
+    { who: bob, cheat: "tamper", rule: "insufficient_work", refusers: [carol], rivals: [] },
+    { who: alice, cheat: "twice", rule: null, refusers: [], rivals: [second, first] },
+    { who: carol, cheat: "tamper", rule: null, refusers: [], rivals: [] },
   ]);
 });
 
@@ -116,7 +147,7 @@ void test("a healing undoes nothing if only one side has mined", () => {
 /** Alice's payment is in block one. Her team's blocks two and three have its rival; block four has the payment itself. */
 const raceBlocks = [{ ...block(genesis, 1, bob), payments: [first] }, { ...block(genesis, 1, alice), payments: [second] }, block(two, 2, alice), { ...block(three, 3, bob), payments: [first] }];
 const raceScene = (...events: Event[]): Scene => sceneOf({ events: [...allFollow(1, one), ...events], blocks: raceBlocks, payments });
-const team: Team = { leader: alice, size: 1, share: 333, height: 1, forkHeight: 0, members: [alice] };
+const team: Team = { leader: alice, size: 1, share: 333, height: 1, forkHeight: 0, members: [alice], payment: first };
 
 void test("a payment is taken back only when the class follows a chain without it", () => {
   assert.deepEqual(raceOf(raceScene(), team), { leader: alice, payment: first, ofClass: [one], secretBlocks: 1 });

@@ -20,6 +20,8 @@ export interface Team {
   height: number;
   forkHeight: number;
   members: Seat[];
+  /** The payment to take back, by its number in the wall's run. */
+  payment: number;
 }
 
 // The phone and its module.
@@ -65,6 +67,10 @@ export interface Status {
   isPaused: boolean;
   present: number;
   team: Team | null;
+  /** The id of the payment that the last team set out to take back; empty if there was no team. */
+  stake: string;
+  /** In which of the two largest parts of a cut network this phone is. The part with the lowest seat is 0. */
+  side: 0 | 1 | null;
   /** Attempts in 1,000 seconds, and thousandths of all: what this phone has, or would have if it mined. */
   rate: number;
   share: number;
@@ -155,6 +161,8 @@ export interface Cheat {
   refusers: Seat[];
   /** Of two payments of one coin. For a team, the first is the one to take back. */
   confirmations: number[];
+  /** Whether one of these two is in the phone's mempool. */
+  waits: boolean;
 }
 
 export interface PhoneView {

@@ -93,6 +93,7 @@ void test("a lesson", async (lesson) => {
   await look(mina.page, "wallet");
   await shows("Mina pays <b>Omar</b> 2.50 BZT");
   await wall.getByText("10 of 10 have heard of it").waitFor();
+  assert.ok((await wall.locator(".linked-crowd line").count()) >= names.length - 1);
   await look(wall, "wall-spread");
 
   // 3: mining. Tom's phone is frozen from here on, for at least a minute.
@@ -149,9 +150,17 @@ void test("a lesson", async (lesson) => {
     await jonas.choose("first to", priya);
     await jonas.choose("second to", fatima);
   });
-  await shows("2 students tried 4 cheats: 4 stopped");
-  await sleep(2000);
+  await shows("2 students tried 4 cheats: 3 stopped");
+  await Promise.all([priya, fatima].map((seller) => seller.show("Wallet").then(() => seller.sees("1.00 from Jonas"))));
+  await wall.getByText("1 undecided").waitFor();
+  await look(wall, "wall-camps");
+  await aiko.show("Chain");
+  await aiko.sees("It holds 1 payment");
   await settle(aiko);
+  await shows("2 students tried 4 cheats: 4 stopped");
+  const unpaid = (await priya.balance()) === 1000 ? priya : fatima;
+  await wall.locator(".camps .lost").getByText(`Jonas pays ${unpaid.name}`).waitFor();
+  await look(wall, "wall-decided");
   await jonas.sees("The other can never be in this chain");
   assert.equal((await priya.balance()) + (await fatima.balance()), 2100);
 
@@ -168,6 +177,9 @@ void test("a lesson", async (lesson) => {
   await arePresent(10);
   await press("Cut in two");
   await shows("The network is cut in two");
+  await Promise.all([mina.sees("You are on the blue side"), zoe.sees("You are on the orange side")]);
+  await wall.locator(".crowd .second").getByText("Zoë").waitFor();
+  await look(zoe.page, "side");
   const { height } = await mina.tip();
   await setMining([mina, zoe], "Mine steadily");
   await Promise.all([reaches(mina, height + 1), reaches(zoe, height + 1)]);
@@ -217,6 +229,8 @@ void test("a lesson", async (lesson) => {
   await liza.sees("Your payment is gone");
   await shows("The team of Лиза took the payment back");
   await look(wall, "wall-taken-back");
+  await omar.show("Cheat");
+  await omar.sees(/5.00 from Лиза.*not in your chain/);
   await setMining([liza, priya], "Stop mining");
 
   await thaw;

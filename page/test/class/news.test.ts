@@ -2,7 +2,7 @@
 // Which news a phone derives from its views.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Reporter, type Facts } from "../../src/class/phone/news";
+import { Reporter, watchedPayment, type Facts } from "../../src/class/phone/news";
 import type { Cheat, Ledger, OwnPayment } from "../../src/class/protocol";
 
 const self = 0;
@@ -36,6 +36,19 @@ void test("a cheat that is stopped for the second time is not silent", () => {
   const views = [[], [1], [1], [], [1]].map((refusers, second) =>
     factsAt(second, {}, { cheat: { name: "forge", refusers, verdicts: refusers.map(() => "bad_signature") } as Cheat }));
   assert.deepEqual(told(new Reporter(factsAt(0), false), ...views), ["stopped", "stopped"]);
+});
+
+void test("a double spend is decided by a block, and not stopped by a neighbour", () => {
+  const after = (...confirmations: number[]): Facts => factsAt(1, {}, { cheat: { name: "twice", refusers: [1], verdicts: ["conflict"], confirmations } as Cheat });
+  const reporter = new Reporter(factsAt(0), false);
+  assert.deepEqual(told(reporter, after(0, 0)), []);
+  assert.deepEqual(told(reporter, after(0, 1), after(0, 2)), ["decided"]);
+});
+
+void test("when a team has ended, its victim keeps seeing the payment, and its leader sees the next one", () => {
+  const status = { stake: "stolen", team: null };
+  assert.equal(watchedPayment([waiting("own", true), confirmed("stolen", 0)], status)?.id, "stolen");
+  assert.equal(watchedPayment([waiting("next", true), waiting("stolen", true)], status)?.id, "next");
 });
 
 void test("the bank's word of a gain does not outlast the money", () => {

@@ -281,7 +281,11 @@ json::value Cheats::in_json() const {
     json::array confirmations;
     for (const TransactionIndex payment : last.payments)
         confirmations.emplace_back(ledger_.confirmations(payment));
+    const bool waits = std::ranges::any_of(last.payments, [&](TransactionIndex payment) {
+        return ledger_.face().participant().mempool().contains(payment);
+    });
     return {{"name", last.name},
+            {"waits", waits},
             {"neighbours", last.neighbours},
             {"height", last.height},
             {"verdicts", std::move(rules)},

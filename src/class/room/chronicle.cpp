@@ -277,20 +277,22 @@ bool Chronicle::note_cheat(Seat who, std::string_view name, BlockIndex block, bo
 bool Chronicle::note_cheat(Seat who, std::span<const TransactionIndex> payments, bool is_again) {
     const bool is_twice = payments.size() == 2 && is_double_spend(who, payments[0], payments[1]);
     if (!is_twice && (payments.size() != 1 || is_sound(payments[0]))) return false;
-    show(payments.front());
-    add_cheat(who, is_twice ? "twice" : "forge", {false, show(payments.back())}, is_again);
+    const auto rival = is_twice ? std::optional{show(payments.front())} : std::nullopt;
+    add_cheat(who, is_twice ? "twice" : "forge", {false, show(payments.back())}, is_again, rival);
     return true;
 }
 
 /// Two cheats can be the same block or payment. Each is followed by refusals of its own.
 void Chronicle::add_cheat(Seat who, std::string_view name, std::pair<bool, std::uint32_t> subject,
-                          bool is_again) {
+                          bool is_again, std::optional<std::uint32_t> rival) {
     if (is_again && standings_[who].cheats.contains(subject)) return;
     for (Standing& standing : standings_) standing.refused.erase(subject);
-    add({{"kind", "cheat"},
-         {"who", who},
-         {"cheat", name},
-         {subject.first ? "block" : "payment", subject.second}});
+    json::object event{{"kind", "cheat"},
+                       {"who", who},
+                       {"cheat", name},
+                       {subject.first ? "block" : "payment", subject.second}};
+    if (rival) event["rival"] = *rival;
+    add(std::move(event));
 }
 
 void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number,
@@ -304,7 +306,7 @@ void Chronicle::note_transfer(Seat from, Seat to, bool is_block, std::uint32_t n
     if (apply_transfer(transfer)) write("transfer", std::move(transfer));
 }
 
-void Chronicle::record(Action action, const std::vector<Seat>& students) {
+void Chronicle::record(Action action, const std::vector<Seat>& students, const json::object& more) {
     // The name for programs, and the sentence with the students' names
     constexpr auto texts = std::to_array<std::pair<std::string_view, std::string_view>>(
         {{"split", "The teacher cuts the network in two"},
@@ -316,10 +318,12 @@ void Chronicle::record(Action action, const std::vector<Seat>& students) {
     std::array<std::string, 2> names;
     for (std::size_t i = 0; i < students.size(); ++i)
         names.at(i) = state_.students[students[i]].name;
-    add({{"kind", "fault"},
-         {"fault", name},
-         {"participants", json::array(students.begin(), students.end())},
-         {"detail", fmt::format(fmt::runtime(sentence), names[0], names[1])}});
+    json::object event{{"kind", "fault"},
+                       {"fault", name},
+                       {"participants", json::array(students.begin(), students.end())},
+                       {"detail", fmt::format(fmt::runtime(sentence), names[0], names[1])}};
+    for (const auto& member : more) event[member.key()] = member.value();
+    add(std::move(event));
 }
 
 BlockIndex Chronicle::common_tip() const {

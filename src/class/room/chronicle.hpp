@@ -65,7 +65,9 @@ public:
     void note_transfer(Seat from, Seat to, bool is_block, std::uint32_t number, Duration arrives);
     /// What the teacher or a team has done.
     enum class Action : std::uint8_t { split, heal, cut_link, heal_link, publish };
-    void record(Action action, const std::vector<Seat>& students = {});
+    /// `more` has the members that only this action has.
+    void record(Action action, const std::vector<Seat>& students = {},
+                const json::object& more = {});
 
     [[nodiscard]] const Archive& archive() const { return archive_; }
     [[nodiscard]] const Recording& recording() const { return recording_; }
@@ -87,6 +89,13 @@ public:
     [[nodiscard]] const std::vector<std::pair<Duration, std::string>>& said() const {
         return said_;
     }
+    /// What a student has done, whether or not the ledger has kept it.
+    struct Deeds {
+        std::vector<BlockIndex> mined;  ///< valid blocks that became public
+        /// How often each cheat was tried, by its name. A "team" counts once it has published.
+        std::map<std::string, std::uint32_t, std::less<>> cheats;
+    };
+    [[nodiscard]] const Deeds& deeds_of(Seat who) const { return standings_[who].deeds; }
 
 private:
     /// What the events so far say of a student. Blocks and payments are numbers of the recording.
@@ -97,6 +106,7 @@ private:
         std::set<std::uint32_t> pool;
         std::set<std::pair<bool, std::uint32_t>> refused;  ///< whether it is a block, and which
         std::set<std::pair<bool, std::uint32_t>> cheats;   ///< the same
+        Deeds deeds;
     };
 
     /// As `learn`, but coins may be unknown: the journal lacks those that stayed secret.
@@ -111,12 +121,13 @@ private:
     /// Whether both are sound, and spend the same coin in different ways.
     [[nodiscard]] bool are_rivals(TransactionIndex one, TransactionIndex other);
     void add_cheat(Seat who, std::string_view name, std::pair<bool, std::uint32_t> subject,
-                   bool is_again);
+                   bool is_again, std::optional<std::uint32_t> rival = {});
 
     void write(std::string_view what, json::value value);
     void add(json::object event);
     [[nodiscard]] bool apply(json::object event);
     [[nodiscard]] bool apply_to(Standing& standing, const json::value& event) const;
+    void count_deeds(const json::value& event);
     [[nodiscard]] bool apply_transfer(const json::value& transfer);
     [[nodiscard]] bool records_pools() const { return records_ < records_max / 2; }
 

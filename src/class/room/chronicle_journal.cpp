@@ -47,6 +47,18 @@ bool Chronicle::apply_to(Standing& standing, const json::value& event) const {
     return standing.tip < facts_.blocks().size();
 }
 
+void Chronicle::count_deeds(const json::value& event) {
+    const std::string kind = text_in(event, "kind");
+    const Seat who = index_in(event, "who");
+    const std::uint32_t block = index_in(event, "block");
+    if (kind == "cheat") ++standings_[who].deeds.cheats[text_in(event, "cheat")];
+    if (kind == "mined" && block < blocks().size() && is_valid(blocks()[block]))
+        standings_[who].deeds.mined.push_back(blocks()[block]);
+    for (const json::value& member : items_of(member_of(event, "team")))
+        if (const auto seat = whole_number_in(member, seats_max - 1))
+            ++standings_[static_cast<Seat>(*seat)].deeds.cheats["team"];
+}
+
 bool Chronicle::apply(json::object event) {
     json::value value = std::move(event);
     const std::string kind = text_in(value, "kind");
@@ -58,6 +70,7 @@ bool Chronicle::apply(json::object event) {
     }
     if (kind == "tip" && archive_.validate_block(facts_.blocks()[standings_[who].tip]) != nullptr)
         return false;
+    count_deeds(value);
     if (kind == "connected") links_.insert({who, index_in(value, "other")});
     if (kind == "disconnected") links_.erase({who, index_in(value, "other")});
     if (recording_.has_ended()) return true;

@@ -3,6 +3,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <array>
+
 #include "study/report/document/page.hpp"
 #include "study/report/text_style.hpp"
 
@@ -34,10 +37,41 @@ std::vector<Account> accounts_at(BlockIndex tip, std::size_t seats, const Chroni
             }
             if (height == Height{}) continue;
             Account& maker = account_of(public_key_hash(fact.transaction.inputs[0].public_key));
-            ++(fact.transaction.is_coinbase() ? maker.blocks : maker.payments);
+            // As on the phones, a coin that goes back to its owner counts as no payment.
+            if (fact.transaction.is_coinbase()) {
+                ++maker.blocks;
+            } else if (&account_of(fact.transaction.outputs.front().owner) != &maker) {
+                ++maker.payments;
+            }
         }
     }
     return accounts;
+}
+
+/// Lists the cheats of each student, and the blocks that the chain with this tip lacks.
+report::Page::Table deeds_table(BlockIndex tip, const ClassState& state,
+                                const Chronicle& chronicle) {
+    constexpr auto cheats = std::to_array<std::pair<std::string_view, std::string_view>>(
+        {{"twice", "tried to spend a coin twice"},
+         {"forge", "tried to spend somebody's coin"},
+         {"inflate", "tried to take too large a reward"},
+         {"tamper", "tried to change an old payment"},
+         {"team", "was in a team that published a secret chain"}});
+    report::Page::Table table{.head = {"student", "what", "times"}, .rows = {}};
+    for (Seat seat = 0; seat < state.students.size(); ++seat) {
+        const std::string& name = state.students[seat].name;
+        const Chronicle::Deeds& deeds = chronicle.deeds_of(seat);
+        const auto stale = std::ranges::count_if(deeds.mined, [&](BlockIndex block) {
+            return !chronicle.archive().blocks().is_ancestor(block, tip);
+        });
+        if (stale > 0)
+            table.rows.push_back(
+                {name, "mined a block that the chain lacks", std::to_string(stale)});
+        for (const auto& [cheat, text] : cheats)
+            if (const auto tried = deeds.cheats.find(cheat); tried != deeds.cheats.end())
+                table.rows.push_back({name, std::string{text}, std::to_string(tried->second)});
+    }
+    return table;
 }
 
 std::string minutes_text(Duration at) {
@@ -72,10 +106,17 @@ std::string class_report(const ClassState& state, const Chronicle& chronicle) {
         report::counted(chronicle.blocks().size() - 1 - top.height.value, "other block",
                         "other blocks")));
     page.heading("Who has what");
+    page.paragraph(
+        "This table counts the blocks and the payments to others that are in this chain. Payments "
+        "at the bank are in no chain.");
     page.table(table);
     page.paragraph(fmt::format(
         "The balances add up to {} BZT. The first block and the rewards have made {} BZT.",
         to_text(sum), to_text(chronicle.archive().sums(tip).supply)));
+    if (const auto deeds = deeds_table(tip, state, chronicle); !deeds.rows.empty()) {
+        page.heading("Cheats and stale blocks");
+        page.table(deeds);
+    }
     if (chronicle.said().empty()) return page.finish();
     report::Page::Table steps{.head = {"minute", "what happened"}, .rows = {}};
     for (const auto& [at, sentence] : chronicle.said())

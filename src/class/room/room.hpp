@@ -99,6 +99,7 @@ private:
         TransactionIndex rival = no_transaction;  ///< takes the payment back
         json::object plan;                        ///< the item that tells a member what to mine
         std::int64_t plan_bytes = 0;
+        std::uint32_t payment = 0;  ///< the one to take back, as the wall numbers it
     };
     /// The weights of those who mine.
     struct Weights {
@@ -185,6 +186,7 @@ private:
     Budget latecomers_{20, seconds(3)};
     std::vector<Presence> presences_;  ///< by seat
     std::optional<Team> team_;
+    std::string stake_;  ///< the id of the payment that the last team set out to take back
     sim::Graph graph_;
     std::optional<Chronicle> chronicle_;
     std::optional<Cables> cables_;

@@ -18,6 +18,22 @@ std::uint64_t part_of(std::uint64_t whole, std::uint64_t weight, std::uint64_t a
     return all == 0 ? 0 : whole * weight / all;
 }
 
+/// Returns the two largest groups of those who are present, the one with the lowest seat first, as
+/// the wall orders them. Returns none if all are connected.
+std::vector<std::vector<Seat>> sides_of(const sim::Graph& links, std::set<Seat> present) {
+    std::vector<std::vector<Seat>> groups;
+    while (!present.empty()) {
+        auto& group = groups.emplace_back(nearest_to(*present.begin(), links));
+        group.insert(group.begin(), *present.begin());
+        for (const Seat seat : group) present.erase(seat);
+    }
+    std::ranges::stable_sort(groups, std::greater{},
+                             [](const auto& group) { return group.size(); });
+    groups.resize(groups.size() < 2 ? 0 : 2);
+    std::ranges::sort(groups, {}, [](const auto& group) { return group.front(); });
+    return groups;
+}
+
 }  // namespace
 
 Room::Weights Room::weights() const {
@@ -35,6 +51,7 @@ json::value Room::team_in_json(const Weights& weights) const {
     const BlockTree& blocks = chronicle_->archive().blocks();
     const BlockIndex fork = blocks.fork_point(team_->tip, chronicle_->common_tip());
     return {{"leader", team_->members.front()},
+            {"payment", team_->payment},
             {"size", team_->members.size()},
             {"members", json::array(team_->members.begin(), team_->members.end())},
             {"height", blocks.height_of(team_->tip).value},
@@ -54,10 +71,18 @@ void Room::send_status() {
     json::object status{
         {"kind", "status"},        {"now", chronicle_ ? chronicle_->now().microseconds / 1'000 : 0},
         {"task", state_.task},     {"isPaused", state_.is_paused},
-        {"present", sums.present}, {"team", team_in_json(sums)}};
-    for (Seat seat = 0; seat < presences_.size(); ++seat) {
+        {"present", sums.present}, {"team", team_in_json(sums)},
+        {"stake", stake_}};
+    std::set<Seat> present;
+    for (Seat seat = 0; seat < presences_.size(); ++seat)
+        if (presences_[seat].connection) present.insert(seat);
+    const auto sides =
+        chronicle_ ? sides_of(network(false), present) : std::vector<std::vector<Seat>>{};
+    for (const Seat seat : present) {
         const Presence& presence = presences_[seat];
-        if (!presence.connection) continue;
+        status["side"] = nullptr;
+        for (std::size_t side = 0; side < sides.size(); ++side)
+            if (std::ranges::count(sides[side], seat) > 0) status["side"] = side;
         const std::uint64_t weight = state_.students[seat].weight;
         const std::uint64_t all = presence.mines ? sums.all : sums.all + weight;
         status["rate"] = part_of(whole_rate, weight, all);

@@ -54,7 +54,9 @@ void Room::found_team(Seat leader, const json::value& item) {
                  .tip = *base,
                  .rival = payments.back(),
                  .plan = {{"kind", "plan"}, {"seat", leader}, {"payments", std::move(hex)}},
-                 .plan_bytes = bytes};
+                 .plan_bytes = bytes,
+                 .payment = chronicle_->show(payments.front())};
+    stake_ = to_hex(chronicle_->archive().transactions()[payments.front()].full_id.view());
 }
 
 /// Only a chain that takes the payment back counts. A member who is on another one starts again.
@@ -73,7 +75,9 @@ void Room::take_secret_block(Seat seat, std::optional<BlockIndex> block) {
 void Room::publish() {
     CHECK(team_ && chronicle_, "there is a team");
     const Seat leader = team_->members.front();
-    chronicle_->record(Chronicle::Action::publish, {leader});
+    chronicle_->record(Chronicle::Action::publish, {leader},
+                       {{"team", json::array(team_->members.begin(), team_->members.end())},
+                        {"payment", team_->payment}});
     const BlockTree& blocks = chronicle_->archive().blocks();
     for (const Seat member : team_->members)
         if (presences_[member].connection &&

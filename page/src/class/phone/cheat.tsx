@@ -8,13 +8,14 @@ import { firstTaskOf } from "../tasks";
 import { Classmate, Name, Names, nobody, useActing, type ScreenProps } from "./parts";
 import { NewestPayment } from "./wallet";
 
-function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations, height }: Cheat): ReactNode {
+function outcomeOf(props: ScreenProps, { name, verdicts, refusers, confirmations, waits, height }: Cheat): ReactNode {
   const [first, second] = confirmations;
-  if (name === "team") return second > 0 ? "The team's chain has won. Your payment is gone, and you have the coin again." : "";
+  if (name === "team") return second > 0 ? "Your phone follows the team's chain. Your payment is gone from it, and you have the coin again." : "";
   if (name === "twice") {
-    if (first + second === 0 && !props.ledger.payments.some(({ isOut, waits }) => isOut && waits)) return "Neither counts: another payment has taken their coin.";
-    if (first + second === 0) return "Both are sent. Each phone keeps the one that it hears of first. Wait for a block.";
-    return `The ${first > 0 ? "first" : "second"} payment is in a block. The other can never be in this chain: the coin is spent.`;
+    if (first > 0) return "The first payment is in a block. The other can never be in this chain: the coin is spent.";
+    if (second > 0) return "The second payment is in a block. The other can never be in this chain: the coin is spent.";
+    if (waits) return "Both are sent. Each phone keeps the one that it hears of first. Only a block can decide, so somebody must mine.";
+    return "Neither counts: your phone has neither in its chain or its mempool.";
   }
   const sent = name === "forge" ? "" : `Your block ${height} is sent. `;
   if (verdicts.length === 0) return `${sent}Nobody has answered yet.`;

@@ -19,15 +19,22 @@ const screens = [
 
 export const noConnection = "No connection. The phone tries again. Keep this tab open, and do not reload it.";
 
+const sides = [
+  { look: "first", text: "The network is cut. You are on the blue side." },
+  { look: "second", text: "The network is cut. You are on the orange side." },
+];
+
 function TaskCard({ view, status }: ScreenProps): ReactNode {
   const task = tasks[status.task - 1];
   const trouble = view.isConnected ? status.isPaused && "The teacher has paused the class." : noConnection;
+  const side = view.isConnected && status.task === firstTaskOf.cut && status.side !== null && sides[status.side];
   return (
     <section className={trouble ? "card task second" : "card task first"} aria-live="polite">
       <h2 className="soft small">
         Task {status.task} of {tasks.length}: {task.title}
       </h2>
       <p>{trouble || task.text}</p>
+      {side && <p className={`own-side ${side.look}`}>{side.text}</p>}
     </section>
   );
 }

@@ -10,6 +10,7 @@ export type News = { topic: string } & (
   | { kind: "stale"; heights: number[] }
   | { kind: "payments"; turn: Turn; isOut: boolean; payments: OwnPayment[] }
   | { kind: "stopped"; refusers: Seat[]; rule: string }
+  | { kind: "decided" }
   | { kind: "bank"; gain: number }
   | { kind: "back" }
 );
@@ -41,6 +42,8 @@ function ledgerNews(before: Ledger, now: Ledger, self: Seat): News[] {
   return heights.length > 0 ? [...news, { topic: "stale", kind: "stale", heights }] : news;
 }
 
+const isDecided = (cheat: Facts["cheat"]): boolean => cheat?.name === "twice" && cheat.confirmations.some((count) => count > 0);
+
 /** What never comes from catching up. */
 function ownNews(before: Facts, { ledger: { found }, cheat, status: { bank } }: Facts): News[] {
   const news: News[] = [];
@@ -48,9 +51,19 @@ function ownNews(before: Facts, { ledger: { found }, cheat, status: { bank } }: 
   if (gain !== 0) news.push({ topic: "bank", kind: "bank", gain });
   if (found && found.hash !== before.ledger.found?.hash) news.push({ topic: "found", kind: "found", height: found.height, isSecret: found.isSecret });
   const answersOf = (tried: Facts["cheat"]): string => JSON.stringify([tried?.name, tried?.verdicts]);
-  if (cheat && cheat.verdicts.length > 0 && answersOf(cheat) !== answersOf(before.cheat))
+  // A phone that refuses one payment of a double spend holds the other. So it has stopped nothing.
+  if (cheat && cheat.name !== "twice" && cheat.verdicts.length > 0 && answersOf(cheat) !== answersOf(before.cheat))
     news.push({ topic: "cheat", kind: "stopped", refusers: cheat.refusers, rule: cheat.verdicts[0] });
+  if (isDecided(cheat) && !isDecided(before.cheat)) news.push({ topic: "cheat", kind: "decided" });
   return news;
+}
+
+/**
+ * Chooses the payment that a team is after. Its payee keeps it when the team has ended, and its payer until the next payment.
+ * Others get their newest own payment, or else the newest of all.
+ */
+export function watchedPayment(payments: OwnPayment[], { stake, team }: Pick<Status, "stake" | "team">): OwnPayment | undefined {
+  return payments.find(({ id, isOut }) => id === stake && (team !== null || !isOut)) ?? payments.find(({ isOut }) => isOut) ?? payments.at(0);
 }
 
 /** While a phone catches up, this holds the news of the ledger back, and then tells their sum. After a reload it drops them. */

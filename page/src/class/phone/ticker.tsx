@@ -38,6 +38,8 @@ function wordsOf(props: ScreenProps, news: Exclude<News, { kind: "back" }>): Rea
       return paymentWords(props, news);
     case "stopped":
       return <><Names {...props} seats={news.refusers} /> stopped your cheat. {ruleOf(news.rule).title}.</>;
+    case "decided":
+      return "A block has decided: only one of your two payments counts.";
     case "bank":
       return `The bank says that you have ${amountText(Math.abs(news.gain))} BZT ${news.gain > 0 ? "more" : "less"}.`;
   }
@@ -45,7 +47,7 @@ function wordsOf(props: ScreenProps, news: Exclude<News, { kind: "back" }>): Rea
 
 function lookOf(news: News): string {
   if (news.kind === "payments") return { sent: "first", confirmed: "payment", waitsAgain: "second", undone: "refused" }[news.turn];
-  return { found: "payment", bank: "first", stale: "second", stopped: "refused", back: "first" }[news.kind];
+  return { found: "payment", bank: "first", stale: "second", stopped: "refused", decided: "refused", back: "first" }[news.kind];
 }
 
 /** `screen` is missing until the class has started. */

@@ -4,6 +4,7 @@ import { useState, type ReactNode } from "react";
 import { amountText } from "../../moment";
 import { counted, sentence } from "../../texts";
 import type { Ledger, OwnPayment } from "../protocol";
+import { watchedPayment } from "./news";
 import { AmountField, Classmate, Line, Name, nobody, useActing, type ScreenProps } from "./parts";
 
 const paymentsListed = 12;
@@ -86,10 +87,9 @@ function Standing({ confirmations, waits, heard }: OwnPayment & { heard: string 
   return <span className="soft">in no block yet{heard}</span>;
 }
 
-/** The newest payment of a team's leader, or else of this student, or else to this student. It has a line also while there is none, so nothing below it moves. */
+/** The payment that matters in the last task. It has a line also while there is none, so nothing below it moves. */
 export function NewestPayment(props: ScreenProps): ReactNode {
-  const all = props.ledger.payments.filter(({ other }) => other !== props.self);
-  const payment = all.find(({ isOut, other }) => !isOut && other === props.status.team?.leader) ?? all.find(({ isOut }) => isOut) ?? all.at(0);
+  const payment = watchedPayment(props.ledger.payments.filter(({ other }) => other !== props.self), props.status);
   return (
     <ul className="lines" aria-label="Your newest payment">
       <Line left={payment ? titleOf(props, payment) : "You have no payment yet."}>{payment && <Standing {...payment} heard="" />}</Line>

@@ -4,6 +4,7 @@ import type { Event } from "../../../protocol";
 import type { ClassState, Wall } from "../../protocol";
 import { endTask, firstTaskOf } from "../../tasks";
 import type { Scene } from "./chains";
+import { attemptsOf, contestsIn } from "./cheats";
 import { cutOf } from "./cut";
 import { publicationsOf } from "./race";
 
@@ -27,6 +28,8 @@ export const hints = {
 export const isCut = ({ cuts, students }: ClassState): boolean => cuts.length > 0 || students.some(({ isBeyondSplit }) => isBeyondSplit);
 
 type Hint = keyof typeof hints;
+
+const needsBlock = (scene: Scene): boolean => attemptsOf(scene.run).map(contestsIn(scene)).some(({ stage }) => stage === "open");
 
 function cutHint(scene: Scene, state: ClassState): Hint | null {
   const cut = cutOf(scene, isCut(state));
@@ -54,7 +57,7 @@ export function hintOf(scene: Scene, wall: Wall, since: number): Hint | null {
   if (isPaused || task === endTask || !lacks()) return null;
   if (task < firstTaskOf.wallet) return bankPayments.length === 0 ? "bank" : null;
   if (task < firstTaskOf.mining) return lacks("paid") ? "pay" : null;
-  if (task === firstTaskOf.cheats && lacks("cheat")) return "cheat";
+  if (task === firstTaskOf.cheats && lacks("cheat") && !needsBlock(scene)) return "cheat";
   if (!moment.mining.includes(true) && lacks("rests", "mined")) return "mine";
   if (task < firstTaskOf.cut || !lacks("fault")) return null;
   return task === firstTaskOf.cut ? cutHint(scene, wall.state) : teamHint(scene, wall);

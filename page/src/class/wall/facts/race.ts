@@ -2,7 +2,7 @@
 // The race between a team's secret chain and that of the class.
 import { partsOf } from "../../../chain/owners";
 import type { Run } from "../../../moment";
-import { participantNumber } from "../../../numbers";
+import { participantNumber, paymentNumber } from "../../../numbers";
 import type { BlockNumber, EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
 import type { Team } from "../../protocol";
 import { branchesOf, commonChain, fatesIn, paymentsOf, sceneBefore, type Fate, type Scene } from "./chains";
@@ -22,7 +22,10 @@ export interface Publication extends Race {
   fate: Fate | undefined;
 }
 
-/** A team forks just before the block with the payment. If that block has none of the leader, the payment was still waiting. */
+/**
+ * Guesses the payment at stake, which a class that commit 28a4b0d saved does not name. A team forks just before the block with
+ * the payment. If that block has none of the leader, the payment was still waiting.
+ */
 function targetOf({ run, moment }: Scene, leader: ParticipantNumber, ofClass: BlockNumber[]): PaymentNumber | undefined {
   const isOfLeader = (payment: PaymentNumber): boolean => {
     const { payer, paid } = partsOf(run.payments[payment]);
@@ -35,8 +38,8 @@ function targetOf({ run, moment }: Scene, leader: ParticipantNumber, ofClass: Bl
 export function raceOf(scene: Scene, team: Team): Race & { secretBlocks: number } {
   const leader = participantNumber(team.leader);
   const ofClass = commonChain(scene).slice(team.forkHeight + 1);
-  // The list of students may be newer than the run.
-  const payment = leader < scene.moment.pools.length ? targetOf(scene, leader, ofClass) : undefined;
+  // The team may be newer than the run.
+  const payment = team.payment < scene.run.payments.length ? paymentNumber(team.payment) : undefined;
   return { leader, payment, ofClass, secretBlocks: Math.max(0, team.height - team.forkHeight) };
 }
 
@@ -54,7 +57,7 @@ function publicationOf(scene: Scene, event: EventOf<"fault">): Publication[] {
   const teamTip = publishedTip(before, leader);
   if (teamTip === undefined) return [];
   const [ofClass, ofTeam] = branchesOf(run, before.moment.tips[leader], teamTip);
-  const payment = targetOf(before, leader, ofClass);
+  const payment = event.payment ?? targetOf(before, leader, ofClass);
   const hasWon = commonChain(scene).includes(ofTeam[0]);
   return [{ leader, payment, ofClass, ofTeam, hasWon, fate: payment === undefined ? undefined : fatesIn(scene)(payment) }];
 }

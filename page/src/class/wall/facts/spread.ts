@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Who has heard of the newest payment.
 import type { EventOf, ParticipantNumber, PaymentNumber } from "../../../protocol";
+import type { Student } from "../../protocol";
 import { fatesIn, type Fate, type Scene } from "./chains";
 
 /** The picture keeps to a payment for this long while newer ones come, so that the class sees it spread. */
@@ -13,16 +14,21 @@ export interface Spread {
   fate: Fate;
 }
 
-function followedPayment({ run }: Scene): EventOf<"paid"> | undefined {
-  const all = run.events.filter((event) => event.kind === "paid");
+type Payer = Pick<Student, "isSimulated">;
+
+/** Simulated students are followed only until a person has paid. */
+function followedPayment({ run }: Scene, students: Payer[]): EventOf<"paid"> | undefined {
+  const paid = run.events.filter((event) => event.kind === "paid");
+  const ofPeople = paid.filter(({ who }) => !students.at(who)?.isSimulated);
+  const all = ofPeople.length > 0 ? ofPeople : paid;
   if (all.length === 0) return undefined;
   const followed = all.reduce((kept, next) => (next.at >= kept.at + followedSeconds ? next : kept));
   return run.now < followed.at + followedSeconds ? followed : all.at(-1);
 }
 
 /** Null until somebody has paid. */
-export function spreadOf(scene: Scene): Spread | null {
-  const paid = followedPayment(scene);
+export function spreadOf(scene: Scene, students: Payer[]): Spread | null {
+  const paid = followedPayment(scene, students);
   if (!paid) return null;
   const { payment } = paid;
   const heard = new Map([[paid.who, 0]]);

@@ -4,8 +4,8 @@ import { ruleOf } from "../../../chain/rules";
 import type { Run } from "../../../moment";
 import { counted } from "../../../texts";
 import { tally } from "../facts/chains";
-import { attemptsOf, type Attempt } from "../facts/cheats";
-import { Figure, Name, Names, type PictureProps } from "./parts";
+import { attemptsOf, contestsIn, type Attempt, type Contest } from "../facts/cheats";
+import { Figure, Name, Names, Paid, type PictureProps } from "./parts";
 
 const titles: Record<Attempt["cheat"], string> = {
   twice: "Spend a coin twice",
@@ -14,9 +14,28 @@ const titles: Record<Attempt["cheat"], string> = {
   tamper: "Change an old payment",
 };
 
-/** One kind of cheat: how often, by whom lately, and the rule that has stopped most of them. */
-function Row({ run, title, attempts }: { run: Run; title: string; attempts: Attempt[] }): ReactNode {
+/** Names the rule that has stopped most of these cheats. */
+function RuleVerdict({ attempts }: { attempts: Attempt[] }): ReactNode {
   const commonest = tally(attempts.flatMap(({ rule }) => rule ?? [])).at(0);
+  if (!commonest) return <p className="soft">Nobody has refused it yet</p>;
+  return <p className="impossible">{`${commonest[1]} stopped: ${ruleOf(commonest[0]).title}`}</p>;
+}
+
+const countAt = (contests: Contest[], wanted: Contest["stage"]): number => contests.filter(({ stage }) => stage === wanted).length;
+
+function BlockVerdict({ contests }: { contests: Contest[] }): ReactNode {
+  const [open, decided] = [countAt(contests, "open"), countAt(contests, "decided")];
+  if (open + decided === 0) return <p className="soft">Nobody here has these payments</p>;
+  return (
+    <div>
+      {open > 0 && <p>{open} undecided</p>}
+      {decided > 0 && <p className="impossible">{decided} stopped by a block</p>}
+    </div>
+  );
+}
+
+/** One kind of cheat: how often, and by whom lately. The children say what came of it. */
+function Row({ run, title, attempts, children }: { run: Run; title: string; attempts: Attempt[]; children: ReactNode }): ReactNode {
   return (
     <li>
       <b className="count">{attempts.length}</b>
@@ -26,32 +45,62 @@ function Row({ run, title, attempts }: { run: Run; title: string; attempts: Atte
           <Names run={run} students={attempts.map(({ who }) => who).reverse()} />
         </span>
       </p>
-      <p className={commonest ? "impossible" : "soft"}>
-        {commonest ? `${commonest[1]} stopped: ${ruleOf(commonest[0]).title}` : attempts.length > 0 ? "Nobody has refused it yet" : "Nobody has tried it"}
-      </p>
+      {attempts.length > 0 ? children : <p className="soft">Nobody has tried it</p>}
     </li>
   );
 }
 
-/** The fourth task: a tally of all cheats. */
-export function CheatsPicture({ run }: PictureProps): ReactNode {
-  const attempts = attemptsOf(run);
-  const stopped = attempts.filter(({ rule }) => rule !== null);
-  const newest = attempts.findLast(({ refusers }) => refusers.length > 0);
-  const cheaters = new Set(attempts.map(({ who }) => who)).size;
-  const title = `${counted(cheaters, "student")} tried ${counted(attempts.length, "cheat")}: ${stopped.length} stopped`;
-  const note = newest && (
+function Camps({ run, contest }: { run: Run; contest: Contest }): ReactNode {
+  return (
+    <ul className="camps" aria-label="The two payments of one coin">
+      {contest.camps.map(({ payment, students }, index) => {
+        const hasLost = contest.stage === "decided" && !run.blocks[contest.block].payments.includes(payment);
+        return (
+          <li key={payment} className={hasLost ? "lost" : `${index === 0 ? "first" : "second"} tinted`}>
+            <b>
+              <Paid run={run} payment={payment} />
+            </b>
+            <span>{students.length > 0 ? <>held by <Names run={run} students={students} /></> : "held by nobody"}</span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function noteOf(run: Run, contest: Contest | undefined, refused: Attempt | undefined): ReactNode {
+  if (contest?.stage === "open") return "Each payment is valid by itself. Only a block that all follow can decide.";
+  if (contest?.stage === "decided") return `Block ${run.blocks[contest.block].height} has decided: only one of the two payments counts.`;
+  if (!refused) return "Nobody is in charge. Every phone checks for itself.";
+  return (
     <>
-      Newest: <Names run={run} students={newest.refusers} /> stopped <Name run={run} who={newest.who} />.
+      Newest: <Names run={run} students={refused.refusers} /> stopped <Name run={run} who={refused.who} />.
     </>
   );
+}
+
+/** The fourth task: a tally of all cheats, and the camps of a double spend that is open or is the newest cheat. */
+export function CheatsPicture(props: PictureProps): ReactNode {
+  const { run } = props;
+  const attempts = attemptsOf(run);
+  const contests = attempts.filter(({ cheat }) => cheat === "twice").map(contestsIn(props));
+  const shown = contests.findLast(({ stage }) => stage === "open") ?? (attempts.at(-1)?.cheat === "twice" ? contests.at(-1) : undefined);
+  const stopped = attempts.filter(({ rule }) => rule !== null).length + countAt(contests, "decided");
+  const cheaters = new Set(attempts.map(({ who }) => who)).size;
+  const title = `${counted(cheaters, "student")} tried ${counted(attempts.length, "cheat")}: ${stopped} stopped`;
   return (
-    <Figure title={attempts.length === 0 ? "Who dares to cheat?" : title} note={note ?? "Nobody is in charge. Every phone checks for itself."}>
+    <Figure title={attempts.length === 0 ? "Who dares to cheat?" : title} note={noteOf(run, shown, attempts.findLast(({ refusers }) => refusers.length > 0))}>
       <ul className="tally">
-        {Object.entries(titles).map(([cheat, name]) => (
-          <Row key={cheat} run={run} title={name} attempts={attempts.filter((attempt) => attempt.cheat === cheat)} />
-        ))}
+        {Object.entries(titles).map(([cheat, name]) => {
+          const ofKind = attempts.filter((attempt) => attempt.cheat === cheat);
+          return (
+            <Row key={cheat} run={run} title={name} attempts={ofKind}>
+              {cheat === "twice" ? <BlockVerdict contests={contests} /> : <RuleVerdict attempts={ofKind} />}
+            </Row>
+          );
+        })}
       </ul>
+      {shown && <Camps run={run} contest={shown} />}
     </Figure>
   );
 }

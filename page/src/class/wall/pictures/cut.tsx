@@ -51,11 +51,11 @@ export function CutPicture(props: PictureProps): ReactNode {
           key={side}
           {...{ run, blocks, longest }}
           look={isUndone ? `${looks[side]} undone` : looks[side]}
-          title={`+${blocks.length} ${blocks.length === 1 ? "block" : "blocks"}`}
+          title={side === 0 ? `Blue: +${blocks.length}` : `Orange: +${blocks.length}`}
           detail={isUndone ? "undone" : students.length > 0 ? counted(students.length, "student") : ""}
         />
       ))}
-      <Crowd {...props} tileOf={tileOf} />
+      <Crowd {...props} tileOf={tileOf} isGrouped />
     </Figure>
   );
 }

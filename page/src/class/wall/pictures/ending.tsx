@@ -12,9 +12,9 @@ export function EndingPicture(props: PictureProps): ReactNode {
   const rows: [count: number, one: string, many: string, lesson: string][] = [
     [payments, "payment confirmed", "payments confirmed", "A signature replaces the bank's permission."],
     [blocks, "block mined", `blocks by ${counted(miners, "miner")}`, "A block is hard to make, and easy to check."],
-    [cheats, "cheat tried", "cheats tried", "Every phone checks every rule."],
+    [cheats, "cheat tried", "cheats tried", "Phones check rules. Blocks decide double spends."],
     [undone, "block undone", "blocks undone", "The chain with the most work wins."],
-    [takenBack, "payment taken back", "payments taken back", "Most of the hash rate can undo a payment."],
+    [takenBack, "payment taken back", "payments taken back", "A longer secret chain can undo a payment."],
   ];
   return (
     <>

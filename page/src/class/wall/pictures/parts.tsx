@@ -11,7 +11,7 @@ import type { WallProps } from "../fields";
 export type PictureProps = WallProps & Scene;
 
 /** A larger class is drawn without names, which nobody could read. */
-const namedMax = 42;
+export const namedMax = 42;
 /** The most blocks in a row. */
 const blocksMax = 6;
 const listedCharactersMax = 26;
@@ -56,20 +56,23 @@ export interface Tile {
 
 interface CrowdProps extends WallProps {
   tileOf: (who: ParticipantNumber) => Tile;
+  /** Puts tiles of one look together, from left to right. */
+  isGrouped?: boolean;
   /** Makes the tiles buttons. */
   choose?: (who: ParticipantNumber) => void;
 }
 
 /** A tile for each student, in the order of the seats. Tiles that have no name and cannot be chosen are grouped by their looks. */
-export function Crowd({ wall: { state, present }, tileOf, choose }: CrowdProps): ReactNode {
+export function Crowd({ wall: { state, present }, tileOf, isGrouped, choose }: CrowdProps): ReactNode {
   const students = state.students.flatMap(({ name, isRemoved }, seat) => (isRemoved ? [] : [{ name, who: participantNumber(seat) }]));
   const isNamed = students.length <= namedMax;
   const columns = isNamed ? Math.min(6, Math.ceil(Math.sqrt(students.length))) : Math.ceil(Math.sqrt((choose ? 1 : 4) * students.length));
   const size = { "--columns": columns, "--rows": Math.ceil(students.length / columns) } as CSSProperties;
   const tiles = students.map((student) => ({ ...student, look: "", ...tileOf(student.who) }));
-  if (!isNamed && !choose) tiles.sort((one, other) => (one.look === other.look ? 0 : one.look < other.look ? 1 : -1));
+  if (isGrouped) tiles.sort((one, other) => one.look.localeCompare(other.look, "en"));
+  else if (!isNamed && !choose) tiles.sort((one, other) => (one.look === other.look ? 0 : one.look < other.look ? 1 : -1));
   return (
-    <ul className={isNamed ? "crowd" : "crowd nameless"} style={size}>
+    <ul className={isNamed ? "crowd" : "crowd nameless"} style={{ ...size, gridAutoFlow: isGrouped ? "column" : "row" }}>
       {tiles.map(({ name, who, look, value }) => {
         const content = (
           <>

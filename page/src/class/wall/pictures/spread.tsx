@@ -2,7 +2,8 @@
 import type { ReactNode } from "react";
 import { presentIn } from "../facts/chains";
 import { spreadOf } from "../facts/spread";
-import { Crowd, Figure, Name, Paid, type PictureProps, type Tile } from "./parts";
+import { LinkedCrowd } from "./linked_crowd";
+import { Figure, Name, Paid, type PictureProps, type Tile } from "./parts";
 
 const meanings = {
   waiting: "It is in no block, so it does not count yet.",
@@ -13,11 +14,11 @@ const meanings = {
 /** The second task: who has heard of the newest payment, and when. */
 export function SpreadPicture(props: PictureProps): ReactNode {
   const { run, moment } = props;
-  const spread = spreadOf(props);
+  const spread = spreadOf(props, props.wall.state.students);
   if (!spread)
     return (
       <Figure title="Who pays first?" note="There is no bank now. A payment goes from phone to phone.">
-        <Crowd {...props} tileOf={() => ({})} />
+        <LinkedCrowd {...props} tileOf={() => ({})} />
       </Figure>
     );
   const { payment, heard, fate } = spread;
@@ -37,7 +38,7 @@ export function SpreadPicture(props: PictureProps): ReactNode {
           </>
         )}
       </p>
-      <Crowd {...props} tileOf={tileOf} />
+      <LinkedCrowd {...props} tileOf={tileOf} />
     </Figure>
   );
 }
