@@ -203,8 +203,8 @@ void check_actions(Checks& checks, const Scenario& scenario) {
         checks.need(is_participant(scenario, action.payee), name + ".payee",
                     fmt::format("there is no participant {}", action.payee),
                     participants_advice(scenario));
-        checks.need(action.payee != action.participant, name + ".payee", "it would pay itself",
-                    "choose two participants");
+        checks.need(action.payee != action.participant || action.kind == ActionKind::hand,
+                    name + ".payee", "it would pay itself", "choose two participants");
         checks.need(action.amount > Amount{}, name + ".amount", "it is 0", "make it more than 0");
     }
 }
