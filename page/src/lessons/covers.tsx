@@ -1,61 +1,115 @@
 // SPDX-License-Identifier: Apache-2.0
-// The first and the last page of the lessons. Neither needs a run.
-import type { ReactNode } from "react";
-import { People } from "./pictures/people";
+// The pages before and after the steps. None needs a run.
+import { type ReactNode, useState } from "react";
+import { download } from "../saving/download";
+import { MainButton } from "./controls";
+import { Crowd, Face } from "./drawings/face";
+import { Actor, Coin, Shop, Thing, type ThingName } from "./drawings/things";
+import { parts } from "./path";
+import type { Answers } from "./step";
+import { grace, others, you } from "./world";
 
-function Cover({ children }: { children: ReactNode }): ReactNode {
+function Cover({ title, text, picture, children }: { title: string; text: string; picture: ReactNode; children: ReactNode }): ReactNode {
   return (
     <div className="task cover">
-      <div className="task-text">{children}</div>
-      <div className="task-picture">
-        <People />
+      <div className="task-text">
+        <h1>{title}</h1>
+        <p>{text}</p>
       </div>
+      <div className="task-picture">
+        <div className="scene">{picture}</div>
+      </div>
+      <div className="task-controls">{children}</div>
     </div>
   );
 }
 
 /** `goOn` is null for a student who has not begun. */
 export function Opening({ goOn, startAgain }: { goOn: (() => void) | null; startAgain: () => void }): ReactNode {
-  return (
-    <Cover>
-      <h1>Money without a bank</h1>
-      <p>Ten people keep one blockchain, the way Bitcoin does. You are one of them. Pay, mine, and then try to cheat.</p>
-      <div className="task-controls">
-        <button type="button" className="primary" onClick={goOn ?? startAgain}>
-          {goOn ? "Go on" : "Start"}
-        </button>
-        {goOn ? (
-          <button type="button" className="plain link" onClick={startAgain}>
-            Start again
-          </button>
-        ) : (
-          <span className="soft">about 20 minutes</span>
-        )}
+  const picture = (
+    <div className="trio town">
+      <Actor caption="You">
+        <Face who={you} mood="sly" />
+        <Coin amount="10" />
+      </Actor>
+      <Crowd people={others.filter((who) => who !== grace)} mood="glad" />
+      <div>
+        <Shop keeper={grace} mood="calm" sign="Bicycles" />
+        <Thing name="bicycle" />
       </div>
+    </div>
+  );
+  return (
+    <Cover title="Money without a bank" text="Ten people keep one blockchain, the way Bitcoin does. You are one of them. Pay, mine, and then try to cheat." picture={picture}>
+      <MainButton label={goOn ? "Go on" : "Start"} press={goOn ?? startAgain} />
+      {goOn ? (
+        <button type="button" onClick={startAgain}>
+          Start again
+        </button>
+      ) : (
+        <span className="soft">about 25 minutes</span>
+      )}
     </Cover>
   );
 }
 
-export function End({ laboratory, startAgain }: { laboratory: string; startAgain: () => void }): ReactNode {
+interface Badge {
+  thing: ThingName;
+  text: string;
+  isMissing?: boolean;
+}
+
+function Badges({ badges }: { badges: Badge[] }): ReactNode {
   return (
-    <Cover>
-      <h1>That is a blockchain</h1>
-      <ul>
-        <li>Hashes reveal every change.</li>
-        <li>Signatures stop theft.</li>
-        <li>Blocks settle double spending.</li>
-        <li>The longest chain wins.</li>
-        <li>Confirmations protect you, while most mining is honest.</li>
-      </ul>
-      <p>In the laboratory you are Judy. Try other attacks there.</p>
-      <div className="task-controls">
-        <a className="button primary" href={laboratory}>
-          Open the laboratory
-        </a>
-        <button type="button" className="plain link" onClick={startAgain}>
-          Start again
-        </button>
-      </div>
+    <ul className="badges">
+      {badges.map(({ thing, text, isMissing }) => (
+        <li key={thing} className={isMissing ? "missing" : undefined}>
+          <Thing name={thing} /> {text}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+const insights: Badge[] = [
+  { thing: "fingerprint", text: "Hashes reveal every change." },
+  { thing: "key", text: "Signatures stop theft." },
+  { thing: "pick", text: "Blocks settle double spending." },
+  { thing: "chain", text: "The longest chain wins." },
+  { thing: "bicycle", text: "Confirmations protect you, while most mining is honest." },
+];
+
+export function End({ laboratory, goOn }: { laboratory: string; goOn: () => void }): ReactNode {
+  return (
+    <Cover title="That is a blockchain" text="In the laboratory you are Judy. Try other attacks there." picture={<Badges badges={insights} />}>
+      <MainButton label="See what you did" press={goOn} />
+      <a className="button" href={laboratory}>
+        Open the laboratory
+      </a>
+    </Cover>
+  );
+}
+
+/** What this student did, to print or save. The name is not stored, since the computer may be shared. */
+export function Report({ answers }: { answers: Answers }): ReactNode {
+  const [name, setName] = useState("");
+  const [title, warning] = ["What you did", "Anybody can forge this unsigned sheet."];
+  const badges = parts.flatMap((part) =>
+    part.steps.flatMap(({ badge }) => {
+      const deed = badge?.deed(answers);
+      return badge ? [{ part: part.title, thing: badge.thing, text: typeof deed === "string" ? deed : "Not done", isMissing: !deed }] : [];
+    }),
+  );
+  const lines = [title, name, "", ...badges.map(({ part, text }) => `${part}: ${text}`), "", warning, ""];
+  return (
+    <Cover title={title} text={warning} picture={<Badges badges={badges} />}>
+      <label className="student-name">
+        Name <input maxLength={60} autoComplete="off" value={name} onChange={({ target }) => setName(target.value)} />
+      </label>
+      <MainButton label="Print" press={() => print()} />
+      <button type="button" onClick={() => download(new Blob([lines.join("\n")], { type: "text/plain;charset=utf-8" }), "bezant-lessons.txt")}>
+        Save
+      </button>
     </Cover>
   );
 }

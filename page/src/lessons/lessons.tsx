@@ -8,9 +8,11 @@ import { useKeys } from "../keys";
 import type { Run } from "../moment";
 import type { Choice } from "../protocol";
 import type { Session } from "../session";
-import { End, Opening } from "./covers";
+import { End, Opening, Report } from "./covers";
 import "./lessons.css";
+import "./drawings/drawings.css";
 import "./pictures/pictures.css";
+import "./race/race.css";
 import { partOf, parts, placeAfter, stepNamed, steps, withAnswer } from "./path";
 import { HurryContext } from "./playback";
 import { noProgress, useProgress } from "./progress";
@@ -39,7 +41,7 @@ function useScene(session: Session, step: Step | undefined, answers: Answers): {
   const [last, setLast] = useState<Scene | null>(null);
   const run = shown?.run.isOver && linkTo(shown.choice) === link ? shown.run : null;
   if (!step && last) setLast(null);
-  if (!step || !run) return { scene: step ? last : null, isLoading: step !== undefined };
+  if (!step || !run) return { scene: step ? last : null, isLoading: step !== undefined && failure === null };
   if (last?.step !== step || last.answers !== answers || last.run !== run) setLast({ step, answers, run });
   return { scene: { step, answers, run }, isLoading: false };
 }
@@ -56,9 +58,10 @@ function PartMenu({ name, go }: { name: string; go: (name: string) => void }): R
   );
 }
 
-/** `name` is that of a step, "end", or anything else for the opening. */
+/** `name` is that of a step, "end", "report", or anything else for the opening. */
 export function Lessons({ session, name, go }: { session: Session; name: string; go: (name: string) => void }): ReactNode {
   const step = stepNamed(name);
+  const isOpening = !step && name !== "end" && name !== "report";
   const [progress, setProgress] = useProgress(step?.name);
   const [attempt, setAttempt] = useState(0);
   const { answers } = progress;
@@ -97,17 +100,18 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
         <p className="brand">
           <Logo /> <span translate="no">Bezant</span>
         </p>
-        {(step ?? name === "end") && <PartMenu name={name} go={beginPart} />}
+        {!isOpening && <PartMenu name={name} go={beginPart} />}
         {step && <progress aria-label="Steps done" max={steps.length} value={steps.indexOf(step)} />}
-        <a href={step ?? name === "end" ? laboratory : "#view=network"} title="There you are Judy">
+        <a href={isOpening ? "#view=network" : laboratory} title="There you are Judy">
           Laboratory
         </a>
       </header>
       <main aria-busy={isLoading} data-step={scene?.step.name}>
         <Boundary name="This step" shows={name}>
-          {name === "end" && <End laboratory={laboratory} startAgain={startAgain} />}
-          {name !== "end" && !step && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
-          {step && !scene && <p className="waiting soft">The simulation starts …</p>}
+          {name === "end" && <End laboratory={laboratory} goOn={() => turn(1)} />}
+          {name === "report" && <Report answers={answers} />}
+          {isOpening && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
+          {isLoading && !scene && <p className="waiting soft">The simulation starts …</p>}
           {scene && (
             <MovesContext.Provider value={moves}>
               <HurryContext.Provider value={hurried === playing}>

@@ -15,7 +15,7 @@ export const steps: Step[] = parts.flatMap((part) => part.steps);
 export const stepNamed = (name: string): Step | undefined => steps.find((step) => step.name === name);
 export const partOf = (name: string): Part | undefined => parts.find((part) => part.steps.some((step) => step.name === name));
 
-const places = ["start", ...steps.map(({ name }) => name), "end"];
+const places = ["start", ...steps.map(({ name }) => name), "end", "report"];
 
 /** The name of the next place, or of the one before. The opening is "start", and so is any name that no place has. */
 export function placeAfter(name: string, direction: 1 | -1): string {

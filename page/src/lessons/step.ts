@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import type { Run } from "../moment";
 import type { Choice } from "../protocol";
+import type { ThingName } from "./drawings/things";
 
 /** What the student has chosen, by the name of the step. It comes from the browser's storage, so it may be any text. */
 export type Answers = Readonly<Record<string, string | undefined>>;
@@ -25,6 +26,8 @@ export interface Step {
   at?: number;
   /** The answer that a clicker gives. A prediction has none, and is only revealed. */
   example?: string;
+  /** The step's entry in the report. `deed` says what the student did, and gives no text if the step is not done. */
+  badge?: { thing: ThingName; deed: (answers: Answers) => string | false | undefined };
   View: (props: StepProps) => ReactNode;
 }
 

@@ -24,7 +24,7 @@ export const MovesContext = createContext<Moves | null>(null);
 export interface Reply {
   title: string;
   text: string;
-  /** Where Bitcoin differs, as the rest of a sentence that begins with "In Bitcoin,". */
+  /** Where Bitcoin differs, as a sentence. */
   bitcoin?: string;
   isWrong?: boolean;
 }
@@ -38,11 +38,13 @@ interface TaskProps {
   /** Whether the reply is on its way. */
   isBusy?: boolean;
   failure?: Failure | null;
+  /** The next move of a step that has several. A clicker makes it, in place of the step's example. */
+  advance?: () => void;
   picture: ReactNode;
   children?: ReactNode;
 }
 
-export function Task({ title, text, hint, reply, isBusy = false, failure, picture, children }: TaskProps): ReactNode {
+export function Task({ title, text, hint, reply, isBusy = false, failure, advance, picture, children }: TaskProps): ReactNode {
   const { turn, again, showExample, hurry, retry } = present(useContext(MovesContext), "moves");
   const [wantsHint, setWantsHint] = useState(false);
   const heading = useRef<HTMLHeadingElement>(null);
@@ -50,7 +52,7 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, pictur
   useEffect(() => {
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   });
-  useKeys({ PageDown: () => (reply ? turn(1) : isBusy ? hurry() : showExample()) });
+  useKeys({ PageDown: () => (reply ? turn(1) : isBusy ? hurry() : (advance ?? showExample)()) });
   return (
     <div className="task" aria-busy={isBusy && !failure}>
       <div className="task-text">
@@ -59,20 +61,22 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, pictur
             {reply ? reply.title : title}
           </h1>
           <p className={!reply && wantsHint ? "task-hint" : undefined}>{reply ? reply.text : wantsHint ? hint : text}</p>
-          {reply && reply.bitcoin && <p className="bitcoin">{`In Bitcoin, ${reply.bitcoin}`}</p>}
+          {reply && reply.bitcoin && <p className="bitcoin">{reply.bitcoin}</p>}
         </div>
         {failure && <p role="alert" className="impossible">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
-        <div className="task-controls">
-          {failure ? (
-            <button type="button" onClick={retry}>
-              Try again
-            </button>
-          ) : (
-            children
-          )}
-        </div>
       </div>
-      <div className="task-picture">{picture}</div>
+      <div className="task-picture">
+        <div className="scene">{picture}</div>
+      </div>
+      <div className="task-controls">
+        {failure ? (
+          <button type="button" onClick={retry}>
+            Try again
+          </button>
+        ) : (
+          children
+        )}
+      </div>
       <footer>
         <button type="button" onClick={() => turn(-1)}>
           Back

@@ -19,16 +19,16 @@ export const personIn = (answer: string | undefined, among: ParticipantNumber[],
 
 export const bezants = (count: number): number => count * 100_000_000;
 
-/** One in so many hashes gives a block, so a student can find one by hand. Such a hash begins with the digit 0. */
-export const hashesPerBlock = 16;
-
 /** When the action of this number begins, in seconds. A lone miner needs longer than one slot once in 400,000 times. */
 export const slot = (number: number): number => 2 + 100 * number;
 
-/** The classroom without its own payments. Its participants begin to mine only after the last action's slot. */
-export function quietClassroom(actions: Action[]): Choice {
+/**
+ * The classroom without its own payments. Its participants begin to mine only after the last action's slot. By default one hash
+ * in 16 gives a block, so a student can find one by hand. Such a hash begins with the digit 0.
+ */
+export function quietClassroom(actions: Action[], hashesPerBlock = 16, hashRate = 20): Choice {
   const end = Math.max(...actions.map(({ at }) => at)) + slot(1);
-  const settings = ["seed=1", `network.hashes_per_block=${hashesPerBlock}`, "mining.hash_rate=20", "workload.rounds=1", "workload.payments_per_round=0"];
+  const settings = ["seed=1", `network.hashes_per_block=${hashesPerBlock}`, `mining.hash_rate=${hashRate}`, "workload.rounds=1", "workload.payments_per_round=0"];
   return { scenario: "classroom", settings: [...settings, `workload.spread_time=${end}s`], actions };
 }
 

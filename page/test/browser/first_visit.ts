@@ -19,7 +19,7 @@ async function pageWith(browser: Browser, text: RegExp): Promise<Page> {
 }
 
 const visitors: Record<string, (browser: Browser) => Promise<Page>> = {
-  watcher: (browser) => pageWith(browser, /Alice/),
+  watcher: (browser) => pageWith(browser, /Alice|Money without a bank/),
   teacher: (browser) => pageWith(browser, /1 student/),
   researcher: (browser) => pageWith(browser, /propagation/),
   async student(browser) {

@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Students take the path of lessons. With PICTURES=FOLDER they leave a screenshot of each screen.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { stepOfOldLesson } from "../../src/lessons/old_links";
 import { violationsIn } from "../axe";
-import { fixChance, look } from "../lessons/screen";
-import { stepNames, takePath } from "../lessons/script";
+import { fixChance, lengthen, look } from "../lessons/screen";
+import { mineAgain, stepNames, takePath } from "../lessons/script";
 import { type Hands, Student } from "../lessons/student";
 import { rooms } from "./rooms";
 import { eventually, isSite, visits, type Visitor } from "./visit";
@@ -19,10 +20,7 @@ function mouse(page: Page): Hands {
   return {
     look: () => page.evaluate(look),
     press: (name) => button(page, name).click(),
-    async set(label, value) {
-      const field = page.getByLabel(label);
-      await (["Amount", "Text"].includes(label) ? field.fill(value) : field.selectOption(value));
-    },
+    set: (label, value) => page.getByLabel(label, { exact: true }).fill(value),
   };
 }
 
@@ -40,21 +38,24 @@ function keyboard(page: Page): Hands {
       await page.keyboard.press("Enter");
     },
     async set(label, value) {
-      const field = page.getByLabel(label);
+      const field = page.getByLabel(label, { exact: true });
       await reach(field);
       const isTyped = ["Amount", "Text"].includes(label);
       await page.keyboard.press(isTyped ? "Control+a" : "Home");
       if (isTyped) await page.keyboard.type(value);
-      while ((await field.inputValue()) !== value) await page.keyboard.press("ArrowDown");
+      while ((await field.inputValue()) !== value) await page.keyboard.press("ArrowRight");
     },
   };
 }
 
-/** Also asks axe about each screen. A site has the same screens. */
+/** Also asks axe about each screen, and tries it with longer texts. A site has the same screens. */
 function inspected(page: Page, hands: Hands, room: string): Hands {
   const inspect = async (name: string): Promise<void> => {
     if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${room}-${name}.png` });
     assert.deepEqual(await violationsIn(page), [], name);
+    const undo = await page.evaluateHandle(lengthen);
+    assert.deepEqual((await page.evaluate(look)).hidden, [], `${name} with longer texts`);
+    await undo.evaluate((shorten) => shorten());
   };
   return isSite ? hands : { ...hands, inspect };
 }
@@ -99,17 +100,16 @@ for (let seed = 3; seed < 3 + Number(process.env.BEZANT_SEEDS ?? 100) / 50; seed
 }
 
 visit(
-  "a clicker shows each step done, and then the next, also while scenes play",
+  "a clicker makes the moves of each step, and then shows the next",
   async (visitor) => {
-    const student = await studentAt(visitor, opening);
+    const student = await studentAt(visitor, opening, { ...mouse(visitor.page), press: () => visitor.page.keyboard.press("PageDown") });
     await student.see();
     for (const name of stepNames) {
-      for (const isDone of [false, true]) {
-        await visitor.page.keyboard.press("PageDown");
-        // This scene is the longest.
-        if (isDone && name === "attack") await visitor.page.getByText("You do 30 %").waitFor().then(() => visitor.page.keyboard.press("PageDown"));
-        assert.doesNotMatch((await student.see((seen) => seen.step === name && seen.isDone === isDone)).title, /^(Right|Actually)/);
-      }
+      await visitor.page.keyboard.press("PageDown");
+      let seen = await student.see(({ step, isDone }) => step === name && !isDone);
+      while (!seen.isDone) seen = await student.press("the clicker");
+      assert.equal(seen.step, name);
+      assert.doesNotMatch(seen.title, /^(Right|Actually)/);
     }
     assert.deepEqual(student.faults, []);
   },
@@ -232,16 +232,73 @@ visit(
     await button(other, "Bob").click();
     await eventually(async () => assert.match(await page.evaluate(() => localStorage.getItem("bezant-lessons") ?? ""), /pay=1/));
     await other.close();
-    const first = (await student.press("Attack")).laboratory;
-    for (const name of ["Again", "Back", "Skip"]) await student.press(name);
-    assert.notEqual((await student.press("Attack")).laboratory, first);
+    const first = (await student.press("Pay Grace")).laboratory;
+    for (const name of ["Give up", "Again", "Back", "Skip"]) await student.press(name);
+    assert.notEqual((await student.press("Pay Grace")).laboratory, first);
     await studentAt(visitor, "#step=pay");
     await student.see(({ title }) => title === "Sent to Bob");
-    await page.getByLabel("Part of the lessons").selectOption("attack");
-    await student.see(({ step, isDone }) => step === "attack" && !isDone);
+    await page.getByLabel("Part of the lessons").selectOption("rewrite");
+    await student.see(({ step }) => step === "rewrite");
+    assert.deepEqual((await student.press("Skip")).options, ["Pay Grace"]);
     await page.getByLabel("Part of the lessons").selectOption("Start again");
     await student.see(({ step }) => step === "bank");
     assert.equal(await page.evaluate(() => localStorage.getItem("bezant-lessons")), "step=bank");
+  },
+  still,
+);
+
+visit(
+  "the others' chain runs away at each difficulty, and the report can be saved and printed",
+  async (visitor) => {
+    const { page } = visitor;
+    const student = await studentAt(visitor, "#step=rewrite");
+    await student.see();
+    for (const zeros of [1, 2, 3]) {
+      if (zeros > 1) await student.press("Again");
+      await mineAgain(student, zeros);
+    }
+    assert.deepEqual(student.faults, []);
+    await studentAt(visitor, "#step=report");
+    await page.getByLabel("Name").fill("<b>Zoë");
+    assert.match(readFileSync((await visitor.save("Save")).path, "utf8"), /<b>Zoë\n.*Mine: Not done.*Rewrote three blocks.*forge/s);
+    await page.emulateMedia({ media: "print" });
+    assert.deepEqual([await page.getByRole("button").count(), await page.getByLabel("Name").isVisible(), (await student.see()).hidden], [0, true, []]);
+  },
+  still,
+);
+
+visit("a clicker ends a scene that plays, and a held button mines on", async (visitor) => {
+  const { page } = visitor;
+  const student = await studentAt(visitor, "#step=rewrite");
+  await student.see();
+  await student.press("Alter block 1");
+  // The scene's time stands still, so only the clicker can end it.
+  await page.evaluate(() => void (performance.now = () => 0));
+  await page.keyboard.press("PageDown");
+  await page.locator(".task[aria-busy=true]").waitFor();
+  await page.keyboard.press("PageDown");
+  await student.see(({ options }) => options.includes("Mine block 2"));
+  await student.press("Skip");
+  await student.press("Pay Grace");
+  await button(page, "Hold to mine").focus();
+  await page.keyboard.down("Space");
+  await student.see(({ tips }) => tips[0] + tips[1] >= 2);
+  await page.keyboard.up("Space");
+  assert.equal((await student.press("Give up")).title, "You gave up");
+});
+
+visit(
+  "progress that commit ee09ac3 saved leads to the same step",
+  async (visitor) => {
+    const student = await studentAt(visitor, opening);
+    await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "cover=1&settle=0&reward=2&attack=40+3+77&step=attack"));
+    await visitor.page.reload();
+    await student.see();
+    assert.match((await student.press("Go on")).picture, /Confirmations: 0\/3.*You mine 40 %/);
+    for (const name of ["cover", "settle", "reward"]) {
+      await studentAt(visitor, `#step=${name}`);
+      await student.see(({ step, isDone }) => step === name && isDone);
+    }
   },
   still,
 );

@@ -13,6 +13,8 @@ export interface Seen {
   choosable: string[];
   /** What the picture says of each participant, such as "Bob: has your payment". */
   people: string[];
+  /** The heights of the last found blocks of the public chain and of the student's. */
+  tips: number[];
   isDone: boolean;
   /** Beside the participants. */
   controls: number;
@@ -27,6 +29,8 @@ export function look(): Seen {
   const all = (selector: string): HTMLElement[] => Array.from(document.querySelectorAll<HTMLElement>(selector));
   const texts = (selector: string): string[] => all(selector).map(({ innerText }) => innerText.trim());
   const labels = (selector: string): string[] => all(selector).map((element) => element.getAttribute("aria-label") ?? "");
+  // What is on its way is judged where it arrives.
+  for (const each of document.getAnimations()) if (each.effect?.getTiming().iterations === 1) each.finish();
   const words: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
@@ -45,11 +49,12 @@ export function look(): Seen {
     step: document.querySelector("main")?.dataset.step ?? "",
     isBusy: all(".lessons h1").length === 0 || all("[aria-busy=true]").length > 0,
     title: texts("h1").join(),
-    text: texts(".task-text p, [role=alert]").join(" "),
+    text: texts(".task-text p, .chance, [role=alert]").join(" "),
     picture: texts(".task-picture").join().replace(/\s+/g, " "),
-    options: texts(".task-controls button"),
+    options: [...texts(".task-controls button:enabled"), ...labels(".cutter")],
     choosable: texts("button.person span"),
     people: labels(".person"),
+    tips: ["first", "second"].map((lane) => Number(texts(`.lane.${lane} :is(.found, .stale) .block-head`).at(-1) ?? 0)),
     isDone: all(".reply").length > 0,
     controls: all("a, button:not(.person), input, select").length,
     words,
@@ -61,7 +66,7 @@ export function look(): Seen {
 /** Presses the button with this text, or sets the field whose label begins with it. */
 export function operate({ name, value }: { name: string; value?: string }): void {
   const element = Array.from(document.querySelectorAll<HTMLElement>("button, input, select")).find((one) =>
-    value === undefined ? (one.querySelector("span") ?? one).innerText === name : (one.getAttribute("aria-label") ?? one.closest("label")?.innerText)?.startsWith(name),
+    value === undefined ? [(one.querySelector("span") ?? one).innerText, one.getAttribute("aria-label")].includes(name) : (one.getAttribute("aria-label") ?? one.closest("label")?.innerText)?.startsWith(name),
   );
   if (!element) throw new Error(`there is no control “${name}”`);
   if (value === undefined) return element.click();
@@ -74,4 +79,16 @@ export function operate({ name, value }: { name: string; value?: string }): void
 export function fixChance(): void {
   let state = 1;
   Math.random = () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
+}
+
+/** Makes each text 40 % longer, as a translation may be. Gives the function that undoes it. */
+export function lengthen(): () => void {
+  const texts = new Map<Text, string>();
+  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+  while (walker.nextNode()) {
+    const node = walker.currentNode as Text;
+    if (/[a-z]/.test(node.data) && !node.parentElement?.closest("[translate=no]")) texts.set(node, node.data);
+  }
+  for (const [node, text] of texts) node.nodeValue = text + text.slice(0, Math.ceil(0.4 * text.length));
+  return () => texts.forEach((text, node) => (node.nodeValue = text));
 }

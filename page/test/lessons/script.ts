@@ -2,10 +2,10 @@
 // What a student does in each step, and what must then be true of the screen. The facts come from the program's own run.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { readAddress } from "../../src/address";
+import { chanceOf } from "../../src/lessons/race/rules";
 import { blockNumber, participantNumber, paymentNumber } from "../../src/numbers";
-import type { Choice, Owner, Started, Sweep } from "../../src/protocol";
-import { eventually } from "../browser/visit";
+import type { Owner } from "../../src/protocol";
+import { shareText } from "../../src/texts";
 import type { Witness } from "../truth/witness";
 import type { Seen } from "./screen";
 import type { Student } from "./student";
@@ -43,14 +43,7 @@ async function aroundHeal(s: Student): Promise<[Witness, Witness]> {
   return [w.at(at - 1), w.at(at + 50)];
 }
 
-async function successes(s: Student, choice: Choice, ...settings: string[]): Promise<number> {
-  const { run } = await s.program.ask<Started>("api/run", { ...choice, settings: [...choice.settings, ...settings], seeds: 100 });
-  return eventually(async () => {
-    const sweep = await s.program.ask<Sweep>(`api/run?run=${run}`);
-    assert.ok(sweep.isOver && sweep.seeds === 100);
-    return Math.round(100 * (sweep.measures.find(({ name }) => name === "success")?.shown.mean ?? NaN));
-  });
-}
+const stolen = ({ picture }: Seen): number => Number(/Stolen: (\d+)/.exec(picture)?.[1]);
 
 const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
   async bank(s) {
@@ -81,9 +74,18 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
   },
   async cover(s) {
     const w = await s.witness();
-    const [, first, named, second, namedToo, third, others] = shownHashes(await s.predict("They will notice"));
+    assert.ok(!(await s.press("Repair block 2")).isDone);
+    const [, first, named, second, namedToo, third, others] = shownHashes(await s.press("Repair block 3"));
     assert.deepEqual([named, namedToo, others], [first, second, hashOf(w, 3, () => undefined).slice(0, 10)]);
     assert.notEqual(third, others);
+  },
+  async sign(s) {
+    const signed = await s.press("Sign with your key");
+    for (const [amount, fits] of [["3.01", false], ["3", true], [s.pick(["9", "999999"]), false]] as const) {
+      await s.set("Amount", amount);
+      const seen = await s.see(({ picture }) => picture.includes(fits ? "It fits" : "It does not fit"));
+      assert.deepEqual([seen.isDone, shownHashes(seen)], [!fits, shownHashes(signed)]);
+    }
   },
   async pay(s) {
     const [name, seen] = await s.choose();
@@ -134,10 +136,10 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     const tried = Array.from({ length: nonce + 1 }, (_, one) => hashOf(w, 1, (header) => header.writeUInt32LE(one, 76)));
     assert.deepEqual([miner, tried.findIndex((one) => one.startsWith("0")), tried[nonce]], [w.who("Judy"), nonce, hash]);
     assert.deepEqual(shownHashes(seen), tried.slice(-4).map((one) => one.slice(0, 10)));
-    says(seen, `took you ${nonce + 1} tr`);
+    says(seen, `Try number ${nonce + 1} succeeded`);
   },
   async settle(s) {
-    const seen = await s.predict("Everybody drops it");
+    const seen = await s.press("Send your block");
     const whole = await s.witness();
     const { payments, found } = whole.run.blocks[blockNumber(1)];
     const w = whole.at((found ?? NaN) + 5);
@@ -150,7 +152,7 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
   async reward(s) {
     const { created, fees } = (await s.witness()).run.blocks[blockNumber(1)];
     assert.ok(fees > 0);
-    says(await s.predict("New coins and the fee"), `${bzt(created[0].amount - fees)} new BZT`);
+    says(await s.press("Open your reward"), `${bzt(created[0].amount - fees)} new BZT`);
   },
   async cut(s, { options }) {
     const seen = await s.press(s.pick(options));
@@ -183,36 +185,54 @@ const script: Record<string, (s: Student, first: Seen) => Promise<void>> = {
     assert.ok(has < had);
     says(await s.predict("It is gone"), `from ${bzt(had)} to ${bzt(has)} BZT`);
   },
+  rewrite: (s) => mineAgain(s, s.pick([1, 2])),
   async attack(s) {
-    for (const percent of [10, s.pick([20, 30, 40]), 60]) {
-      const confirmations = s.pick([1, 2, 3, 6]);
-      if (percent > 10) await s.press("Again");
-      await s.set("Your share of mining", `${percent}`);
-      await s.set("Shop's confirmations", `${confirmations}`);
-      const seen = await s.press("Attack");
-      const { run } = await s.witness();
-      const { succeeded, odds = NaN, loss } = run.result?.attack ?? assert.fail();
-      const [honest, own] = (seen.picture.match(/\d+/g) ?? []).map(Number);
-      assert.equal(run.world.participants.find(({ isAttacker }) => isAttacker)?.hashShare, percent / 100);
-      assert.deepEqual([own > honest, loss !== undefined], [succeeded, succeeded], seen.picture);
-      assert.ok(honest >= confirmations && seen.picture.includes("goods delivered"), seen.picture);
-      says(seen, succeeded ? "You took it back" : "You lost the race");
-      const [, said] = /odds were (?:[<>] )?([\d.]+) %/.exec(seen.text) ?? assert.fail(seen.text);
-      assert.ok(Math.abs(Number(said) - 100 * odds) < 0.11, `${said} against ${odds}`);
+    const terms = { percent: s.pick([20, 40, 60]), confirmations: s.pick([1, 2]) };
+    await s.set("Hash rate", `${terms.percent}`);
+    await s.set("Confirmations", `${terms.confirmations}`);
+    let seen = await s.press("Pay Grace");
+    for (let blocks = 0; blocks < 5 && seen.title !== "You are ahead!"; blocks += 1) {
+      const [theirs, own] = seen.tips;
+      assert.ok(theirs + own >= blocks && seen.text.includes(shareText(chanceOf(terms, { own, theirs }))), seen.text);
+      assert.equal(seen.title.includes("bicycle is yours"), theirs >= terms.confirmations);
+      seen = await s.press("Hold to mine");
     }
+    const ended = await s.press(seen.options.includes("Publish") ? "Publish" : "Give up");
+    const w = (await s.witness()).at(Infinity);
+    const paid = Array.from(w.run.payments.keys()).find((one) => w.run.payments[one].outputs[0].owner === w.who("Grace")) ?? assert.fail();
+    for (const hash of seen.picture.match(/\w{4}(?=…)/g) ?? []) assert.ok(w.run.blocks.find((block) => block.hash.startsWith(hash)), hash);
+    assert.equal(ended.picture.includes("Not paid"), w.confirmed(paid) === 0);
+    assert.equal(ended.title === "You took it back", w.confirmed(paid) === 0 && ended.tips[0] >= terms.confirmations);
   },
-  async wait(s, { laboratory }) {
-    const seen = await s.predict("Much safer");
-    const choice = readAddress(laboratory).choice ?? assert.fail();
-    const [one, six] = [await successes(s, choice, "attack.confirmations=1"), await successes(s, choice)];
-    assert.ok(six > 0 && six * 5 < one);
-    says(seen, `${one} attacks beat one`, `${six} beat six`);
+  async wait(s, first) {
+    await s.set("Confirmations", "6");
+    const seen = await s.see(({ picture }) => picture.includes(shareText(chanceOf({ percent: 20, confirmations: 6 }))));
+    says(seen, `from ${stolen(first)} to ${stolen(seen)}`);
   },
-  async majority(s, { laboratory }) {
-    says(await s.predict("Always"), "100 of 100");
-    assert.equal(await successes(s, readAddress(laboratory).choice ?? assert.fail()), 100);
+  async majority(s) {
+    await s.set("Hash rate", "50");
+    assert.ok(!(await s.see((seen) => stolen(seen) > 50)).isDone);
+    await s.set("Hash rate", "60");
+    says(await s.see((seen) => stolen(seen) > 97), "A majority");
   },
 };
+
+/** Alters a block, and mines all three again at this difficulty. Hashes and tries are those of the run. */
+export async function mineAgain(s: Student, zeros: number): Promise<void> {
+  await s.set("Difficulty", `${zeros}`);
+  let seen = await s.see(({ laboratory }) => laboratory.includes(`hashes_per_block=${16 ** zeros}&`));
+  const { blocks } = (await s.witness()).run;
+  assert.deepEqual((await s.press("Alter block 1")).tips, [3, 0]);
+  let tries = 0;
+  for (const height of [1, 2, 3]) {
+    seen = await s.press(`Mine block ${height}`);
+    const { hash, nonce } = blocks[blockNumber(height)];
+    tries += nonce + 1;
+    assert.ok(hash.startsWith("0".repeat(zeros)) && seen.picture.includes(`${hash.slice(0, 4)}…`) && seen.picture.endsWith(`Tries: ${tries.toLocaleString("en")}`), seen.picture);
+  }
+  assert.ok(seen.tips[0] > 6 && seen.tips[0] < 60, `the others are far ahead, and the run has more blocks for them: ${seen.tips[0]}`);
+  says(seen, `theirs has length ${seen.tips[0]}`);
+}
 
 export const stepNames = Object.keys(script);
 
@@ -220,10 +240,12 @@ export const stepNames = Object.keys(script);
 export async function takePath(s: Student, skips: (step: string) => boolean = () => false): Promise<void> {
   assert.deepEqual((await s.see()).options, ["Start"]);
   let seen = await s.press("Start");
+  const skipped: string[] = [];
   for (const [name, act] of Object.entries(script)) {
     assert.deepEqual([seen.step, seen.isDone], [name, false]);
     const isSkipped = skips(name);
     if (isSkipped) {
+      skipped.push(name);
       assert.notEqual((await s.press("Hint")).text, seen.text);
     } else {
       await act(s, seen);
@@ -231,5 +253,10 @@ export async function takePath(s: Student, skips: (step: string) => boolean = ()
     seen = await s.press(isSkipped ? "Skip" : "Next");
   }
   assert.equal(seen.title, "That is a blockchain");
+  const { picture, text } = await s.press("See what you did");
+  const deeds = { bank: /Gave yourself/, cover: /Relinked/, sign: /signature/, twice: /Promised/, nonce: /Mined/, sides: /Forked/, rewrite: /Rewrote/, attack: /race|early|Gave up/ };
+  for (const [name, deed] of Object.entries(deeds)) assert.equal(deed.test(picture), !skipped.includes(name), `${name} in ${picture}`);
+  assert.match(text, /forge/);
+  assert.ok(s.predictions <= 5);
   assert.deepEqual(Array.from(new Set(s.faults)), []);
 }

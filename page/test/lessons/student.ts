@@ -11,7 +11,7 @@ import type { Seen } from "./screen";
 export interface Hands {
   look: () => Promise<Seen>;
   press: (name: string) => Promise<void>;
-  /** Sets the field or the menu with this label. */
+  /** Sets the field or the slider with this label. */
   set: (label: string, value: string) => Promise<void>;
   /** Further checks of each screen. */
   inspect?: (name: string) => Promise<void>;
@@ -23,6 +23,8 @@ const mostWords = 50;
 export class Student {
   /** The screens that break a limit. */
   readonly faults: string[] = [];
+  /** How many steps were multiple choice. */
+  predictions = 0;
   readonly program: Program;
   private readonly hands: Hands;
   private readonly knows: boolean;
@@ -76,6 +78,7 @@ export class Student {
 
   /** Answers a prediction whose right option is this one, and gives the reply. */
   async predict(right: string): Promise<Seen> {
+    this.predictions += 1;
     const { options } = await this.hands.look();
     assert.ok(options.includes(right), `“${right}” is among ${options.join()}`);
     const seen = await this.press(this.knows ? right : this.pick(options.filter((option) => option !== right)));

@@ -4,8 +4,10 @@ import type { ReactNode } from "react";
 import { amountText } from "../../moment";
 import type { Action, Choice } from "../../protocol";
 import { readAmount } from "../../texts";
+import { Face } from "../drawings/face";
+import { Actor, Thing } from "../drawings/things";
 import { AmountField, changedAmount, LedgerLine, lineText } from "../pictures/ledger";
-import type { Part, StepProps } from "../step";
+import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
 import { alice, bezants, bob, carol, dave, erin, frank, grace, heidi, ivan, lineOf, quietClassroom, slot, you } from "../world";
 
@@ -26,24 +28,38 @@ const linesOf = ({ run }: StepProps): ReturnType<typeof lineOf>[] => Array.from(
 /** The lines that the student and the bank change. */
 const [yours, banks] = [2, 3];
 
+/** The ledger between the bank and a person. */
+function AtTheBank({ person, children }: { person: ReactNode; children: ReactNode }): ReactNode {
+  return (
+    <div className="trio">
+      <Actor>
+        <Thing name="bank" />
+      </Actor>
+      <div className="sheet">{children}</div>
+      <Actor>{person}</Actor>
+    </div>
+  );
+}
+
 function BeTheBank(props: StepProps): ReactNode {
   const { answer, give } = props;
   const lines = linesOf(props);
+  const isChanged = changedAmount(answer, lines[yours].amount) !== null;
   const typed = answer ?? lines[yours].amount;
   return (
     <Task
       title="You are the bank"
       text={readAmount(typed) === null ? "Type an amount such as 9.50." : "Everybody's money is only a list of payments: the ledger. You keep it. Change what Erin paid you."}
       hint="Click the amount in the box, and type a larger one."
-      reply={changedAmount(answer, lines[yours].amount) !== null && { title: "That was easy", text: "The change leaves no trace. Take a good look at the whole list before you go on." }}
+      reply={isChanged && { title: "That was easy", text: "The change leaves no trace. Take a good look at the whole list before you go on." }}
       picture={
-        <div className="sheet">
+        <AtTheBank person={<Face who={you} mood={isChanged ? "glad" : "sly"} />}>
           {lines.map((line, index) => (
             <LedgerLine key={index} line={line}>
               {index === yours ? <AmountField value={typed} change={give} /> : undefined}
             </LedgerLine>
           ))}
-        </div>
+        </AtTheBank>
       }
     />
   );
@@ -64,7 +80,7 @@ function SpotTheChange(props: StepProps): ReactNode {
       right={1}
       truth={{ text: `Bob paid Grace ${lines[banks].amount}, not ${forged}. But you could not prove it: only the bank has the ledger. You must trust the bank.` }}
       picture={
-        <div className="sheet">
+        <AtTheBank person={<Face who={grace} mood={props.answer === undefined ? "unsure" : "angry"} />}>
           {lines.map((line, index) => (
             <LedgerLine key={index} line={line}>
               {index === banks && props.answer !== undefined ? (
@@ -76,16 +92,21 @@ function SpotTheChange(props: StepProps): ReactNode {
               )}
             </LedgerLine>
           ))}
-        </div>
+        </AtTheBank>
       }
     />
   );
 }
 
+function deed(answers: Answers): string | false {
+  const amount = changedAmount(answers.bank, `${payments[yours][2]}`);
+  return amount !== null && `Gave yourself ${amountText(amount)} BZT`;
+}
+
 export const bank: Part = {
   title: "A bank",
   steps: [
-    { name: "bank", choice: threeBlocks, example: "200", View: BeTheBank },
+    { name: "bank", choice: threeBlocks, example: "200", View: BeTheBank, badge: { thing: "bank", deed } },
     { name: "spot", choice: threeBlocks, View: SpotTheChange },
   ],
 };

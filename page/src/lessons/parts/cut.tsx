@@ -4,6 +4,7 @@ import type { ReactNode } from "react";
 import { amountText, balancesAt, chainTo, type Moment, Replay, type Run } from "../../moment";
 import { genesis } from "../../numbers";
 import type { Choice, Link, ParticipantNumber } from "../../protocol";
+import type { Mood } from "../drawings/face";
 import { type Branch, Branches } from "../pictures/branches";
 import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";
@@ -69,13 +70,17 @@ function Sides({ run, answers, moment, ...choosing }: SidesProps): ReactNode {
   const followed = new Set(moment.tips.flatMap((tip) => chainTo(run.blocks, tip)));
   const branches = sides.map((side, index): Branch => {
     const blocks = Array.from(moment.known).filter((block) => block !== genesis && sideOf(answers, minerOf(block)) === index);
-    return { ...side, blocks: blocks.map((block) => nameOf(minerOf(block))), isDashed: !blocks.some((block) => followed.has(block)) };
+    return { ...side, miners: blocks.map(minerOf), isStale: !blocks.some((block) => followed.has(block)) };
   });
+  const moodOf = (who: ParticipantNumber): Mood => {
+    const mined = branches.find(({ miners }) => miners.includes(who));
+    return !mined ? "calm" : mined.isStale ? "sad" : "glad";
+  };
   return (
-    <>
-      <People shown={{ run, moment }} markOf={markOf} {...choosing} />
+    <div className="sides">
+      <People shown={{ run, moment }} markOf={markOf} moodOf={moodOf} {...choosing} />
       <Branches branches={branches} />
-    </>
+    </div>
   );
 }
 
@@ -86,17 +91,17 @@ function Cut({ run, answers, answer, give }: StepProps): ReactNode {
     <Task
       title="Cut the network"
       text="Start afresh. Cables break, and governments block the internet. Which link do you cut?"
-      hint="Any of the three splits the network."
-      reply={answer !== undefined && { title: "Two networks now", text: `Your side has ${here} people, and the other has ${there}. No payment and no block can cross.`, bitcoin: "each computer has many links, so this is rare." }}
-      picture={<People shown={{ run, moment }} />}
-    >
-      {answer === undefined &&
-        cuts.map((link, index) => (
-          <button key={index} type="button" translate="no" onClick={() => give(`${index}`)}>
-            {link.map(nameOf).join(" – ")}
-          </button>
-        ))}
-    </Task>
+      hint="Click any scissors in the picture."
+      reply={answer !== undefined && { title: "Two networks now", text: `Your side has ${here} people, and the other has ${there}. No payment and no block can cross.`, bitcoin: "In Bitcoin, each computer has many links, so this is rare." }}
+      picture={
+        <People
+          shown={{ run, moment }}
+          moodOf={(who) => (who === you ? "sly" : answer !== undefined && cutOf(answers).includes(who) ? "shocked" : "calm")}
+          cuttable={answer === undefined ? cuts : []}
+          cut={(index) => give(`${index}`)}
+        />
+      }
+    />
   );
 }
 
@@ -104,11 +109,11 @@ function MineApart({ run, answers, give }: StepProps): ReactNode {
   const miners = chosenMiners(answers);
   const { moment, isOver } = usePlayback(run, miners.length === 0 ? before(1) : spanOf(run, miners.length), 2.5);
   const [here, there] = countsOf(answers, miners);
-  const wanted = here === there ? "It is a tie. Choose one more miner." : `Now choose a miner on ${here === 0 ? "your" : "the other"} side.`;
+  const wanted = here === there ? "It is a tie. Choose one more miner." : here === 0 ? "Now choose a miner on your side." : "Now choose a miner on the other side.";
   return (
     <Task
       title="Both sides go on mining"
-      text={miners.length === 0 ? "Choose who finds the next block. Each circle will show the length of its chain." : isDecided(answers, miners) ? "Mining …" : wanted}
+      text={miners.length === 0 ? "Choose who finds the next block. Everybody will show the length of their chain." : isDecided(answers, miners) ? "Mining …" : wanted}
       hint="Click people in the picture until both sides have blocks, and one side has more."
       isBusy={!isOver}
       reply={isDecided(answers, miners) && isOver && { title: "Two histories", text: `Your side's chain has length ${here}, and the other has length ${there}. Both obey every rule. That is a fork.` }}
@@ -128,6 +133,7 @@ function Heal(props: StepProps): ReactNode {
   const [cut, healed] = healOf(run, answers);
   const { moment, isOver } = usePlayback(run, [cut.at + (answer === undefined ? 0 : 1), answer === undefined ? cut.at : healed.at]);
   const tip = healed.tips[you];
+  const followers = healed.tips.filter((one) => one === tip).length;
   const won = sideOf(answers, present(run.blocks[tip].miner, "miner"));
   return (
     <Prediction
@@ -139,8 +145,10 @@ function Heal(props: StepProps): ReactNode {
       right={won}
       isBusy={!isOver}
       truth={{
-        text: `All ${healed.tips.filter((one) => one === tip).length} follow ${won === 0 ? "your" : "the other"} side's chain. The longest chain wins: it holds the most work.`,
-        bitcoin: "blocks differ in work, so the work is counted.",
+        text: won === 0
+          ? `All ${followers} follow your side's chain. The longest chain wins: it holds the most work.`
+          : `All ${followers} follow the other side's chain. The longest chain wins: it holds the most work.`,
+        bitcoin: "In Bitcoin, blocks differ in work, so the work is counted.",
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}
     />
@@ -156,11 +164,11 @@ function Lost(props: StepProps): ReactNode {
     <Prediction
       {...props}
       title="And the shorter chain?"
-      text={`${nameOf(loser)} mined on it, and earned a reward. What happens to that?`}
+      text={loser === you ? "You mined on it, and earned a reward. What happens to that?" : `${nameOf(loser)} mined on it, and earned a reward. What happens to that?`}
       hint="A coin exists only if the ledger says so."
       options={["It stays", "It is gone"]}
       right={1}
-      truth={{ text: `${loser === you ? "Your" : `${nameOf(loser)}'s`} balance fell from ${had} to ${has} BZT. A longer chain undoes blocks, with all that is in them. Could you use that to cheat?` }}
+      truth={{ text: `The miner's balance fell from ${had} to ${has} BZT. A longer chain undoes blocks, with all that is in them. Could you use that to cheat?` }}
       picture={<Sides run={run} answers={answers} moment={healed} />}
     />
   );
@@ -168,11 +176,16 @@ function Lost(props: StepProps): ReactNode {
 
 const whole = (answers: Answers): Choice => choiceOf(answers, finalMiners(answers));
 
+function deed(answers: Answers): string | false {
+  const [here, there] = countsOf(answers, chosenMiners(answers));
+  return isDecided(answers, chosenMiners(answers)) && `Forked the chain ${here}:${there}`;
+}
+
 export const cut: Part = {
   title: "Cut",
   steps: [
     { name: "cut", choice: whole, example: "1", View: Cut },
-    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart },
+    { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart, badge: { thing: "scissors", deed } },
     { name: "heal", choice: whole, at: slot(1), View: Heal },
     { name: "lost", choice: whole, at: slot(1), View: Lost },
   ],

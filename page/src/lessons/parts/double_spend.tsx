@@ -3,6 +3,8 @@
 import type { ReactNode } from "react";
 import { chainTo, type Moment, type Run } from "../../moment";
 import type { Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
+import type { Mood } from "../drawings/face";
+import { Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";
 import type { Answers } from "../step";
 import { bezants, grace, ivan, lineOf, nameOf, others, personIn, present, quietClassroom, slot, you } from "../world";
@@ -43,13 +45,19 @@ export function Camps({ run, moment, sellers, ...choosing }: Props): ReactNode {
     const side = sideOf(run, moment, sellers, who);
     return side === -1 ? null : { ...sides[side], meaning: `holds the payment to ${nameOf(sellers[side])}` };
   };
+  const isUnpaid = (seller: ParticipantNumber): boolean => ![-1, sellers.indexOf(seller)].includes(sideOf(run, moment, sellers, seller));
+  const handed = sellers.map((to, side) => ({ to, look: sides[side].look })).filter(({ to }) => !isUnpaid(to));
+  const moodOf = (who: ParticipantNumber): Mood => {
+    if (sellers.includes(who)) return isUnpaid(who) ? "angry" : "glad";
+    return who === you ? "sly" : "calm";
+  };
   return (
     <>
-      <People shown={{ run, moment }} markOf={markOf} handed={sellers.map((to, side) => ({ to, look: sides[side].look }))} {...choosing} />
+      <People shown={{ run, moment }} markOf={markOf} moodOf={moodOf} thingOf={(who) => sellers.includes(who) && "bicycle"} handed={handed} {...choosing} />
       <p className="camps">
         {sellers.map((seller, side) => (
           <span key={seller} className={sides[side].look}>
-            <b translate="no">{sides[side].sign}</b>: to {nameOf(seller)}
+            <Coin /> {`${sides[side].sign}: to ${nameOf(seller)}`}
           </span>
         ))}
       </p>

@@ -7,10 +7,14 @@ import { amountText, type Run } from "../../moment";
 import { blockNumber } from "../../numbers";
 import type { BlockNumber, Calculations } from "../../protocol";
 import { readAmount } from "../../texts";
-import { AmountField, Blocks, changedAmount, Hash, LedgerLine, type ShownBlock } from "../pictures/ledger";
+import { MainButton } from "../controls";
+import { Hash } from "../drawings/block";
+import { Face } from "../drawings/face";
+import { Actor, Thing } from "../drawings/things";
+import { AmountField, Blocks, changedAmount, LedgerLine, type ShownBlock } from "../pictures/ledger";
 import type { Part, StepProps } from "../step";
-import { Prediction, Task } from "../task";
-import { bezants, bob, lineOf, present } from "../world";
+import { Task } from "../task";
+import { alice, bezants, bob, carol, dave, lineOf, present, you } from "../world";
 import { threeBlocks } from "./bank";
 
 const firstText = "Alice pays Bob 3";
@@ -31,10 +35,18 @@ function ChangeAText({ run, answer, give }: StepProps): ReactNode {
       failure={first.failure ?? now.failure}
       reply={changed > 0 && { title: `${changed} of 64 digits changed`, text: "Any change gives a completely different hash. Nobody can find a second text with the same hash." }}
       picture={
-        <div className="sheet hashing">
-          <input aria-label="Text" maxLength={40} spellCheck={false} value={text} onChange={({ target }) => give(target.value)} />
-          <p className="soft">↓ hash</p>
-          <code translate="no">{Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : <span key={index}>{digit}</span>))}</code>
+        <div className="trio">
+          <Actor>
+            <Face who={alice} mood={changed > 0 ? "shocked" : "calm"} />
+          </Actor>
+          <div className="sheet hashing">
+            <input aria-label="Text" maxLength={40} spellCheck={false} value={text} onChange={({ target }) => give(target.value)} />
+            <p className="soft">↓ hash</p>
+            <code translate="no">{Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : <span key={index}>{digit}</span>))}</code>
+          </div>
+          <Actor>
+            <Thing name="fingerprint" />
+          </Actor>
         </div>
       }
     />
@@ -61,12 +73,33 @@ function blocksOf(run: Run, amount: ReactNode): ShownBlock[] {
   return chain.map((number, index) => ({
     previous: run.blocks[blockNumber(index)].hash,
     hash: run.blocks[number].hash,
+    miner: run.blocks[number].miner,
     lines: run.blocks[number].payments.map((payment) => (
       <LedgerLine key={payment} line={lineOf(run, payment)}>
         {payment === alteredOf(run).payment ? amount : undefined}
       </LedgerLine>
     )),
   }));
+}
+
+/** The chain, with the student and others who look at it. `theirHash` is the last hash of their copies. */
+function Watched({ run, blocks, isNoticed, theirHash }: { run: Run; blocks: ShownBlock[]; isNoticed: boolean; theirHash?: string }): ReactNode {
+  return (
+    <>
+      <Blocks blocks={blocks} honest={honestHashes(run)} />
+      <p className="onlookers">
+        <Face who={you} mood={isNoticed ? "shocked" : "sly"} />
+        {[alice, carol, dave].map((who) => (
+          <Face key={who} who={who} mood={isNoticed ? "angry" : "calm"} />
+        ))}
+        {isNoticed && theirHash && (
+          <span>
+            Their last hash <Hash hash={theirHash} />
+          </span>
+        )}
+      </p>
+    </>
+  );
 }
 
 function AlterABlock({ run, answer, give }: StepProps): ReactNode {
@@ -83,7 +116,7 @@ function AlterABlock({ run, answer, give }: StepProps): ReactNode {
       isBusy={amount !== null && !isCurrent}
       failure={failure}
       reply={hash !== undefined && { title: "The chain breaks", text: "The first block has a new hash, but the second still names the old one. Anybody can see that." }}
-      picture={<Blocks blocks={blocks} honest={honestHashes(run)} />}
+      picture={<Watched run={run} blocks={blocks} isNoticed={hash !== undefined} />}
     />
   );
 }
@@ -97,38 +130,32 @@ function useRelinked(run: Run, block: BlockNumber, previous: string | undefined)
   return { hash: answer?.attempts[0].hash, failure };
 }
 
-function CoverItUp(props: StepProps): ReactNode {
-  const { run, answers, answer } = props;
+/** The answer after the first repair. Any other one means both. */
+const half = "half";
+
+function CoverItUp({ run, answers, answer, give }: StepProps): ReactNode {
   const amount = changedAmount(answers.alter, lineOf(run, alteredOf(run).payment).amount) ?? bezants(9);
   const first = useAltered(run, amount);
   const second = useRelinked(run, chain[1], answer === undefined ? undefined : first.hash);
-  const third = useRelinked(run, chain[2], second.hash);
+  const third = useRelinked(run, chain[2], answer === half ? undefined : second.hash);
   const blocks = blocksOf(run, <mark>{amountText(amount)}</mark>);
   [first, second, third].forEach(({ hash }, index) => {
     if (hash !== undefined) blocks[index] = { ...blocks[index], hash, previous: blocks[index - 1]?.hash ?? blocks[0].previous };
   });
+  const repair = (): void => give(answer === undefined ? half : "both");
   return (
-    <Prediction
-      {...props}
+    <Task
       title="Can you hide it?"
-      text="You repair the links with the new hashes. Others keep copies of the chain."
+      text={answer === undefined ? "Write the new hash into the next block, so that the link fits again." : "That changed the hash of block 2. Now the next link is broken."}
       hint="A block's hash also depends on its line “previous”."
-      options={["They will notice", "It stays hidden"]}
-      right={0}
-      isBusy={third.hash === undefined}
+      isBusy={(answer === undefined ? first : answer === half ? second : third).hash === undefined}
       failure={first.failure ?? second.failure ?? third.failure}
-      truth={{ text: "Each repair changes the next hash, down to the last. That one hash exposes any change in the history." }}
-      picture={
-        <>
-          <Blocks blocks={blocks} honest={honestHashes(run)} />
-          {third.hash !== undefined && (
-            <p className="others-hash">
-              <b className="impossible">≠</b> the others have <Hash hash={run.blocks[chain[2]].hash} />
-            </p>
-          )}
-        </>
-      }
-    />
+      advance={repair}
+      reply={third.hash !== undefined && { title: "The others notice", text: "Each repair changes the next hash, down to the last. Others keep copies, so that one hash exposes any change." }}
+      picture={<Watched run={run} blocks={blocks} isNoticed={third.hash !== undefined} theirHash={run.blocks[chain[2]].hash} />}
+    >
+      {third.hash === undefined && <MainButton label={`Repair block ${answer === undefined ? 2 : 3}`} press={repair} />}
+    </Task>
   );
 }
 
@@ -137,6 +164,6 @@ export const hashes: Part = {
   steps: [
     { name: "hash", choice: threeBlocks, example: "Alice pays Bob 8", View: ChangeAText },
     { name: "alter", choice: threeBlocks, example: "9.00", View: AlterABlock },
-    { name: "cover", choice: threeBlocks, View: CoverItUp },
+    { name: "cover", choice: threeBlocks, View: CoverItUp, badge: { thing: "fingerprint", deed: ({ cover = half }) => cover !== half && "Relinked a chain" } },
   ],
 };

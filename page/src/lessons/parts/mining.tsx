@@ -5,13 +5,17 @@ import { useCalculation } from "../../calculation";
 import { totalOf } from "../../chain/owners";
 import { searchesIn } from "../../mining/searches";
 import { amountText, type Run } from "../../moment";
+import { genesis } from "../../numbers";
 import type { Block } from "../../protocol";
-import { counted } from "../../texts";
-import { Hash, LedgerLine } from "../pictures/ledger";
+import { MainButton } from "../controls";
+import { BlockCard, BlockHashes, Hash } from "../drawings/block";
+import { Crowd, Face } from "../drawings/face";
+import { Actor, Coin, Thing } from "../drawings/things";
+import { LedgerLine } from "../pictures/ledger";
 import { usePlayback } from "../playback";
 import type { Part, StepProps } from "../step";
-import { Prediction, Task } from "../task";
-import { before, everybody, lineOf, nameOf, present, slot, spanOf, you } from "../world";
+import { Task } from "../task";
+import { before, everybody, lineOf, nameOf, others, present, slot, spanOf, you } from "../world";
 import { Camps, doubleSpend, sellersOf, sideOf, sides } from "./double_spend";
 
 const shownTries = 4;
@@ -23,6 +27,24 @@ function foundIn(run: Run): { block: Block; header: string } {
   const { block, header } = present(searchesIn(run)[you].find((search) => search.block !== null), "search");
   return { block: run.blocks[present(block, "block")], header };
 }
+
+/** The student's block with the hash of the last try. */
+function OwnBlock({ run, hash, children }: { run: Run; hash: string | undefined; children?: ReactNode }): ReactNode {
+  const { block } = foundIn(run);
+  const isFound = hash === block.hash;
+  return (
+    <div className="own-block first">
+      <BlockCard height={block.height} miner={you} state={isFound ? undefined : "open"}>
+        <LedgerLine line={lineOf(run, block.payments[0])} />
+        {children}
+        <BlockHashes previous={<Hash hash={run.blocks[genesis].hash} digits={6} />} hash={hash ? <Hash hash={hash} digits={6} look={isFound ? "payment" : "refused"} /> : "?"} />
+      </BlockCard>
+    </div>
+  );
+}
+
+/** The answer is the number of tries, and this one as soon as they have found the block. */
+const enough = "1000";
 
 function TryNonces({ run, answer, give }: StepProps): ReactNode {
   const { block, header } = foundIn(run);
@@ -40,34 +62,36 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
       reply={
         isFound && {
           title: "You found a block!",
-          text: `It took you ${counted(tries, "try", "tries")}. Others need only one hash to check it.`,
-          bitcoin: "so many zeros are needed that all miners together take ten minutes.",
+          text: `Try number ${tries} succeeded. Others need only one hash to check it.`,
+          bitcoin: "In Bitcoin, so many zeros are needed that all miners together take ten minutes.",
         }
       }
       picture={
-        <div className="sheet tries">
-          <LedgerLine line={lineOf(run, block.payments[0])} />
-          <p className="soft">
-            <span>nonce</span> <span>hash</span>
-          </p>
-          {tried?.attempts.map(({ nonce, hash, meetsTarget }) => (
-            <p key={nonce}>
-              <span>{nonce}</span>
-              <span>
-                <Hash hash={hash} look={meetsTarget ? "payment" : ""} /> {meetsTarget ? "✓" : "✕"}
-              </span>
+        <div className="trio">
+          <Actor>
+            <Face who={you} mood={isFound ? "glad" : tries >= tiring ? "sad" : tries > 0 ? "unsure" : "calm"} />
+            <Thing key={tries} name="pick" />
+          </Actor>
+          <OwnBlock run={run} hash={tried?.attempts.at(-1)?.hash} />
+          <div className="tries">
+            <p className="soft">
+              <span>nonce</span> <span>hash</span>
             </p>
-          ))}
+            {tried?.attempts.map(({ nonce, hash, meetsTarget }) => (
+              <p key={nonce}>
+                <span>{nonce}</span>
+                <span>
+                  <Hash hash={hash} look={meetsTarget ? "payment" : ""} /> {meetsTarget ? "✓" : "✕"}
+                </span>
+              </p>
+            ))}
+          </div>
         </div>
       }
     >
-      {!isFound && (
-        <button type="button" className="primary" onClick={() => give(`${tries + 1}`)}>
-          Try a nonce
-        </button>
-      )}
+      {!isFound && <MainButton label="Try a nonce" press={() => give(tries < block.nonce ? `${tries + 1}` : enough)} />}
       {!isFound && tries >= tiring && (
-        <button type="button" onClick={() => give(`${block.nonce + 1}`)}>
+        <button type="button" onClick={() => give(enough)}>
           Try faster
         </button>
       )}
@@ -75,8 +99,7 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
   );
 }
 
-function Settle(props: StepProps): ReactNode {
-  const { run, answers, answer } = props;
+function Settle({ run, answers, answer, give }: StepProps): ReactNode {
   const { block } = foundIn(run);
   const { moment, isOver } = usePlayback(run, answer === undefined ? before(1) : [block.found ?? 0, spanOf(run, 1)[1]]);
   const sellers = sellersOf(answers);
@@ -84,53 +107,63 @@ function Settle(props: StepProps): ReactNode {
   const agreeing = everybody.filter((who) => sideOf(run, moment, sellers, who) === won).length;
   const [winner, loser] = [sides[won].sign, sides[1 - won].sign];
   return (
-    <Prediction
-      {...props}
-      title="Send your block"
-      text={`It holds payment ${winner}, which your computer heard first. What happens to payment ${loser}?`}
+    <Task
+      title="Tell the others"
+      text={`Your block holds payment ${winner}, which your computer heard first. Watch what happens to payment ${loser}.`}
       hint="Can a ledger hold two payments of one coin?"
-      options={["It goes into the next block", "Everybody drops it", "Its holders refuse my block"]}
-      right={1}
       isBusy={!isOver}
-      truth={{ text: `A block beats a waiting payment. All ${agreeing} agree: ${nameOf(sellers[won])} is paid, and ${nameOf(sellers[1 - won])} is not. So sellers wait for a block: a confirmation.` }}
+      reply={
+        answer !== undefined && isOver && {
+          title: "A block beats a waiting payment",
+          text: `All ${agreeing} agree: ${nameOf(sellers[won])} is paid, and ${nameOf(sellers[1 - won])} is not. So sellers wait for a block: a confirmation.`,
+        }
+      }
       picture={<Camps run={run} moment={moment} sellers={sellers} />}
-    />
+    >
+      {answer === undefined && <MainButton label="Send your block" press={() => give("sent")} />}
+    </Task>
   );
 }
 
-function Reward(props: StepProps): ReactNode {
-  const { block } = foundIn(props.run);
+function Reward({ run, answer, give }: StepProps): ReactNode {
+  const { block } = foundIn(run);
   const fresh = amountText(totalOf(block.created) - block.fees);
+  const isOpen = answer !== undefined;
   return (
-    <Prediction
-      {...props}
+    <Task
       title="Why mine at all?"
-      text="Real mining costs a lot of electricity. What do you get for your block?"
+      text="Real mining costs a lot of electricity. But each block holds something for its miner."
       hint="Where could new money come from, without a bank?"
-      options={["Nothing", "Only the fee", "New coins and the fee"]}
-      right={2}
-      truth={{ text: `Your block creates ${fresh} new BZT for you. So everybody races to mine.`, bitcoin: "this reward halves every four years." }}
+      reply={isOpen && { title: "New coins and the fee", text: `Your block creates ${fresh} new BZT for you. So everybody races to mine.`, bitcoin: "In Bitcoin, this reward halves every four years." }}
       picture={
-        <div className="sheet">
-          <LedgerLine line={lineOf(props.run, block.payments[0])} />
-          {[["new", fresh], ["fee", amountText(block.fees)]].map(([what, amount]) => (
-            <p key={what} className="ledger-line">
-              <span>{props.answer === undefined ? "…" : `${what} → You`}</span> <mark>{props.answer === undefined ? "?" : amount}</mark>
-            </p>
-          ))}
-          <p className="ledger-line soft">
-            <span>hash</span> <Hash hash={block.hash} look="payment" />
-          </p>
+        <div className="trio">
+          <Actor>
+            <Face who={you} mood={isOpen ? "glad" : "unsure"} />
+            {isOpen ? <Coin amount={fresh} /> : <Thing name="gift" />}
+          </Actor>
+          <OwnBlock run={run} hash={block.hash}>
+            {[["new → You", fresh], ["fee → You", amountText(block.fees)]].map(([what, amount]) => (
+              <p key={what} className="ledger-line">
+                <span>{isOpen ? what : "…"}</span>
+                <span>
+                  <mark>{isOpen ? amount : "?"}</mark> <Coin />
+                </span>
+              </p>
+            ))}
+          </OwnBlock>
+          <Crowd people={others} mood={isOpen ? "shocked" : "calm"} />
         </div>
       }
-    />
+    >
+      {!isOpen && <MainButton label="Open your reward" press={() => give("open")} />}
+    </Task>
   );
 }
 
 export const mining: Part = {
   title: "Mine",
   steps: [
-    { name: "nonce", choice: doubleSpend, at: slot(1), example: "1000", View: TryNonces },
+    { name: "nonce", choice: doubleSpend, at: slot(1), example: enough, View: TryNonces, badge: { thing: "pick", deed: ({ nonce }) => nonce === enough && "Mined a block" } },
     { name: "settle", choice: doubleSpend, at: slot(1), View: Settle },
     { name: "reward", choice: doubleSpend, at: slot(1), View: Reward },
   ],

@@ -3,13 +3,16 @@
 import type { ReactNode } from "react";
 import { partsOf } from "../../chain/owners";
 import { amountText, type Run } from "../../moment";
-import type { Choice, Coin, EventOf, ParticipantNumber } from "../../protocol";
+import type { Choice, EventOf, ParticipantNumber } from "../../protocol";
 import { delayText } from "../../texts";
+import { Face } from "../drawings/face";
+import { Actor, Coin } from "../drawings/things";
 import { type Mark, People } from "../pictures/people";
 import { usePlayback } from "../playback";
 import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
 import { alice, before, bezants, dave, grace, nameOf, others, personIn, present, quietClassroom, slot, spanOf, you } from "../world";
+import { sign } from "./signing";
 
 const payeeOf = (answers: Answers): ParticipantNumber => personIn(answers.pay, others, grace);
 const cheatedOf = (answers: Answers): ParticipantNumber => personIn(answers.steal, others, dave);
@@ -30,27 +33,18 @@ function Pay({ run, answers, answer, give }: StepProps): ReactNode {
   return (
     <Task
       title="Pay without a bank"
-      text="All ten keep the ledger. You own a coin of 10 bezants (BZT). It moves only with a signature, which only your secret key can make. Choose whom to pay 3 BZT."
+      text="All ten keep the ledger. You own a coin of 10 bezants (BZT). Choose whom to pay 3 BZT."
       hint="Click anybody in the picture."
       isBusy={!isOver}
       reply={
         answer !== undefined && isOver && {
           title: `Sent to ${nameOf(payeeOf(answers))}`,
           text: `Each checked your signature and told its neighbours. After ${delayText(moment.at - at)}, all ${holders} had the payment.`,
-          bitcoin: "thousands of computers do this.",
+          bitcoin: "In Bitcoin, thousands of computers do this.",
         }
       }
-      picture={<People shown={{ run, moment }} markOf={markOf} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
+      picture={<People shown={{ run, moment }} markOf={markOf} moodOf={(who) => (markOf(who) ? "glad" : "calm")} thingOf={(who) => who === you && "key"} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
     />
-  );
-}
-
-function CoinPicture({ coin, look }: { coin: Coin; look: string }): ReactNode {
-  return (
-    <p className={`coin ${look}`}>
-      <b>{amountText(coin.amount)}</b>
-      {nameOf(coin.owner)}
-    </p>
   );
 }
 
@@ -69,11 +63,20 @@ function Change(props: StepProps): ReactNode {
       truth={{ text: `A coin is always spent whole. Your payment makes two new coins: one for ${nameOf(paid[0].owner)}, and your change. The missing ${amountText(payment.fee)} BZT is a fee.` }}
       picture={
         <div className="coins">
-          <CoinPicture coin={payment.inputs[0]} look={isRevealed ? "spent" : "ink"} />
+          <Actor caption={nameOf(you)}>
+            <Face who={you} mood={isRevealed ? "calm" : "unsure"} />
+            <Coin amount={amountText(payment.inputs[0].amount)} isGone={isRevealed} />
+          </Actor>
           <span aria-hidden="true">→</span>
           <div>
-            <CoinPicture coin={paid[0]} look="payment" />
-            {isRevealed ? <CoinPicture coin={{ owner: you, amount: change }} look="ink" /> : <p className="coin unknown">?</p>}
+            <Actor caption={nameOf(paid[0].owner)}>
+              <Coin amount={amountText(paid[0].amount)} />
+              <Face who={payeeOf(props.answers)} mood="glad" />
+            </Actor>
+            <Actor caption={isRevealed ? nameOf(you) : "…"}>
+              <Coin amount={isRevealed ? amountText(change) : "?"} isGone={!isRevealed} />
+              {isRevealed && <Face who={you} mood="glad" />}
+            </Actor>
           </div>
         </div>
       }
@@ -101,6 +104,8 @@ function Steal({ run, answers, answer, give }: StepProps): ReactNode {
         <People
           shown={{ run, moment }}
           markOf={markOf}
+          moodOf={(who) => (refusers.includes(who) ? "angry" : who !== you ? "calm" : refusers.length > 0 ? "sad" : "sly")}
+          thingOf={(who) => (who === you || who === alice) && "key"}
           handed={answer === undefined ? [] : [{ to: cheatedOf(answers), look: "refused" }]}
           choosable={answer === undefined ? others : []}
           choose={(who) => give(`${who}`)}
@@ -113,6 +118,7 @@ function Steal({ run, answers, answer, give }: StepProps): ReactNode {
 export const paying: Part = {
   title: "Pay",
   steps: [
+    sign,
     { name: "pay", choice, example: `${grace}`, View: Pay },
     { name: "change", choice, View: Change },
     { name: "steal", choice, at: slot(1), example: `${dave}`, View: Steal },

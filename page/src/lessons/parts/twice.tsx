@@ -2,7 +2,7 @@
 // Part 4: one coin is spent twice.
 import type { ReactNode } from "react";
 import { usePlayback } from "../playback";
-import type { Part, StepProps } from "../step";
+import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
 import { before, everybody, grace, ivan, nameOf, others, spanOf } from "../world";
 import { Camps, doubleSpend, sellersOf, sideOf } from "./double_spend";
@@ -63,11 +63,16 @@ function WhoIsRight(props: StepProps): ReactNode {
   );
 }
 
+function deed(answers: Answers): string | false {
+  const [first, second] = sellersOf(answers).map(nameOf);
+  return answers.twice !== undefined && `Promised ${first} and ${second} one coin`;
+}
+
 export const twice: Part = {
   title: "Spend twice",
   steps: [
     { name: "buy", choice: doubleSpend, example: `${grace}`, View: Buy },
-    { name: "twice", choice: doubleSpend, example: `${ivan}`, View: SpendTwice },
+    { name: "twice", choice: doubleSpend, example: `${ivan}`, View: SpendTwice, badge: { thing: "gift", deed } },
     { name: "right", choice: doubleSpend, View: WhoIsRight },
   ],
 };

@@ -1,32 +1,30 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import type { ParticipantNumber } from "../../protocol";
+import { BlockCard } from "../drawings/block";
 
 export interface Branch {
   name: string;
   look: "first" | "second";
-  /** What is written on each block, the oldest first. */
-  blocks: string[];
-  /** Blocks that no longer count are dashed. */
-  isDashed?: boolean;
+  /** Who found each block, the oldest first. */
+  miners: ParticipantNumber[];
+  isStale: boolean;
 }
 
 /** Competing chains as rows of blocks, so that their lengths can be compared. */
 export function Branches({ branches }: { branches: Branch[] }): ReactNode {
-  const columns = Math.max(5, ...branches.map(({ blocks }) => blocks.length));
   return (
     <div className="branches">
-      {branches.map(({ name, look, blocks, isDashed }) => (
-        <div key={look} className={`${look}${isDashed ? " dashed" : ""}`}>
-          <p>
-            {name}: <b>{blocks.length}</b>
-          </p>
-          <div style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))`, gap: columns > 20 ? 1 : undefined }} aria-hidden="true" translate="no">
-            {blocks.map((text, index) => (
-              <i key={index} className={text === "" ? undefined : "written"}>
-                {text}
-              </i>
+      {branches.map(({ name, look, miners, isStale }) => (
+        <div key={look} className={look}>
+          <p>{name}</p>
+          <ol className="block-row">
+            {miners.map((miner, index) => (
+              <li key={index}>
+                <BlockCard height={index + 1} miner={miner} state={isStale ? "stale" : undefined} />
+              </li>
             ))}
-          </div>
+          </ol>
         </div>
       ))}
     </div>

@@ -1,17 +1,27 @@
 // SPDX-License-Identifier: Apache-2.0
 // Payments as lines of a list, and in blocks.
 import type { ReactNode } from "react";
+import type { Owner, ParticipantNumber } from "../../protocol";
 import { readAmount } from "../../texts";
+import { BlockCard, BlockHashes, Hash } from "../drawings/block";
+import { Face } from "../drawings/face";
+import { Coin } from "../drawings/things";
 import { type Line, nameOf } from "../world";
 
 export const lineText = ({ payer, payee }: Line): string => `${nameOf(payer)} → ${nameOf(payee)}`;
+
+const faceOf = (who: Owner | null): ReactNode => typeof who === "number" && <Face who={who} />;
 
 /** The child takes the place of the amount. */
 export function LedgerLine({ line, children }: { line: Line; children?: ReactNode }): ReactNode {
   return (
     <p className="ledger-line">
-      <span translate="no">{lineText(line)}</span>
-      <span>{children ?? line.amount}</span>
+      <span translate="no">
+        {faceOf(line.payer)} {lineText(line)} {faceOf(line.payee)}
+      </span>
+      <span>
+        {children ?? line.amount} <Coin />
+      </span>
     </p>
   );
 }
@@ -36,18 +46,10 @@ export function changedAmount(typed: string | undefined, original: string): numb
   return amount === readAmount(original) ? null : amount;
 }
 
-/** The beginning of a hash. */
-export function Hash({ hash, look = "" }: { hash: string; look?: string }): ReactNode {
-  return (
-    <code className={`short-hash ${look}`} translate="no">
-      {hash.slice(0, 10)}…
-    </code>
-  );
-}
-
 export interface ShownBlock {
   previous: string;
   hash: string;
+  miner: ParticipantNumber | null;
   lines: ReactNode;
 }
 
@@ -55,20 +57,15 @@ export interface ShownBlock {
 export function Blocks({ blocks, honest }: { blocks: ShownBlock[]; honest: string[] }): ReactNode {
   const lookOf = (hash: string): string => (honest.includes(hash) ? "" : "refused");
   return (
-    <ol className="linked-blocks">
-      {blocks.map(({ previous, hash, lines }, index) => {
+    <ol className="linked-blocks first">
+      {blocks.map(({ previous, hash, miner, lines }, index) => {
         const isBroken = index > 0 && blocks[index - 1].hash !== previous;
         return (
-          <li key={index} className={isBroken ? "broken" : undefined} aria-label={`Block ${index + 1}${isBroken ? ", which does not fit the one before" : ""}`}>
-            <div>{lines}</div>
-            <div className="block-hashes">
-              <p>
-                previous <Hash hash={previous} look={lookOf(previous)} />
-              </p>
-              <p>
-                hash <Hash hash={hash} look={lookOf(hash)} />
-              </p>
-            </div>
+          <li key={index} className={isBroken ? "broken" : undefined} aria-label={isBroken ? `Block ${index + 1} does not fit the one before` : `Block ${index + 1}`}>
+            <BlockCard height={index + 1} miner={miner} state={isBroken ? "refused" : undefined}>
+              <div>{lines}</div>
+              <BlockHashes previous={<Hash hash={previous} look={lookOf(previous)} />} hash={<Hash hash={hash} look={lookOf(hash)} />} />
+            </BlockCard>
           </li>
         );
       })}

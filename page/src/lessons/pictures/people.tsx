@@ -3,15 +3,17 @@
 import type { CSSProperties, ReactNode } from "react";
 import { linkName, type Moment, type Run } from "../../moment";
 import type { Link, ParticipantNumber } from "../../protocol";
+import { Face, type Mood } from "../drawings/face";
+import { Coin, Thing, type ThingName } from "../drawings/things";
 import { alice, bob, carol, dave, erin, everybody, frank, grace, heidi, ivan, nameOf, you } from "../world";
 
 export const links: Link[] = [[alice, bob], [alice, grace], [alice, heidi], [bob, carol], [carol, dave], [dave, erin], [dave, you], [erin, frank], [erin, ivan]];
 
 /** Where each participant stands, in percent of the picture. */
-const xs = [20, 35, 50, 65, 79, 93, 7, 7, 93, 79];
-const ys = [45, 45, 45, 45, 24, 11, 14, 76, 50, 78];
+const xs = [22, 31, 43, 57, 73, 91, 8, 8, 90, 70];
+const ys = [58, 18, 70, 36, 17, 22, 18, 76, 66, 76];
 
-/** What a participant knows: a sign in its ring, a class that gives the colour, and the same in words for a screen reader. */
+/** What a participant knows: a sign beside its face, a class that gives the colour, and the same in words for a screen reader. */
 export interface Mark {
   sign: string;
   look: "first" | "second" | "payment" | "refused";
@@ -19,9 +21,14 @@ export interface Mark {
 }
 
 interface Props {
-  /** Without it, all links are whole and nothing travels. */
-  shown?: { run: Run; moment: Moment };
+  shown: { run: Run; moment: Moment };
   markOf?: (who: ParticipantNumber) => Mark | null;
+  moodOf?: (who: ParticipantNumber) => Mood;
+  /** What a participant holds while it does not mine. */
+  thingOf?: (who: ParticipantNumber) => ThingName | false;
+  /** The links that have scissors. `cut` gets the index of one. */
+  cuttable?: Link[];
+  cut?: (index: number) => void;
   /** Those to whom the student hands a payment directly. */
   handed?: { to: ParticipantNumber; look: Mark["look"] }[];
   choosable?: ParticipantNumber[];
@@ -29,17 +36,18 @@ interface Props {
 }
 
 const placed = (x: number, y: number): CSSProperties => ({ left: `${x}%`, top: `${y}%` });
+const middleOf = ([one, other]: Link): CSSProperties => placed((xs[one] + xs[other]) / 2, (ys[one] + ys[other]) / 2);
 
-function Flights({ run, moment: { at }, markOf }: NonNullable<Props["shown"]> & Pick<Props, "markOf">): ReactNode {
+function Flights({ run, moment: { at }, markOf }: Props["shown"] & Pick<Props, "markOf">): ReactNode {
   return run.transfers.map(({ from, to, leaves, arrives, what }, index) => {
     if (at < leaves || at >= arrives) return null;
     const along = (values: number[]): number => values[from] + ((values[to] - values[from]) * (at - leaves)) / (arrives - leaves);
-    return <i key={index} className={`flight is-${what} ${markOf?.(from)?.look ?? "ink"}`} style={placed(along(xs), along(ys))} />;
+    return <i key={index} className={`flight ${what === "payment" ? "coin" : "is-block"} ${markOf?.(from)?.look ?? "ink"}`} style={placed(along(xs), along(ys))} />;
   });
 }
 
-export function People({ shown, markOf, handed = [], choosable = [], choose }: Props): ReactNode {
-  const isCut = ([one, other]: Link): boolean => shown !== undefined && !shown.moment.connected.has(linkName(one, other));
+export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, handed = [], choosable = [], choose }: Props): ReactNode {
+  const isCut = ([one, other]: Link): boolean => !shown.moment.connected.has(linkName(one, other));
   return (
     <div className="people" role="group" aria-label="The ten participants">
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
@@ -49,15 +57,32 @@ export function People({ shown, markOf, handed = [], choosable = [], choose }: P
         ))}
       </svg>
       {links.filter(isCut).map(([one, other]) => (
-        <span key={`${one} ${other}`} className="gap" role="img" aria-label={`The link between ${nameOf(one)} and ${nameOf(other)} is cut`} style={placed((xs[one] + xs[other]) / 2, ys[one])} />
+        <span key={`${one} ${other}`} className="gap" role="img" aria-label={`The link between ${nameOf(one)} and ${nameOf(other)} is cut`} style={middleOf([one, other])} />
       ))}
-      {shown && <Flights {...shown} markOf={markOf} />}
+      <Flights {...shown} markOf={markOf} />
+      {handed.map(({ to, look }) => (
+        <i key={to} className={`handed-coin ${look}`} style={{ ...placed(xs[to], ys[to]), "--x": `${xs[you]}%`, "--y": `${ys[you]}%` } as CSSProperties}>
+          <Coin />
+        </i>
+      ))}
+      {cuttable.map((link, index) => (
+        <button key={index} type="button" className="cutter" aria-label={`Cut between ${nameOf(link[0])} and ${nameOf(link[1])}`} style={middleOf(link)} onClick={() => cut?.(index)}>
+          <Thing name="scissors" />
+        </button>
+      ))}
       {everybody.map((who) => {
         const mark = markOf?.(who);
-        const classes = ["person", who === you ? "you" : "", mark ? `marked ${mark.look}` : "", shown?.moment.mining[who] ? "mines" : ""];
+        const classes = ["person", who === you ? "you" : "", mark ? `marked ${mark.look}` : "", shown.moment.mining[who] ? "mines" : ""];
         const label = mark ? `${nameOf(who)}: ${mark.meaning}` : nameOf(who);
         const shared = { className: classes.join(" "), style: placed(xs[who], ys[who]), "aria-label": label, "data-sign": mark?.sign };
-        const content = <span translate={who === you ? undefined : "no"}>{nameOf(who)}</span>;
+        const thing = shown.moment.mining[who] ? "pick" : thingOf?.(who);
+        const content = (
+          <>
+            <Face who={who} mood={moodOf?.(who)} />
+            {thing && <Thing name={thing} />}
+            <span translate={who === you ? undefined : "no"}>{nameOf(who)}</span>
+          </>
+        );
         return choosable.includes(who) ? (
           <button key={who} type="button" {...shared} onClick={() => choose?.(who)}>
             {content}

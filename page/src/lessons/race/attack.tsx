@@ -1,0 +1,145 @@
+// SPDX-License-Identifier: Apache-2.0
+// The student pays a shop, mines in secret, and decides when to publish or give up.
+import { type ReactNode, useState } from "react";
+import type { Run } from "../../moment";
+import type { Block, Choice } from "../../protocol";
+import { shareText } from "../../texts";
+import { HoldButton, MainButton, within } from "../controls";
+import { Crowd, Face } from "../drawings/face";
+import { Actor, Coin, Shop, Thing } from "../drawings/things";
+import type { Answers, Step, StepProps } from "../step";
+import { type Reply, Task } from "../task";
+import { others, slot, you } from "../world";
+import { type LaneBlock, Lanes } from "./lanes";
+import { canWin, chanceOf, minersOf, mostBlocks, type Outcome, outcomeOf, type Race, scoreOf } from "./rules";
+import { chainsOf, keeper, price, secretChain } from "./secret_chain";
+import { TermSliders, termsOf, termsText } from "./terms";
+
+const seeds = { min: 1, max: 999_999, step: 1 };
+/** So many blocks are simulated ahead, so that a press need not wait for a run. */
+const batch = 20;
+/** A clicker gives up below this chance. */
+const hopeless = 0.02;
+
+/** The answer is "PERCENT CONFIRMATIONS SEED BLOCKS END". */
+function raceOf(answer = ""): Race {
+  const [, , seed, blocks, end] = answer.split(" ");
+  return {
+    ...termsOf(answer, { percent: 30, confirmations: 1 }),
+    seed: within(seeds, Number(seed), 1),
+    blocks: within({ min: 0, max: mostBlocks, step: 1 }, Number(blocks), 0),
+    end: end === "published" || end === "abandoned" ? end : undefined,
+  };
+}
+
+function choice(answers: Answers): Choice {
+  const race = raceOf(answers.attack);
+  const blocks = race.end ? race.blocks : batch * Math.max(1, Math.ceil(race.blocks / batch));
+  return secretChain(minersOf({ ...race, blocks }), race.end === "published");
+}
+
+const replies: Record<Outcome, Reply> = {
+  won: { title: "You took it back", text: "Your chain was longer, so everybody switched to it. You have both the bicycle and the coin." },
+  early: { title: "Too early", text: "Everybody switched to your chain before Grace delivered. You have your coin, but no bicycle.", isWrong: true },
+  tied: { title: "A tie is not enough", text: "The others keep the chain that they saw first. Grace stays paid.", isWrong: true },
+  short: { title: "Your chain was too short", text: "Nobody switched to it. Grace stays paid, and your blocks earn nothing.", isWrong: true },
+  abandoned: { title: "You gave up", text: "The others mine on, and the coin goes to Grace. Your secret work earns nothing.", isWrong: true },
+};
+
+const invitation = { title: "Race them in secret", text: "Buy Grace's bicycle. Your secret chain pays that coin to yourself. Your hash rate is your share of mining." };
+
+function situationOf(race: Race): Pick<Reply, "title" | "text"> {
+  const score = scoreOf(race);
+  if (canWin(race, score)) return { title: "You are ahead!", text: "You have the bicycle and the longer chain. Publish before they catch up." };
+  if (race.blocks === mostBlocks) return { title: "Time is up", text: "You cannot pay for more electricity." };
+  if (score.theirs < race.confirmations) return { title: "Grace waits for confirmations", text: "Each public block is one. Keep your chain secret until she delivers." };
+  const text = score.own === score.theirs ? "A tie is not enough. You need one more block." : "Your chain must be longer than theirs when you publish it.";
+  return { title: "The bicycle is yours. Now get the coin back.", text };
+}
+
+function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
+  const { own, theirs } = chainsOf(run, race.blocks);
+  const outcome = outcomeOf(race);
+  const isUndone = outcome === "won" || outcome === "early";
+  const isDelivered = theirs.length >= race.confirmations;
+  const shown = (blocks: Block[], counts: boolean, payee: number): LaneBlock[] => {
+    if (outcome) return blocks.map((block) => ({ ...block, state: counts ? undefined : "stale" }));
+    const payments = Array.from(run.payments.keys()).filter((payment) => blocks.length === 0 && run.payments[payment].outputs[0].owner === payee);
+    return [...blocks, { state: "open", payments }];
+  };
+  const town = (
+    <>
+      <Actor caption={`They mine ${100 - race.percent} %`}>
+        <Crowd people={others.filter((who) => who !== keeper)} mood={isUndone ? "shocked" : "calm"} />
+      </Actor>
+      <Shop keeper={keeper} mood={isUndone ? "angry" : isDelivered ? "glad" : "unsure"} sign={isUndone ? "Not paid" : isDelivered ? "✓ Paid" : `Confirmations: ${theirs.length}/${race.confirmations}`} />
+    </>
+  );
+  const hideout = (
+    <>
+      <Actor caption={`You mine ${race.percent} %`}>
+        <Face who={you} mood={canWin(race, scoreOf(race)) && outcome !== "abandoned" ? "glad" : outcome ? "sad" : theirs.length > own.length + 1 ? "unsure" : "sly"} />
+        {isUndone && <Coin amount={`${price}`} />}
+      </Actor>
+      <div className={isDelivered ? "loot" : "loot awaited"} role="img" aria-label={isDelivered ? "You have the bicycle" : "You have no bicycle"}>
+        <Thing name="bicycle" />
+      </div>
+    </>
+  );
+  return <Lanes run={run} theirs={{ blocks: shown(theirs, !isUndone, keeper), cast: town }} own={{ blocks: shown(own, isUndone, you), cast: hideout }} />;
+}
+
+function Attack({ run, answer, give }: StepProps): ReactNode {
+  const [plan, setPlan] = useState({ ...raceOf(answer), blocks: 0, end: undefined });
+  const race = answer === undefined ? plan : raceOf(answer);
+  const [score, outcome] = [scoreOf(race), outcomeOf(race)];
+  const chance = chanceOf(race, score);
+  const move = ({ seed = race.seed, blocks = race.blocks, end }: Partial<Race>): void => give([termsText(race), seed, blocks, end].join(" "));
+  // Each race of each student has its own luck.
+  const begin = (): void => move({ seed: 1 + Math.floor(Math.random() * seeds.max) });
+  const mine = (): void => move({ blocks: race.blocks + 1 });
+  const publish = (): void => move({ end: "published" });
+  const giveUp = (): void => move({ end: "abandoned" });
+  return (
+    <Task
+      {...(answer === undefined ? invitation : situationOf(race))}
+      hint="Publish when you have the bicycle and the longer chain."
+      advance={answer === undefined ? begin : canWin(race, score) ? publish : chance < hopeless && race.blocks > 0 ? giveUp : mine}
+      reply={outcome && replies[outcome]}
+      picture={<RacePicture run={run} race={race} />}
+    >
+      {answer === undefined && (
+        <>
+          <TermSliders terms={plan} set={(terms) => setPlan({ ...plan, ...terms })} />
+          <MainButton label="Pay Grace" press={begin} />
+        </>
+      )}
+      {answer !== undefined && !outcome && (
+        <>
+          {race.blocks < mostBlocks && <HoldButton label="Hold to mine" press={mine} />}
+          <button type="button" disabled={score.own === 0} onClick={publish}>
+            Publish
+          </button>
+          <button type="button" onClick={giveUp}>
+            Give up
+          </button>
+          <p className="chance" role="status">
+            {`Chance to win: ${shareText(chance)}`}
+            <i style={{ backgroundSize: `${100 * chance}%` }} />
+          </p>
+        </>
+      )}
+    </Task>
+  );
+}
+
+function deed(answers: Answers): string | undefined {
+  const race = raceOf(answers.attack);
+  const { own, theirs } = scoreOf(race);
+  const score = `${own}:${theirs}`;
+  const outcome = outcomeOf(race);
+  const deeds = { won: `Won the race ${score}`, early: "Published too early", tied: `Tied the race ${score}`, short: `Lost the race ${score}`, abandoned: `Gave up at ${score}` };
+  return outcome && deeds[outcome];
+}
+
+export const attack: Step = { name: "attack", choice, at: slot(1), View: Attack, badge: { thing: "bicycle", deed } };
