@@ -78,7 +78,8 @@ export class Navigation {
     this.requests += 1;
     this.isDetached = false;
     this.session.state().shown?.player.pause();
-    this.session.forgetFailure();
+    // If the simulator itself cannot start, no step can run, so the reason stays.
+    if (this.session.state().start) this.session.forgetFailure();
     this.change({ step, isLoading: false });
   }
 

@@ -45,7 +45,11 @@ for (const feature of ["WebAssembly", "DecompressionStream"]) {
   visit(`a browser without ${feature} is told so`, async ({ page, address }) => {
     await page.addInitScript(`delete window.${feature}`);
     await page.goto(address);
-    await page.getByRole("alert").getByText(`This browser cannot run the simulator: it has no ${feature}.`).waitFor();
+    const reason = page.getByRole("alert").getByText(`This browser cannot run the simulator: it has no ${feature}.`);
+    await reason.waitFor();
+    await page.getByRole("button", { name: "Start", exact: true }).click();
+    await page.getByLabel("Steps done").waitFor();
+    assert.deepEqual([await reason.count(), await page.getByText("The simulation starts").count()], [1, 0]);
   });
 }
 
