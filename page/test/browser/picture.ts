@@ -1,5 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
-// Makes the picture of README.md: the classroom at the moment when two blocks compete.
+// Makes two pictures of the documents: the classroom at the moment when two blocks compete, and the race of the lessons.
 import { blockNames } from "../../src/branches";
 import { Witness } from "../truth/witness";
 import { savePicture } from "./png";
@@ -23,6 +23,11 @@ try {
   await visitor.open(`#scenario=classroom&set=seed=1&at=${fork.at}`);
   await visitor.page.getByRole("heading", { name: "Two blocks compete" }).waitFor();
   await savePicture(visitor.page, "../docs/network.png");
+  await visitor.page.emulateMedia({ reducedMotion: "reduce" });
+  await visitor.page.evaluate(() => localStorage.setItem("bezant-lessons", "attack=30+3+4+7"));
+  await visitor.page.goto(`${program.address}#step=attack`);
+  await visitor.page.getByRole("heading", { name: "The bicycle is yours" }).waitFor();
+  await savePicture(visitor.page, "../docs/lessons.png");
 } finally {
   await browser.close();
   await program.end();

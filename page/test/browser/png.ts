@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { deflateSync } from "node:zlib";
 import type { Page } from "playwright-core";
 
-const mostColours = 64;
+const mostColours = 192;
 /** Colours that differ by less are the same, as a sum over red, green and blue. */
 const leastDifference = 12;
 
