@@ -21,7 +21,7 @@ void climb_along_the_median(Script& s) {
         const std::uint32_t median = s.median_at(tip);
         s.give(s.block_at(tip, median));
         const std::uint32_t ahead = i % 6 == 4 ? 5'000 : 100 * i;
-        tip = s.give(s.block_at(tip, i % 3 == 2 ? median + 1 : s.now() + ahead));
+        tip = s.give(s.block_at(tip, i % 3 == 2 || i > 14 ? median + 1 : s.now() + ahead));
     }
 }
 

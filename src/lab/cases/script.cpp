@@ -174,7 +174,7 @@ Block Script::block(const Block& parent, const Payments& payments, const BlockCh
     return block;
 }
 
-void Script::seal(Block& block) {
+void Script::seal(Block& block) const {
     block.header.merkle_root = merkle_root(block);
     sim::redo_work(block.header, parameters());
 }

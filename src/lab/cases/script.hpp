@@ -91,7 +91,7 @@ public:
     /// Returns a block that breaks many rules, so that a node refuses it if it checks any of them.
     [[nodiscard]] Block invalid(const Block& parent, Payments payments = {});
     /// Gives a block the Merkle root of its transactions, and does its work.
-    void seal(Block& block);
+    void seal(Block& block) const;
     [[nodiscard]] Height height_after(const Block& parent) const;
     [[nodiscard]] std::uint32_t median_at(const Block& block) const;
 

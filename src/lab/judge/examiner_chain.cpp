@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include <algorithm>
-
 #include "core/base/hex.hpp"
 #include "lab/judge/examiner.hpp"
 

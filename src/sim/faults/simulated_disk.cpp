@@ -23,7 +23,7 @@ Result<std::vector<BlockIndex>, StorageError> SimulatedDisk::load() {
     std::vector<BlockIndex> blocks;
     for (const Run& run : runs_) {
         while (blocks.size() < std::min<std::size_t>(run.end, synced_))
-            blocks.push_back(BlockIndex{static_cast<std::uint32_t>(blocks.size()) + run.offset});
+            blocks.emplace_back(static_cast<std::uint32_t>(blocks.size()) + run.offset);
     }
     return blocks;
 }

@@ -87,11 +87,12 @@ void doubt_values(LoadedScenario& loaded, bool is_size_inherited) {
         is_key_set(scenario, "link.bandwidth_bps"))
         return;
     if (const auto reason = reason_for_idleness("relay.block_bytes", scenario, loaded.topology);
-        !reason.empty())
+        !reason.empty()) {
         loaded.doubts.push_back(
             fmt::format("the scenario's size of blocks plays no part: {}; set link.bandwidth_bps, "
                         "to 0 if you want that",
                         reason));
+    }
 }
 
 }  // namespace bezant::sim

@@ -86,7 +86,7 @@ class Copy:
 
     def start(self) -> Callable[[str], str]:
         vars(sys)["stdin"] = NoInput()
-        sys.breakpointhook = lambda: print("The page has no debugger; use plumbing.log.", file=sys.stderr)
+        vars(sys)["breakpointhook"] = lambda: print("The page has no debugger; use plumbing.log.", file=sys.stderr)
         try:
             for name, module in self.modules.items():
                 module.__file__ = FILES[name]
