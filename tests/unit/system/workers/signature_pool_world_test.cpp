@@ -2,6 +2,8 @@
 // A simulation gives the same results if threads verify its signatures.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "sim/attacks/make_attack.hpp"
 #include "system/workers/signature_pool.hpp"
 #include "tests/unit/sim/scenarios.hpp"
@@ -13,6 +15,7 @@ struct Run {
     std::string digest;
     std::uint64_t confirmed = 0;
     std::string attack;  ///< its outcome
+    std::vector<sim::Count> rejections;
 
     friend bool operator==(const Run&, const Run&) = default;
 };
@@ -25,7 +28,8 @@ Run run(const sim::Scenario& scenario, SignaturePool* pool) {
     if (!summary) return {};
     return {.digest = summary->digest,
             .confirmed = summary->transactions.confirmed,
-            .attack = summary->attack ? summary->attack->detail : ""};
+            .attack = summary->attack ? summary->attack->detail : "",
+            .rejections = summary->rejections};
 }
 
 /// Compares runs with different numbers of threads, fewer and more than there are processors.
@@ -58,7 +62,9 @@ TEST(SignaturePool, ChangesNothingForForgedSignatures) {
     sim::Scenario scenario = sim::test::sampled(3, 10);
     scenario.attack.kind = sim::AttackKind::forge;
     scenario.attack.attacker = 9;
-    EXPECT_NE(run(scenario, nullptr).attack.find("bad_signature"), std::string::npos);
+    EXPECT_EQ(
+        std::ranges::count(run(scenario, nullptr).rejections, "bad_signature", &sim::Count::name),
+        1);
     expect_the_same(scenario);
 }
 
