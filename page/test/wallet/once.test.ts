@@ -2,6 +2,7 @@
 // Whatever the owner does with tabs and buttons, an order is paid once; and nothing is sent that is not stored.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { eventually } from "../browser/visit";
 import { honestly, silence } from "./front";
 import { holdStore, less, type ChromiumPhone } from "./phone";
@@ -84,12 +85,14 @@ void test("an order is paid once", async (context) => {
     await expectPaid(5, "4", fee);
   });
 
-  await context.test("and different orders of two tabs are both paid", async () => {
+  await context.test("and different orders of two tabs are both paid, also if the server is slow to take the first", async () => {
     await mia.open(await bill("amount=0.5&note=One"));
     await other.open(await bill("amount=0.25&note=Other"));
     const fees = await Promise.all([mia.readFee(), other.readFee()]);
+    front.conduct = (kind, honest) => (kind === "submit" ? sleep(2000).then(() => honest()) : honest());
     await payAtOnce([mia, other]);
     for (const tab of [mia, other]) await tab.sees(/^Paid/);
+    front.conduct = honestly;
     await expectPaid(7, "0.5", "0.25", ...fees);
   });
 

@@ -38,6 +38,8 @@ export class Keeper {
   private storageFailure: Failure | null = null;
   private isVisible = true;
   private isSettled = true;
+  /** Another tab's record may have a payment that is not yet delivered. Its change can be spent only when a server holds it. */
+  private followsOtherTab = false;
   private readonly waiters: (() => void)[] = [];
 
   constructor(module: Module, network: string, page: string, tell: (standing: Standing) => void) {
@@ -113,6 +115,7 @@ export class Keeper {
   async followRecord(): Promise<boolean> {
     const stored = (await allRecords()).find(({ network }) => network === this.place.network);
     if (stored?.revision === this.record?.revision) return false;
+    this.followsOtherTab = this.record !== undefined;
     this.load(stored);
     return true;
   }
@@ -183,7 +186,8 @@ export class Keeper {
     for (const request of turn.requests) this.send(request);
     this.timer = setTimeout(() => void this.step(() => null), Math.min((turn.nextAt ?? Infinity) - Date.now(), idleMilliseconds));
     const view = this.module.ask("view", { entries: this.entries, ownName, dayStart: dayStart() });
-    this.noteSettled(turn.isSettled || view.state === "up_to_date");
+    this.followsOtherTab &&= !turn.isSettled;
+    this.noteSettled(turn.isSettled || (view.state === "up_to_date" && !this.followsOtherTab));
     this.tell({ kind: "open", view, areWordsWritten, ownName, limit: oneTap?.limit ?? "", storageFailure: this.storageFailure });
   }
 
