@@ -55,7 +55,7 @@ async function loadParts(): Promise<Code & LabParts> {
 
 const newWorker = async (): Promise<NodeWorker> => new NodeWorker(await (parts ??= loadParts()));
 
-/** Starts the next worker now, because Python takes seconds to start. Whoever takes it gets its failure. */
+/** Starts the next worker now, because Python takes seconds to start. If it fails to start, the caller that takes it gets the error. */
 export function prepareWorker(): void {
   (spare ??= newWorker()).catch(() => undefined);
 }

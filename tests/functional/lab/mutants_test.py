@@ -18,7 +18,7 @@ from undo_mistakes import MISTAKES  # noqa: E402
 # Why mutants of the solution are correct nodes, each with a pattern of their changes.
 SURVIVORS = {
     "only the log changes": r"log\(",
-    "the placeholder is replaced before it is read": r"NO_SIGNATURE = ",
+    "signing overwrites these bytes before they are read": r"NO_SIGNATURE = ",
     "the list has one item": r"else pair\[-1\]|level\[-1\]|\['inputs'\]\[-1\]|genesis\['transactions'\]\[-1\]",
     "the other outcome of the comparison cannot occur":
         r"len\(pair\) >= 2|>= len\(names\)|>= COINBASE_INDEX|__name__ [<>]=|if chain else",
