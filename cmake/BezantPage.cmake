@@ -2,8 +2,9 @@
 # The page that shows a network in a browser: esbuild makes one script and one style sheet of page/, and the program
 # contains them compressed.
 find_program(ESBUILD esbuild REQUIRED)
+find_program(NODE NAMES node nodejs REQUIRED)
 find_program(GZIP gzip REQUIRED)
-set(BEZANT_NODE_PATH /usr/share/nodejs CACHE PATH "The folder that holds react and react-dom")
+set(BEZANT_NODE_PATH /usr/share/nodejs CACHE PATH "The folder that holds react, react-dom and gettext-parser")
 if(DEFINED ENV{BEZANT_NODE_PATH})
   set_property(CACHE BEZANT_NODE_PATH PROPERTY VALUE $ENV{BEZANT_NODE_PATH})
 endif()
@@ -12,11 +13,27 @@ set(page_folder ${PROJECT_BINARY_DIR}/page)
 file(MAKE_DIRECTORY ${page_folder})
 set(page_bundler ${CMAKE_COMMAND} -E env NODE_PATH=${BEZANT_NODE_PATH} ${ESBUILD} --bundle --minify --target=es2022
                  --jsx=automatic --charset=utf8 --log-level=warning "--define:process.env.NODE_ENV=\"production\"")
+
+# Each translated page begins with its catalogue (docs/languages.md).
+set(languages ${PROJECT_SOURCE_DIR}/page/languages)
+file(GLOB language_sources CONFIGURE_DEPENDS ${languages}/*.po ${languages}/*.ts)
+# A language that is removed changes only this list.
+file(CONFIGURE OUTPUT ${page_folder}/languages.txt CONTENT "${language_sources}")
+set(catalogues ${page_folder}/lessons_catalogue.js ${page_folder}/class_catalogue.js ${page_folder}/wallet_catalogue.js)
+add_custom_command(
+  OUTPUT ${catalogues}
+  DEPENDS ${language_sources} ${page_folder}/languages.txt ${PROJECT_SOURCE_DIR}/page/src/language/catalogue.ts
+  COMMAND ${page_bundler} ${languages}/compile.ts --platform=node --outfile=${page_folder}/compile_languages.cjs
+  COMMAND ${NODE} ${page_folder}/compile_languages.cjs ${languages} ${page_folder}
+  COMMENT "Compiling the translations"
+  VERBATIM)
+
 set(page_files ${page_folder}/index.html.gz ${page_folder}/main.js.gz ${page_folder}/main.css.gz)
 add_custom_command(
   OUTPUT ${page_files} ${page_folder}/main.js ${page_folder}/main.css
-  DEPENDS ${page_sources} ${PROJECT_SOURCE_DIR}/page/index.html
+  DEPENDS ${page_sources} ${catalogues} ${PROJECT_SOURCE_DIR}/page/index.html
   COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/main.tsx --outdir=${page_folder}
+          --inject:${page_folder}/lessons_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/index.html ${page_folder}/index.html
   COMMAND ${GZIP} --best --no-name --keep --force index.html main.js main.css
   WORKING_DIRECTORY ${page_folder}

@@ -60,7 +60,7 @@ file(GLOB site_pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/page/*.html)
 add_custom_command(
   OUTPUT ${site_folder}/version.txt
   DEPENDS site_modules bezant_simulate ${modules} ${module_folder}/licences.txt ${page_folder}/main.js ${page_folder}/main.css
-          ${page_sources} ${site_pages}
+          ${page_sources} ${catalogues} ${site_pages}
   COMMAND ${CMAKE_COMMAND} -E rm -f ${site_folder}/version.txt
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}
   COMMAND ${page_bundler} ${PROJECT_SOURCE_DIR}/page/src/worker/worker.ts --outdir=${site_folder}
@@ -69,14 +69,16 @@ add_custom_command(
           ${module_folder}/bezant.wasm.gz ${site_folder}
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}/class
   COMMAND ${page_bundler} phone=${class_sources}/phone/main.tsx wall=${class_sources}/wall/main.tsx
-          rooms=${class_sources}/rooms/main.tsx --outdir=${site_folder}/class
+          rooms=${class_sources}/rooms/main.tsx --outdir=${site_folder}/class --inject:${page_folder}/class_catalogue.js
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/phone.html ${PROJECT_SOURCE_DIR}/page/wall.html
           ${PROJECT_SOURCE_DIR}/page/rooms.html ${module_folder}/phone.wasm.gz ${site_folder}/class
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/class ${GZIP} --best --no-name --force phone.html phone.js phone.css
           wall.html wall.js wall.css rooms.html rooms.js rooms.css
   COMMAND ${CMAKE_COMMAND} -E make_directory ${site_folder}/wallet
-  COMMAND ${wallet_bundler} wallet=${wallet_sources}/main.tsx worker=${wallet_sources}/worker/worker.ts
-          offline=${wallet_sources}/offline.ts --outdir=${site_folder}/wallet
+  COMMAND ${wallet_bundler} wallet=${wallet_sources}/main.tsx --outdir=${site_folder}/wallet
+          --inject:${page_folder}/wallet_catalogue.js
+  COMMAND ${wallet_bundler} worker=${wallet_sources}/worker/worker.ts offline=${wallet_sources}/offline.ts
+          --outdir=${site_folder}/wallet
   COMMAND ${CMAKE_COMMAND} -E copy ${PROJECT_SOURCE_DIR}/page/wallet.html ${module_folder}/wallet.wasm.gz
           ${wallet_sources}/wallet.webmanifest ${wallet_sources}/icon.svg ${site_folder}/wallet
   COMMAND ${CMAKE_COMMAND} -E chdir ${site_folder}/wallet ${GZIP} --best --no-name --force wallet.html wallet.js wallet.css

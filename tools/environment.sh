@@ -151,7 +151,7 @@ how_to_install() {
 # has_clang: whether the preset `check` can be built.
 has_clang() { has_command clang++-19 && [[ ! -e $conda_folder/recipe ]]; }
 
-has_react() { [[ ${BEZANT_NODE_PATH:-} || -d $system_react/react-dom ]]; }
+has_react() { [[ ${BEZANT_NODE_PATH:-} || -d $system_react/react-dom && -d $system_react/gettext-parser ]]; }
 
 # system_suffices: whether CMake finds all that the program needs, wherever it comes from, and React is within reach.
 system_suffices() {

@@ -1,5 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import { Component, useCallback, useState, type ReactNode } from "react";
+import { t } from "./language/language";
+import { rich } from "./language/rich";
 
 interface Props {
   /** What the children are, as the beginning of a sentence: "The time line". */
@@ -32,16 +34,14 @@ export class Boundary extends Component<Props, State> {
     if (this.state.error === null) return children;
     return (
       <section className={close ? "card failed problem" : "card failed"} role="alert">
-        <h2>{name} cannot be shown</h2>
-        <p>
-          This is a bug in Bezant: <code>{this.state.error}</code>
-        </p>
+        <h2>{t("{part} cannot be shown", { part: name })}</h2>
+        <p>{rich("This is a bug in Bezant: {error}", { error: <code>{this.state.error}</code> })}</p>
         <p className="problem-buttons">
           <button type="button" className="primary" onClick={close ?? this.retry}>
-            {close ? "Close" : "Try again"}
+            {close ? t("Close") : t("Try again")}
           </button>
           <button type="button" onClick={() => location.reload()}>
-            Reload the page
+            {t("Reload the page")}
           </button>
         </p>
       </section>

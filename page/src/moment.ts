@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The state of all participants at any moment of a run, worked out from its events.
+import { localAmount } from "./language/language";
 import { genesis, numbered, participantNumber } from "./numbers";
 import type {
   Block,
@@ -271,5 +272,5 @@ function signedText(sign: string, amount: number): string {
   const digits = Math.abs(amount).toString().padStart(9, "0");
   const whole = digits.slice(0, -8).replace(/\B(?=(\d{3})+$)/g, ",");
   const decimals = digits.slice(-8).replace(/0{1,6}$/, "");
-  return `${sign}${whole}.${decimals}`;
+  return localAmount(`${sign}${whole}.${decimals}`);
 }

@@ -2,6 +2,7 @@
 // What the program and the page send each other. src/web/ in C++ is the other side. Times are in seconds since the start
 // of the run, and amounts in the smallest unit (100,000,000 of them are 1 BZT). Participants, blocks and payments are
 // named by their number: their index in `World.participants`, `Part.blocks` and `Part.payments`.
+import type { Phrase } from "./language/phrase";
 import type { AttackRow } from "./attack_row";
 
 /** Only the compiler sees this member. It keeps the three kinds of numbers apart; numbers.ts makes them. */
@@ -110,6 +111,8 @@ export interface Started {
 export interface Failure {
   what: string;
   advice: string;
+  /** For a translation: the first says `what`, and the others `advice`. */
+  phrases?: Phrase[];
   /** Set by the page if loading it again may help. */
   offersReload?: boolean;
 }

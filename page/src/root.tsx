@@ -2,6 +2,7 @@
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { Boundary } from "./boundary";
+import { keepEnglish, t } from "./language/language";
 import { followTheme } from "./theme";
 import { allowTranslation } from "./translation";
 
@@ -9,7 +10,8 @@ import { allowTranslation } from "./translation";
 export function openRoot(): (content: ReactNode) => void {
   const element = document.getElementById("page") ?? document.body;
   followTheme();
+  keepEnglish(false);
   if (element.getAttribute("translate") !== "no") allowTranslation(element);
   const root = createRoot(element);
-  return (content) => root.render(<Boundary name="This page">{content}</Boundary>);
+  return (content) => root.render(<Boundary name={t("This page")}>{content}</Boundary>);
 }
