@@ -82,8 +82,8 @@ Answer invite(const Call& call) {
 Answer statement(const Call& call) {
     const light::LightWallet& own = call.light();
     if (own.source().state(call.now) != WalletState::up_to_date)
-        return unexpected{
-            environment_error("the wallet is not up to date", "try again when it is")};
+        return unexpected{environment_error(phrase("the wallet is not up to date"),
+                                            phrase("try again when it is"))};
     return json::value(light::statement_csv(
         light::statement_of(own.books(), own.keyring(), own.stored().records)));
 }

@@ -12,6 +12,9 @@
 
 namespace bezant::web::wallet {
 
+/// The stored label of the address that all vouchers pay.
+inline constexpr const char* voucher_label = "Voucher";
+
 // The module of the wallet on a phone. page/src/wallet/protocol.ts has its requests and answers.
 // Amounts travel as text, because a number of JavaScript cannot hold them all.
 

@@ -34,12 +34,12 @@ Result<keys::WalletFile> sealed_file(const Call& call, const BlockHash& genesis,
                                      const keys::Keyring& keyring,
                                      const keys::WalletSecret& secret) {
     if (call.text("password").empty())
-        return unexpected{input_error("the password is empty", "choose one")};
+        return unexpected{input_error(phrase("the password is empty"), phrase("choose one"))};
     const SealLock lock{.cost = phone_seal_cost,
                         .salt = drawn<SealSalt>(call, "salt"),
                         .nonce = drawn<SealNonce>(call, "nonce")};
     auto file = keys::make_wallet_file(genesis, keyring, secret, call.text("password"), lock);
-    if (!file) return unexpected{environment_error(std::string{to_text(file.error())})};
+    if (!file) return unexpected{environment_error(phrase(to_text(file.error())))};
     return *std::move(file);
 }
 
@@ -65,8 +65,8 @@ Answer join(const Call& call, const keys::WalletSecret& secret, light::KeyAge ag
 /// Keeps the notes and the idempotency keys, which the words alone do not restore.
 Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
     if (!call.light().unlock(secret.seed())) {
-        return unexpected{input_error("these are the words of another wallet",
-                                      "to use that one here, first remove this wallet")};
+        return unexpected{input_error(phrase("these are the words of another wallet"),
+                                      phrase("to use that one here, first remove this wallet"))};
     }
     auto file = sealed_file(call, call.wallet().file.genesis, call.light().keyring(), secret);
     if (!file) return unexpected{file.error()};
@@ -75,16 +75,16 @@ Answer replace_password(const Call& call, const keys::WalletSecret& secret) {
 }
 
 Error damaged_record() {
-    return input_error("the wallet in this browser is damaged, or of a later version",
-                       "remove it, and restore it from its words");
+    return input_error(phrase("the wallet in this browser is damaged, or of a later version"),
+                       phrase("remove it, and restore it from its words"));
 }
 
 Result<keys::WalletSecret> opened_secret(const Call& call) {
     auto secret = keys::open_secret(call.wallet().file, call.text("password"));
     if (secret) return *std::move(secret);
     if (secret.error() == keys::SecretError::wrong_password_or_altered)
-        return unexpected{input_error("the password is wrong", "try again")};
-    return unexpected{environment_error(std::string{to_text(secret.error())})};
+        return unexpected{input_error(phrase("the password is wrong"), phrase("try again"))};
+    return unexpected{environment_error(phrase(to_text(secret.error())))};
 }
 
 json::value words_of(const keys::WalletSecret& secret) {
@@ -127,11 +127,11 @@ Answer create(const Call& call) {
 
 Answer restore(const Call& call) {
     auto entropy = mnemonic_entropy(call.text("words"));
-    if (!entropy) return unexpected{input_error(entropy.error().text)};
+    if (!entropy) return unexpected{input_error(entropy.error().phrase)};
     const std::string passphrase = call.text("passphrase");
     if (passphrase.size() > keys::passphrase_bytes_max || !is_mnemonic_passphrase(passphrase)) {
-        return unexpected{input_error("no wallet has this passphrase",
-                                      "it has at most 128 characters, all of ASCII")};
+        return unexpected{input_error(phrase("no wallet has this passphrase"),
+                                      phrase("it has at most 128 characters, all of ASCII"))};
     }
     const keys::WalletSecret secret{.entropy = *std::move(entropy),
                                     .passphrase = secret_copy(as_bytes(passphrase))};

@@ -25,14 +25,23 @@ Result<Amount> typed_amount(const std::string& typed) {
     const Amount amount =
         amount_from_text(typed).value_or(readings.size() == 1 ? readings[0] : Amount{});
     if (amount > Amount{}) return amount;
-    return unexpected{input_error("the amount is not a number above 0 with at most eight decimals",
-                                  "write it as 2.50 or 2,50")};
+    return unexpected{
+        input_error(phrase("the amount is not a number above 0 with at most eight decimals"),
+                    phrase("write it as 2.50 or 2,50"))};
 }
 
 Result<PublicKeyHash> typed_owner(const Call& call, const std::string& address) {
     const auto owner = owner_of_address(address, call.parameters().address_prefix);
     if (owner) return *owner;
-    return unexpected{input_error(owner.error().text)};
+    const AddressReason reason = owner.error().reason;
+    if (reason == AddressReason::other_network)
+        return unexpected{input_error(phrase("the address belongs to another network"),
+                                      phrase("this wallet cannot pay it"))};
+    if (reason == AddressReason::unknown_version)
+        return unexpected{input_error(phrase("the address has an unknown version"),
+                                      phrase("ask the payee for another one"))};
+    return unexpected{
+        input_error(phrase("the address is invalid"), phrase("check it for typing errors"))};
 }
 
 /// The page draws the key for each order, and keeps it across reloads.
@@ -54,24 +63,28 @@ Result<SendOrder> order_of(const Call& call) {
 
 Error error_of(SendError error, const Call& call, const SendOrder& order) {
     if (error == SendError::scanning)
-        return environment_error("the wallet is not up to date", "try again when it is");
+        return environment_error(phrase("the wallet is not up to date"),
+                                 phrase("try again when it is"));
     if (error == SendError::insufficient_funds) {
         const Amount most = call.decider().planner().payable(order);
-        return input_error(
-            "this wallet has too little money for the amount and its fee",
-            most == Amount{} ? "" : "it can pay at most " + to_text(most) + " BZT now");
+        return input_error(phrase("this wallet has too little money for the amount and its fee"),
+                           most == Amount{}
+                               ? Phrase{}
+                               : phrase("it can pay at most {amount} BZT now", {{"amount", most}}));
     }
     if (error == SendError::lost_key)
-        return input_error("this payment is lost, so the payee has nothing", "scan the code again");
+        return input_error(phrase("this payment is lost, so the payee has nothing"),
+                           phrase("scan the code again"));
     if (error == SendError::dust) {
-        return input_error(std::string{to_text(error)},
-                           "pay at least " + to_text(call.decider().dust_limit()) + " BZT");
+        return input_error(
+            phrase(to_text(error)),
+            phrase("pay at least {amount} BZT", {{"amount", call.decider().dust_limit()}}));
     }
     if (error == SendError::change_not_held) {
-        return input_error("the money is change of a payment that no server holds",
-                           "wait until that is confirmed, or give it up");
+        return input_error(phrase("the money is change of a payment that no server holds"),
+                           phrase("wait until that is confirmed, or give it up"));
     }
-    return input_error(std::string{to_text(error)});
+    return input_error(phrase(to_text(error)));
 }
 
 /// Returns a `Paid`.
@@ -131,17 +144,17 @@ json::value acquaintance_of(const Call& call, const PublicKeyHash& payee) {
 
 /// All vouchers go to one address, so that a second try makes the same payment.
 Result<PublicKeyHash> address_for_vouchers(const Call& call) {
-    constexpr const char* label = "Voucher";
     light::LightWallet& own = call.light();
     const WalletRecords& records = own.stored().records;
     for (const auto& [subject, text] : records.labels)
-        if (const PublicKeyHash owner{subject.second};
-            text == label && own.keyring().path_of(owner) && !records.requests.contains(owner))
+        if (const PublicKeyHash owner{subject.second}; text == voucher_label &&
+                                                       own.keyring().path_of(owner) &&
+                                                       !records.requests.contains(owner))
             return owner;
     const auto path = call.decider().next_address(UserWallet::AddressUse::one_payer);
-    if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+    if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const PublicKeyHash owner = public_key_hash(own.keyring().public_key(*path));
-    own.apply(ChangeSet{.records = {.labels = {{{LabelKind::address, owner.bytes}, label}}},
+    own.apply(ChangeSet{.records = {.labels = {{{LabelKind::address, owner.bytes}, voucher_label}}},
                         .issued = *path});
     return owner;
 }
@@ -182,12 +195,13 @@ Answer redeem(const Call& call) {
     const BlockHash& genesis = call.parameters().genesis_hash;
     const light::Link link = light::link_from_text(call.text("link")).value_or(light::Link{});
     if (!link.voucher || !link.amount || link.network != light::fingerprint_of(genesis))
-        return unexpected{
-            input_error("this is no whole voucher of " + call.parameters().name, "scan it again")};
+        return unexpected{input_error(
+            phrase("this is no whole voucher of {network}", {{"network", call.parameters().name}}),
+            phrase("scan it again"))};
     const light::LightWallet& own = call.light();
     for (const PaymentFacts* spender : own.books().graph().spenders(link.voucher->coin))
         if (own.books().counts(spender))
-            return unexpected{input_error("this wallet has used this voucher already")};
+            return unexpected{input_error(phrase("this wallet has used this voucher already"))};
     const std::vector<std::string> servers = own.source().synced_servers(call.now);
     if (servers.empty()) return unexpected{error_of(SendError::scanning, call, {})};
     const auto owner = address_for_vouchers(call);
@@ -203,12 +217,16 @@ Answer redeem(const Call& call) {
 
 // One server that takes the payment is enough.
 Answer read_redeemed(const Call& call) {
-    Error failure = input_error("the server says that this voucher was used or taken back",
-                                "if it is not in your history, show it to whoever gave it to you");
+    Error failure = input_error(
+        phrase("the server says that this voucher was used or taken back"),
+        phrase("if it is not in your history, show it to the person who gave it to you"));
     for (const json::value& reply : items_of(member_of(call.request, "replies"))) {
-        const auto outcome = light::redeemed_in(bytes_in(reply), "the server");
+        const auto outcome = light::redeemed_in(bytes_in(reply), {});
         if (outcome == light::Redeemed::now) return {};
-        if (!outcome) failure = outcome.error();
+        if (!outcome)
+            failure =
+                environment_error(phrase("no server takes the voucher now"),
+                                  phrase("keep it, check the connection, and try again later"));
     }
     return unexpected{failure};
 }
@@ -222,7 +240,8 @@ Answer receive(const Call& call) {
         terms.amount = *amount;
     }
     if (!light::check_note(call.text("ownName")))
-        return unexpected{input_error("the name is not one short line of text", "change it")};
+        return unexpected{
+            input_error(phrase("the name is not one short line of text"), phrase("change it"))};
     const auto made = call.light().request(terms, call.now);
     if (!made) return unexpected{made.error()};
     return request_of(call, *made);
@@ -236,12 +255,13 @@ Answer read_payee(const Call& call) {
     if (!link) return unexpected{link.error()};
     if (!link->network.empty() &&
         link->network != light::fingerprint_of(call.parameters().genesis_hash)) {
-        return unexpected{
-            input_error("the link is for another network than " + call.parameters().name,
-                        "this wallet cannot pay it")};
+        return unexpected{input_error(phrase("the link is for another network than {network}",
+                                             {{"network", call.parameters().name}}),
+                                      phrase("this wallet cannot pay it"))};
     }
     if (link->address.empty())
-        return unexpected{input_error("this names nobody to pay", "ask the payee for an address")};
+        return unexpected{input_error(phrase("this names nobody to pay"),
+                                      phrase("ask the payee for an address"))};
     if (const auto owner = typed_owner(call, link->address); !owner)
         return unexpected{owner.error()};
     return json::value{{"address", link->address},
@@ -282,8 +302,8 @@ Answer pay(const Call& call) {
     Amount total = order->outputs.front().amount;
     add(total, order->fee.fee_max);
     if (call.text("password").empty() && needs_password(call, total))
-        return unexpected{
-            input_error("this is above your limit, so nothing was paid", "type your password")};
+        return unexpected{input_error(phrase("this is above your limit, so nothing was paid"),
+                                      phrase("type your password"))};
     if (auto unlocked = unlock(call); !unlocked) return unlocked;
     const auto receipt = call.light().pay(*order, call.now);
     call.light().lock();
@@ -291,7 +311,8 @@ Answer pay(const Call& call) {
     if (receipt) return paid_json(call, *receipt, "call");
     if (receipt.error() != SendError::fee_too_high)
         return unexpected{error_of(receipt.error(), call, *order)};
-    return unexpected{input_error("the fee has risen, so nothing was paid", "check the new fee")};
+    return unexpected{
+        input_error(phrase("the fee has risen, so nothing was paid"), phrase("check the new fee"))};
 }
 
 Answer abandon(const Call& call) {

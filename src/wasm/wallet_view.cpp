@@ -4,6 +4,7 @@
 
 #include "core/ledger/address.hpp"
 #include "wasm/wallet.hpp"
+#include "web/failure_json.hpp"
 #include "web/json_members.hpp"
 
 namespace bezant::web::wallet {
@@ -44,7 +45,9 @@ json::array servers_json(const light::LightWallet& light, Time now) {
 json::array problems_json(const light::LightWallet& light, Time now) {
     json::array problems;
     for (const light::Problem& problem : light.source().problems(now))
-        problems.push_back({{"kind", to_text(problem.kind)}, {"text", problem.text}});
+        problems.push_back({{"kind", to_text(problem.kind)},
+                            {"text", problem.text},
+                            {"phrase", web::phrase_json(problem.phrase)}});
     return problems;
 }
 
@@ -125,6 +128,7 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
     const bool is_outgoing = meaning.sent > meaning.received;
     const Amount amount = is_outgoing ? Amount{meaning.sent.value - meaning.received.value}
                                       : Amount{meaning.received.value - meaning.sent.value};
+    const std::string note = note_of(light, payment);
     return {{"id", to_hex_reversed(payment.id.view())},
             {"isOutgoing", is_outgoing},
             {"isReward", meaning.kind == PaymentKind::coinbase},
@@ -137,7 +141,8 @@ json::value entry_of(const Call& call, const PaymentFacts& payment) {
             {"amount", to_text(checked_subtract(amount, meaning.fee).value_or(Amount{}))},
             {"fee", text_unless_zero(meaning.fee)},
             {"address", paid_address(light, payment, is_outgoing)},
-            {"note", note_of(light, payment)},
+            {"note", note},
+            {"isVoucher", !is_outgoing && note == voucher_label},
             {"name", is_outgoing && meaning.counterparts.size() == 1
                          ? light.stored().records.label(
                                {LabelKind::address, meaning.counterparts[0].owner.bytes})

@@ -8,6 +8,7 @@
 #include "study/report/run_ledger.hpp"
 #include "web/alteration_json.hpp"
 #include "web/calculation.hpp"
+#include "web/failure_json.hpp"
 #include "web/target.hpp"
 
 namespace bezant::web {
@@ -73,8 +74,7 @@ const char* content_type_of(Reply::Form form) {
 }
 
 Reply failure_reply(unsigned status, const Error& problem) {
-    return {.status = status,
-            .body = json_text({{"what", problem.message()}, {"advice", problem.advice}})};
+    return {.status = status, .body = json_text(failure_json(problem))};
 }
 
 Reply reply_about(const SimulatedRun& run, std::string_view target, std::string_view body) {

@@ -5,7 +5,7 @@ export interface Phrase {
   id: string;
   /** The English plural, which the value `count` chooses. */
   plural?: string;
-  values: Record<string, string | number | { amount: string } | { seconds: number } | Phrase>;
+  values: Record<string, string | number | { amount: string } | { seconds: number }>;
 }
 
 /** Marks a message for translation. The id must be a literal. */

@@ -5,8 +5,7 @@ import { filled, localAmount, locale, plural, templateOf } from "./language";
 import type { Phrase } from "./phrase";
 
 function spanText(seconds: number): string {
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 2) return plural("{count} second", "{count} seconds", seconds);
+  const minutes = Math.max(2, Math.floor(seconds / 60));
   if (minutes < 120) return plural("{count} minute", "{count} minutes", minutes);
   const hours = Math.floor(minutes / 60);
   return hours < 48 ? plural("{count} hour", "{count} hours", hours) : plural("{count} day", "{count} days", Math.floor(hours / 24));
@@ -14,8 +13,7 @@ function spanText(seconds: number): string {
 
 function valueText(value: Phrase["values"][string]): string | number {
   if (typeof value !== "object") return value;
-  if ("seconds" in value) return spanText(value.seconds);
-  return "amount" in value ? localAmount(value.amount) : say(value);
+  return "amount" in value ? localAmount(value.amount) : spanText(value.seconds);
 }
 
 export function say({ id, plural: many, values }: Phrase): string {

@@ -91,7 +91,8 @@ std::optional<TransactionIndex> newest_paid(const OwnLedger& ledger) {
 
 Result<void> Cheats::check_neighbours() const {
     if (!ledger_.face().neighbours().empty()) return {};
-    return unexpected(input_error("You have no neighbour just now", "Try again in a moment"));
+    return unexpected(
+        input_error(phrase("You have no neighbour just now"), phrase("Try again in a moment")));
 }
 
 void Cheats::note(Tried tried) {
@@ -133,13 +134,15 @@ void Cheats::note_verdict(const json::value& item) {
 Result<void> Cheats::spend_twice(const PublicKey& one, const PublicKey& other) {
     if (auto connected = check_neighbours(); !connected) return connected;
     if (one == other)
-        return unexpected(input_error("Both payments go to the same student", "Choose two"));
+        return unexpected(
+            input_error(phrase("Both payments go to the same student"), phrase("Choose two")));
     const PublicKey self = ledger_.key().public_key();
     const Archive& archive = ledger_.archive();
     const auto coin = funds_of(ledger_).largest;
     if (!coin)
-        return unexpected(input_error("You have no coin to spend just now",
-                                      "Wait for the next block, or ask somebody to pay you"));
+        return unexpected(
+            input_error(phrase("You have no coin to spend just now"),
+                        phrase("Wait for the next block, or ask somebody to pay you")));
     const Amount part = std::min(paid_twice, Amount{(coin->output.amount.value + 1) / 2});
     const TransactionIndex first = crafted(ledger_, *coin, self, one, part);
     const TransactionIndex second = crafted(ledger_, *coin, self, other, part);
@@ -154,7 +157,9 @@ Result<void> Cheats::forge(const PublicKey& victim) {
     if (auto connected = check_neighbours(); !connected) return connected;
     const auto coin =
         sim::largest_coin(ledger_.archive(), ledger_.face().tip(), public_key_hash(victim));
-    if (!coin) return unexpected(input_error("This student has no coin", "Choose another one"));
+    if (!coin)
+        return unexpected(
+            input_error(phrase("This student has no coin"), phrase("Choose another one")));
     const TransactionIndex forged = crafted(ledger_, *coin, victim, ledger_.key().public_key());
     note({.name = "forge",
           .item = {{"payments", payments_in_hex(ledger_.archive(), {&forged, 1})}}});
@@ -179,8 +184,8 @@ Result<void> Cheats::tamper() {
     // Neighbours do not look at a block that is much deeper.
     for (std::uint64_t depth = 0; archive.body(old).size() < 2; ++depth) {
         if (old == genesis_index || depth > depth_kept_max / 2)
-            return unexpected(
-                input_error("No recent block has a payment", "Pay somebody, and wait for a block"));
+            return unexpected(input_error(phrase("No recent block has a payment"),
+                                          phrase("Pay somebody, and wait for a block")));
         old = archive.blocks()[old].parent;
     }
     Block block = archive.assemble(old);
@@ -192,7 +197,9 @@ Result<void> Cheats::tamper() {
 
 Result<void> Cheats::lead() {
     const auto paid = newest_paid(ledger_);
-    if (!paid) return unexpected(input_error("You have no payment to take back", "Pay somebody"));
+    if (!paid)
+        return unexpected(
+            input_error(phrase("You have no payment to take back"), phrase("Pay somebody")));
     const Archive& archive = ledger_.archive();
     const LocalChain& chain = ledger_.face().participant().chain();
     const BlockIndex base =
@@ -208,8 +215,8 @@ Result<void> Cheats::lead() {
     submit_plan();
     if (!may_mine()) {
         ledger_.end_secret();
-        return unexpected(input_error("Your last payment builds on too many others",
-                                      "Wait for a block, and pay again"));
+        return unexpected(input_error(phrase("Your last payment builds on too many others"),
+                                      phrase("Wait for a block, and pay again")));
     }
     note({.name = "team", .payments = {*paid, payments.back()}});
     payments.insert(payments.begin(), *paid);
@@ -263,8 +270,9 @@ Result<void> Cheats::publish() {
     const BlockTree& blocks = ledger_.archive().blocks();
     const BlockIndex theirs = ledger_.face().tip();
     if (secret == nullptr || blocks[secret->tip()].work <= blocks[theirs].work)
-        return unexpected(input_error("Your team's chain is not longer than that of the class",
-                                      "Go on mining, or give up"));
+        return unexpected(
+            input_error(phrase("Your team's chain is not longer than that of the class"),
+                        phrase("Go on mining, or give up")));
     outbox_.add({{"kind", "team"}, {"step", "publish"}});
     return {};
 }

@@ -1,8 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "class/phone/funds.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace bezant::web {
@@ -45,20 +43,28 @@ Funds funds_of(const OwnLedger& ledger) {
 }
 
 Error shortage_of(const Funds& funds, Amount amount) {
-    const std::string what = fmt::format("You can spend {} BZT just now", to_text(funds.free));
-    if (amount <= funds.free)
-        return input_error(what, "The fee comes on top, so pay a little less");
-    std::string why;
-    if (funds.is_paying) why = "What you have paid is gone, though it still waits for a block. ";
-    if (funds.unripe != Amount{})
-        why += fmt::format("You can spend your rewards of {} BZT after {} more {}. ",
-                           to_text(funds.unripe), funds.blocks_until_ripe,
-                           funds.blocks_until_ripe == 1 ? "block" : "blocks");
-    if (funds.incoming != Amount{})
-        why += fmt::format("The {} BZT that others have sent you count once they are in a block. ",
-                           to_text(funds.incoming));
-    return input_error(
-        what, why + (why.empty() ? "Pay less, or ask somebody to pay you" : "Pay less for now"));
+    Error error =
+        input_error(phrase("You can spend {amount} BZT just now", {{"amount", funds.free}}));
+    if (amount <= funds.free) {
+        advise(error, phrase("The fee comes on top, so pay a little less"));
+        return error;
+    }
+    if (funds.is_paying)
+        advise(error, phrase("What you have paid is gone, though it still waits for a block."));
+    if (funds.unripe != Amount{}) {
+        advise(error, plural_phrase(
+                          "You can spend your rewards of {amount} BZT after {count} more block.",
+                          "You can spend your rewards of {amount} BZT after {count} more blocks.",
+                          funds.blocks_until_ripe, {{"amount", funds.unripe}}));
+    }
+    if (funds.incoming != Amount{}) {
+        advise(error,
+               phrase("The {amount} BZT that others have sent you count once they are in a block.",
+                      {{"amount", funds.incoming}}));
+    }
+    advise(error, error.advice.empty() ? phrase("Pay less, or ask somebody to pay you")
+                                       : phrase("Pay less for now"));
+    return error;
 }
 
 }  // namespace bezant::web

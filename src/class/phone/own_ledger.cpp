@@ -17,12 +17,14 @@ namespace {
 constexpr std::size_t refusals_kept = 5;
 
 Error error_of(PayError error) {
-    if (error == PayError::amount_zero) return input_error("The amount is zero", "Pay more");
+    if (error == PayError::amount_zero)
+        return input_error(phrase("The amount is zero"), phrase("Pay more"));
     if (error == PayError::refused_by_pool)
-        return input_error("Your own phone refuses this payment",
-                           "Wait until a block has taken your earlier ones, or pay less at once");
-    return input_error("Amount and fee together are more than you can spend",
-                       "Money counts once it is in a block, and a reward after two more");
+        return input_error(
+            phrase("Your own phone refuses this payment"),
+            phrase("Wait until a block has taken your earlier ones, or pay less at once"));
+    return input_error(phrase("Amount and fee together are more than you can spend"),
+                       phrase("Money counts once it is in a block, and a reward after two more"));
 }
 
 }  // namespace

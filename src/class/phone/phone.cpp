@@ -5,6 +5,7 @@
 
 #include "class/phone/judge.hpp"
 #include "core/ledger/codec.hpp"
+#include "web/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -16,6 +17,14 @@ constexpr Duration step_max = seconds(1);
 constexpr Duration refusal_shown = seconds(6);
 /// No class asks for more, and an old phone can do so many.
 constexpr std::uint64_t rate_max = 20'000 * rate_seconds;
+
+/// Returns the `Failure` in an item from the room.
+json::object failure_in(const json::value& item) {
+    const auto phrases = items_of(member_of(item, "phrases"));
+    return {{"what", text_in(item, "what")},
+            {"advice", text_in(item, "advice")},
+            {"phrases", json::array(phrases.begin(), phrases.end())}};
+}
 
 }  // namespace
 
@@ -41,12 +50,12 @@ void Phone::receive(std::string_view frame) {
 void Phone::take(const json::value& item) {
     const std::string kind = text_in(item, "kind");
     if (kind == "challenge") return answer_challenge(item);
-    if (kind == "denied") return deny(input_error(text_in(item, "what"), text_in(item, "advice")));
+    if (kind == "denied") return deny(failure_in(item));
     if (kind == "student") return take_student(item);
     if (kind == "ledger") return open_ledger(item);
     if (kind == "status") return take_status(item);
     if (kind == "banked") {
-        bank_refusal_ = text_in(item, "what");
+        bank_refusal_ = failure_in(item);
         banked_at_ = own_clock_;
     }
     if (kind == "seat") {
@@ -88,7 +97,8 @@ void Phone::answer_challenge(const json::value& item) {
     const std::string id = text_in(item, "class");
     if (id != kept_.id) {
         if (!is_typed_)
-            return deny(input_error("Another class is at this address now", "Type its code"));
+            return deny(input_error(phrase("Another class is at this address now"),
+                                    phrase("Type its code")));
         cheats_.reset();
         ledger_.reset();
         kept_ = {.id = id};
@@ -108,8 +118,8 @@ void Phone::take_student(const json::value& item) {
     const auto key = fixed_in<PublicKey>(member_of(item, "key"));
     if (seat == students_.size()) students_.push_back({.name = {}, .key = key});
     if (students_[seat].key != key || (seat == seat_ && key != public_key_))
-        return deny(input_error("The teacher's program has changed the key of a student",
-                                "Your phone does not believe it. Tell the teacher"));
+        return deny(input_error(phrase("The teacher's program has changed the key of a student"),
+                                phrase("Your phone does not believe it. Tell the teacher")));
     students_[seat].name = text_in(item, "name");
     students_[seat].is_removed = is_true_in(item, "isRemoved");
     seats_.try_emplace(public_key_hash(key), seat);
@@ -121,8 +131,9 @@ void Phone::open_ledger(const json::value& item) {
         if (owners.size() < index_in(item, "owners")) owners.push_back(student.key);
     Parameters parameters = class_parameters(kept_.id, index_in(item, "time"), owners);
     if (kept_.genesis.value_or(parameters.genesis_hash) != parameters.genesis_hash)
-        return deny(input_error("The teacher's program offers another first block than before",
-                                "Your phone keeps its ledger. Tell the teacher"));
+        return deny(
+            input_error(phrase("The teacher's program offers another first block than before"),
+                        phrase("Your phone keeps its ledger. Tell the teacher")));
     kept_.genesis = parameters.genesis_hash;
     if (!ledger_) {
         ledger_.emplace(std::move(parameters), key_, Random{random_.next()},
@@ -146,7 +157,9 @@ void Phone::set_clock(const json::value& item) {
     advance({});
 }
 
-void Phone::deny(Error why) {
+void Phone::deny(const Error& why) { deny(web::failure_json(why)); }
+
+void Phone::deny(json::object why) {
     denial_ = std::move(why);
     lose_connection();
 }
@@ -194,13 +207,16 @@ json::object Phone::view() const {
                             {"key", to_hex(student.key.view())},
                             {"isRemoved", student.is_removed}});
     }
+    const json::value refusal =
+        failure_in(own_clock_ < banked_at_ + refusal_shown ? bank_refusal_ : json::object{});
     json::object view{{"key", to_hex(public_key_.view())},
                       {"isConnected", seat_.has_value()},
                       {"students", std::move(students)},
                       {"status", status_},
-                      {"bankRefusal", own_clock_ < banked_at_ + refusal_shown ? bank_refusal_ : ""},
+                      {"bankRefusal", text_in(refusal, "what")},
+                      {"bankRefusalPhrases", refusal.at("phrases")},
                       {"isMining", kept_.is_mining}};
-    if (denial_) view["denial"] = {{"what", denial_->what}, {"advice", denial_->advice}};
+    if (denial_) view["denial"] = *denial_;
     if (!ledger_ || !cheats_) return view;
     view["ledger"] = ledger_->in_json(seats_);
     view["cheat"] = cheats_->in_json();

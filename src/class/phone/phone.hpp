@@ -68,7 +68,8 @@ private:
     void take_student(const json::value& item);
     void open_ledger(const json::value& item);
     void take_status(const json::value& item);
-    void deny(Error why);
+    void deny(const Error& why);
+    void deny(json::object why);
 
     [[nodiscard]] Result<void> act_on_ledger(std::string_view kind, const json::value& action);
     [[nodiscard]] Result<void> act_in_team(std::string_view kind);
@@ -87,12 +88,12 @@ private:
     bool is_typed_ = false;
 
     Outbox outbox_;
-    std::optional<Error> denial_;
+    std::optional<json::object> denial_;
     std::optional<Seat> seat_;  ///< while it is connected
     std::vector<Classmate> students_;
     std::map<PublicKeyHash, Seat> seats_;
     json::value status_;
-    std::string bank_refusal_;  ///< of the last payment at the bank; empty if it was made
+    json::object bank_refusal_;  ///< of the last payment at the bank; without a text if it was made
     Duration banked_at_;
 
     Duration own_clock_;

@@ -4,6 +4,7 @@
 
 #include "class/phone/funds.hpp"
 #include "class/phone/phone.hpp"
+#include "core/text/table.hpp"
 
 namespace bezant::web {
 
@@ -14,23 +15,27 @@ Result<Amount> typed_amount(const json::value& action, std::string_view name) {
     std::string text = text_in(action, name);
     text.erase(0, text.find_first_not_of(' '));
     text.erase(text.find_last_not_of(' ') + 1);
-    if (const std::size_t comma = text.find(',');
-        comma != std::string::npos && comma + 4 == text.size() && comma > 0 && text[0] != '0')
-        return unexpected(input_error("This comma may mean thousands or decimals",
-                                      "Leave it out, or type a point"));
+    if (readings_of(text).size() > 1) {
+        return unexpected(
+            input_error(phrase("This point or comma may mean thousands or decimals"),
+                        phrase("Leave it out for thousands, or add a zero for decimals")));
+    }
     std::ranges::replace(text, ',', '.');
     if (text.starts_with('.')) text.insert(0, 1, '0');
     const auto amount = amount_from_text(text);
     if (amount && amount->value <= exact_number_max) return *amount;
-    return unexpected(input_error("The " + std::string{name} + " is no number of BZT",
-                                  "Type one such as 2.50, with at most eight decimals"));
+    return unexpected(input_error(name == "fee" ? phrase("The fee is no number of BZT")
+                                                : phrase("The amount is no number of BZT"),
+                                  phrase("Type one such as 2.50, with at most eight decimals")));
 }
 
 }  // namespace
 
 Result<void> Phone::act(const json::value& action) {
-    if (!seat_) return unexpected(input_error("You are not connected", "Wait a moment"));
-    if (!is_running()) return unexpected(input_error("The class waits", "Listen to the teacher"));
+    if (!seat_)
+        return unexpected(input_error(phrase("You are not connected"), phrase("Wait a moment")));
+    if (!is_running())
+        return unexpected(input_error(phrase("The class waits"), phrase("Listen to the teacher")));
     const std::string kind = text_in(action, "kind");
     if (kind == "mine") {
         set_mining(is_true_in(action, "isOn"));
@@ -38,13 +43,14 @@ Result<void> Phone::act(const json::value& action) {
     }
     if (kind == "attempt") {
         if (number_in(status_, "rate").value_or(0) == 0 || kept_.is_mining)
-            return unexpected(input_error("You cannot try a nonce by hand just now"));
+            return unexpected(input_error(phrase("You cannot try a nonce by hand just now")));
         if (ledger_ && cheats_ && cheats_->may_mine()) ledger_->search(1);
         return {};
     }
     if (kind == "publish" || kind == "leave") return act_in_team(kind);
     if (!deeds_.spend(own_clock_))
-        return unexpected(input_error("That was a lot at once", "Wait a few seconds"));
+        return unexpected(
+            input_error(phrase("That was a lot at once"), phrase("Wait a few seconds")));
     return act_on_ledger(kind, action);
 }
 
@@ -57,7 +63,7 @@ Result<void> Phone::act_on_ledger(std::string_view kind, const json::value& acti
 Result<PublicKey> Phone::key_in(const json::value& action, std::string_view name) const {
     const Seat seat = index_in(action, name);
     if (seat < students_.size() && seat != seat_) return students_[seat].key;
-    return unexpected(input_error("Nobody is chosen", "Choose a classmate"));
+    return unexpected(input_error(phrase("Nobody is chosen"), phrase("Choose a classmate")));
 }
 
 Result<void> Phone::pay(const json::value& action, bool is_at_bank) {
@@ -82,7 +88,7 @@ Result<void> Phone::cheat(std::string_view kind, const json::value& action) {
     if (kind == "inflate") return cheats_->inflate();
     if (kind == "tamper") return cheats_->tamper();
     if (kind != "forge" && kind != "twice")
-        return unexpected(input_error("A phone cannot do that", "Reload the page"));
+        return unexpected(input_error(phrase("A phone cannot do that"), phrase("Reload the page")));
     const auto one = key_in(action, "to");
     if (!one) return unexpected(one.error());
     if (kind == "forge") return cheats_->forge(*one);
@@ -95,7 +101,8 @@ Result<void> Phone::act_in_team(std::string_view kind) {
     CHECK(ledger_ && cheats_, "the class runs");
     const bool joins = kind == "lead" || kind == "follow";
     if (joins == (ledger_->secret_face() != nullptr))
-        return unexpected(input_error(joins ? "You are in a team already" : "You are in no team"));
+        return unexpected(input_error(joins ? phrase("You are in a team already")
+                                            : phrase("You are in no team")));
     if (kind == "publish") return cheats_->publish();
     if (kind == "lead")
         if (auto founded = cheats_->lead(); !founded) return founded;

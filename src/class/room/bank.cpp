@@ -12,14 +12,14 @@ constexpr std::size_t bank_payments_kept = 50;
 }  // namespace
 
 Result<void> pay_at_bank(ClassState& state, const BankPayment& payment) {
-    if (state.task != bank_task) return unexpected(input_error("The bank has closed"));
+    if (state.task != bank_task) return unexpected(input_error(phrase("The bank has closed")));
     if (payment.to >= state.students.size())
-        return unexpected(input_error("The bank knows no such customer"));
-    if (payment.amount == Amount{}) return unexpected(input_error("The amount is zero"));
+        return unexpected(input_error(phrase("The bank knows no such customer")));
+    if (payment.amount == Amount{}) return unexpected(input_error(phrase("The amount is zero")));
     Student& payer = state.students[payment.from];
-    if (payer.is_frozen) return unexpected(input_error("The bank has frozen your account"));
+    if (payer.is_frozen) return unexpected(input_error(phrase("The bank has frozen your account")));
     if (payment.amount > payer.at_bank)
-        return unexpected(input_error("The bank says that you do not have that much"));
+        return unexpected(input_error(phrase("The bank says that you do not have that much")));
     payer.at_bank.value -= payment.amount.value;
     state.students[payment.to].at_bank.value += payment.amount.value;
     if (state.bank_payments.size() >= bank_payments_kept)
@@ -30,7 +30,8 @@ Result<void> pay_at_bank(ClassState& state, const BankPayment& payment) {
 
 Result<void> undo_at_bank(ClassState& state) {
     if (state.bank_payments.empty())
-        return unexpected(input_error("The bank has no payment to undo", "Wait for one"));
+        return unexpected(
+            input_error(phrase("The bank has no payment to undo"), phrase("Wait for one")));
     const BankPayment payment = state.bank_payments.back();
     state.bank_payments.pop_back();
     const Amount back = std::min(payment.amount, state.students[payment.to].at_bank);

@@ -3,6 +3,7 @@
 // with the time `at` in microseconds, and one of `block`, `payment`, `event` and `transfer`.
 #include "class/room/chronicle.hpp"
 #include "core/ledger/codec.hpp"
+#include "web/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -77,10 +78,10 @@ bool Chronicle::apply(json::object event) {
     value.as_object()["at"] = seconds_in_json(now_);
     recording_.add_event(now_, value);
     if (++records_ >= records_max) {
-        recording_.end(now_,
-                       {{"failure",
-                         {{"what", "The wall cannot show more of this class"},
-                          {"advice", "The phones go on, and you can still save the ledger."}}}});
+        const Error full =
+            input_error(phrase("The wall cannot show more of this class"),
+                        phrase("The phones go on, and you can still save the ledger."));
+        recording_.end(now_, {{"failure", web::failure_json(full)}});
     }
     return true;
 }

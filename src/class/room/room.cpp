@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "class/room/wiring.hpp"
+#include "web/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -92,26 +93,30 @@ Result<Seat> Room::admit(const Connection& connection, const json::value& item) 
     const auto key = fixed_in<PublicKey>(member_of(item, "key"));
     const auto known = state_.seat_of(key);
     if (!is_code(text_in(item, "code"), state_.code))
-        return unexpected(input_error("This is not the code of the class", "Read it on the wall"));
+        return unexpected(input_error(phrase("This is not the code of the class"),
+                                      phrase("Read it on the wall")));
     if (!verify(key, joining_message(connection.challenge).view(),
                 fixed_in<Signature>(member_of(item, "signature"))))
-        return unexpected(input_error("Your device has not shown its key", "Reload the page"));
+        return unexpected(
+            input_error(phrase("Your device has not shown its key"), phrase("Reload the page")));
     const bool is_removed =
         known ? state_.students[*known].is_removed : state_.banned.contains(key);
     // A phone that comes back by itself has not told its student yet.
     if (is_removed && (connection.is_simulated || !is_true_in(item, "isTyped")))
-        return unexpected(input_error("The teacher has removed you from the class"));
+        return unexpected(input_error(phrase("The teacher has removed you from the class")));
     if (known && !is_removed) return *known;
     if (!state_.is_door_open && !connection.is_simulated)
-        return unexpected(
-            input_error("The class takes nobody new", "Ask the teacher to let you in"));
+        return unexpected(input_error(phrase("The class takes nobody new"),
+                                      phrase("Ask the teacher to let you in")));
     if (!known && state_.students.size() >= seats_max)
         return unexpected(
-            input_error(fmt::format("The class is full: it has {} seats", seats_max)));
+            input_error(plural_phrase("The class is full: it has {count} seat",
+                                      "The class is full: it has {count} seats", seats_max)));
     auto name = checked_name(text_in(item, "name"), state_, known);
     if (!name) return unexpected(name.error());
     if (state_.has_started() && !connection.is_simulated && !latecomers_.spend(clock_))
-        return unexpected(input_error("Many are joining just now", "Try again in a few seconds"));
+        return unexpected(
+            input_error(phrase("Many are joining just now"), phrase("Try again in a few seconds")));
     state_.banned.erase(key);
     if (!known)
         return add_student(
@@ -141,7 +146,8 @@ void Room::join(ConnectionId id, const json::value& item) {
     // The phone tries again by itself.
     if (!presences_[*seat].joins.spend(clock_)) return close(id);
     if (const auto earlier = presences_[*seat].connection)
-        deny(*earlier, input_error("You have opened the class in another tab", "Use that one"));
+        deny(*earlier, input_error(phrase("You have opened the class in another tab"),
+                                   phrase("Use that one")));
     connections_.at(id).seat = *seat;
     presences_[*seat].connection = id;
     greet(*seat);
@@ -178,7 +184,7 @@ void Room::tell(Seat seat, const json::value& item) {
 
 void Room::deny(ConnectionId id, const Error& why) {
     Outbox& outbox = connections_.at(id).outbox;
-    outbox.add({{"kind", "denied"}, {"what", why.what}, {"advice", why.advice}});
+    outbox.add(web::failure_json(why, {{"kind", "denied"}}));
     for (std::string& frame : outbox.take()) output_.frames.emplace_back(id, std::move(frame));
     close(id);
 }

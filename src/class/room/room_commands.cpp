@@ -15,8 +15,10 @@ Result<void> set_number(std::uint32_t& setting, const json::value& command, std:
                         std::uint32_t low, std::uint32_t high) {
     const auto number = number_in(command, name, high);
     if (!number || *number < low)
-        return unexpected(input_error("This number cannot be used",
-                                      fmt::format("Choose a whole one from {} to {}", low, high)));
+        return unexpected(
+            input_error(phrase("This number cannot be used"),
+                        phrase("Choose a whole one from {low} to {high}",
+                               {{"low", std::to_string(low)}, {"high", std::to_string(high)}})));
     setting = static_cast<std::uint32_t>(*number);
     return {};
 }
@@ -62,16 +64,18 @@ Result<void> Room::carry_out(std::string_view kind, const json::value& command, 
     }
     if (kind == "simulate") {
         if (state_.simulated == simulated_max)
-            return unexpected(input_error(
-                fmt::format("A class can have at most {} simulated students", simulated_max)));
+            return unexpected(input_error(plural_phrase(
+                "A class can have at most {count} simulated student",
+                "A class can have at most {count} simulated students", simulated_max)));
         ++state_.simulated;
         return {};
     }
     if (state_.has_started()) return change_class(kind, command);
-    if (kind != "empty") return unexpected(input_error("The class has not started", "Start it"));
+    if (kind != "empty")
+        return unexpected(input_error(phrase("The class has not started"), phrase("Start it")));
     while (!connections_.empty())
         deny(connections_.begin()->first,
-             input_error("The teacher has emptied the list", "Join again"));
+             input_error(phrase("The teacher has emptied the list"), phrase("Join again")));
     state_.students.clear();
     state_.banned.clear();
     state_.simulated = 0;
@@ -99,8 +103,8 @@ void Room::seat_people_first() {
 Result<void> Room::start(Time time_of_day) {
     if (state_.has_started()) return {};
     if (state_.students.size() < 2)
-        return unexpected(
-            input_error("A class needs two students", "Wait for them, or add simulated ones"));
+        return unexpected(input_error(phrase("A class needs two students"),
+                                      phrase("Wait for them, or add simulated ones")));
     seat_people_first();
     state_.owners = static_cast<Seat>(state_.students.size());
     state_.start_time = static_cast<std::uint32_t>(unix_seconds(time_of_day));
@@ -130,7 +134,8 @@ Result<void> Room::change_links(std::string_view kind, const json::value& comman
     }
     const sim::Edge link = sim::edge_of(index_in(command, "one"), index_in(command, "other"));
     if (kind != "cut" || link.high >= state_.students.size() || link.low == link.high)
-        return unexpected(input_error("The class has no such command", "Reload the page"));
+        return unexpected(
+            input_error(phrase("The class has no such command"), phrase("Reload the page")));
     const bool is_cut = is_true_in(command, "isOn");
     state_.cuts.erase(link);
     if (is_cut) state_.cuts.insert(link);
@@ -169,7 +174,7 @@ void Room::split() {
 /// A command names a student by its key, because seats move up before the start.
 Result<void> Room::change_student(std::string_view kind, const json::value& command) {
     const auto seat = state_.seat_of(fixed_in<PublicKey>(member_of(command, "student")));
-    if (!seat) return unexpected(input_error("This student is not in the class"));
+    if (!seat) return unexpected(input_error(phrase("This student is not in the class")));
     Student& student = state_.students[*seat];
     if (kind == "weight") {
         ++edition_;
@@ -188,8 +193,8 @@ Result<void> Room::change_student(std::string_view kind, const json::value& comm
                kind == "balance" && amount) {
         student.at_bank = Amount{*amount};
     } else {
-        return unexpected(
-            input_error("This is no balance", "Type an amount from 0 to 1000000, such as 2.50"));
+        return unexpected(input_error(phrase("This is no balance"),
+                                      phrase("Type an amount from 0 to 1000000, such as 2.50")));
     }
     return {};
 }
@@ -197,7 +202,7 @@ Result<void> Room::change_student(std::string_view kind, const json::value& comm
 /// After the start a student keeps its seat, since the ledger knows its key.
 void Room::remove(Seat seat) {
     if (const auto id = presences_[seat].connection)
-        deny(*id, input_error("The teacher has removed you from the class"));
+        deny(*id, input_error(phrase("The teacher has removed you from the class")));
     Student& student = state_.students[seat];
     if (state_.has_started()) {
         leave_team(seat);

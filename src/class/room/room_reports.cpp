@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // What seated phones send to a room. None of it is trusted.
-#include <fmt/format.h>
 
 #include <algorithm>
 
 #include "class/room/bank.hpp"
 #include "class/room/room.hpp"
 #include "core/ledger/codec.hpp"
+#include "web/failure_json.hpp"
 
 namespace bezant::web {
 
@@ -131,7 +131,7 @@ void Room::take_bank_payment(Seat seat, const json::value& item) {
         pay_at_bank(state_, {.from = seat,
                              .to = index_in(item, "to"),
                              .amount = Amount{number_in(item, "amount").value_or(0)}});
-    tell(seat, {{"kind", "banked"}, {"what", paid ? "" : paid.error().what}});
+    tell(seat, web::failure_json(paid ? Error{} : paid.error(), {{"kind", "banked"}}));
     if (paid) note_change();
 }
 

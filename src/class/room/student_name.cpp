@@ -1,6 +1,5 @@
 // SPDX-License-Identifier: Apache-2.0
 // The names that students type.
-#include <fmt/format.h>
 
 #include "class/room/class_state.hpp"
 #include "core/base/text_encoding.hpp"
@@ -75,8 +74,8 @@ Result<std::string> checked_name(std::string_view typed, const ClassState& state
         } else if (is_space(point)) {
             if (!name.empty() && !name.ends_with(' ')) name += ' ';
         } else if (is_forbidden(point)) {
-            return unexpected(input_error("This name has a character that cannot be seen",
-                                          "Type it again, and do not paste it"));
+            return unexpected(input_error(phrase("This name has a character that cannot be seen"),
+                                          phrase("Type it again, and do not paste it")));
         } else {
             name += typed.substr(at, size);
         }
@@ -84,16 +83,19 @@ Result<std::string> checked_name(std::string_view typed, const ClassState& state
     if (name.ends_with(' ')) name.pop_back();
     const std::u32string outline = outline_of(name);
     if (outline.empty() || report::display_width(name) == 0)
-        return unexpected(input_error("The name is missing", "Type one"));
+        return unexpected(input_error(phrase("The name is missing"), phrase("Type one")));
     if (name.size() > name_bytes_max || report::display_width(name) > name_columns_max + tags)
-        return unexpected(input_error("This name is too long",
-                                      fmt::format("Use at most {} letters", name_columns_max)));
-    if (outline == U"you")
         return unexpected(
-            input_error("Each phone calls its own student that", "Type another name"));
+            input_error(phrase("This name is too long"),
+                        plural_phrase("Use at most {count} letter", "Use at most {count} letters",
+                                      name_columns_max)));
+    if (outline == U"you")
+        return unexpected(input_error(phrase("Each phone calls its own student that"),
+                                      phrase("Type another name")));
     for (Seat seat = 0; seat < state.students.size(); ++seat)
         if (seat != self && outline_of(state.students[seat].name) == outline)
-            return unexpected(input_error("Somebody has this name already", "Add an initial"));
+            return unexpected(
+                input_error(phrase("Somebody has this name already"), phrase("Add an initial")));
     return name;
 }
 

@@ -5,6 +5,9 @@
 #include <cstdint>
 #include <string>
 #include <utility>
+#include <vector>
+
+#include "core/base/phrase.hpp"
 
 namespace bezant {
 
@@ -29,6 +32,7 @@ struct Error {
     std::string key{};     ///< the wrong key, from check_scenario only: "fault[1].participants"
     std::size_t line = 0;  ///< the wrong line, from parse_toml only; 0 for the text as a whole
     ErrorKind kind = ErrorKind::input;
+    std::vector<Phrase> phrases{};  ///< for translated pages: `what`, and then the advice
 
     /// Returns "WHERE: WHAT", for those who show the advice separately.
     [[nodiscard]] std::string message() const { return where.empty() ? what : where + ": " + what; }
@@ -60,5 +64,12 @@ struct Error {
 [[nodiscard]] inline Error environment_error(std::string what, std::string advice = {}) {
     return {.what = std::move(what), .advice = std::move(advice), .kind = ErrorKind::environment};
 }
+
+// These make an error that a page can translate.
+[[nodiscard]] Error input_error(Phrase what, Phrase advice = {});
+[[nodiscard]] Error environment_error(Phrase what, Phrase advice = {});
+
+/// Adds a sentence to the advice of such an error.
+void advise(Error& error, Phrase advice);
 
 }  // namespace bezant

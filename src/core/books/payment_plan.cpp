@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "core/base/phrase.hpp"
 #include "core/keys/signing.hpp"
 
 namespace bezant {
@@ -136,24 +137,28 @@ PaymentPlanner::Plan with_rest_as_change(keys::CoinChoice choice, Amount sum, co
 std::string_view text_of_repeat(SendError error) {
     switch (error) {
         case SendError::cannot_exclude:
-            return "this repeats a payment that was lost or given up but could still be confirmed, "
-                   "and none of its coins is free; after six more blocks, when the wallet is up "
-                   "to date, try again only if the history shows that payment as lost or given up. "
-                   "If it spent an undone payment to you, first give that up, too";
+            return phrase_id(
+                "this repeats a payment that was lost or given up but could still be confirmed, "
+                "and none of its coins is free; after six more blocks, when the wallet is up "
+                "to date, try again only if the history shows that payment as lost or given up. "
+                "If it spent an undone payment to you, first give that up, too");
         case SendError::lost_key:
             return "the payment of this idempotency key is lost; unless the history shows that you "
                    "have paid in another way, give it up with 'bezant wallet abandon' or "
                    "abandontransaction, and repeat this";
         case SendError::paid_by_rival:
-            return "another payment of this amount to this payee has replaced that of this "
-                   "idempotency key; if it was for something else, use a new key";
+            return phrase_id(
+                "another payment of this amount to this payee has replaced that of this "
+                "idempotency key; if it was for something else, use a new key");
         case SendError::above_request:
-            return "this wallet has paid this request, wholly or in part, as the history shows; "
-                   "name only the rest as the amount";
+            return phrase_id(
+                "this wallet has paid this request, wholly or in part, as the history shows; "
+                "name only the rest as the amount");
         default:
-            return "this may have been paid already: the wallet was restored, or used elsewhere, "
-                   "and has a payment of this amount to this payee whose idempotency key it does "
-                   "not know";
+            return phrase_id(
+                "this may have been paid already: the wallet was restored, or used elsewhere, "
+                "and has a payment of this amount to this payee whose idempotency key it does "
+                "not know");
     }
 }
 
@@ -162,7 +167,7 @@ std::string_view text_of_repeat(SendError error) {
 std::string_view to_text(SendError error) {
     switch (error) {
         case SendError::scanning:
-            return "the wallet has not read all blocks yet; try again later";
+            return phrase_id("the wallet has not read all blocks yet; try again later");
         case SendError::out_of_range:
             return keys::to_text(keys::ChoiceError::out_of_range);
         case SendError::insufficient_funds:
@@ -174,19 +179,22 @@ std::string_view to_text(SendError error) {
         case SendError::fee_too_high:
             return keys::to_text(keys::ChoiceError::fee_too_high);
         case SendError::chain_too_long:
-            return "the money is change of too many payments in a row that wait for a block; try "
-                   "again after the next block";
+            return phrase_id(
+                "the money is change of too many payments in a row that wait for a block; try "
+                "again after the next block");
         case SendError::change_not_held:
             return "the money is change of a payment that is not in the node's mempool; wait until "
                    "that is confirmed, or do what 'bezant wallet balance' advises";
         case SendError::dust:
-            return "the amount is too small: it is dust, which costs more to spend than it is "
-                   "worth";
+            return phrase_id(
+                "the amount is too small: it is dust, which costs more to spend than it is "
+                "worth");
         case SendError::no_key_for_change:
             return keys::to_text(keys::KeyringError::no_key_left);
         case SendError::key_of_another:
-            return "this idempotency key was used for a payment of another amount or to another "
-                   "payee; use a new key for each payment";
+            return phrase_id(
+                "this idempotency key was used for a payment of another amount or to another "
+                "payee; use a new key for each payment");
         case SendError::locked:
             return keys::to_text(keys::SigningError::locked);
         case SendError::not_held:

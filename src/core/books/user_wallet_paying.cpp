@@ -249,20 +249,19 @@ ChangeSet UserWallet::keep(const Transaction& payment, std::vector<Output> spent
 }
 
 Result<ChangeSet> UserWallet::abandon(const TransactionId& payment) const {
-    const auto refusal = [](std::string_view why) {
-        return unexpected{input_error(std::string{why})};
-    };
+    const auto refusal = [](std::string_view why) { return unexpected{input_error(phrase(why))}; };
     const PaymentFacts* const first = books_.graph().find(payment);
-    if (!books_.item_of(first)) return refusal("the wallet has no payment of this id");
+    if (!books_.item_of(first)) return refusal(phrase_id("the wallet has no payment of this id"));
     const PaymentStatus status = books_.status_of(first);
     if (status == PaymentStatus::confirmed || first->transaction.is_coinbase())
-        return refusal("the payment is confirmed, or a reward: it cannot be given up");
-    if (status == PaymentStatus::abandoned) return refusal("the payment was given up already");
+        return refusal(phrase_id("the payment is confirmed, or a reward: it cannot be given up"));
+    if (status == PaymentStatus::abandoned)
+        return refusal(phrase_id("the payment was given up already"));
     if (source_.state > WalletState::unsure) return refusal(to_text(SendError::scanning));
     if (source_.is_on_its_way(*first)) {
-        return refusal(
+        return refusal(phrase_id(
             "the payment waits for a block in a mempool, so it cannot be given up for two weeks; "
-            "speed it up with 'bezant wallet bump' or bumppayment");
+            "speed it up with 'bezant wallet bump' or bumppayment"));
     }
     // Nothing tells since when a missing coin is gone, so exclusion_of must count from now.
     const bool lacks_coin =

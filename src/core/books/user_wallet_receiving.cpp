@@ -63,12 +63,13 @@ bool UserWallet::needs_keys_to_request() const {
 Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) const {
     if (source_.state > WalletState::unsure || source_.lacks_seen_blocks) {
         return unexpected{environment_error(
-            "the wallet is not up to date, so it cannot know which addresses were paid",
-            "try again when it is")};
+            phrase("the wallet is not up to date, so it cannot know which addresses were paid"),
+            phrase("try again when it is"))};
     }
     if (terms.amount > Amount{} && terms.amount < source_.dust_limit)
-        return unexpected{input_error(std::string{to_text(SendError::dust)},
-                                      "ask for at least " + to_text(source_.dust_limit) + " BZT")};
+        return unexpected{
+            input_error(phrase(to_text(SendError::dust)),
+                        phrase("ask for at least {amount} BZT", {{"amount", source_.dust_limit}}))};
     if (terms.is_standing || terms.may_repeat_last) {
         for (RequestReport& each : requests()) {
             if (each.request.is_standing == terms.is_standing &&
@@ -79,7 +80,7 @@ Result<Decided<RequestReport>> UserWallet::request(const RequestTerms& terms) co
         }
     }
     const auto path = next_address(AddressUse::one_payer);
-    if (!path) return unexpected{input_error(std::string{to_text(path.error())})};
+    if (!path) return unexpected{input_error(phrase(to_text(path.error())))};
     const RequestReport made{
         .owner = address_at(path->index),
         .request = {terms.amount, terms.is_standing,

@@ -9,6 +9,7 @@
 #include <utility>
 #include <vector>
 
+#include "core/base/phrase.hpp"
 #include "core/books/ledger_view.hpp"
 #include "core/books/wallet_meaning.hpp"
 #include "core/keys/coins_by_amount.hpp"
@@ -22,9 +23,9 @@ inline constexpr std::uint32_t safe_confirmations = 6;
 inline constexpr std::uint32_t signed_confirmations = 1'000'000;
 
 /// What the owner reads while WalletBooks::has_cheap_confirmations.
-inline constexpr std::string_view cheap_confirmations_warning =
+inline constexpr std::string_view cheap_confirmations_warning = phrase_id(
     "the blocks of a payment to you took much less work than usual, so it is easy to take back; "
-    "wait until the history counts them as six, or as many as you usually wait for";
+    "wait until the history counts them as six, or as many as you usually wait for");
 
 /// The wallet's money, by when it can be spent.
 struct WalletBalance {

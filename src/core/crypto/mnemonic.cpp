@@ -20,31 +20,38 @@ constexpr std::size_t bits_per_word = 11;
 constexpr std::size_t entropy_bits_per_checksum_bit = 32;
 constexpr std::uint32_t seed_rounds = 2048;
 
-unexpected<MnemonicError> refusal(MnemonicReason reason, std::string text) {
-    return unexpected{MnemonicError{.reason = reason, .text = std::move(text)}};
+unexpected<MnemonicError> refusal(MnemonicReason reason, const Phrase& why,
+                                  std::size_t word_number = 0) {
+    return unexpected{MnemonicError{
+        .reason = reason, .word_number = word_number, .text = to_text(why), .phrase = why}};
 }
 
-unexpected<MnemonicError> wrong_word_count(std::size_t words) {
-    return refusal(
-        MnemonicReason::word_count,
-        "a phrase has 12, 15, 18, 21 or 24 words, this one has " + std::to_string(words));
+unexpected<MnemonicError> wrong_word_count(std::uint64_t words) {
+    return refusal(MnemonicReason::word_count,
+                   phrase("a phrase has 12, 15, 18, 21 or 24 words, this one has {number}",
+                          {{"number", words}}));
 }
 
 unexpected<MnemonicError> unknown_word(std::string_view word, std::size_t number) {
     constexpr std::size_t shown_max = 32;
-    std::string text = "word " + std::to_string(number) + ", \"";
-    text.append(word.substr(0, shown_max)).append("\", is not in the word list of BIP 39");
-    if (const auto near = nearest(word, mnemonic_words())) {
-        text.append("; did you mean \"").append(*near).append("\"?");
-    }
-    return unexpected{MnemonicError{
-        .reason = MnemonicReason::unknown_word, .word_number = number, .text = std::move(text)}};
+    const auto similar = nearest(word, mnemonic_words());
+    const std::string_view id =
+        similar ? phrase_id(
+                      "word {number}, \"{word}\", is not in the word list of BIP 39; did you mean "
+                      "\"{similar}\"?")
+                : phrase_id("word {number}, \"{word}\", is not in the word list of BIP 39");
+    return refusal(MnemonicReason::unknown_word,
+                   phrase(id, {{"number", std::uint64_t{number}},
+                               {"word", std::string{word.substr(0, shown_max)}},
+                               {"similar", std::string{similar.value_or("")}}}),
+                   number);
 }
 
 unexpected<MnemonicError> wrong_checksum() {
-    return refusal(MnemonicReason::wrong_checksum,
-                   "each word is in the word list, but the checksum does not match: a word was "
-                   "replaced by another, or two were swapped; compare them with your backup");
+    return refusal(
+        MnemonicReason::wrong_checksum,
+        phrase("each word is in the word list, but the checksum does not match: a word was "
+               "replaced by another, or two were swapped; compare them with your backup"));
 }
 
 bool bit_at(ByteView bytes, std::size_t position) {

@@ -36,6 +36,7 @@ struct MnemonicError {
     /// phrase. It names an unknown word with its position and the most similar word of the list, so
     /// it is as secret as the phrase.
     std::string text;
+    Phrase phrase{};  ///< says the same for a translated page
 };
 
 /// Returns the phrase of this entropy: words with a space between them. The entropy must have one

@@ -2,6 +2,7 @@
 #include "core/crypto/sealed_box.hpp"
 
 #include "core/base/check.hpp"
+#include "core/base/phrase.hpp"
 #include "core/crypto/aead.hpp"
 
 namespace bezant {
@@ -13,7 +14,7 @@ std::string_view to_text(SealError error) {
         case SealError::too_short:
             return "too short to be a sealed box";
         case SealError::out_of_memory:
-            return "this machine has too little free memory to use the password";
+            return phrase_id("this machine has too little free memory to use the password");
     }
     CHECK(false, "every error has a text");
 }

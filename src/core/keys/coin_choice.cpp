@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "core/base/check.hpp"
+#include "core/base/phrase.hpp"
 #include "core/keys/branch_and_bound.hpp"
 
 namespace bezant::keys {
@@ -217,18 +218,21 @@ Amount CoinChoice::sum() const {
 std::string_view to_text(ChoiceError error) {
     switch (error) {
         case ChoiceError::out_of_range:
-            return "the amount is zero, or the payment has too many outputs or too high a fee rate";
+            return phrase_id(
+                "the amount is zero, or the payment has too many outputs or too high a fee rate");
         case ChoiceError::insufficient_funds:
             return "the coins do not cover the amount and its fee";
         case ChoiceError::too_many_coins:
-            return "this needs more coins than one payment can spend; first combine some of them "
-                   "by "
-                   "a payment to yourself";
+            return phrase_id(
+                "this needs more coins than one payment can spend; first combine some of them "
+                "by "
+                "a payment to yourself");
         case ChoiceError::fee_above_amount:
             return "the fee would use up the whole amount; pay more, or lower the fee rate";
         case ChoiceError::fee_too_high:
-            return "the fee would exceed its maximum; choose a lower fee rate or a higher "
-                   "maximum";
+            return phrase_id(
+                "the fee would exceed its maximum; choose a lower fee rate or a higher "
+                "maximum");
     }
     CHECK(false, "every error has a text");
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "core/base/check.hpp"
+#include "core/base/phrase.hpp"
 
 namespace bezant::keys {
 
@@ -30,13 +31,15 @@ bool is_valid(const AccountKeys& keys) {
 std::string_view to_text(KeyringError error) {
     switch (error) {
         case KeyringError::gap_limit:
-            return "the gap limit is reached: this wallet knows of no payment to the last "
-                   "addresses that it handed out, and a wallet restored from its words would not "
-                   "find further ones; allow more with 'bezant wallet gap-limit'";
+            return phrase_id(
+                "the gap limit is reached: this wallet knows of no payment to the last "
+                "addresses that it handed out, and a wallet restored from its words would not "
+                "find further ones; allow more with 'bezant wallet gap-limit'");
         case KeyringError::no_key_left:
-            return "no unused key is left; unlock the wallet to create more, or export a "
-                   "watch-only "
-                   "wallet again with more --keys";
+            return phrase_id(
+                "no unused key is left; unlock the wallet to create more, or export a "
+                "watch-only "
+                "wallet again with more --keys");
         case KeyringError::other_seed:
             return "the secret does not belong to the public keys of this wallet: they are from "
                    "another "

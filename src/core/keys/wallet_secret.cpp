@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "core/base/check.hpp"
+#include "core/base/phrase.hpp"
 #include "core/crypto/mnemonic.hpp"
 #include "core/ledger/codec.hpp"
 
@@ -54,7 +55,8 @@ std::string_view to_text(SecretError error) {
         case SecretError::out_of_memory:
             return bezant::to_text(SealError::out_of_memory);
         case SecretError::malformed:
-            return "the password is right, but the file does not contain a wallet's secret";
+            return phrase_id(
+                "the password is right, but the file does not contain a wallet's secret");
     }
     CHECK(false, "every error has a text");
 }

@@ -105,8 +105,9 @@ Result<std::string> server_in(std::string_view url) {
     };
     if ((scheme != "http" && scheme != "https") || rest.empty() || rest.front() == '/' ||
         rest.size() + 8 > url_bytes_max || !std::ranges::all_of(rest, is_allowed)) {
-        return unexpected{input_error("this is not the URL of a server of wallets",
-                                      "give an invitation, or a URL such as http://ada:7434")};
+        return unexpected{
+            input_error(phrase("this is not the URL of a server of wallets"),
+                        phrase("give an invitation, or a URL such as http://ada:7434"))};
     }
     return scheme + "://" + rest;
 }
@@ -182,9 +183,9 @@ Result<Link> link_from_text(std::string_view text) {
         const std::string_view name = field.substr(0, equals);
         if (!names.insert(name).second ||
             !read_field(link, name, field.substr(std::min(equals + 1, field.size())))) {
-            return unexpected{
-                input_error("the link is damaged at '" + percent_encoded(name.substr(0, 20)) + "'",
-                            "ask for it again, and copy all of it")};
+            return unexpected{input_error(phrase("the link is damaged at '{part}'",
+                                                 {{"part", percent_encoded(name.substr(0, 20))}}),
+                                          phrase("ask for it again, and copy all of it"))};
         }
     }
     return link;
@@ -197,12 +198,13 @@ Result<void> check_note(std::string_view note) {
         // The last two ranges turn the direction of the text around them.
         if (code < 0x20 || (code >= 0x7f && code < 0xa0) || (code >= 0x2028 && code <= 0x202e) ||
             (code >= 0x2066 && code <= 0x2069))
-            return unexpected{
-                input_error("the note is not one line of text", "leave out control characters")};
+            return unexpected{input_error(phrase("the note is not one line of text"),
+                                          phrase("leave out control characters"))};
     }
     if (note.size() <= note_bytes_max) return {};
-    return unexpected{input_error("the note is too long",
-                                  "it may have " + std::to_string(note_bytes_max) + " bytes")};
+    return unexpected{input_error(
+        phrase("the note is too long"),
+        plural_phrase("it may have {count} byte", "it may have {count} bytes", note_bytes_max))};
 }
 
 Bytes network_request(const Link& link) {
@@ -213,7 +215,7 @@ Bytes network_request(const Link& link) {
 
 Result<Network> network_in_reply(const Link& link, ByteView reply) {
     const auto failure = [&](ProblemKind kind) {
-        return unexpected{environment_error(problem_of(kind, link.server).text)};
+        return unexpected{environment_error(problem_of(kind, link.server).phrase)};
     };
     auto read = reply_from_bytes(reply);
     if (!read) return failure(ProblemKind::malformed);

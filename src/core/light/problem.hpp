@@ -4,6 +4,7 @@
 #include <string>
 #include <string_view>
 
+#include "core/base/phrase.hpp"
 #include "core/light/messages.hpp"
 
 namespace bezant::light {
@@ -63,13 +64,14 @@ struct Problem {
     ProblemKind kind{};
     std::string server;  ///< its URL; empty if none is to blame
     std::string text;    ///< says what is wrong and what to do, without a full stop
+    Phrase phrase{};     ///< says the same for a translated page
 
     friend bool operator==(const Problem&, const Problem&) = default;
 };
 
 /// `detail` is a number, a name or a reason, for the kinds whose sentence has a place for one.
 [[nodiscard]] Problem problem_of(ProblemKind kind, const std::string& server,
-                                 const std::string& detail = {});
+                                 const Phrase::Value& detail = {});
 
 // These return what is wrong with a server that has sent this.
 [[nodiscard]] ProblemKind problem_with(const Refusal& refusal);

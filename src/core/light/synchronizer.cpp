@@ -148,18 +148,19 @@ void Synchronizer::wake() {
 
 Result<void> Synchronizer::add_server(const Link& link) {
     if (!link.network.empty() && link.network != fingerprint_of(stored_.parameters.genesis_hash))
-        return unexpected{
-            input_error("the link is for another network than " + stored_.parameters.name,
-                        "make a wallet of its own for that network")};
+        return unexpected{input_error(phrase("the link is for another network than {network}",
+                                             {{"network", stored_.parameters.name}}),
+                                      phrase("make a wallet of its own for that network"))};
     if (const auto plain = link_from_text(link.server);
         link.server.empty() || !plain || plain->server != link.server)
-        return unexpected{
-            input_error("the link names no server", "give a URL such as http://ada:7434")};
+        return unexpected{input_error(phrase("the link names no server"),
+                                      phrase("give a URL such as http://ada:7434"))};
     if (std::ranges::count(stored_.servers, link.server, &KnownServer::url) > 0) return {};
     if (stored_.servers.size() == servers_max)
         return unexpected{
-            input_error("a wallet has at most " + std::to_string(servers_max) + " servers",
-                        "remove one first")};
+            input_error(plural_phrase("a wallet has at most {count} server",
+                                      "a wallet has at most {count} servers", servers_max),
+                        phrase("remove one first"))};
     stored_.servers.push_back({.url = link.server});
     sessions_.emplace_back();
     change();

@@ -185,8 +185,8 @@ std::optional<HandoverTerms> Synchronizer::handover() const {
 
 Result<void> Synchronizer::accept_handover(std::size_t undone) {
     if (!offer_ || handover().value().undone.size() > undone)
-        return unexpected{
-            input_error("the chain has changed meanwhile", "look again at what would be undone")};
+        return unexpected{input_error(phrase("the chain has changed meanwhile"),
+                                      phrase("look again at what would be undone"))};
     stored_.chain = std::move(offer_->chain);
     stored_.finality = std::move(offer_->finality);
     forget_above(Height{0});

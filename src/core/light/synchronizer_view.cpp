@@ -12,12 +12,6 @@ namespace {
 /// A server may be so many blocks ahead or behind while a block spreads.
 constexpr std::uint32_t spreading_blocks = 1;
 
-std::string age_text(std::int64_t age) {
-    if (age < 7'200) return std::to_string(std::max<std::int64_t>(2, age / 60)) + " minutes";
-    return age < 172'800 ? std::to_string(age / 3'600) + " hours"
-                         : std::to_string(age / 86'400) + " days";
-}
-
 /// What servers say of their mempools.
 struct Hearsay {
     std::vector<const Transaction*> waiting;
@@ -170,7 +164,7 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
     const Parameters& rules = stored_.parameters;
     const Checkpoint& tip = chain().tip();
     std::vector<Problem> all;
-    const auto add = [&](bool is_so, ProblemKind kind, const std::string& detail = {}) {
+    const auto add = [&](bool is_so, ProblemKind kind, const Phrase::Value& detail = {}) {
         if (is_so) all.push_back(problem_of(kind, {}, detail));
     };
     const bool is_heard =
@@ -183,7 +177,7 @@ std::vector<Problem> Synchronizer::own_problems(Time now) const {
     add(is_heard && tip.work < stored_.least_work, ProblemKind::weak_chain);
     // A network with a fixed target is for tests, which make blocks on demand.
     add(is_heard && rules.schedule != TargetSchedule::fixed && is_old_tip(age, rules),
-        ProblemKind::old_tip, age_text(age));
+        ProblemKind::old_tip, seconds(age));
     add(chain().firm_height() < tip.height(), ProblemKind::cheap_blocks);
     add(keyring_.lacks_keys(), ProblemKind::lacks_keys);
     add(keyring_.has_old_gap_limit(), ProblemKind::old_gap_limit);

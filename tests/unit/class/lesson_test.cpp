@@ -172,6 +172,8 @@ TEST(ClassRooms, AmountThatMayMeanAThousandIsRefused) {
     room.begin(2, 2);
     EXPECT_FALSE(
         room.phone(0).act({{"kind", "pay"}, {"to", 1}, {"amount", "1,000"}, {"fee", "0"}}));
+    EXPECT_FALSE(
+        room.phone(0).act({{"kind", "pay"}, {"to", 1}, {"amount", "1.000"}, {"fee", "0"}}));
     room.pay(0, 1, "0,125");
 }
 

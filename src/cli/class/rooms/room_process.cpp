@@ -85,18 +85,20 @@ boost::asio::awaitable<web::Reply> RoomProcess::ask(std::string_view method,
         json_text(json::object{{"method", method}, {"target", target}, {"body", body}});
     if (request.size() > parcel_bytes_max || json_or_null(request).is_null())
         co_return web::failure_reply(
-            400, input_error("This request is too long, or is not UTF-8", "Reload the page"));
+            400, input_error(phrase("This request is too long, or is not UTF-8"),
+                             phrase("Reload the page")));
     if (waiting_ >= wall_requests_max)
         co_return web::failure_reply(
-            503,
-            environment_error("This class is busy with other requests", "Close its other walls"));
+            503, environment_error(phrase("This class is busy with other requests"),
+                                   phrase("Close its other walls")));
     ++waiting_;
     std::optional<web::Reply> reply = co_await exchange(std::move(request));
     --waiting_;
     if (reply) co_return *std::move(reply);
     co_return web::failure_reply(
-        503, environment_error("This class does not answer",
-                               "The wall tries again. If this stays, the server's log says why"));
+        503, environment_error(
+                 phrase("This class does not answer"),
+                 phrase("The wall tries again. If this stays, the server's log says why")));
 }
 
 boost::asio::awaitable<std::optional<web::Reply>> RoomProcess::exchange(std::string request) {

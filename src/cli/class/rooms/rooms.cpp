@@ -131,9 +131,10 @@ Result<void> Rooms::read_all() {
 
 Result<Rooms::Made> Rooms::make(Time now) {
     if (rooms_.size() >= limits_.kept_max)
-        return unexpected(
-            input_error(fmt::format("This server is full: it keeps {} classes", limits_.kept_max),
-                        "Delete one that is over"));
+        return unexpected(input_error(
+            plural_phrase("This server is full: it keeps {count} class",
+                          "This server is full: it keeps {count} classes", limits_.kept_max),
+            phrase("Delete one that is over")));
     web::ClassState state = web::new_class(system::random_bytes<Hash256>());
     state.code = fresh_letters(room_code_letters);
     Made made{.code = state.code,
@@ -199,8 +200,9 @@ Result<std::shared_ptr<RoomProcess>> Rooms::process_of(const std::string& code) 
     });
     if (std::cmp_greater_equal(running, limits_.running_max))
         return unexpected(environment_error(
-            fmt::format("This server is busy: {} classes run already", limits_.running_max),
-            "Try again when another lesson is over"));
+            plural_phrase("This server is busy: {count} class runs already",
+                          "This server is busy: {count} classes run already", limits_.running_max),
+            phrase("Try again when another lesson is over")));
     process = std::make_shared<RoomProcess>(folder_ / code);
     return process;
 }

@@ -9,6 +9,7 @@
 #include "cli/class/rooms/room_worker.hpp"
 #include "system/http/access.hpp"
 #include "system/wall_clock.hpp"
+#include "web/failure_json.hpp"
 #include "web/target.hpp"
 
 namespace bezant::cli {
@@ -24,8 +25,8 @@ constexpr std::string_view lessons_prefix = "/lessons";
 web::Reply room_failure(const Error& error) {
     if (error.where.empty()) return web::failure_reply(503, error);
     log_of_rooms(to_text(error));
-    return web::failure_reply(
-        500, environment_error("The server cannot use its folder", "Tell the person who runs it"));
+    return web::failure_reply(500, environment_error(phrase("The server cannot use its folder"),
+                                                     phrase("Tell the person who runs it")));
 }
 
 /// Tells a phone why it cannot join, as a room does.
@@ -34,7 +35,7 @@ boost::asio::awaitable<void> deny_phone(std::shared_ptr<PhoneSocket> socket,
     const bool is_accepted = co_await socket->accept(std::move(request));
     if (!is_accepted) co_return;
     json::array items;
-    items.push_back({{"kind", "denied"}, {"what", why.what}, {"advice", why.advice}});
+    items.push_back(web::failure_json(why, {{"kind", "denied"}}));
     socket->send(json_text(items));
     socket->close();
 }
@@ -76,7 +77,8 @@ public:
 private:
     [[nodiscard]] Result<std::shared_ptr<RoomProcess>> process_for_phone(const std::string& code) {
         if (rooms_.has(code)) return rooms_.process_of(code);
-        return unexpected(input_error("No class has this code", "Read it on the wall"));
+        return unexpected(
+            input_error(phrase("No class has this code"), phrase("Read it on the wall")));
     }
 
     [[nodiscard]] system::HttpResponse page_at(std::string_view path) const {
@@ -100,8 +102,9 @@ private:
         if (!password) return room_failure(password.error());
         const auto given = system::user_and_password_in(head.authorization.value_or(""));
         if (!given || !system::equal_in_constant_time(*given, "teacher:" + *password))
-            return web::failure_reply(403, input_error("This is not the password",
-                                                       "Ask the person who runs this server"));
+            return web::failure_reply(403,
+                                      input_error(phrase("This is not the password"),
+                                                  phrase("Ask the person who runs this server")));
         const auto made = rooms_.make(system::time_of_day());
         if (!made) return room_failure(made.error());
         return {.body = json_text(json::object{{"code", made->code}, {"secret", made->secret}})};
@@ -115,10 +118,10 @@ private:
                               ? rooms_.unlock(given.substr(scheme.size()), system::time_of_day())
                               : std::nullopt;
         if (!code) {
-            co_return web::failure_reply(403,
-                                         input_error("This link opens no class",
-                                                     "Use the whole secret link. If it is whole, "
-                                                     "the class was deleted, or has expired"));
+            co_return web::failure_reply(
+                403, input_error(phrase("This link opens no class"),
+                                 phrase("Use the whole secret link. If it is whole, "
+                                        "the class was deleted, or has expired")));
         }
         const std::string_view target = head.target.substr(wall_prefix.size());
         if (web::path_of(target) == "/api/room") co_return answer_about(*code, head.method, body);
