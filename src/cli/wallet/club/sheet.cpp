@@ -58,9 +58,9 @@ Result<void> write_sheet(const std::string& path, std::span<const light::Link> l
             owner ? light::picture_of(*owner) : "", escaped(link.name),
             link.amount ? to_text(*link.amount) + " BZT" : "", escaped(link.note),
             escaped(to_text(link)), *code,
-            link.voucher
-                ? "Scan this to get the money. Like cash, it belongs to whoever uses it first."
-                : "Scan to pay");
+            link.voucher ? "Scan this to get the money. Like cash, it belongs to the first person "
+                           "who uses it."
+                         : "Scan to pay");
     }
     return system::write_private_file(path, as_bytes(page));
 }

@@ -52,6 +52,10 @@ std::uint64_t payments_with_fee(const AttackRun& run, Amount fee) {
     return count;
 }
 
+bool verdict_says(const AttackRun& run, std::string_view words) {
+    return testing::PrintToString(run.outcome().detail).contains(words);
+}
+
 TEST(Withholding, CostsTheAttackerAllItsBlocksAndTheOthersOnlyTheTimeToAsk) {
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(20); ++seed) {
         Scenario scenario = stream(AttackKind::withholding, seed, 20);
@@ -61,6 +65,7 @@ TEST(Withholding, CostsTheAttackerAllItsBlocksAndTheOthersOnlyTheTimeToAsk) {
         ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_EQ(blocks_of(run, 3), 0U) << run.seed_text();
         EXPECT_FALSE(run.outcome().succeeded);
+        EXPECT_FALSE(verdict_says(run, "meant to send none"));
         EXPECT_GE(run.summary().agreement.height.value, 20U);
         for (const AttackRun::Drop& drop : run.drops) {
             EXPECT_EQ(drop.misconduct, Misconduct::withheld_data) << run.seed_text();
@@ -86,6 +91,19 @@ TEST(EmptyBlocks, MakePaymentsWaitForTheOtherMiners) {
     EXPECT_NEAR(run.figure("waited_blocks").value, 1 / 0.6, 0.35);
 }
 
+TEST(EmptyBlocks, AreBlamedOnlyIfTheLedgerHasOne) {
+    std::set<bool> seen;
+    for (std::uint64_t seed = 1; seed <= 12; ++seed) {
+        Scenario scenario = stream(AttackKind::empty_blocks, seed, 3);
+        scenario.attack.hash_share = 200'000;
+        const AttackRun run{std::move(scenario), eight()};
+        ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
+        EXPECT_EQ(verdict_says(run, "lost all fees"), blocks_of(run, 3) > 0) << run.seed_text();
+        seen.insert(blocks_of(run, 3) > 0);
+    }
+    EXPECT_EQ(seen.size(), 2U);
+}
+
 TEST(Flood, ExceedsNoLimitOfAPoolAndKeepsNoPaymentOut) {
     double fullest = 0;
     for (std::uint64_t seed = 1; seed <= bezant::test::seeds_to_try(4); ++seed) {
@@ -96,6 +114,7 @@ TEST(Flood, ExceedsNoLimitOfAPoolAndKeepsNoPaymentOut) {
         const AttackRun run{std::move(scenario), eight()};
         ASSERT_NO_FATAL_FAILURE(run.expect_no_violation());
         EXPECT_FALSE(run.outcome().succeeded) << run.outcome().detail;
+        EXPECT_TRUE(verdict_says(run, "gained nothing"));
         EXPECT_EQ(run.figure("spam").value, 400) << run.seed_text();
         EXPECT_EQ(payments_with_fee(run, Amount{1}), 400U) << run.seed_text();
         fullest = std::max(fullest, run.figure("fullest_pool_bytes").value);
