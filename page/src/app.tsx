@@ -3,6 +3,8 @@ import { useState, useSyncExternalStore, type ReactNode } from "react";
 import { Boundary } from "./boundary";
 import { Explorer } from "./explorer/explorer";
 import { Files } from "./files/files";
+import { keepEnglish, t } from "./language/language";
+import { forStudent } from "./lessons/failure";
 import { Lessons } from "./lessons/lessons";
 import type { Navigation } from "./navigation";
 import { Page } from "./page";
@@ -12,39 +14,41 @@ import type { Session } from "./session";
 /** The lessons, or the laboratory as soon as there is a run or a node; until then, that it starts or why it cannot. */
 export function App({ session, navigation }: { session: Session; navigation: Navigation }): ReactNode {
   const { start, shown, failure } = useSyncExternalStore(session.subscribe, session.state);
-  const { step } = useSyncExternalStore(navigation.subscribe, navigation.state);
+  const { step, isRefused } = useSyncExternalStore(navigation.subscribe, navigation.state);
   const [areFilesOpen, setFilesOpen] = useState(false);
+  keepEnglish(step === null || start?.kind === "node");
   if (start?.kind === "node") return <Explorer start={start} />;
   const takesFiles = start?.kind === "simulation";
+  const isOfLesson = step !== null && !isRefused;
   return (
     <>
       {step !== null && <Lessons session={session} name={step} go={navigation.teach} />}
       {step === null && shown && <Page session={session} navigation={navigation} shown={shown} />}
-      {step === null && !shown && !failure && <p className="waiting soft">The simulation starts …</p>}
+      {step === null && !shown && !failure && <p className="waiting soft">{t("The simulation starts …")}</p>}
       {failure && (
-        <Problem failure={failure}>
+        <Problem failure={isOfLesson ? forStudent(failure) : failure}>
           {shown ? (
             <button type="button" onClick={() => session.forgetFailure()}>
-              Close
+              {t("Close")}
             </button>
           ) : (
             <a className="button" href={location.href.split("#")[0]}>
-              Start again
+              {t("Start again")}
             </a>
           )}
           {shown && failure.offersReload && (
             <button type="button" className="primary" onClick={() => location.reload()}>
-              Reload
+              {t("Reload")}
             </button>
           )}
-          {!shown && takesFiles && (
+          {!shown && takesFiles && !isOfLesson && (
             <button type="button" onClick={() => setFilesOpen(true)}>
-              Add files
+              {t("Add files")}
             </button>
           )}
         </Problem>
       )}
-      <Boundary name="The list of files">
+      <Boundary name={t("The list of files")}>
         {takesFiles && <Files session={session} navigation={navigation} start={start} isOpen={areFilesOpen} setOpen={setFilesOpen} />}
       </Boundary>
     </>

@@ -4,8 +4,8 @@ import { t } from "./language/language";
 import { rich } from "./language/rich";
 
 interface Props {
-  /** What the children are, as the beginning of a sentence: "The time line". */
-  name: string;
+  /** What the children are, as the beginning of a sentence: "The time line". Without it, they are the whole page. */
+  name?: string;
   /** The children are tried again when this changes. */
   shows?: unknown;
   /** Of a part that can be closed, such as a dialog. */
@@ -30,7 +30,7 @@ export class Boundary extends Component<Props, State> {
   }
 
   override render(): ReactNode {
-    const { name, close, children } = this.props;
+    const { name = t("This page"), close, children } = this.props;
     if (this.state.error === null) return children;
     return (
       <section className={close ? "card failed problem" : "card failed"} role="alert">

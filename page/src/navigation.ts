@@ -9,6 +9,8 @@ import type { Place } from "./view";
 export interface Position extends Place {
   /** Whether the run of a link is still being simulated. */
   isLoading: boolean;
+  /** Whether the last run for the laboratory was refused. A lesson may still be shown behind the reason. */
+  isRefused: boolean;
 }
 
 const writeMilliseconds = 500;
@@ -22,7 +24,7 @@ function presentAddress(): Address {
 export class Navigation {
   private readonly session: Session;
   private readonly listeners = new Set<() => void>();
-  private current: Position = { ...presentAddress(), isLoading: false };
+  private current: Position = { ...presentAddress(), isLoading: false, isRefused: false };
   /** Counts what the visitor has asked for: only the last one is shown. */
   private requests = 0;
   /** Whether the present entry names a run that could not be shown. It stays as it is, so that a reload can try again. */
@@ -80,7 +82,7 @@ export class Navigation {
     this.session.state().shown?.player.pause();
     // If the simulator itself cannot start, no step can run, so the reason stays.
     if (this.session.state().start) this.session.forgetFailure();
-    this.change({ step, isLoading: false });
+    this.change({ step, isLoading: false, isRefused: false });
   }
 
   private async restore(first: Choice): Promise<void> {
@@ -108,7 +110,7 @@ export class Navigation {
     this.change({ isLoading: true });
     const isShown = await begin();
     if (request !== this.requests) return false;
-    this.current = { ...this.current, isLoading: false };
+    this.current = { ...this.current, isLoading: false, isRefused: !isShown };
     if (!isShown) this.change({});
     return isShown;
   }

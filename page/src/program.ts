@@ -4,6 +4,7 @@ import { type Channel, ProgramError, type Reply } from "./channel/channel";
 import { isSite } from "./channel/parts";
 import { Server } from "./channel/server";
 import { Workers } from "./channel/workers";
+import { phrase, phrasedFailure } from "./language/phrase";
 import type { Run } from "./moment";
 import type { Choice, Failure, NodeStart, Part, Start, Started } from "./protocol";
 
@@ -17,10 +18,10 @@ export function replaceChannel(other: Channel): void {
   channel = other;
 }
 
-const tooLong: Failure = {
-  what: "This request is larger than the program allows.",
-  advice: "Use fewer or shorter settings, or smaller files.",
-};
+const tooLong = phrasedFailure(
+  phrase("This request is larger than the program allows."),
+  phrase("Use fewer or shorter settings, or smaller files."),
+);
 
 function isFailure(answer: unknown): answer is Failure {
   return typeof answer === "object" && answer !== null && "what" in answer && "advice" in answer;
@@ -39,11 +40,9 @@ function errorOf(path: string, reply: Reply): ProgramError {
   const answer = jsonOf(reply);
   if (isFailure(answer)) return new ProgramError(answer, reply.status);
   if (reply.status === 413) return new ProgramError(tooLong);
-  return new ProgramError({
-    what: `The simulator gave an unexpected answer to ${path} (status ${reply.status}).`,
-    advice: `Reload the page.${isServed ? " If it happens again, the program's output in the terminal may say more." : ""}`,
-    offersReload: true,
-  });
+  const what = phrase("The simulator gave an unexpected answer to {path} (status {status}).", { path, status: reply.status });
+  const advice = isServed ? phrase("Reload the page. If it happens again, the program's output in the terminal may say more.") : phrase("Reload the page.");
+  return new ProgramError({ ...phrasedFailure(what, advice), offersReload: true });
 }
 
 /** Gives the JSON of a reply. Throws a ProgramError if it is a refusal. */
@@ -98,9 +97,6 @@ export const isGone = (error: unknown): boolean => error instanceof ProgramError
 
 export function failureOf(error: unknown): Failure {
   if (error instanceof ProgramError) return error.failure;
-  return {
-    what: error instanceof Error ? `The page failed: ${error.message}` : "The page failed.",
-    advice: "Reload the page.",
-    offersReload: true,
-  };
+  const what = error instanceof Error ? phrase("The page failed: {error}", { error: error.message }) : phrase("The page failed.");
+  return { ...phrasedFailure(what, phrase("Reload the page.")), offersReload: true };
 }

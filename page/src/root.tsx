@@ -2,7 +2,7 @@
 import type { ReactNode } from "react";
 import { createRoot } from "react-dom/client";
 import { Boundary } from "./boundary";
-import { keepEnglish, t } from "./language/language";
+import { keepEnglish } from "./language/language";
 import { followTheme } from "./theme";
 import { allowTranslation } from "./translation";
 
@@ -13,5 +13,5 @@ export function openRoot(): (content: ReactNode) => void {
   keepEnglish(false);
   if (element.getAttribute("translate") !== "no") allowTranslation(element);
   const root = createRoot(element);
-  return (content) => root.render(<Boundary name={t("This page")}>{content}</Boundary>);
+  return (content) => root.render(<Boundary>{content}</Boundary>);
 }

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // The one way from the page to the simulator, which is a server or runs in workers of the browser.
+import { phrase, phrasedFailure } from "../language/phrase";
 import type { Failure } from "../protocol";
 
 export interface Reply {
@@ -33,4 +34,8 @@ export class ProgramError extends Error {
     this.failure = failure;
     this.status = status;
   }
+}
+
+export function unfitBrowser(what: ReturnType<typeof phrase>): ProgramError {
+  return new ProgramError(phrasedFailure(what, phrase("Use a current Chrome, Edge, Firefox or Safari, and allow WebAssembly in it.")));
 }

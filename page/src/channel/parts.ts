@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Loads the parts of a site that site.html names. They lie beside it, or in it as data: URLs.
-import { ProgramError } from "./channel";
+import { phrase, phrasedFailure } from "../language/phrase";
+import { ProgramError, unfitBrowser } from "./channel";
 
 /** Only the lab has Python and its library. */
 type PartName = "worker" | "module" | "licences" | "python" | "library";
@@ -10,36 +11,32 @@ const linkTo = (part: PartName): HTMLLinkElement | null => document.querySelecto
 /** Whether `bezant site` has written this page. Otherwise the program serves it. */
 export const isSite = (): boolean => linkTo("module") !== null;
 
-const folderOnDisk = {
-  what: "This page needs a web server: a browser cannot load its other files from a disk.",
-  advice: "Put the folder on a web server, or use the single file that “bezant site FILE.html” writes.",
-};
+const folderOnDisk = phrasedFailure(
+  phrase("This page needs a web server: a browser cannot load its other files from a disk."),
+  phrase("Put the folder on a web server, or use the single file that “bezant site FILE.html” writes."),
+);
 
-function missing(part: PartName, why: string): ProgramError {
+function fileOf(part: PartName): string {
   const address = linkTo(part)?.getAttribute("href") ?? "data:";
-  return new ProgramError({
-    what: `The page cannot load ${address.startsWith("data:") ? `its ${part}` : address}: ${why}.`,
-    advice: "Reload the page. If it happens again, this copy of Bezant is incomplete. Ask for a new one.",
-    offersReload: true,
-  });
+  return address.startsWith("data:") ? `“${part}”` : address;
 }
 
-function unfitBrowser(why: string): ProgramError {
-  return new ProgramError({
-    what: `This browser cannot run the simulator: ${why}.`,
-    advice: "Use a current Chrome, Edge, Firefox or Safari, and allow WebAssembly in it.",
-  });
+function missing(what: ReturnType<typeof phrase>): ProgramError {
+  const advice = phrase("Reload the page. If it happens again, this copy of Bezant is incomplete. Ask for a new one.");
+  return new ProgramError({ ...phrasedFailure(what, advice), offersReload: true });
 }
+
+const lacking = (feature: string): ProgramError => unfitBrowser(phrase("This browser cannot run the simulator: it has no {feature}.", { feature }));
 
 /** Throws a ProgramError if the part cannot be loaded. */
 export async function loadPart(part: PartName): Promise<ArrayBuffer> {
   const address = linkTo(part)?.href ?? "";
   if (address.startsWith("file:")) throw new ProgramError(folderOnDisk);
   const unreachable = (): never => {
-    throw missing(part, "the server does not answer");
+    throw missing(phrase("The page cannot load {file}: the server does not answer.", { file: fileOf(part) }));
   };
   const response = await fetch(address).catch(unreachable);
-  if (!response.ok) throw missing(part, `the server answers with status ${response.status}`);
+  if (!response.ok) throw missing(phrase("The page cannot load {file}: the server answers with status {status}.", { file: fileOf(part), status: response.status }));
   return response.arrayBuffer().catch(unreachable);
 }
 
@@ -50,18 +47,18 @@ const beginsWith = (bytes: ArrayBuffer, magic: string): boolean =>
 async function loadUnpacked(part: PartName): Promise<ArrayBuffer> {
   const bytes = await loadPart(part);
   if (!beginsWith(bytes, "\x1f\x8b")) return bytes;
-  if (typeof DecompressionStream === "undefined") throw unfitBrowser("it has no DecompressionStream");
+  if (typeof DecompressionStream === "undefined") throw lacking("DecompressionStream");
   return new Response(new Blob([bytes]).stream().pipeThrough(new DecompressionStream("gzip"))).arrayBuffer().catch(() => {
-    throw missing(part, "it is damaged");
+    throw missing(phrase("The page cannot load {file}: it is damaged.", { file: fileOf(part) }));
   });
 }
 
 export async function compiledModule(part: PartName): Promise<WebAssembly.Module> {
-  if (typeof WebAssembly === "undefined") throw unfitBrowser("it has no WebAssembly");
+  if (typeof WebAssembly === "undefined") throw lacking("WebAssembly");
   const bytes = await loadUnpacked(part);
-  if (!beginsWith(bytes, "\0asm")) throw missing(part, "it is not WebAssembly");
+  if (!beginsWith(bytes, "\0asm")) throw missing(phrase("The page cannot load {file}: it is not WebAssembly.", { file: fileOf(part) }));
   return WebAssembly.compile(bytes).catch((error: unknown) => {
-    throw unfitBrowser(`its WebAssembly is too old or switched off (${String(error)})`);
+    throw unfitBrowser(phrase("This browser cannot run the simulator: its WebAssembly is too old or switched off ({error}).", { error: String(error) }));
   });
 }
 

@@ -1,16 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // The page's side of a worker, which holds at most one run.
+import { phrase, phrasedFailure } from "../language/phrase";
 import type { Failure } from "../protocol";
 import type { FromWorker, ToWorker } from "../worker/messages";
 import { ProgramError, type Reply } from "./channel";
 import type { Code } from "./parts";
 
-export const runIsGone: Failure = { what: "This run is no longer kept.", advice: "Reload the page.", offersReload: true };
+export const runIsGone: Failure = { ...phrasedFailure(phrase("This run is no longer kept."), phrase("Reload the page.")), offersReload: true };
 
-const workerFailed = (why: string): Failure => ({
-  what: `The browser's worker for the simulation failed: ${why}`,
-  advice: "Start another run, or reload the page.",
-});
+const workerFailed = (error: string | undefined): Failure =>
+  phrasedFailure(
+    error ? phrase("The browser's worker for the simulation failed: {error}", { error }) : phrase("The browser's worker for the simulation did not start."),
+    phrase("Start another run, or reload the page."),
+  );
 
 export class RunWorker {
   protected readonly worker: Worker;
@@ -22,7 +24,7 @@ export class RunWorker {
   constructor({ script, ...parts }: Code) {
     this.worker = new Worker(script);
     this.worker.onmessage = ({ data }: MessageEvent<FromWorker>) => this.receive(data);
-    this.worker.onerror = (event) => this.end(workerFailed(event.message || "it did not start."));
+    this.worker.onerror = (event) => this.end(workerFailed(event.message));
     this.send(parts);
   }
 

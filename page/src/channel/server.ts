@@ -1,15 +1,18 @@
 // SPDX-License-Identifier: Apache-2.0
 // Asks the program that serves this page.
+import { phrase, phrasedFailure } from "../language/phrase";
 import { type Channel, ProgramError, type Reply } from "./channel";
 
-const silence = {
-  what: "The program does not answer.",
-  advice: "It may have ended. The page keeps what it has of this run. For more, start the program again in the terminal.",
-};
+const silence = phrasedFailure(
+  phrase("The program does not answer."),
+  phrase("It may have ended. The page keeps what it has of this run. For more, start the program again in the terminal."),
+);
 
 const newProgram = {
-  what: "The program was started again.",
-  advice: "It does not know this page's runs. Reload the page: its address holds the run and the moment.",
+  ...phrasedFailure(
+    phrase("The program was started again."),
+    phrase("It does not know this page's runs. Reload the page: its address holds the run and the moment."),
+  ),
   offersReload: true,
 };
 

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The pages before and after the steps. None needs a run.
 import { type ReactNode, useState } from "react";
+import { t } from "../language/language";
 import { download } from "../saving/download";
 import { MainButton } from "./controls";
 import { Crowd, Face } from "./drawings/face";
@@ -28,26 +29,26 @@ function Cover({ title, text, picture, children }: { title: string; text: string
 export function Opening({ goOn, startAgain }: { goOn: (() => void) | null; startAgain: () => void }): ReactNode {
   const picture = (
     <div className="trio town">
-      <Actor caption="You">
+      <Actor caption={t("You")}>
         <Face who={you} mood="sly" />
         <Coin amount="10" />
       </Actor>
       <Crowd people={others.filter((who) => who !== grace)} mood="glad" />
       <div>
-        <Shop keeper={grace} mood="calm" sign="Bicycles" />
+        <Shop keeper={grace} mood="calm" sign={t("Bicycles")} />
         <Thing name="bicycle" />
       </div>
     </div>
   );
   return (
-    <Cover title="Money without a bank" text="Ten people keep one blockchain, the way Bitcoin does. You are one of them. Pay, mine, and then try to cheat." picture={picture}>
-      <MainButton label={goOn ? "Go on" : "Start"} press={goOn ?? startAgain} />
+    <Cover title={t("Money without a bank")} text={t("Ten people keep one blockchain, the way Bitcoin does. You are one of them. Pay, mine, and then try to cheat.")} picture={picture}>
+      <MainButton label={goOn ? t("Go on") : t("Start")} press={goOn ?? startAgain} />
       {goOn ? (
         <button type="button" onClick={startAgain}>
-          Start again
+          {t("Start again")}
         </button>
       ) : (
-        <span className="soft">about 25 minutes</span>
+        <span className="soft">{t("about 25 minutes")}</span>
       )}
     </Cover>
   );
@@ -72,19 +73,19 @@ function Badges({ badges }: { badges: Badge[] }): ReactNode {
 }
 
 const insights: Badge[] = [
-  { thing: "fingerprint", text: "Hashes reveal every change." },
-  { thing: "key", text: "Signatures stop theft." },
-  { thing: "pick", text: "Blocks settle double spending." },
-  { thing: "chain", text: "The longest chain wins." },
-  { thing: "bicycle", text: "Confirmations protect you, while most mining is honest." },
+  { thing: "fingerprint", text: t("Hashes reveal every change.") },
+  { thing: "key", text: t("Signatures stop theft.") },
+  { thing: "pick", text: t("Blocks settle double spending.") },
+  { thing: "chain", text: t("The longest chain wins.") },
+  { thing: "bicycle", text: t("Confirmations protect you, while most mining is honest.") },
 ];
 
 export function End({ laboratory, goOn }: { laboratory: string; goOn: () => void }): ReactNode {
   return (
-    <Cover title="That is a blockchain" text="In the laboratory you are Judy. Try other attacks there." picture={<Badges badges={insights} />}>
-      <MainButton label="See what you did" press={goOn} />
+    <Cover title={t("That is a blockchain")} text={t("In the laboratory you are Judy. Try other attacks there.")} picture={<Badges badges={insights} />}>
+      <MainButton label={t("See what you did")} press={goOn} />
       <a className="button" href={laboratory}>
-        Open the laboratory
+        {t("Open the laboratory")}
       </a>
     </Cover>
   );
@@ -93,22 +94,22 @@ export function End({ laboratory, goOn }: { laboratory: string; goOn: () => void
 /** What this student did, to print or save. The name is not stored, since the computer may be shared. */
 export function Report({ answers }: { answers: Answers }): ReactNode {
   const [name, setName] = useState("");
-  const [title, warning] = ["What you did", "Anybody can forge this unsigned sheet."];
+  const [title, warning] = [t("What you did"), t("Anybody can forge this unsigned sheet.")];
   const badges = parts.flatMap((part) =>
     part.steps.flatMap(({ badge }) => {
       const deed = badge?.deed(answers);
-      return badge ? [{ part: part.title, thing: badge.thing, text: typeof deed === "string" ? deed : "Not done", isMissing: !deed }] : [];
+      return badge ? [{ part: part.title, thing: badge.thing, text: typeof deed === "string" ? deed : t("Not done"), isMissing: !deed }] : [];
     }),
   );
   const lines = [title, name, "", ...badges.map(({ part, text }) => `${part}: ${text}`), "", warning, ""];
   return (
     <Cover title={title} text={warning} picture={<Badges badges={badges} />}>
       <label className="student-name">
-        Name <input maxLength={60} autoComplete="off" value={name} onChange={({ target }) => setName(target.value)} />
+        {t("Name")} <input maxLength={60} autoComplete="off" value={name} onChange={({ target }) => setName(target.value)} />
       </label>
-      <MainButton label="Print" press={() => print()} />
+      <MainButton label={t("Print")} press={() => print()} />
       <button type="button" onClick={() => download(new Blob([lines.join("\n")], { type: "text/plain;charset=utf-8" }), "bezant-lessons.txt")}>
-        Save
+        {t("Save")}
       </button>
     </Cover>
   );

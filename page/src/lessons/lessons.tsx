@@ -5,6 +5,8 @@ import { isSameChoice, readAddress, writeAddress } from "../address";
 import { Boundary } from "../boundary";
 import { Logo } from "../header";
 import { useKeys } from "../keys";
+import { t } from "../language/language";
+import { LanguageMenu } from "../language/menu";
 import type { Run } from "../moment";
 import type { Choice } from "../protocol";
 import type { Session } from "../session";
@@ -48,12 +50,14 @@ function useScene(session: Session, step: Step | undefined, answers: Answers): {
 
 function PartMenu({ name, go }: { name: string; go: (name: string) => void }): ReactNode {
   return (
-    <select aria-label="Part of the lessons" value={partOf(name)?.steps[0].name ?? "end"} onChange={({ target }) => go(target.value)}>
+    <select aria-label={t("Part of the lessons")} value={partOf(name)?.steps[0].name ?? "end"} onChange={({ target }) => go(target.value)}>
+      {/* A step has no room for another control, so this leads to the opening's menu. */}
+      <option value="start">{`🌐 ${t("Language")}`}</option>
       {parts.map(({ title, steps: [first] }, index) => (
-        <option key={title} value={first.name}>{`${index + 1}. ${title}`}</option>
+        <option key={first.name} value={first.name}>{`${index + 1}. ${title}`}</option>
       ))}
-      <option value="end">The end</option>
-      <option value="again">Start again</option>
+      <option value="end">{t("The end")}</option>
+      <option value="again">{t("Start again")}</option>
     </select>
   );
 }
@@ -100,18 +104,18 @@ export function Lessons({ session, name, go }: { session: Session; name: string;
         <p className="brand">
           <Logo /> <span translate="no">Bezant</span>
         </p>
-        {!isOpening && <PartMenu name={name} go={beginPart} />}
-        {step && <progress aria-label="Steps done" max={steps.length} value={steps.indexOf(step)} />}
-        <a href={isOpening ? "#view=network" : laboratory} title="There you are Judy">
-          Laboratory
+        {isOpening ? <LanguageMenu /> : <PartMenu name={name} go={beginPart} />}
+        {step && <progress aria-label={t("Steps done")} max={steps.length} value={steps.indexOf(step)} />}
+        <a href={isOpening ? "#view=network" : laboratory} title={t("There you are Judy")}>
+          {t("Laboratory")}
         </a>
       </header>
       <main aria-busy={isLoading} data-step={scene?.step.name}>
-        <Boundary name="This step" shows={name}>
+        <Boundary name={t("This step")} shows={name}>
           {name === "end" && <End laboratory={laboratory} goOn={() => turn(1)} />}
           {name === "report" && <Report answers={answers} />}
           {isOpening && <Opening goOn={stepNamed(progress.step) ? () => go(progress.step) : null} startAgain={startAgain} />}
-          {isLoading && !scene && <p className="waiting soft">The simulation starts …</p>}
+          {isLoading && !scene && <p className="waiting soft">{t("The simulation starts …")}</p>}
           {scene && (
             <MovesContext.Provider value={moves}>
               <HurryContext.Provider value={hurried === playing}>

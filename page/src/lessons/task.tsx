@@ -2,8 +2,9 @@
 // What every step looks like: what it asks or replies, its controls, its picture, and the way on.
 import { createContext, type ReactNode, useContext, useEffect, useRef, useState } from "react";
 import { useKeys } from "../keys";
+import { t } from "../language/language";
 import type { Failure } from "../protocol";
-import { sentence } from "../texts";
+import { failureText } from "./failure";
 import type { StepProps } from "./step";
 import { present } from "./world";
 
@@ -63,7 +64,7 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, advanc
           <p className={!reply && wantsHint ? "task-hint" : undefined}>{reply ? reply.text : wantsHint ? hint : text}</p>
           {reply && reply.bitcoin && <p className="bitcoin">{reply.bitcoin}</p>}
         </div>
-        {failure && <p role="alert" className="impossible">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
+        {failure && <p role="alert" className="impossible">{failureText(failure)}</p>}
       </div>
       <div className="task-picture">
         <div className="scene">{picture}</div>
@@ -71,7 +72,7 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, advanc
       <div className="task-controls">
         {failure ? (
           <button type="button" onClick={retry}>
-            Try again
+            {t("Try again")}
           </button>
         ) : (
           children
@@ -79,14 +80,14 @@ export function Task({ title, text, hint, reply, isBusy = false, failure, advanc
       </div>
       <footer>
         <button type="button" onClick={() => turn(-1)}>
-          Back
+          {t("Back")}
         </button>
         <button type="button" aria-pressed={reply ? undefined : wantsHint} onClick={reply ? again : () => setWantsHint(!wantsHint)}>
-          {reply ? "Again" : "Hint"}
+          {reply ? t("Again") : t("Hint")}
         </button>
         {/* The second click of a double click would skip the next step. */}
         <button type="button" className={reply ? "primary" : undefined} onClick={({ detail }) => detail !== 2 && turn(1)}>
-          {reply ? "Next" : "Skip"}
+          {reply ? t("Next") : t("Skip")}
         </button>
       </footer>
     </div>
@@ -105,13 +106,13 @@ interface PredictionProps extends Omit<TaskProps, "reply" | "children">, Pick<St
 export function Prediction({ options, right, truth, answer, give, ...task }: PredictionProps): ReactNode {
   const guess = options.findIndex((_, index) => `${index}` === answer);
   const isWrong = guess !== -1 && guess !== right;
-  const title = isWrong ? `Actually: ${options[right]}` : guess === right ? "Right" : options[right];
+  const title = isWrong ? t("Actually: {answer}", { answer: options[right] }) : guess === right ? t("Right") : options[right];
   const isBusy = answer !== undefined && task.isBusy;
   return (
-    <Task {...task} text={isBusy && guess !== -1 ? `Your guess: ${options[guess]}. Now watch …` : task.text} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
+    <Task {...task} text={isBusy && guess !== -1 ? t("Your guess: {answer}. Now watch …", { answer: options[guess] }) : task.text} isBusy={isBusy} reply={answer !== undefined && !isBusy && { ...truth, title, isWrong }}>
       {answer === undefined &&
         options.map((option, index) => (
-          <button key={option} type="button" onClick={() => give(`${index}`)}>
+          <button key={index} type="button" onClick={() => give(`${index}`)}>
             {option}
           </button>
         ))}

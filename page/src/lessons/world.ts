@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten participants of the lessons, and a run in which nothing happens but what the student does.
 import { partsOf } from "../chain/owners";
+import { t } from "../language/language";
 import { amountText, type Run } from "../moment";
 import { participantNumber } from "../numbers";
 import type { Action, Choice, Owner, ParticipantNumber, PaymentNumber } from "../protocol";
@@ -10,8 +11,8 @@ export const everybody = Array.from({ length: 10 }, (_, who) => participantNumbe
 export const [alice, bob, carol, dave, erin, frank, grace, heidi, ivan, you] = everybody;
 export const others = everybody.filter((who) => who !== you);
 
-const names = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi", "Ivan", "You"];
-export const nameOf = (who: Owner | null): string => (typeof who === "number" ? names[who] : "Somebody");
+const names = ["Alice", "Bob", "Carol", "Dave", "Erin", "Frank", "Grace", "Heidi", "Ivan", t("You")];
+export const nameOf = (who: Owner | null): string => (typeof who === "number" ? names[who] : t("Somebody"));
 
 /** The one of these participants whose number the answer is, or else `otherwise`. */
 export const personIn = (answer: string | undefined, among: ParticipantNumber[], otherwise: ParticipantNumber): ParticipantNumber =>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What a worker does: it simulates one run in slices, and answers the page between them.
-import { ProgramError } from "../channel/channel";
+import { ProgramError, unfitBrowser } from "../channel/channel";
+import { phrase } from "../language/phrase";
 import type { FromWorker, WorkerRequest } from "./messages";
 import type { Simulator } from "./simulator";
 
@@ -41,6 +42,4 @@ export function serve(make: () => Simulator): void {
   onmessage = ({ data }: MessageEvent<WorkerRequest>) => guarded(() => receive(data));
 }
 
-onmessageerror = () => {
-  throw new Error("this browser does not pass WebAssembly to a worker.");
-};
+onmessageerror = () => send({ failure: unfitBrowser(phrase("This browser does not pass WebAssembly to a worker.")).failure });

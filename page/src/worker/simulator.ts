@@ -2,6 +2,7 @@
 // One instance of the simulator, of a student's phone or of a wallet, as WebAssembly. It needs neither a page nor a worker, so it runs
 // in Node too.
 import { ProgramError, type Reply } from "../channel/channel";
+import { phrase, phrasedFailure } from "../language/phrase";
 import type { Failure } from "../protocol";
 
 /** Pointers come as signed numbers. Each call may grow the memory, which detaches all views of it. */
@@ -24,15 +25,16 @@ const errno = { success: 0, badDescriptor: 8, notImplemented: 52 };
 const exitCodeWithoutMemory = 100;
 const outputCharactersMax = 2000;
 
-const noMemory: Failure = {
-  what: "The simulation ran out of memory. A run may use 2 GB, or less if the device has less.",
-  advice: "Choose fewer participants or a shorter run.",
-};
+const noMemory = phrasedFailure(
+  phrase("The simulation ran out of memory. A run may use 2 GB, or less if the device has less."),
+  phrase("Choose fewer participants or a shorter run."),
+);
 
-const stopped = (why: string): Failure => ({
-  what: `The simulation stopped: ${why}`,
-  advice: "This is a bug in Bezant. Please report it with the address of this page. Other runs still work.",
-});
+const stopped = (error: string): Failure =>
+  phrasedFailure(
+    phrase("The simulation stopped: {error}", { error }),
+    phrase("This is a bug in Bezant. Please report it with the address of this page. Other runs still work."),
+  );
 
 /** Holds at most one run. All methods throw a ProgramError if the module ends; the instance is useless after that. */
 export class Simulator {

@@ -80,15 +80,3 @@ export function fixChance(): void {
   let state = 1;
   Math.random = () => (state = (state * 48_271) % 2_147_483_647) / 2_147_483_647;
 }
-
-/** Makes each text 40 % longer, as a translation may be. Gives the function that undoes it. */
-export function lengthen(): () => void {
-  const texts = new Map<Text, string>();
-  const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
-  while (walker.nextNode()) {
-    const node = walker.currentNode as Text;
-    if (/[a-z]/.test(node.data) && !node.parentElement?.closest("[translate=no]")) texts.set(node, node.data);
-  }
-  for (const [node, text] of texts) node.nodeValue = text + text.slice(0, Math.ceil(0.4 * text.length));
-  return () => texts.forEach((text, node) => (node.nodeValue = text));
-}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A block looks the same in every step: a frame with its height, its miner, its payments and its hash.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import type { ParticipantNumber } from "../../protocol";
 import { Face } from "./face";
 import { Thing } from "./things";
@@ -38,10 +39,10 @@ export function BlockHashes({ previous, hash }: { previous: ReactNode; hash: Rea
   return (
     <div className="block-hashes">
       <p>
-        <span>previous</span> {previous}
+        <span>{t("previous")}</span> {previous}
       </p>
       <p>
-        <span>hash</span> {hash}
+        <span>{t("hash")}</span> {hash}
       </p>
     </div>
   );

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 1: a bank keeps the ledger, and changes it.
 import type { ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
 import { amountText } from "../../moment";
 import type { Action, Choice } from "../../protocol";
-import { readAmount } from "../../texts";
 import { Face } from "../drawings/face";
 import { Actor, Thing } from "../drawings/things";
-import { AmountField, changedAmount, LedgerLine, lineText } from "../pictures/ledger";
+import { amountAdvice, AmountField, changedAmount, LedgerLine, lineText, typedAmount } from "../pictures/ledger";
 import type { Answers, Part, StepProps } from "../step";
 import { Prediction, Task } from "../task";
 import { alice, bezants, bob, carol, dave, erin, frank, grace, heidi, ivan, lineOf, quietClassroom, slot, you } from "../world";
@@ -48,10 +48,10 @@ function BeTheBank(props: StepProps): ReactNode {
   const typed = answer ?? lines[yours].amount;
   return (
     <Task
-      title="You are the bank"
-      text={readAmount(typed) === null ? "Type an amount such as 9.50." : "Everybody's money is only a list of payments: the ledger. You keep it. Change what Erin paid you."}
-      hint="Click the amount in the box, and type a larger one."
-      reply={isChanged && { title: "That was easy", text: "The change leaves no trace. Take a good look at the whole list before you go on." }}
+      title={t("You are the bank")}
+      text={typedAmount(typed) === null ? amountAdvice : t("Everybody's money is only a list of payments: the ledger. You keep it. Change what Erin paid you.")}
+      hint={t("Click the amount in the box, and type a larger one.")}
+      reply={isChanged && { title: t("That was easy"), text: t("The change leaves no trace. Take a good look at the whole list before you go on.") }}
       picture={
         <AtTheBank person={<Face who={you} mood={isChanged ? "glad" : "sly"} />}>
           {lines.map((line, index) => (
@@ -68,17 +68,17 @@ function BeTheBank(props: StepProps): ReactNode {
 function SpotTheChange(props: StepProps): ReactNode {
   const lines = linesOf(props);
   const own = changedAmount(props.answers.bank, lines[yours].amount);
-  const forged = "2.40";
+  const forged = localAmount("2.40");
   const amounts = new Map([[banks, forged], [yours, own === null ? lines[yours].amount : amountText(own)]]);
   return (
     <Prediction
       {...props}
-      title="Could you tell?"
-      text="Now you are a customer. Overnight the bank has changed another amount. Which one?"
-      hint="Nothing in the list can tell you. Guess."
+      title={t("Could you tell?")}
+      text={t("Now you are a customer. Overnight the bank has changed another amount. Which one?")}
+      hint={t("Nothing in the list can tell you. Guess.")}
       options={[1, banks, 5].map((index) => lineText(lines[index]))}
       right={1}
-      truth={{ text: `Bob paid Grace ${lines[banks].amount}, not ${forged}. But you could not prove it: only the bank has the ledger. You must trust the bank.` }}
+      truth={{ text: t("Bob paid Grace {amount}, not {forged}. But you could not prove it: only the bank has the ledger. You must trust the bank.", { amount: lines[banks].amount, forged }) }}
       picture={
         <AtTheBank person={<Face who={grace} mood={props.answer === undefined ? "unsure" : "angry"} />}>
           {lines.map((line, index) => (
@@ -100,11 +100,11 @@ function SpotTheChange(props: StepProps): ReactNode {
 
 function deed(answers: Answers): string | false {
   const amount = changedAmount(answers.bank, `${payments[yours][2]}`);
-  return amount !== null && `Gave yourself ${amountText(amount)} BZT`;
+  return amount !== null && t("Gave yourself {amount} BZT", { amount: amountText(amount) });
 }
 
 export const bank: Part = {
-  title: "A bank",
+  title: t("A bank"),
   steps: [
     { name: "bank", choice: threeBlocks, example: "200", View: BeTheBank, badge: { thing: "bank", deed } },
     { name: "spot", choice: threeBlocks, View: SpotTheChange },

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // Part 6: the network is cut, both sides mine, and the longer chain wins.
 import type { ReactNode } from "react";
+import { plural, t } from "../../language/language";
 import { amountText, balancesAt, chainTo, type Moment, Replay, type Run } from "../../moment";
 import { genesis } from "../../numbers";
 import type { Choice, Link, ParticipantNumber } from "../../protocol";
@@ -51,7 +52,7 @@ function choiceOf(answers: Answers, miners: ParticipantNumber[]): Choice {
   ]);
 }
 
-const sides = [{ name: "Your side", look: "first" }, { name: "Other side", look: "second" }] as const;
+const sides = [{ name: t("Your side"), look: "first" }, { name: t("Other side"), look: "second" }] as const;
 
 interface SidesProps extends Pick<StepProps, "run" | "answers"> {
   moment: Moment;
@@ -65,7 +66,7 @@ function Sides({ run, answers, moment, ...choosing }: SidesProps): ReactNode {
     const tip = moment.tips[who];
     if (tip === genesis) return null;
     const { look, name } = sides[sideOf(answers, minerOf(tip))];
-    return { sign: `${run.blocks[tip].height}`, look, meaning: `follows block ${run.blocks[tip].height} of the chain “${name}”` };
+    return { sign: `${run.blocks[tip].height}`, look, meaning: t("follows block {height} of the chain “{chain}”", { height: run.blocks[tip].height, chain: name }) };
   };
   const followed = new Set(moment.tips.flatMap((tip) => chainTo(run.blocks, tip)));
   const branches = sides.map((side, index): Branch => {
@@ -87,12 +88,18 @@ function Sides({ run, answers, moment, ...choosing }: SidesProps): ReactNode {
 function Cut({ run, answers, answer, give }: StepProps): ReactNode {
   const { moment } = usePlayback(run, before(answer === undefined ? 0 : 1));
   const [here, there] = countsOf(answers, everybody);
+  const text = plural(
+    "Your side has {count} person, and the other has {there}. No payment and no block can cross.",
+    "Your side has {count} people, and the other has {there}. No payment and no block can cross.",
+    here,
+    { there },
+  );
   return (
     <Task
-      title="Cut the network"
-      text="Start afresh. Cables break, and governments block the internet. Which link do you cut?"
-      hint="Click any scissors in the picture."
-      reply={answer !== undefined && { title: "Two networks now", text: `Your side has ${here} people, and the other has ${there}. No payment and no block can cross.`, bitcoin: "In Bitcoin, each computer has many links, so this is rare." }}
+      title={t("Cut the network")}
+      text={t("Start afresh. Cables break, and governments block the internet. Which link do you cut?")}
+      hint={t("Click any scissors in the picture.")}
+      reply={answer !== undefined && { title: t("Two networks now"), text, bitcoin: t("In Bitcoin, each computer has many links, so this is rare.") }}
       picture={
         <People
           shown={{ run, moment }}
@@ -109,14 +116,14 @@ function MineApart({ run, answers, give }: StepProps): ReactNode {
   const miners = chosenMiners(answers);
   const { moment, isOver } = usePlayback(run, miners.length === 0 ? before(1) : spanOf(run, miners.length), 2.5);
   const [here, there] = countsOf(answers, miners);
-  const wanted = here === there ? "It is a tie. Choose one more miner." : here === 0 ? "Now choose a miner on your side." : "Now choose a miner on the other side.";
+  const wanted = here === there ? t("It is a tie. Choose one more miner.") : here === 0 ? t("Now choose a miner on your side.") : t("Now choose a miner on the other side.");
   return (
     <Task
-      title="Both sides go on mining"
-      text={miners.length === 0 ? "Choose who finds the next block. Everybody will show the length of their chain." : isDecided(answers, miners) ? "Mining …" : wanted}
-      hint="Click people in the picture until both sides have blocks, and one side has more."
+      title={t("Both sides go on mining")}
+      text={miners.length === 0 ? t("Choose who finds the next block. Everybody will show the length of their chain.") : isDecided(answers, miners) ? t("Mining …") : wanted}
+      hint={t("Click people in the picture until both sides have blocks, and one side has more.")}
       isBusy={!isOver}
-      reply={isDecided(answers, miners) && isOver && { title: "Two histories", text: `Your side's chain has length ${here}, and the other has length ${there}. Both obey every rule. That is a fork.` }}
+      reply={isDecided(answers, miners) && isOver && { title: t("Two histories"), text: t("Your side's chain has length {here}, and the other has length {there}. Both obey every rule. That is a fork.", { here, there }) }}
       picture={<Sides run={run} answers={answers} moment={moment} choosable={candidatesOf(answers, miners)} choose={(who) => give([...miners, who].join(""))} />}
     />
   );
@@ -138,17 +145,17 @@ function Heal(props: StepProps): ReactNode {
   return (
     <Prediction
       {...props}
-      title="Heal the network"
-      text="The link is about to be mended. Which chain will everybody follow?"
-      hint="Which chain took more work?"
-      options={["My side's", "The other side's", "Both stay"]}
+      title={t("Heal the network")}
+      text={t("The link is about to be mended. Which chain will everybody follow?")}
+      hint={t("Which chain took more work?")}
+      options={[t("My side's"), t("The other side's"), t("Both stay")]}
       right={won}
       isBusy={!isOver}
       truth={{
         text: won === 0
-          ? `All ${followers} follow your side's chain. The longest chain wins: it holds the most work.`
-          : `All ${followers} follow the other side's chain. The longest chain wins: it holds the most work.`,
-        bitcoin: "In Bitcoin, blocks differ in work, so the work is counted.",
+          ? t("All {people} follow your side's chain. The longest chain wins: it holds the most work.", { people: followers })
+          : t("All {people} follow the other side's chain. The longest chain wins: it holds the most work.", { people: followers }),
+        bitcoin: t("In Bitcoin, blocks differ in work, so the work is counted."),
       }}
       picture={<Sides run={run} answers={answers} moment={moment} />}
     />
@@ -163,12 +170,12 @@ function Lost(props: StepProps): ReactNode {
   return (
     <Prediction
       {...props}
-      title="And the shorter chain?"
-      text={loser === you ? "You mined on it, and earned a reward. What happens to that?" : `${nameOf(loser)} mined on it, and earned a reward. What happens to that?`}
-      hint="A coin exists only if the ledger says so."
-      options={["It stays", "It is gone"]}
+      title={t("And the shorter chain?")}
+      text={loser === you ? t("You mined on it, and earned a reward. What happens to that?") : t("{name} mined on it, and earned a reward. What happens to that?", { name: nameOf(loser) })}
+      hint={t("A coin exists only if the ledger says so.")}
+      options={[t("It stays"), t("It is gone")]}
       right={1}
-      truth={{ text: `The miner's balance fell from ${had} to ${has} BZT. A longer chain undoes blocks, with all that is in them. Could you use that to cheat?` }}
+      truth={{ text: t("The miner's balance fell from {had} to {has} BZT. A longer chain undoes blocks, with all that is in them. Could you use that to cheat?", { had, has }) }}
       picture={<Sides run={run} answers={answers} moment={healed} />}
     />
   );
@@ -178,11 +185,11 @@ const whole = (answers: Answers): Choice => choiceOf(answers, finalMiners(answer
 
 function deed(answers: Answers): string | false {
   const [here, there] = countsOf(answers, chosenMiners(answers));
-  return isDecided(answers, chosenMiners(answers)) && `Forked the chain ${here}:${there}`;
+  return isDecided(answers, chosenMiners(answers)) && t("Forked the chain {here}:{there}", { here, there });
 }
 
 export const cut: Part = {
-  title: "Cut",
+  title: t("Cut"),
   steps: [
     { name: "cut", choice: whole, example: "1", View: Cut },
     { name: "sides", choice: (answers) => choiceOf(answers, chosenMiners(answers)), at: slot(1), example: exampleMiners.join(""), View: MineApart, badge: { thing: "scissors", deed } },

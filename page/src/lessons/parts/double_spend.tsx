@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The run of parts 4 and 5: the student hands one coin to two sellers, and then mines a block.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import { chainTo, type Moment, type Run } from "../../moment";
 import type { Choice, ParticipantNumber, PaymentNumber } from "../../protocol";
 import type { Mood } from "../drawings/face";
@@ -43,7 +44,7 @@ interface Props {
 export function Camps({ run, moment, sellers, ...choosing }: Props): ReactNode {
   const markOf = (who: ParticipantNumber): Mark | null => {
     const side = sideOf(run, moment, sellers, who);
-    return side === -1 ? null : { ...sides[side], meaning: `holds the payment to ${nameOf(sellers[side])}` };
+    return side === -1 ? null : { ...sides[side], meaning: t("holds the payment to {name}", { name: nameOf(sellers[side]) }) };
   };
   const isUnpaid = (seller: ParticipantNumber): boolean => ![-1, sellers.indexOf(seller)].includes(sideOf(run, moment, sellers, seller));
   const handed = sellers.map((to, side) => ({ to, look: sides[side].look })).filter(({ to }) => !isUnpaid(to));
@@ -57,7 +58,7 @@ export function Camps({ run, moment, sellers, ...choosing }: Props): ReactNode {
       <p className="camps">
         {sellers.map((seller, side) => (
           <span key={seller} className={sides[side].look}>
-            <Coin /> {`${sides[side].sign}: to ${nameOf(seller)}`}
+            <Coin /> {t("{letter}: to {name}", { letter: sides[side].sign, name: nameOf(seller) })}
           </span>
         ))}
       </p>

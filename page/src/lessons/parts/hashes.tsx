@@ -2,25 +2,26 @@
 // Part 2: hashes chain the blocks.
 import type { ReactNode } from "react";
 import { type Calculated, useCalculation } from "../../calculation";
+import { localAmount, plural, t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
 import { amountText, type Run } from "../../moment";
 import { blockNumber } from "../../numbers";
 import type { BlockNumber, Calculations } from "../../protocol";
-import { readAmount } from "../../texts";
 import { MainButton } from "../controls";
 import { Hash } from "../drawings/block";
 import { Face } from "../drawings/face";
 import { Actor, Thing } from "../drawings/things";
-import { AmountField, Blocks, changedAmount, LedgerLine, type ShownBlock } from "../pictures/ledger";
+import { amountAdvice, AmountField, Blocks, changedAmount, LedgerLine, type ShownBlock, typedAmount } from "../pictures/ledger";
 import type { Part, StepProps } from "../step";
 import { Task } from "../task";
 import { alice, bezants, bob, carol, dave, lineOf, present, you } from "../world";
 import { threeBlocks } from "./bank";
 
-const firstText = "Alice pays Bob 3";
+const firstText = t("Alice pays Bob {amount}", { amount: 3 });
+const mostLetters = firstText.length + 24;
 
 function ChangeAText({ run, answer, give }: StepProps): ReactNode {
-  const text = (answer ?? firstText).slice(0, 40);
+  const text = (answer ?? firstText).slice(0, mostLetters);
   const first = useCalculation(run, "hash", { text: firstText });
   const now = useCalculation(run, "hash", { text: text.replace(/\p{Cs}/gu, "\ufffd") });
   const [old, hash] = [first.answer?.hash ?? "", now.answer?.hash ?? ""];
@@ -28,20 +29,20 @@ function ChangeAText({ run, answer, give }: StepProps): ReactNode {
   const changed = Array.from(hash).filter(isChanged).length;
   return (
     <Task
-      title="A fingerprint for any text"
-      text="A hash is a long number, calculated from a text. Its digits are 0 to 9 and a to f. Change one letter of the text."
-      hint="Click the text in the box, and type anything."
+      title={t("A fingerprint for any text")}
+      text={t("A hash is a long number, calculated from a text. Its digits are 0 to 9 and a to f. Change one letter of the text.")}
+      hint={t("Click the text in the box, and type anything.")}
       isBusy={!first.isCurrent || !now.isCurrent}
       failure={first.failure ?? now.failure}
-      reply={changed > 0 && { title: `${changed} of 64 digits changed`, text: "Any change gives a completely different hash. Nobody can find a second text with the same hash." }}
+      reply={changed > 0 && { title: plural("{count} of 64 digits changed", "{count} of 64 digits changed", changed), text: t("Any change gives a completely different hash. Nobody can find a second text with the same hash.") }}
       picture={
         <div className="trio">
           <Actor>
             <Face who={alice} mood={changed > 0 ? "shocked" : "calm"} />
           </Actor>
           <div className="sheet hashing">
-            <input aria-label="Text" maxLength={40} spellCheck={false} value={text} onChange={({ target }) => give(target.value)} />
-            <p className="soft">↓ hash</p>
+            <input aria-label={t("Text")} maxLength={mostLetters} spellCheck={false} value={text} onChange={({ target }) => give(target.value)} />
+            <p className="soft">↓ {t("hash")}</p>
             <code translate="no">{Array.from(hash, (digit, index) => (isChanged(digit, index) ? <mark key={index}>{digit}</mark> : <span key={index}>{digit}</span>))}</code>
           </div>
           <Actor>
@@ -94,7 +95,7 @@ function Watched({ run, blocks, isNoticed, theirHash }: { run: Run; blocks: Show
         ))}
         {isNoticed && theirHash && (
           <span>
-            Their last hash <Hash hash={theirHash} />
+            {t("Their last hash")} <Hash hash={theirHash} />
           </span>
         )}
       </p>
@@ -110,12 +111,12 @@ function AlterABlock({ run, answer, give }: StepProps): ReactNode {
   blocks[0].hash = hash ?? blocks[0].hash;
   return (
     <Task
-      title="A chain of blocks"
-      text={readAmount(answer ?? original) === null ? "Type an amount such as 9.50." : "The payments are now in blocks. Each names the hash of the previous one: a blockchain. Change an amount."}
-      hint="Click the amount in the box, and type another one."
+      title={t("A chain of blocks")}
+      text={typedAmount(answer ?? original) === null ? amountAdvice : t("The payments are now in blocks. Each names the hash of the previous one: a blockchain. Change an amount.")}
+      hint={t("Click the amount in the box, and type another one.")}
       isBusy={amount !== null && !isCurrent}
       failure={failure}
-      reply={hash !== undefined && { title: "The chain breaks", text: "The first block has a new hash, but the second still names the old one. Anybody can see that." }}
+      reply={hash !== undefined && { title: t("The chain breaks"), text: t("The first block has a new hash, but the second still names the old one. Anybody can see that.") }}
       picture={<Watched run={run} blocks={blocks} isNoticed={hash !== undefined} />}
     />
   );
@@ -145,25 +146,25 @@ function CoverItUp({ run, answers, answer, give }: StepProps): ReactNode {
   const repair = (): void => give(answer === undefined ? half : "both");
   return (
     <Task
-      title="Can you hide it?"
-      text={answer === undefined ? "Write the new hash into the next block, so that the link fits again." : "That changed the hash of block 2. Now the next link is broken."}
-      hint="A block's hash also depends on its line “previous”."
+      title={t("Can you hide it?")}
+      text={answer === undefined ? t("Write the new hash into the next block, so that the link fits again.") : t("That changed the hash of block 2. Now the next link is broken.")}
+      hint={t("A block's hash also depends on its line “previous”.")}
       isBusy={(answer === undefined ? first : answer === half ? second : third).hash === undefined}
       failure={first.failure ?? second.failure ?? third.failure}
       advance={repair}
-      reply={third.hash !== undefined && { title: "The others notice", text: "Each repair changes the next hash, down to the last. Others keep copies, so that one hash exposes any change." }}
+      reply={third.hash !== undefined && { title: t("The others notice"), text: t("Each repair changes the next hash, down to the last. Others keep copies, so that one hash exposes any change.") }}
       picture={<Watched run={run} blocks={blocks} isNoticed={third.hash !== undefined} theirHash={run.blocks[chain[2]].hash} />}
     >
-      {third.hash === undefined && <MainButton label={`Repair block ${answer === undefined ? 2 : 3}`} press={repair} />}
+      {third.hash === undefined && <MainButton label={t("Repair block {height}", { height: answer === undefined ? 2 : 3 })} press={repair} />}
     </Task>
   );
 }
 
 export const hashes: Part = {
-  title: "Hashes",
+  title: t("Hashes"),
   steps: [
-    { name: "hash", choice: threeBlocks, example: "Alice pays Bob 8", View: ChangeAText },
-    { name: "alter", choice: threeBlocks, example: "9.00", View: AlterABlock },
-    { name: "cover", choice: threeBlocks, View: CoverItUp, badge: { thing: "fingerprint", deed: ({ cover = half }) => cover !== half && "Relinked a chain" } },
+    { name: "hash", choice: threeBlocks, example: t("Alice pays Bob {amount}", { amount: 8 }), View: ChangeAText },
+    { name: "alter", choice: threeBlocks, example: localAmount("9.00"), View: AlterABlock },
+    { name: "cover", choice: threeBlocks, View: CoverItUp, badge: { thing: "fingerprint", deed: ({ cover = half }) => cover !== half && t("Relinked a chain") } },
   ],
 };

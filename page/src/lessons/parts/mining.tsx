@@ -3,6 +3,7 @@
 import type { ReactNode } from "react";
 import { useCalculation } from "../../calculation";
 import { totalOf } from "../../chain/owners";
+import { t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
 import { amountText, type Run } from "../../moment";
 import { genesis } from "../../numbers";
@@ -54,16 +55,16 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
   const isFound = tries > block.nonce && isCurrent;
   return (
     <Task
-      title="A block decides"
-      text="But it counts only if its hash begins with 0. Change its spare number, the nonce, until it does. That work is mining."
-      hint="Keep pressing. One try in 16 succeeds."
+      title={t("A block decides")}
+      text={t("But it counts only if its hash begins with 0. Change its spare number, the nonce, until it does. That work is mining.")}
+      hint={t("Keep pressing. One try in 16 succeeds.")}
       isBusy={!isCurrent}
       failure={failure}
       reply={
         isFound && {
-          title: "You found a block!",
-          text: `Try number ${tries} succeeded. Others need only one hash to check it.`,
-          bitcoin: "In Bitcoin, so many zeros are needed that all miners together take ten minutes.",
+          title: t("You found a block!"),
+          text: t("Try number {number} succeeded. Others need only one hash to check it.", { number: tries }),
+          bitcoin: t("In Bitcoin, so many zeros are needed that all miners together take ten minutes."),
         }
       }
       picture={
@@ -75,7 +76,7 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
           <OwnBlock run={run} hash={tried?.attempts.at(-1)?.hash} />
           <div className="tries">
             <p className="soft">
-              <span>nonce</span> <span>hash</span>
+              <span>{t("nonce")}</span> <span>{t("hash")}</span>
             </p>
             {tried?.attempts.map(({ nonce, hash, meetsTarget }) => (
               <p key={nonce}>
@@ -89,10 +90,10 @@ function TryNonces({ run, answer, give }: StepProps): ReactNode {
         </div>
       }
     >
-      {!isFound && <MainButton label="Try a nonce" press={() => give(tries < block.nonce ? `${tries + 1}` : enough)} />}
+      {!isFound && <MainButton label={t("Try a nonce")} press={() => give(tries < block.nonce ? `${tries + 1}` : enough)} />}
       {!isFound && tries >= tiring && (
         <button type="button" onClick={() => give(enough)}>
-          Try faster
+          {t("Try faster")}
         </button>
       )}
     </Task>
@@ -108,19 +109,19 @@ function Settle({ run, answers, answer, give }: StepProps): ReactNode {
   const [winner, loser] = [sides[won].sign, sides[1 - won].sign];
   return (
     <Task
-      title="Tell the others"
-      text={`Your block holds payment ${winner}, which your computer heard first. Watch what happens to payment ${loser}.`}
-      hint="Can a ledger hold two payments of one coin?"
+      title={t("Tell the others")}
+      text={t("Your block holds payment {first}, which your computer heard first. Watch what happens to payment {second}.", { first: winner, second: loser })}
+      hint={t("Can a ledger hold two payments of one coin?")}
       isBusy={!isOver}
       reply={
         answer !== undefined && isOver && {
-          title: "A block beats a waiting payment",
-          text: `All ${agreeing} agree: ${nameOf(sellers[won])} is paid, and ${nameOf(sellers[1 - won])} is not. So sellers wait for a block: a confirmation.`,
+          title: t("A block beats a waiting payment"),
+          text: t("All {people} agree: {paid} is paid, and {unpaid} is not. So sellers wait for a block: a confirmation.", { people: agreeing, paid: nameOf(sellers[won]), unpaid: nameOf(sellers[1 - won]) }),
         }
       }
       picture={<Camps run={run} moment={moment} sellers={sellers} />}
     >
-      {answer === undefined && <MainButton label="Send your block" press={() => give("sent")} />}
+      {answer === undefined && <MainButton label={t("Send your block")} press={() => give("sent")} />}
     </Task>
   );
 }
@@ -131,10 +132,10 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
   const isOpen = answer !== undefined;
   return (
     <Task
-      title="Why mine at all?"
-      text="Real mining costs a lot of electricity. But each block holds something for its miner."
-      hint="Where could new money come from, without a bank?"
-      reply={isOpen && { title: "New coins and the fee", text: `Your block creates ${fresh} new BZT for you. So everybody races to mine.`, bitcoin: "In Bitcoin, this reward halves every four years." }}
+      title={t("Why mine at all?")}
+      text={t("Real mining costs a lot of electricity. But each block holds something for its miner.")}
+      hint={t("Where could new money come from, without a bank?")}
+      reply={isOpen && { title: t("New coins and the fee"), text: t("Your block creates {amount} new BZT for you. So everybody races to mine.", { amount: fresh }), bitcoin: t("In Bitcoin, this reward halves every four years.") }}
       picture={
         <div className="trio">
           <Actor>
@@ -142,7 +143,7 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
             {isOpen ? <Coin amount={fresh} /> : <Thing name="gift" />}
           </Actor>
           <OwnBlock run={run} hash={block.hash}>
-            {[["new → You", fresh], ["fee → You", amountText(block.fees)]].map(([what, amount]) => (
+            {[[t("new → You"), fresh], [t("fee → You"), amountText(block.fees)]].map(([what, amount]) => (
               <p key={what} className="ledger-line">
                 <span>{isOpen ? what : "…"}</span>
                 <span>
@@ -155,15 +156,15 @@ function Reward({ run, answer, give }: StepProps): ReactNode {
         </div>
       }
     >
-      {!isOpen && <MainButton label="Open your reward" press={() => give("open")} />}
+      {!isOpen && <MainButton label={t("Open your reward")} press={() => give("open")} />}
     </Task>
   );
 }
 
 export const mining: Part = {
-  title: "Mine",
+  title: t("Mine"),
   steps: [
-    { name: "nonce", choice: doubleSpend, at: slot(1), example: enough, View: TryNonces, badge: { thing: "pick", deed: ({ nonce }) => nonce === enough && "Mined a block" } },
+    { name: "nonce", choice: doubleSpend, at: slot(1), example: enough, View: TryNonces, badge: { thing: "pick", deed: ({ nonce }) => nonce === enough && t("Mined a block") } },
     { name: "settle", choice: doubleSpend, at: slot(1), View: Settle },
     { name: "reward", choice: doubleSpend, at: slot(1), View: Reward },
   ],

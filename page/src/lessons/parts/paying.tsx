@@ -2,6 +2,7 @@
 // Part 3: signatures, gossip, coins and change.
 import type { ReactNode } from "react";
 import { partsOf } from "../../chain/owners";
+import { t } from "../../language/language";
 import { amountText, type Run } from "../../moment";
 import type { Choice, EventOf, ParticipantNumber } from "../../protocol";
 import { delayText } from "../../texts";
@@ -28,19 +29,19 @@ const paidIn = (run: Run): EventOf<"paid"> => present(run.events.find((event) =>
 function Pay({ run, answers, answer, give }: StepProps): ReactNode {
   const { moment, isOver } = usePlayback(run, answer === undefined ? before(0) : spanOf(run, 0));
   const { payment, at } = paidIn(run);
-  const markOf = (who: ParticipantNumber): Mark | null => (moment.pools[who].has(payment) ? { sign: "✓", look: "payment", meaning: "has your payment" } : null);
+  const markOf = (who: ParticipantNumber): Mark | null => (moment.pools[who].has(payment) ? { sign: "✓", look: "payment", meaning: t("has your payment") } : null);
   const holders = moment.pools.filter((pool) => pool.has(payment)).length;
   return (
     <Task
-      title="Pay without a bank"
-      text="All ten keep the ledger. You own a coin of 10 bezants (BZT). Choose whom to pay 3 BZT."
-      hint="Click anybody in the picture."
+      title={t("Pay without a bank")}
+      text={t("All ten keep the ledger. You own a coin of 10 bezants (BZT). Choose whom to pay 3 BZT.")}
+      hint={t("Click anybody in the picture.")}
       isBusy={!isOver}
       reply={
         answer !== undefined && isOver && {
-          title: `Sent to ${nameOf(payeeOf(answers))}`,
-          text: `Each checked your signature and told its neighbours. After ${delayText(moment.at - at)}, all ${holders} had the payment.`,
-          bitcoin: "In Bitcoin, thousands of computers do this.",
+          title: t("Sent to {name}", { name: nameOf(payeeOf(answers)) }),
+          text: t("Each checked your signature and told its neighbours. After {time}, all {people} had the payment.", { time: delayText(moment.at - at), people: holders }),
+          bitcoin: t("In Bitcoin, thousands of computers do this."),
         }
       }
       picture={<People shown={{ run, moment }} markOf={markOf} moodOf={(who) => (markOf(who) ? "glad" : "calm")} thingOf={(who) => who === you && "key"} choosable={answer === undefined ? others : []} choose={(who) => give(`${who}`)} />}
@@ -55,12 +56,12 @@ function Change(props: StepProps): ReactNode {
   return (
     <Prediction
       {...props}
-      title="Where is the rest?"
-      text={`You paid ${nameOf(paid[0].owner)} 3 BZT with a coin of 10.`}
-      hint="What happens when you pay with a banknote?"
-      options={["It stays in my coin", "It becomes a new coin", "It is lost"]}
+      title={t("Where is the rest?")}
+      text={t("You paid {name} 3 BZT with a coin of 10.", { name: nameOf(paid[0].owner) })}
+      hint={t("What happens when you pay with a banknote?")}
+      options={[t("It stays in my coin"), t("It becomes a new coin"), t("It is lost")]}
       right={1}
-      truth={{ text: `A coin is always spent whole. Your payment makes two new coins: one for ${nameOf(paid[0].owner)}, and your change. The missing ${amountText(payment.fee)} BZT is a fee.` }}
+      truth={{ text: t("A coin is always spent whole. Your payment makes two new coins: one for {name}, and your change. The missing {amount} BZT is a fee.", { name: nameOf(paid[0].owner), amount: amountText(payment.fee) }) }}
       picture={
         <div className="coins">
           <Actor caption={nameOf(you)}>
@@ -87,17 +88,17 @@ function Change(props: StepProps): ReactNode {
 function Steal({ run, answers, answer, give }: StepProps): ReactNode {
   const { moment } = usePlayback(run, answer === undefined ? before(1) : spanOf(run, 1));
   const refusers = Array.from(moment.refusedPayments.values()).flatMap(({ by }) => Array.from(by));
-  const markOf = (who: ParticipantNumber): Mark | null => (refusers.includes(who) ? { sign: "✕", look: "refused", meaning: "has refused it" } : null);
+  const markOf = (who: ParticipantNumber): Mark | null => (refusers.includes(who) ? { sign: "✕", look: "refused", meaning: t("has refused it") } : null);
   return (
     <Task
-      title="Spend Alice's coin"
-      text="The ledger shows Alice's coin too. Go shopping with it, and sign with your own key. Choose a seller."
-      hint="Click anybody in the picture."
+      title={t("Spend Alice's coin")}
+      text={t("The ledger shows Alice's coin too. Go shopping with it, and sign with your own key. Choose a seller.")}
+      hint={t("Click anybody in the picture.")}
       isBusy={answer !== undefined && refusers.length === 0}
       reply={
         refusers.length > 0 && {
-          title: `${nameOf(refusers[0])} refuses it`,
-          text: "Everybody can check a signature with the owner's public key. Yours does not fit, so the payment goes no further. Only Alice's secret key can spend her coin.",
+          title: t("{name} refuses it", { name: nameOf(refusers[0]) }),
+          text: t("Everybody can check a signature with the owner's public key. Yours does not fit, so the payment goes no further. Only Alice's secret key can spend her coin."),
         }
       }
       picture={
@@ -116,7 +117,7 @@ function Steal({ run, answers, answer, give }: StepProps): ReactNode {
 }
 
 export const paying: Part = {
-  title: "Pay",
+  title: t("Pay"),
   steps: [
     sign,
     { name: "pay", choice, example: `${grace}`, View: Pay },

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // Payments as lines of a list, and in blocks.
 import type { ReactNode } from "react";
+import { localAmount, t } from "../../language/language";
 import type { Owner, ParticipantNumber } from "../../protocol";
-import { readAmount } from "../../texts";
+import { hasTwoReadings, readAmount } from "../../texts";
 import { BlockCard, BlockHashes, Hash } from "../drawings/block";
 import { Face } from "../drawings/face";
 import { Coin } from "../drawings/things";
@@ -26,13 +27,23 @@ export function LedgerLine({ line, children }: { line: Line; children?: ReactNod
   );
 }
 
+const mostCharacters = 6;
+
+export const amountAdvice = t("Type an amount such as {amount}.", { amount: localAmount("9.50") });
+
+/** Null unless the text is the same amount in every language. */
+export function typedAmount(text: string): number | null {
+  const typed = text.slice(0, mostCharacters);
+  return hasTwoReadings(typed) ? null : readAmount(typed);
+}
+
 export function AmountField({ value, change }: { value: string; change: (text: string) => void }): ReactNode {
   return (
     <input
-      aria-label="Amount"
-      aria-invalid={readAmount(value) === null}
+      aria-label={t("Amount")}
+      aria-invalid={typedAmount(value) === null}
       inputMode="decimal"
-      maxLength={6}
+      maxLength={mostCharacters}
       value={value}
       onFocus={({ target }) => target.select()}
       onChange={({ target }) => change(target.value)}
@@ -42,7 +53,7 @@ export function AmountField({ value, change }: { value: string; change: (text: s
 
 /** The amount that was typed in place of another one; null if it is the same or none. */
 export function changedAmount(typed: string | undefined, original: string): number | null {
-  const amount = readAmount(typed?.slice(0, 6) ?? original);
+  const amount = typedAmount(typed ?? original);
   return amount === readAmount(original) ? null : amount;
 }
 
@@ -61,7 +72,7 @@ export function Blocks({ blocks, honest }: { blocks: ShownBlock[]; honest: strin
       {blocks.map(({ previous, hash, miner, lines }, index) => {
         const isBroken = index > 0 && blocks[index - 1].hash !== previous;
         return (
-          <li key={index} className={isBroken ? "broken" : undefined} aria-label={isBroken ? `Block ${index + 1} does not fit the one before` : `Block ${index + 1}`}>
+          <li key={index} className={isBroken ? "broken" : undefined} aria-label={isBroken ? t("Block {height} does not fit the one before", { height: index + 1 }) : t("Block {height}", { height: index + 1 })}>
             <BlockCard height={index + 1} miner={miner} state={isBroken ? "refused" : undefined}>
               <div>{lines}</div>
               <BlockHashes previous={<Hash hash={previous} look={lookOf(previous)} />} hash={<Hash hash={hash} look={lookOf(hash)} />} />

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The ten participants and their links. Those that the student may choose are buttons.
 import type { CSSProperties, ReactNode } from "react";
+import { t } from "../../language/language";
 import { linkName, type Moment, type Run } from "../../moment";
 import type { Link, ParticipantNumber } from "../../protocol";
 import { Face, type Mood } from "../drawings/face";
@@ -49,7 +50,7 @@ function Flights({ run, moment: { at }, markOf }: Props["shown"] & Pick<Props, "
 export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, handed = [], choosable = [], choose }: Props): ReactNode {
   const isCut = ([one, other]: Link): boolean => !shown.moment.connected.has(linkName(one, other));
   return (
-    <div className="people" role="group" aria-label="The ten participants">
+    <div className="people" role="group" aria-label={t("The ten participants")}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
         {links.map((link) => !isCut(link) && <path key={link.join()} d={`M${link.map((who) => `${xs[who]} ${ys[who]}`).join("L")}`} />)}
         {handed.map(({ to, look }) => (
@@ -57,7 +58,7 @@ export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, han
         ))}
       </svg>
       {links.filter(isCut).map(([one, other]) => (
-        <span key={`${one} ${other}`} className="gap" role="img" aria-label={`The link between ${nameOf(one)} and ${nameOf(other)} is cut`} style={middleOf([one, other])} />
+        <span key={`${one} ${other}`} className="gap" role="img" aria-label={t("The link between {one} and {other} is cut", { one: nameOf(one), other: nameOf(other) })} style={middleOf([one, other])} />
       ))}
       <Flights {...shown} markOf={markOf} />
       {handed.map(({ to, look }) => (
@@ -66,7 +67,7 @@ export function People({ shown, markOf, moodOf, thingOf, cuttable = [], cut, han
         </i>
       ))}
       {cuttable.map((link, index) => (
-        <button key={index} type="button" className="cutter" aria-label={`Cut between ${nameOf(link[0])} and ${nameOf(link[1])}`} style={middleOf(link)} onClick={() => cut?.(index)}>
+        <button key={index} type="button" className="cutter" aria-label={t("Cut between {one} and {other}", { one: nameOf(link[0]), other: nameOf(link[1]) })} style={middleOf(link)} onClick={() => cut?.(index)}>
           <Thing name="scissors" />
         </button>
       ))}

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The student pays a shop, mines in secret, and decides when to publish or give up.
 import { type ReactNode, useState } from "react";
+import { t } from "../../language/language";
 import type { Run } from "../../moment";
 import type { Block, Choice } from "../../protocol";
 import { shareText } from "../../texts";
@@ -39,22 +40,22 @@ function choice(answers: Answers): Choice {
 }
 
 const replies: Record<Outcome, Reply> = {
-  won: { title: "You took it back", text: "Your chain was longer, so everybody switched to it. You have both the bicycle and the coin." },
-  early: { title: "Too early", text: "Everybody switched to your chain before Grace delivered. You have your coin, but no bicycle.", isWrong: true },
-  tied: { title: "A tie is not enough", text: "The others keep the chain that they saw first. Grace stays paid.", isWrong: true },
-  short: { title: "Your chain was too short", text: "Nobody switched to it. Grace stays paid, and your blocks earn nothing.", isWrong: true },
-  abandoned: { title: "You gave up", text: "The others mine on, and the coin goes to Grace. Your secret work earns nothing.", isWrong: true },
+  won: { title: t("You took it back"), text: t("Your chain was longer, so everybody switched to it. You have both the bicycle and the coin.") },
+  early: { title: t("Too early"), text: t("Everybody switched to your chain before Grace delivered. You have your coin, but no bicycle."), isWrong: true },
+  tied: { title: t("A tie is not enough"), text: t("The others keep the chain that they saw first. Grace stays paid."), isWrong: true },
+  short: { title: t("Your chain was too short"), text: t("Nobody switched to it. Grace stays paid, and your blocks earn nothing."), isWrong: true },
+  abandoned: { title: t("You gave up"), text: t("The others mine on, and the coin goes to Grace. Your secret work earns nothing."), isWrong: true },
 };
 
-const invitation = { title: "Race them in secret", text: "Buy Grace's bicycle. Your secret chain pays that coin to yourself. Your hash rate is your share of mining." };
+const invitation = { title: t("Race them in secret"), text: t("Buy Grace's bicycle. Your secret chain pays that coin to yourself. Your hash rate is your share of mining.") };
 
 function situationOf(race: Race): Pick<Reply, "title" | "text"> {
   const score = scoreOf(race);
-  if (canWin(race, score)) return { title: "You are ahead!", text: "You have the bicycle and the longer chain. Publish before they catch up." };
-  if (race.blocks === mostBlocks) return { title: "Time is up", text: "You cannot pay for more electricity." };
-  if (score.theirs < race.confirmations) return { title: "Grace waits for confirmations", text: "Each public block is one. Keep your chain secret until she delivers." };
-  const text = score.own === score.theirs ? "A tie is not enough. You need one more block." : "Your chain must be longer than theirs when you publish it.";
-  return { title: "The bicycle is yours. Now get the coin back.", text };
+  if (canWin(race, score)) return { title: t("You are ahead!"), text: t("You have the bicycle and the longer chain. Publish before they catch up.") };
+  if (race.blocks === mostBlocks) return { title: t("Time is up"), text: t("You cannot pay for more electricity.") };
+  if (score.theirs < race.confirmations) return { title: t("Grace waits for confirmations"), text: t("Each public block is one. Keep your chain secret until she delivers.") };
+  const text = score.own === score.theirs ? t("A tie is not enough. You need one more block.") : t("Your chain must be longer than theirs when you publish it.");
+  return { title: t("The bicycle is yours. Now get the coin back."), text };
 }
 
 function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
@@ -69,19 +70,19 @@ function RacePicture({ run, race }: { run: Run; race: Race }): ReactNode {
   };
   const town = (
     <>
-      <Actor caption={`They mine ${100 - race.percent} %`}>
+      <Actor caption={t("They mine {percent} %", { percent: 100 - race.percent })}>
         <Crowd people={others.filter((who) => who !== keeper)} mood={isUndone ? "shocked" : "calm"} />
       </Actor>
-      <Shop keeper={keeper} mood={isUndone ? "angry" : isDelivered ? "glad" : "unsure"} sign={isUndone ? "Not paid" : isDelivered ? "✓ Paid" : `Confirmations: ${theirs.length}/${race.confirmations}`} />
+      <Shop keeper={keeper} mood={isUndone ? "angry" : isDelivered ? "glad" : "unsure"} sign={isUndone ? t("Not paid") : isDelivered ? t("✓ Paid") : t("Confirmations: {seen}/{wanted}", { seen: theirs.length, wanted: race.confirmations })} />
     </>
   );
   const hideout = (
     <>
-      <Actor caption={`You mine ${race.percent} %`}>
+      <Actor caption={t("You mine {percent} %", { percent: race.percent })}>
         <Face who={you} mood={canWin(race, scoreOf(race)) && outcome !== "abandoned" ? "glad" : outcome ? "sad" : theirs.length > own.length + 1 ? "unsure" : "sly"} />
         {isUndone && <Coin amount={`${price}`} />}
       </Actor>
-      <div className={isDelivered ? "loot" : "loot awaited"} role="img" aria-label={isDelivered ? "You have the bicycle" : "You have no bicycle"}>
+      <div className={isDelivered ? "loot" : "loot awaited"} role="img" aria-label={isDelivered ? t("You have the bicycle") : t("You have no bicycle")}>
         <Thing name="bicycle" />
       </div>
     </>
@@ -103,7 +104,7 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
   return (
     <Task
       {...(answer === undefined ? invitation : situationOf(race))}
-      hint="Publish when you have the bicycle and the longer chain."
+      hint={t("Publish when you have the bicycle and the longer chain.")}
       advance={answer === undefined ? begin : canWin(race, score) ? publish : chance < hopeless && race.blocks > 0 ? giveUp : mine}
       reply={outcome && replies[outcome]}
       picture={<RacePicture run={run} race={race} />}
@@ -111,20 +112,20 @@ function Attack({ run, answer, give }: StepProps): ReactNode {
       {answer === undefined && (
         <>
           <TermSliders terms={plan} set={(terms) => setPlan({ ...plan, ...terms })} />
-          <MainButton label="Pay Grace" press={begin} />
+          <MainButton label={t("Pay Grace")} press={begin} />
         </>
       )}
       {answer !== undefined && !outcome && (
         <>
-          {race.blocks < mostBlocks && <HoldButton label="Hold to mine" press={mine} />}
+          {race.blocks < mostBlocks && <HoldButton label={t("Hold to mine")} press={mine} />}
           <button type="button" disabled={score.own === 0} onClick={publish}>
-            Publish
+            {t("Publish")}
           </button>
           <button type="button" onClick={giveUp}>
-            Give up
+            {t("Give up")}
           </button>
           <p className="chance" role="status">
-            {`Chance to win: ${shareText(chance)}`}
+            {t("Chance to win: {share}", { share: shareText(chance) })}
             <i style={{ backgroundSize: `${100 * chance}%` }} />
           </p>
         </>
@@ -138,7 +139,7 @@ function deed(answers: Answers): string | undefined {
   const { own, theirs } = scoreOf(race);
   const score = `${own}:${theirs}`;
   const outcome = outcomeOf(race);
-  const deeds = { won: `Won the race ${score}`, early: "Published too early", tied: `Tied the race ${score}`, short: `Lost the race ${score}`, abandoned: `Gave up at ${score}` };
+  const deeds = { won: t("Won the race {score}", { score }), early: t("Published too early"), tied: t("Tied the race {score}", { score }), short: t("Lost the race {score}", { score }), abandoned: t("Gave up at {score}", { score }) };
   return outcome && deeds[outcome];
 }
 

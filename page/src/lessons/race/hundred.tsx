@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // A hundred races at once, which follow the sliders.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import { shareText } from "../../texts";
 import { Face } from "../drawings/face";
 import { Actor, Coin, Shop, Thing } from "../drawings/things";
@@ -22,7 +23,7 @@ function Hundred({ terms }: { terms: Terms }): ReactNode {
   const thefts = theftsOf(terms);
   return (
     <div className="trio hundred">
-      <Actor caption={`Chance: ${shareText(chanceOf(terms))}`}>
+      <Actor caption={t("Chance: {share}", { share: shareText(chanceOf(terms)) })}>
         <Face who={you} mood={thefts <= bearable ? "sad" : thefts < 50 ? "sly" : "glad"} />
       </Actor>
       <div className="races" aria-hidden="true">
@@ -33,7 +34,7 @@ function Hundred({ terms }: { terms: Terms }): ReactNode {
         ))}
       </div>
       <div role="status">
-        <Shop keeper={keeper} mood={thefts <= bearable ? "glad" : thefts < 50 ? "sad" : "shocked"} sign={`Stolen: ${thefts}/100`} />
+        <Shop keeper={keeper} mood={thefts <= bearable ? "glad" : thefts < 50 ? "sad" : "shocked"} sign={t("Stolen: {thefts}/100", { thefts })} />
       </div>
     </div>
   );
@@ -44,14 +45,14 @@ function Wait({ answer, give }: StepProps): ReactNode {
   const [hasty, thefts] = [theftsOf({ ...terms, confirmations: 1 }), theftsOf(terms)];
   return (
     <Task
-      title="A hundred races at once"
-      text={`Each bicycle is a race that you win. Now help Grace: let her wait until she loses at most ${bearable}.`}
-      hint="Drag the confirmations up. Luck can win one block, but rarely six."
+      title={t("A hundred races at once")}
+      text={t("Each bicycle is a race that you win. Now help Grace: let her wait until she loses at most {thefts}.", { thefts: bearable })}
+      hint={t("Drag the confirmations up. Luck can win one block, but rarely six.")}
       reply={
         thefts <= bearable && thefts < hasty && {
-          title: "Waiting protects the shop",
-          text: `Thefts fell from ${hasty} to ${thefts}. The chance shrinks with each confirmation, but never reaches zero.`,
-          bitcoin: "In Bitcoin, six confirmations take about an hour.",
+          title: t("Waiting protects the shop"),
+          text: t("Thefts fell from {before} to {after}. The chance shrinks with each confirmation, but never reaches zero.", { before: hasty, after: thefts }),
+          bitcoin: t("In Bitcoin, six confirmations take about an hour."),
         }
       }
       picture={<Hundred terms={terms} />}
@@ -65,10 +66,10 @@ function Majority({ answer, give }: StepProps): ReactNode {
   const terms = termsOf(answer, { percent: 20, confirmations: 6 });
   return (
     <Task
-      title="When does waiting fail?"
-      text="Buy more computers. Raise your hash rate until no number of confirmations can save Grace."
-      hint="When do you mine faster than all others together?"
-      reply={terms.percent > 50 && { title: "A majority catches up", text: "You mine faster than all others, so you only need time. You can take back your own payments, but you still cannot forge a signature." }}
+      title={t("When does waiting fail?")}
+      text={t("Buy more computers. Raise your hash rate until no number of confirmations can save Grace.")}
+      hint={t("When do you mine faster than all others together?")}
+      reply={terms.percent > 50 && { title: t("A majority catches up"), text: t("You mine faster than all others, so you only need time. You can take back your own payments, but you still cannot forge a signature.") }}
       picture={<Hundred terms={terms} />}
     >
       <TermSliders terms={terms} set={(changed) => give(termsText(changed))} />

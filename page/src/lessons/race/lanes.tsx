@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The public chain above the student's, with those who mine them.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import type { Run } from "../../moment";
 import type { Block } from "../../protocol";
 import { BlockCard, type BlockProps, Hash } from "../drawings/block";
@@ -58,8 +59,8 @@ export function Lanes({ run, theirs, own }: { run: Run; theirs: Lane; own: Lane 
         <path className="second" d="M4 50C20 50 10 98 30 98" />
       </svg>
       <BlockCard height={0} />
-      {lane(theirs, "first", "Their chain")}
-      {lane(own, "second", "Your chain")}
+      {lane(theirs, "first", t("Their chain"))}
+      {lane(own, "second", t("Your chain"))}
     </div>
   );
 }

@@ -2,6 +2,7 @@
 // The student alters an old block, and mines it and the later ones again while the others go on.
 import type { ReactNode } from "react";
 import { useCalculation } from "../../calculation";
+import { t } from "../../language/language";
 import { searchesIn } from "../../mining/searches";
 import type { Block } from "../../protocol";
 import { MainButton, Slider, within } from "../controls";
@@ -28,7 +29,7 @@ function planOf(answer = ""): { zeros: number; wanted: number } {
 
 const triesFor = (blocks: Block[]): number => blocks.reduce((sum, { nonce }) => sum + nonce + 1, 0);
 const foundWith = (tries: number, blocks: Block[]): Block[] => blocks.filter((_, index) => triesFor(blocks.slice(0, index + 1)) <= tries);
-const triesText = (tries: number): string => `Tries: ${tries.toLocaleString("en")}`;
+const triesText = (tries: number): string => t("Tries: {tries}", { tries });
 
 /** A small block for each block of a chain. */
 function Pile({ count }: { count: number }): ReactNode {
@@ -75,17 +76,17 @@ function Rewrite({ run, answer, give }: StepProps): ReactNode {
   );
   return (
     <Task
-      title={isAltered ? "Now mine them all again" : "Rewrite history"}
-      text={isAltered ? "Your change broke block 1 and each block after it. The nine others do not wait for you." : "You paid Grace in block 1. In your copy of the chain, sign that coin over to yourself instead."}
-      hint="One hash in 16 begins with 0, and one in 256 with 00. The difficulty says how many zeros a block needs."
+      title={isAltered ? t("Now mine them all again") : t("Rewrite history")}
+      text={isAltered ? t("Your change broke block 1 and each block after it. The nine others do not wait for you.") : t("You paid Grace in block 1. In your copy of the chain, sign that coin over to yourself instead.")}
+      hint={t("One hash in 16 begins with 0, and one in 256 with 00. The difficulty says how many zeros a block needs.")}
       isBusy={isMining}
       failure={tried.failure}
       advance={advance}
-      reply={mined.length === depth && { title: "Their chain ran away", text: `Your chain has length ${depth}, and theirs has length ${depth + added.length}. Try another difficulty: it changes the work for both sides alike.` }}
+      reply={mined.length === depth && { title: t("Their chain ran away"), text: t("Your chain has length {own}, and theirs has length {theirs}. Try another difficulty: it changes the work for both sides alike.", { own: depth, theirs: depth + added.length }) }}
       picture={<Lanes run={run} theirs={{ blocks: [...old, ...added, { state: "open" }], cast: town }} own={{ blocks: isAltered ? rewritten : old, cast: hideout }} />}
     >
-      <Slider label="Difficulty" range={difficulties} value={zeros} textOf={(count) => `1/${16 ** count}`} set={(count) => give(`${count} ${wanted === depth ? depth : Math.min(0, wanted)}`)} />
-      {mined.length < depth && <MainButton label={isAltered ? `Mine block ${mined.length + 1}` : "Alter block 1"} press={advance} />}
+      <Slider label={t("Difficulty")} range={difficulties} value={zeros} textOf={(count) => `1/${16 ** count}`} set={(count) => give(`${count} ${wanted === depth ? depth : Math.min(0, wanted)}`)} />
+      {mined.length < depth && <MainButton label={isAltered ? t("Mine block {height}", { height: mined.length + 1 }) : t("Alter block 1")} press={advance} />}
     </Task>
   );
 }
@@ -95,5 +96,5 @@ export const rewrite: Step = {
   choice: (answers) => secretChain(miners, false, planOf(answers.rewrite).zeros),
   at: slot(1),
   View: Rewrite,
-  badge: { thing: "chain", deed: (answers) => planOf(answers.rewrite).wanted === depth && "Rewrote three blocks" },
+  badge: { thing: "chain", deed: (answers) => planOf(answers.rewrite).wanted === depth && t("Rewrote three blocks") },
 };

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // The terms of a race, as sliders and in an answer.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import { Slider, within } from "../controls";
 import type { Terms } from "./rules";
 
@@ -18,8 +19,8 @@ export function termsOf(answer: string | undefined, otherwise: Terms): Terms {
 export function TermSliders({ terms, set }: { terms: Terms; set: (terms: Terms) => void }): ReactNode {
   return (
     <>
-      <Slider label="Hash rate" range={percents} value={terms.percent} textOf={(percent) => `${percent} %`} set={(percent) => set({ ...terms, percent })} />
-      <Slider label="Confirmations" range={waits} value={terms.confirmations} set={(confirmations) => set({ ...terms, confirmations })} />
+      <Slider label={t("Hash rate")} range={percents} value={terms.percent} textOf={(percent) => `${percent} %`} set={(percent) => set({ ...terms, percent })} />
+      <Slider label={t("Confirmations")} range={waits} value={terms.confirmations} set={(confirmations) => set({ ...terms, confirmations })} />
     </>
   );
 }
