@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import qrcode from "qrcode-generator";
 import { useMemo, type ReactNode } from "react";
+import { t } from "./language/language";
 
 /** ISO/IEC 18004 asks for this many white modules around a code. */
 const quietZone = 4;
@@ -16,7 +17,7 @@ export function QrCode({ text, name = text }: { text: string; name?: string }): 
     return { size: all.length + 2 * quietZone, path: squares.join("") };
   }, [text]);
   return (
-    <svg className="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={`QR code of ${name}`} shapeRendering="crispEdges">
+    <svg className="qr" viewBox={`0 0 ${size} ${size}`} role="img" aria-label={t("QR code of {name}", { name })} shapeRendering="crispEdges">
       <rect width={size} height={size} fill="#fff" />
       <path d={path} fill="#000" />
     </svg>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the pages of a class get from the C++ in src/class. Amounts are in the smallest unit. A seat is the index of a
 // student, and its number as a participant.
+import type { Phrase } from "../language/phrase";
 import type { Failure } from "../protocol";
 
 export type Seat = number;
@@ -111,7 +112,7 @@ export interface Refused {
   from: Seat | null;
   isBlock: boolean;
   rule: string;
-  /** A sentence with what was found and what was expected; empty for a payment. */
+  /** An English sentence with what was found and what was expected; empty for a payment. */
   detail: string;
 }
 
@@ -173,6 +174,7 @@ export interface PhoneView {
   status: Status | null;
   /** Why the bank refused the last payment; empty if it did not. */
   bankRefusal: string;
+  bankRefusalPhrases: Phrase[];
   isMining: boolean;
   /** Once the class has started. */
   ledger?: Ledger;

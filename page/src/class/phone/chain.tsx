@@ -2,23 +2,26 @@
 // The phone's own copy of the chain, and what it has checked and refused.
 import type { ReactNode } from "react";
 import { withShortHashes } from "../../chain/owners";
-import { checksUntil, ruleOf } from "../../chain/rules";
+import { locale, plural, t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
-import { counted } from "../../texts";
+import { sentence } from "../../texts";
 import type { Refused } from "../protocol";
-import { Hash, Line, Name, Names, type ScreenProps } from "./parts";
+import { checksOf, ruleTitle } from "../rules";
+import { Hash, Line, Name, Names, paymentsText, type ScreenProps } from "./parts";
 
 function LastRefusal(props: ScreenProps & { refused: Refused }): ReactNode {
   const { from, isBlock, rule, detail } = props.refused;
   return (
     <section className="card task refused">
-      <h2>Your phone refused a {isBlock ? "block" : "payment"}</h2>
+      <h2>{isBlock ? t("Your phone refused a block") : t("Your phone refused a payment")}</h2>
       <p>
-        It came from <Name {...props} seat={from} />. {ruleOf(rule).title}. {withShortHashes(detail)} You did not pass it on.
+        {rich("It came from {name}.", { name: <Name {...props} seat={from} /> })} {sentence(ruleTitle(rule))}{" "}
+        {locale() === "en" && withShortHashes(detail)} {t("You did not pass it on.")}
       </p>
       {isBlock && (
-        <ul className="checked small" aria-label="What your phone checked">
-          {checksUntil(rule).map(({ what, passed }) => (
+        <ul className="checked small" aria-label={t("What your phone checked")}>
+          {checksOf(rule).map(({ what, passed }) => (
             <li key={what} className={passed ? undefined : "verdict refused"}>
               <span className={passed ? "verdict payment" : undefined}>{passed ? "✓" : "✕"}</span> {what}
             </li>
@@ -29,16 +32,19 @@ function LastRefusal(props: ScreenProps & { refused: Refused }): ReactNode {
   );
 }
 
+const originOf = (isBlock: boolean, name: ReactNode): ReactNode => (isBlock ? rich("A block from {name}.", { name }) : rich("A payment from {name}.", { name }));
+
 export function ChainScreen(props: ScreenProps): ReactNode {
   const { ledger } = props;
   return (
     <>
       {ledger.refused.length > 0 && <LastRefusal {...props} refused={ledger.refused[0]} />}
       <section className="card">
-        <h2>Your copy of the chain</h2>
+        <h2>{t("Your copy of the chain")}</h2>
         <p className="soft small">
-          Your phone has checked each block itself, and {counted(ledger.signatures, "signature")}. It holds{" "}
-          {counted(ledger.waiting, "payment")} for the next block. All coins together are {amountText(ledger.supply)} BZT.
+          {plural("Your phone has checked each block itself, and {count} signature.", "Your phone has checked each block itself, and {count} signatures.", ledger.signatures)}{" "}
+          {plural("It holds {count} payment for the next block.", "It holds {count} payments for the next block.", ledger.waiting)}{" "}
+          {t("All coins together are {amount} BZT.", { amount: amountText(ledger.supply) })}
         </p>
         <ul className="lines">
           {ledger.chain.map(({ height, hash, miner, payments, isStale }) => (
@@ -47,7 +53,8 @@ export function ChainScreen(props: ScreenProps): ReactNode {
               className={isStale ? "lost" : undefined}
               left={
                 <>
-                  <b>{height}</b> <Name {...props} seat={miner} /> · {isStale ? "lost the race" : counted(payments, "payment")}
+                  <b>{height}</b> {miner === props.self ? <span className="self">{t("you")}</span> : <Name {...props} seat={miner} />} ·{" "}
+                  {isStale ? t("lost the race") : paymentsText(payments)}
                 </>
               }
             >
@@ -57,16 +64,16 @@ export function ChainScreen(props: ScreenProps): ReactNode {
         </ul>
       </section>
       <section className="card">
-        <h2>Your neighbours</h2>
-        <p>{ledger.neighbours.length > 0 ? <Names {...props} seats={ledger.neighbours} /> : "Nobody just now."}</p>
+        <h2>{t("Your neighbours")}</h2>
+        <p>{ledger.neighbours.length > 0 ? <Names {...props} seats={ledger.neighbours} /> : t("Nobody just now.")}</p>
       </section>
       {ledger.refused.length > 1 && (
         <section className="card">
-          <h2>Refused before</h2>
+          <h2>{t("Refused before")}</h2>
           <ul>
             {ledger.refused.slice(1).map(({ from, isBlock, rule }, index) => (
               <li key={ledger.refusals - index}>
-                A {isBlock ? "block" : "payment"} from <Name {...props} seat={from} />. {ruleOf(rule).title}.
+                {originOf(isBlock, <Name {...props} seat={from} />)} {sentence(ruleTitle(rule))}
               </li>
             ))}
           </ul>

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import { useState, type ReactNode } from "react";
+import { t } from "../../language/language";
 import type { Failure } from "../../protocol";
-import { failureText } from "./parts";
+import { failureText } from "../wording";
 import { codeOf, type Visit } from "./visits";
 
 interface Props {
@@ -24,17 +25,17 @@ export function Join(props: Props): ReactNode {
         props.join({ code: codeOf(code), name });
       }}
     >
-      <h2>Join the class</h2>
+      <h2>{t("Join the class")}</h2>
       <label className="field">
-        <span>your name</span>
+        <span>{t("your name")}</span>
         <input value={name} onChange={(event) => setName(event.target.value)} autoComplete="off" required />
       </label>
       <label className="field">
-        <span>code on the wall</span>
+        <span>{t("code on the wall")}</span>
         <input value={code} onChange={(event) => setCode(event.target.value)} autoComplete="off" autoCapitalize="characters" spellCheck={false} required />
       </label>
       <button type="submit" className="primary">
-        Join
+        {t("Join")}
       </button>
       {props.denial && (
         <p role="alert" className="impossible">
@@ -43,16 +44,15 @@ export function Join(props: Props): ReactNode {
       )}
       {props.denial && props.visit.id === "" && (
         <p className="small">
-          Were you in this class at another address? Go to your old tab: it asks for the new address, and brings your key and name. If
-          that tab is gone, so is your key: ask the teacher to rename your old seat, or take another name.
+          {t("Were you in this class at another address? Go to your old tab: it asks for the new address, and brings your key and name. If that tab is gone, so is your key: ask the teacher to rename your old seat, or take another name.")}
         </p>
       )}
       <p role="status" className="soft small">
         {props.isWaiting
-          ? "Your device calls the class. If this stays, check your network, and compare the address with the wall."
-          : "Everybody sees your name. A nickname will do. Your browser has made a secret key, and sends it to nobody."}
+          ? t("Your device calls the class. If this stays, check your network, and compare the address with the wall.")
+          : t("Everybody sees your name. A nickname will do. Your browser has made a secret key, and sends it to nobody.")}
       </p>
-      {!props.isKept && <p className="impossible small">This browser keeps nothing. If you reload the page, you lose your key and your money.</p>}
+      {!props.isKept && <p className="impossible small">{t("This browser keeps nothing. If you reload the page, you lose your key and your money.")}</p>}
     </form>
   );
 }

@@ -2,7 +2,8 @@
 // A running lesson: the task, and the screens.
 import { useLayoutEffect, useState, type ReactNode } from "react";
 import { Boundary } from "../../boundary";
-import { firstTaskOf, tasks } from "../tasks";
+import { plural, t } from "../../language/language";
+import { firstTaskOf, taskHeading, tasks } from "../tasks";
 import { ChainScreen } from "./chain";
 import { CheatScreen } from "./cheat";
 import { MineScreen } from "./mine";
@@ -11,27 +12,27 @@ import { BankScreen, WalletScreen } from "./wallet";
 
 /** A screen is there from `task` on, and the tasks in `opensWith` begin on it. */
 const screens = [
-  { title: "Wallet", Screen: WalletScreen, task: firstTaskOf.wallet, opensWith: [firstTaskOf.wallet] },
-  { title: "Mine", Screen: MineScreen, task: firstTaskOf.mining, opensWith: [firstTaskOf.mining, firstTaskOf.cut] },
-  { title: "Chain", Screen: ChainScreen, task: firstTaskOf.wallet, opensWith: [] },
-  { title: "Cheat", Screen: CheatScreen, task: firstTaskOf.cheats, opensWith: [firstTaskOf.cheats, firstTaskOf.team] },
+  { title: t("Wallet"), Screen: WalletScreen, task: firstTaskOf.wallet, opensWith: [firstTaskOf.wallet] },
+  { title: t("Mine"), Screen: MineScreen, task: firstTaskOf.mining, opensWith: [firstTaskOf.mining, firstTaskOf.cut] },
+  { title: t("Chain"), Screen: ChainScreen, task: firstTaskOf.wallet, opensWith: [] },
+  { title: t("Cheat"), Screen: CheatScreen, task: firstTaskOf.cheats, opensWith: [firstTaskOf.cheats, firstTaskOf.team] },
 ];
 
-export const noConnection = "No connection. The phone tries again. Keep this tab open, and do not reload it.";
+export const noConnection = t("No connection. The phone tries again. Keep this tab open, and do not reload it.");
 
 const sides = [
-  { look: "first", text: "The network is cut. You are on the blue side." },
-  { look: "second", text: "The network is cut. You are on the orange side." },
+  { look: "first", text: t("The network is cut. You are on the blue side.") },
+  { look: "second", text: t("The network is cut. You are on the orange side.") },
 ];
 
 function TaskCard({ view, status }: ScreenProps): ReactNode {
   const task = tasks[status.task - 1];
-  const trouble = view.isConnected ? status.isPaused && "The teacher has paused the class." : noConnection;
+  const trouble = view.isConnected ? status.isPaused && t("The teacher has paused the class.") : noConnection;
   const side = view.isConnected && status.task === firstTaskOf.cut && status.side !== null && sides[status.side];
   return (
     <section className={trouble ? "card task second" : "card task first"} aria-live="polite">
       <h2 className="soft small">
-        Task {status.task} of {tasks.length}: {task.title}
+        {taskHeading(status.task)}
       </h2>
       <p>{trouble || task.text}</p>
       {side && <p className={`own-side ${side.look}`}>{side.text}</p>}
@@ -42,32 +43,32 @@ function TaskCard({ view, status }: ScreenProps): ReactNode {
 /** The children stand between the task and the screen. */
 export function Lesson({ children, ...props }: ScreenProps & { children: ReactNode }): ReactNode {
   const { status, ledger } = props;
-  const [chosen, choose] = useState({ task: status.task, title: "" });
+  const [chosen, choose] = useState<{ task: number; screen?: (typeof screens)[number] }>({ task: status.task });
   const [seenRefusals, setSeenRefusals] = useState(0);
-  if (chosen.task !== status.task) choose({ task: status.task, title: "" });
+  if (chosen.task !== status.task) choose({ task: status.task });
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, [chosen]);
   const open = screens.filter(({ task }) => task <= status.task);
-  const shown = open.find(({ title }) => title === chosen.title) ?? open.find(({ opensWith }) => opensWith.includes(status.task));
+  const shown = open.find((screen) => screen === chosen.screen) ?? open.find(({ opensWith }) => opensWith.includes(status.task));
   const Screen = shown?.Screen ?? BankScreen;
-  if (shown?.title === "Chain" && seenRefusals !== ledger.refusals) setSeenRefusals(ledger.refusals);
+  if (Screen === ChainScreen && seenRefusals !== ledger.refusals) setSeenRefusals(ledger.refusals);
   const unseen = ledger.refusals - seenRefusals;
   return (
     <>
       <main>
         <TaskCard {...props} />
         {children}
-        <Boundary name="This screen" shows={Screen}>
+        <Boundary name={t("This screen")} shows={Screen}>
           <Screen {...props} />
         </Boundary>
       </main>
       {shown && (
-        <nav aria-label="Screens">
-          {open.map(({ title }) => (
-            <button type="button" key={title} aria-current={title === shown.title ? "page" : undefined} onClick={() => choose({ task: status.task, title })}>
-              {title}
-              {title === "Chain" && unseen > 0 && <small className="impossible"> {unseen} refused</small>}
+        <nav aria-label={t("Screens")}>
+          {open.map((screen, index) => (
+            <button type="button" key={index} aria-current={screen === shown ? "page" : undefined} onClick={() => choose({ task: status.task, screen })}>
+              {screen.title}
+              {screen.Screen === ChainScreen && unseen > 0 && <small className="impossible"> {plural("{count} refused", "{count} refused", unseen)}</small>}
             </button>
           ))}
         </nav>

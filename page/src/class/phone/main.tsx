@@ -2,6 +2,7 @@
 // The page on a student's phone.
 import "../../style.css";
 import "./phone.css";
+import { t } from "../../language/language";
 import { Problem } from "../../problem";
 import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
@@ -35,7 +36,9 @@ addEventListener("hashchange", () => {
   takeFragment();
   location.reload();
 });
+document.title = t("Bezant: the class");
 const show = openRoot();
+show(<p className="soft phone">{t("Bezant loads …")}</p>);
 
 function fail(failure: Failure): void {
   show(
@@ -57,7 +60,7 @@ async function start(): Promise<void> {
   const bytes = await fetch("phone.wasm")
     .then((response) => (response.ok ? response.arrayBuffer() : null))
     .catch(() => null);
-  if (!bytes) return fail({ what: "Bezant has not loaded", advice: "Check your network, and reload the page." });
+  if (!bytes) return fail({ what: t("Bezant has not loaded"), advice: t("Check your network, and reload the page.") });
   const device = new Device(await Simulator.start(await WebAssembly.compile(bytes)), cableAt(location.href), storage, code);
   if (!ticket) return enter(device, null);
   show(
@@ -74,6 +77,6 @@ async function start(): Promise<void> {
 
 start().catch((error: unknown) => {
   console.warn(error);
-  const advice = "It needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode. You can share a classmate's phone.";
-  fail({ what: "Bezant does not start in this browser", advice });
+  const advice = t("It needs iOS 16, Chrome 97 or Firefox 102, or a later one, and no lockdown mode. You can share a classmate's phone.");
+  fail({ what: t("Bezant does not start in this browser"), advice });
 });

@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the screens of a phone share.
-import { Fragment, useEffect, useState, type ReactNode } from "react";
+import { useEffect, useState, type ReactNode } from "react";
+import { plural, t } from "../../language/language";
 import type { Failure } from "../../protocol";
-import { sentence } from "../../texts";
+import { folded } from "../../texts";
 import type { Action, Ledger, PhoneView, Seat, Status } from "../protocol";
+import { failureText, listOf } from "../wording";
 
 export interface ScreenProps {
   view: PhoneView;
@@ -14,24 +16,26 @@ export interface ScreenProps {
   act: (action: Action) => Failure | null;
 }
 
-/** A name is isolated, so one that is written from right to left does not move the amounts beside it. */
-export function Name({ view, self, seat }: ScreenProps & { seat: Seat | null }): ReactNode {
+/** The forms in which the page's language addresses the student, with commas between them. The room refuses only the name "you". */
+const pronouns = folded(t("you, yourself")).split(/\s*[,、]\s*/);
+
+/**
+ * A name is isolated, so one that is written from right to left does not move the amounts beside it. A name such as "Du" gets
+ * the beginning of its key, so that it does not read as the phone's owner.
+ */
+export function Name({ view, seat }: ScreenProps & { seat: Seat | null }): ReactNode {
   const student = seat === null ? undefined : view.students.at(seat);
-  if (seat === self) return "you";
-  return student ? <bdi>{student.name}</bdi> : "a stranger";
+  if (!student) return t("a stranger");
+  const { name, key } = student;
+  return <bdi>{pronouns.includes(folded(name)) ? t("“{name}” ({key})", { name, key: key.slice(0, 4) }) : name}</bdi>;
 }
 
 /** "Ann, Ben and Cleo". */
 export function Names(props: ScreenProps & { seats: Seat[] }): ReactNode {
-  return props.seats.map((seat, index) => (
-    <Fragment key={seat}>
-      {index > 0 && (index === props.seats.length - 1 ? " and " : ", ")}
-      <Name {...props} seat={seat} />
-    </Fragment>
-  ));
+  return listOf(props.seats.map((seat) => <Name key={seat} {...props} seat={seat} />));
 }
 
-export const failureText = ({ what, advice }: Failure): string => `${sentence(what)} ${sentence(advice)}`.trim();
+export const paymentsText = (count: number): string => (count === 0 ? t("no payments") : plural("{count} payment", "{count} payments", count));
 
 /** A reason does not hold for long in a class. */
 const failureMilliseconds = 12_000;
@@ -68,7 +72,7 @@ export function Classmate(props: ScreenProps & { label: string; seat: Seat; choo
     <label className="field">
       <span>{props.label}</span>
       <select value={props.seat} onChange={(event) => props.choose(Number(event.target.value))}>
-        <option value={nobody}>choose …</option>
+        <option value={nobody}>{t("choose …")}</option>
         {others
           .sort((one, other) => one.name.localeCompare(other.name))
           .map(({ seat, name, key }) => (

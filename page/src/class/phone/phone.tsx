@@ -1,9 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // The frame of a phone's page: who and where the student is, and which part of the lesson it shows.
 import { useEffect, useState, type ReactNode } from "react";
+import { plural, t } from "../../language/language";
+import { LanguageMenu } from "../../language/menu";
+import { rich } from "../../language/rich";
 import { amountText } from "../../moment";
 import { Problem } from "../../problem";
-import { counted } from "../../texts";
 import type { Device } from "../device";
 import type { PhoneView } from "../protocol";
 import { endTask, firstTaskOf } from "../tasks";
@@ -37,7 +39,7 @@ function Header({ name, screen }: { name?: string; screen?: ScreenProps }): Reac
         <div className="small">
           <b data-balance={ledger.balance}>{amountText(ledger.payable)} BZT</b>
           <p className="soft" data-tip={ledger.tip}>
-            block {ledger.height} · {counted(ledger.neighbours.length, "neighbour")}
+            {plural("block {height} · {count} neighbour", "block {height} · {count} neighbours", ledger.neighbours.length, { height: ledger.height })}
           </p>
         </div>
       )}
@@ -46,20 +48,21 @@ function Header({ name, screen }: { name?: string; screen?: ScreenProps }): Reac
 }
 
 function Lobby({ view }: { view: PhoneView }): ReactNode {
+  const size = plural("The class has {count} student.", "The class has {count} students.", view.students.length);
   return (
     <section className="card" aria-live="polite">
-      <h2>{view.isConnected ? "You are in" : "Wait a moment"}</h2>
-      <p>{view.isConnected ? `The class has ${counted(view.students.length, "student")}. It begins when the teacher starts it.` : noConnection}</p>
+      <h2>{view.isConnected ? t("You are in") : t("Wait a moment")}</h2>
+      <p>{view.isConnected ? `${size} ${t("It begins when the teacher starts it.")}` : noConnection}</p>
       <p className="soft small">
-        Your public key begins with <code>{view.key.slice(0, 4)}</code>. Others pay to it. Only your secret key can sign for it.
+        {rich("Your public key begins with {key}.", { key: <code>{view.key.slice(0, 4)}</code> })} {t("Others pay to it. Only your secret key can sign for it.")}
       </p>
     </section>
   );
 }
 
 function Stopped({ device }: { device: Device }): ReactNode {
-  const advice = device.visits.areKept() ? "Reload the page. You keep your key." : "Reload the page, and join under a new name.";
-  return <Problem failure={{ what: "Bezant has stopped on this device", advice }}>{null}</Problem>;
+  const advice = device.visits.areKept() ? t("Reload the page. You keep your key.") : t("Reload the page, and join under a new name.");
+  return <Problem failure={{ what: t("Bezant has stopped on this device"), advice }}>{null}</Problem>;
 }
 
 /** `hasAsked` is true if the device is on its way back to a class. */
@@ -86,6 +89,8 @@ export function Phone({ device, ...start }: { device: Device; hasAsked: boolean 
   useWakeLock(isIn && !isOver);
   const move = !isConnected && !denial && !isOver && visit.id !== "" && !hasFixedAddress && <MoveAway visit={visit} />;
   const isWaiting = (start.hasAsked || hasTyped) && !denial;
+  // A change of language reloads the page. That needs the server, and a browser that keeps the key.
+  const canReload = visit.id === "" || (device.visits.areKept() && (isConnected || denial !== undefined));
   return (
     <div className="phone">
       <Header name={isIn || isOver ? view.students[self].name : undefined} screen={isIn ? screen : undefined} />
@@ -103,6 +108,7 @@ export function Phone({ device, ...start }: { device: Device; hasAsked: boolean 
           {move}
         </main>
       )}
+      <footer>{canReload && <LanguageMenu />}</footer>
       {isIn && !isOver && <Ticker screen={screen} isReloaded={start.hasAsked} />}
     </div>
   );

@@ -5,15 +5,24 @@ import "./rooms.css";
 import { type ReactNode, useState } from "react";
 import { authorize } from "../../channel/server";
 import { Logo } from "../../header";
+import { t } from "../../language/language";
+import { LanguageMenu } from "../../language/menu";
+import { rich } from "../../language/rich";
 import { ask, failureOf } from "../../program";
 import type { Failure } from "../../protocol";
 import { openRoot } from "../../root";
-import { sentence } from "../../texts";
 import { codeOf } from "../phone/visits";
+import { failureText, timeOf } from "../wording";
 import { addOwnClass, forgetOwnClass, type OwnClass, ownClasses } from "./own_classes";
 
 /** The wall finds the secret of a class that this browser keeps. So the browser's history and its suggestions do not show it. */
 const wallOf = ({ code, secret }: OwnClass): string => `wall/#${ownClasses().some((one) => one.code === code) ? code : secret}`;
+
+function titleOf(own: OwnClass): ReactNode {
+  const code = <span translate="no">{own.code}</span>;
+  if (!own.made) return rich("Wall of {code}", { code });
+  return rich("Wall of {code}, made on {date}", { code, date: timeOf(own.made, { dateStyle: "medium", timeStyle: "short" }) });
+}
 
 async function makeClass(password: string): Promise<void> {
   authorize(`Basic ${btoa(String.fromCharCode(...new TextEncoder().encode(`teacher:${password.trim()}`)))}`);
@@ -27,20 +36,20 @@ function Students(): ReactNode {
   const [code, setCode] = useState("");
   return (
     <section className="card">
-      <h2>Students</h2>
+      <h2>{t("Students")}</h2>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           location.assign(`join/#${encodeURIComponent(codeOf(code))}`);
         }}
       >
-        <input aria-label="Code on the wall" placeholder="code on the wall" required autoComplete="off" autoCapitalize="characters" spellCheck={false} value={code} onChange={({ target }) => setCode(target.value)} />
+        <input aria-label={t("Code on the wall")} placeholder={t("code on the wall")} required autoComplete="off" autoCapitalize="characters" spellCheck={false} value={code} onChange={({ target }) => setCode(target.value)} />
         <button type="submit" className="primary">
-          Join a class
+          {t("Join a class")}
         </button>
       </form>
       <p>
-        <a href="lessons/">Take the lessons on your own</a>
+        <a href="lessons/">{t("Take the lessons on your own")}</a>
       </p>
     </section>
   );
@@ -61,32 +70,31 @@ function Teachers(): ReactNode {
       });
   };
   const forget = (code: string): void => {
-    if (confirm("Forget this class in this browser? Then only its secret link opens its wall.")) forgetOwnClass(code);
+    if (confirm(t("Forget this class in this browser? Then only its secret link opens its wall."))) forgetOwnClass(code);
     setClasses(ownClasses());
   };
   return (
     <section className="card">
-      <h2>Teachers</h2>
+      <h2>{t("Teachers")}</h2>
       <form
         onSubmit={(event) => {
           event.preventDefault();
           if (!isAsking) make();
         }}
       >
-        <input aria-label="Password" placeholder="password of this server" type="password" required maxLength={200} value={password} onChange={({ target }) => setPassword(target.value)} />
-        <button type="submit">New class</button>
+        <input aria-label={t("Password")} placeholder={t("password of this server")} type="password" required maxLength={200} value={password} onChange={({ target }) => setPassword(target.value)} />
+        <button type="submit">{t("New class")}</button>
       </form>
-      {failure && <p role="alert" className="impossible">{`${sentence(failure.what)} ${sentence(failure.advice)}`}</p>}
-      {classes.length > 0 && <h3>Your classes. Whoever uses this browser can open them.</h3>}
+      {failure && <p role="alert" className="impossible">{failureText(failure)}</p>}
+      {classes.length > 0 && <h3>{t("Your classes. Any user of this browser can open them.")}</h3>}
       <ul>
         {classes.map((one) => (
           <li key={one.code}>
             <a href={wallOf(one)}>
-              Wall of <span translate="no">{one.code}</span>
-              {one.made && `, made on ${new Date(one.made).toLocaleString("en-GB", { dateStyle: "medium", timeStyle: "short" })}`}
+              {titleOf(one)}
             </a>
             <button type="button" className="plain link soft" onClick={() => forget(one.code)}>
-              Forget<span className="unseen"> {one.code}</span>
+              {rich("Forget<unseen> {code}</unseen>", { code: <bdi>{one.code}</bdi>, unseen: (text) => <span className="unseen">{text}</span> })}
             </button>
           </li>
         ))}
@@ -99,12 +107,14 @@ function Teachers(): ReactNode {
 const joinByCode = (): void => void (location.hash.length > 1 && location.replace(`join/${location.hash}`));
 joinByCode();
 window.addEventListener("hashchange", joinByCode);
+document.title = t("Bezant: classes");
 openRoot()(
   <main className="rooms">
     <h1>
       <Logo /> Bezant
     </h1>
-    <p>A class in which each phone keeps the blockchain, pays, mines and cheats.</p>
+    <LanguageMenu />
+    <p>{t("A class in which each phone keeps the blockchain, pays, mines and cheats.")}</p>
     <Students />
     <Teachers />
   </main>,

@@ -3,11 +3,13 @@
 import { type ReactNode, useEffect, useState } from "react";
 import { ProgramError } from "../../channel/channel";
 import { authorize } from "../../channel/server";
+import { t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { Problem } from "../../problem";
 import { ask, failureOf } from "../../program";
 import type { Failure } from "../../protocol";
 import { recall, remember } from "../../storage";
-import { sentence } from "../../texts";
+import { failureText, timeOf } from "../wording";
 import { forgetOwnClass, ownClasses } from "./own_classes";
 
 /** The answer to GET api/room, and to POST api/room with the kind "delete". `expires` is a Unix time. */
@@ -39,16 +41,16 @@ export function takeSecret(): void {
 export function ClassOnServer(): ReactNode {
   const [room, setRoom] = useState<Room | null>(null);
   const [note, setNote] = useState("");
-  const fail = (error: unknown): void => setNote(`${sentence(failureOf(error).what)} ${sentence(failureOf(error).advice)}`);
+  const fail = (error: unknown): void => setNote(failureText(failureOf(error)));
   useEffect(() => void ask<Room>("api/room").then(setRoom, fail), []);
   const link = `${location.href}#${secret}`;
   // Only a secure page has a clipboard.
   const copy = (): void => void Promise.resolve().then(() => navigator.clipboard.writeText(link)).then(
-    () => setNote("Copied. Whoever has this link controls the class, so do not show it."),
-    () => setNote("This browser does not let the page copy. The first page of this server lists the classes that you have made here."),
+    () => setNote(t("Copied. This link controls the class, so do not show it.")),
+    () => setNote(t("This browser does not let the page copy. The first page of this server lists the classes that you have made here.")),
   );
   const remove = (): void => {
-    if (!confirm(`Delete the class ${room?.code ?? ""} from the server, with its names and its ledger? That cannot be undone.`)) return;
+    if (!confirm(t("Delete the class {code} from the server, with its names and its ledger? That cannot be undone.", { code: room?.code ?? "" }))) return;
     ask<Room>("api/room", { kind: "delete" }).then(({ code }) => {
       forgetOwnClass(code);
       location.replace(firstPage);
@@ -58,20 +60,20 @@ export function ClassOnServer(): ReactNode {
     <div className="small">
       <p className="problem-buttons">
         <button type="button" onClick={copy}>
-          Copy the wall's secret link
+          {t("Copy the wall's secret link")}
         </button>
         <button type="button" onClick={remove}>
-          Delete the class
+          {t("Delete the class")}
         </button>
       </p>
       <p role="status" className="soft">
-        {note || (room && `The server keeps it until ${new Date(room.expires * 1000).toLocaleDateString("en-GB", { dateStyle: "long" })}. Each visit renews that.`)}
+        {note || (room && rich("The server keeps it until {date}. Each visit renews that.", { date: timeOf(room.expires * 1000, { dateStyle: "long" }) }))}
       </p>
     </div>
   );
 }
 
-const silence = { what: "The server does not answer", advice: "The wall tries again. The class goes on where it was, and the phones come back by themselves." };
+const silence = { what: t("The server does not answer"), advice: t("The wall tries again. The class goes on where it was, and the phones come back by themselves.") };
 
 /** Says why the wall gets no answer. */
 export function ServerSilence(): ReactNode {
@@ -86,7 +88,7 @@ export function ServerSilence(): ReactNode {
     <Problem failure={refusal ?? silence}>
       {refusal && (
         <a className="button" href={firstPage}>
-          To the first page
+          {t("To the first page")}
         </a>
       )}
     </Problem>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the teacher's views share.
 import type { ReactNode } from "react";
+import { t } from "../../language/language";
 import { SaveButton } from "../../saving/save_button";
 import type { Command, Wall } from "../protocol";
 
@@ -34,10 +35,10 @@ export function SaveButtons(): ReactNode {
   return (
     <>
       <SaveButton path="api/report" file="class.html">
-        Save report
+        {t("Save report")}
       </SaveButton>
       <SaveButton path="api/ledger" file="class.bzt">
-        Save ledger
+        {t("Save ledger")}
       </SaveButton>
     </>
   );

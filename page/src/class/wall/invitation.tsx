@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // How students get in, and what to try if they cannot.
 import { createContext, useContext, useEffect, useState, type ReactNode } from "react";
+import { t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { QrCode } from "../../qr_code";
 import { ClassOnServer, isOnServer } from "../rooms/wall";
 import type { WallProps } from "./fields";
@@ -25,38 +27,39 @@ export function Invitation({ wall }: WallProps): ReactNode {
   const address = addresses.at(0);
   const others = addresses.filter((each) => each !== address);
   return (
-    <section className="card invitation" aria-label="Invitation">
+    <section className="card invitation" aria-label={t("Invitation")}>
       {address ? (
         <>
           <QrCode text={`${address}#${state.code}`} />
           <p>
-            <span className="soft">Scan it, or open</span>
-            <strong>{addressText(address)}</strong>
-            <span className="soft">and type the code</span>
-            <strong className="code">{state.code}</strong>
+            {rich("<soft>Scan it, or open</soft>{address}<soft>and type the code</soft>{code}", {
+              soft: (text) => <span className="soft">{text}</span>,
+              address: <strong translate="no">{addressText(address)}</strong>,
+              code: <strong translate="no" className="code">{state.code}</strong>,
+            })}
           </p>
         </>
       ) : (
-        <h2>This laptop is on no network. Connect it to the one that the phones are on.</h2>
+        <h2>{t("This laptop is on no network. Connect it to the one that the phones are on.")}</h2>
       )}
       {isOnServer && <ClassOnServer />}
       <details open={visits === 0 && hasWaited} hidden={isOnServer}>
-        <summary>If phones cannot reach this laptop</summary>
+        <summary>{t("If phones cannot reach this laptop")}</summary>
         <ul className="small">
-          <li>Phones and laptop must be on the same network. Switch off mobile data and any VPN.</li>
+          <li>{t("Phones and laptop must be on the same network. Switch off mobile data and any VPN.")}</li>
           {others.length > 0 && (
             <li>
-              Try another address of this laptop:{" "}
+              {t("Try another address of this laptop:")}{" "}
               {others.map((other) => (
-                <button type="button" key={other} className="plain link" onClick={() => choose(other)}>
+                <button type="button" key={other} translate="no" className="plain link" onClick={() => choose(other)}>
                   {other}
                 </button>
               ))}
             </li>
           )}
-          <li>A phone keeps its key only for one address. If this one has changed, its old tab can carry the key over.</li>
-          <li>The laptop's firewall must let in the port at the end of the address.</li>
-          <li>Many school networks keep devices apart. Then open a hotspot on a phone or on this laptop, and let all join that.</li>
+          <li>{t("A phone keeps its key only for one address. If this one has changed, its old tab can carry the key over.")}</li>
+          <li>{t("The laptop's firewall must let in the port at the end of the address.")}</li>
+          <li>{t("Many school networks keep devices apart. Then open a hotspot on a phone or on this laptop, and let all join that.")}</li>
         </ul>
       </details>
     </section>

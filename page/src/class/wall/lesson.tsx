@@ -4,7 +4,9 @@ import { useEffect, useState, type ReactNode } from "react";
 import { Boundary } from "../../boundary";
 import { Logo, ThemeSwitch } from "../../header";
 import { useKeys } from "../../keys";
-import { endTask, firstTaskOf, tasks } from "../tasks";
+import { t } from "../../language/language";
+import { rich } from "../../language/rich";
+import { endTask, firstTaskOf, taskHeading, tasks } from "../tasks";
 import { isCut } from "./facts/hints";
 import { Field, SaveButtons, typedNumber, type WallProps } from "./fields";
 import { addressText, Invitation } from "./invitation";
@@ -15,10 +17,10 @@ import { Views } from "./views";
 import type { Shown } from "./watch";
 
 const tabs = [
-  { tab: "task", title: "Task" },
-  { tab: "network", title: "Network" },
-  { tab: "chain", title: "Chain" },
-  { tab: "people", title: "Students" },
+  { tab: "task", title: t("Task") },
+  { tab: "network", title: t("Network") },
+  { tab: "chain", title: t("Chain") },
+  { tab: "people", title: t("Students") },
 ] as const;
 type Tab = (typeof tabs)[number]["tab"];
 
@@ -27,23 +29,23 @@ function TaskBar(props: WallProps & { tab: Tab }): ReactNode {
   const { task, isPaused } = wall.state;
   const isOver = task === endTask;
   return (
-    <section className="card task-bar" aria-label="Task">
+    <section className="card task-bar" aria-label={t("Task")}>
       <div aria-live="polite">
         <h2>
-          {isOver ? "The lesson is over" : `Task ${task} of ${tasks.length}: ${tasks[task - 1].title}`}
-          {isPaused && <span className="impossible"> (paused)</span>}
+          {isOver ? t("The lesson is over") : taskHeading(task)}
+          {isPaused && <span className="impossible"> {t("(paused)")}</span>}
         </h2>
-        <p>{isOver ? "Nobody mines any more. “Back” goes on with the last task." : tasks[task - 1].text}</p>
+        <p>{isOver ? t("Nobody mines any more. “Back” goes on with the last task.") : tasks[task - 1].text}</p>
       </div>
       {(task === firstTaskOf.cut || tab === "network" || isCut(wall.state)) && <SplitButton {...props} />}
       <button type="button" onClick={() => command({ kind: "pause", isOn: !isPaused })}>
-        {isPaused ? "Let the class go on" : "Pause the class"}
+        {isPaused ? t("Let the class go on") : t("Pause the class")}
       </button>
       <button type="button" disabled={task === 1} onClick={() => command({ kind: "task", task: task - 1 })}>
-        Back
+        {t("Back")}
       </button>
       <button type="button" className="primary" disabled={isOver} onClick={() => command({ kind: "task", task: task + 1 })}>
-        {task < tasks.length ? "Next task" : "End the lesson"}
+        {task < tasks.length ? t("Next task") : t("End the lesson")}
       </button>
     </section>
   );
@@ -57,9 +59,9 @@ function People(props: WallProps): ReactNode {
       <Students {...props}>
         <SaveButtons />
         <span>
-          A block each{" "}
-          <Field label="Seconds between blocks" value={`${wall.state.paceSeconds}`} size={2} commit={(text) => command({ kind: "pace", seconds: typedNumber(text) })} /> s
-          on average
+          {rich("A block each {seconds} s on average", {
+            seconds: <Field label={t("Seconds between blocks")} value={`${wall.state.paceSeconds}`} size={2} commit={(text) => command({ kind: "pace", seconds: typedNumber(text) })} />,
+          })}
         </span>
       </Students>
     </>
@@ -69,13 +71,13 @@ function People(props: WallProps): ReactNode {
 /** Address and code for latecomers. A click leads to the QR code. */
 function Entrance({ wall: { addresses, state }, open }: WallProps & { open: () => void }): ReactNode {
   return (
-    <button type="button" className="plain entrance" title="Show the QR code" onClick={open}>
+    <button type="button" className="plain entrance" title={t("Show the QR code")} onClick={open}>
       {state.isDoorOpen ? (
         <>
-          <bdi>{addressText(addresses.at(0) ?? "")}</bdi> <span className="soft">code</span> <code>{state.code}</code>
+          <bdi>{addressText(addresses.at(0) ?? "")}</bdi> <span className="soft">{t("code")}</span> <code>{state.code}</code>
         </>
       ) : (
-        <span className="soft">No new students may join</span>
+        <span className="soft">{t("No new students may join")}</span>
       )}
     </button>
   );
@@ -105,7 +107,7 @@ export function Lesson(props: WallProps & Shown): ReactNode {
         <h1>
           <Logo /> Bezant
         </h1>
-        <nav aria-label="Views">
+        <nav aria-label={t("Views")}>
           {tabs.map(({ tab: other, title }) => (
             <button type="button" key={other} data-title={title} aria-current={other === tab ? "page" : undefined} onClick={() => open(other)}>
               {title}
@@ -118,14 +120,14 @@ export function Lesson(props: WallProps & Shown): ReactNode {
         </div>
       </header>
       <main className="stage">
-        <Boundary name="The task" shows={task}>
+        <Boundary name={t("The task")} shows={task}>
           <TaskBar {...props} tab={tab} />
         </Boundary>
         {hasTimeLine ? (
           <Views {...props} shown={tab} show={open} />
         ) : (
           <div className={`view ${tab}`}>
-            <Boundary name="This view" shows={`${tab} ${task}`}>
+            <Boundary name={t("This view")} shows={`${tab} ${task}`}>
               {tab === "people" ? <People {...props} /> : <TaskPicture {...props} since={since} />}
             </Boundary>
           </div>

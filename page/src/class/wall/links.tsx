@@ -1,6 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // The buttons that cut and heal links.
 import type { ReactNode } from "react";
+import { locale, t } from "../../language/language";
+import { rich } from "../../language/rich";
 import { linkNamed, type Moment } from "../../moment";
 import type { Seat } from "../protocol";
 import { isCut } from "./facts/hints";
@@ -9,10 +11,12 @@ import type { WallProps } from "./fields";
 export function SplitButton({ wall: { state }, command }: WallProps): ReactNode {
   return (
     <button type="button" onClick={() => command({ kind: isCut(state) ? "heal" : "split" })}>
-      {isCut(state) ? "Heal all links" : "Cut in two"}
+      {isCut(state) ? t("Heal all links") : t("Cut in two")}
     </button>
   );
 }
+
+const labelOf = (heals: boolean, name: ReactNode): ReactNode => (heals ? rich("Heal the link to {name}", { name }) : rich("Cut the link to {name}", { name }));
 
 /** The links of one student. */
 export function Links({ wall: { state }, command, moment, links, who }: WallProps & { moment: Moment; links: Seat[][]; who: Seat }): ReactNode {
@@ -21,10 +25,10 @@ export function Links({ wall: { state }, command, moment, links, who }: WallProp
   const cut = othersOf([...split, ...state.cuts.map(({ one, other }) => [one, other])]);
   const all = Array.from(new Set([...othersOf(Array.from(moment.connected, linkNamed)), ...cut])).sort((one, other) => one - other);
   return (
-    <p className="controls-line">
+    <p className="controls-line" lang={locale()}>
       {all.map((other) => (
         <button type="button" key={other} onClick={() => command({ kind: "cut", one: who, other, isOn: !cut.includes(other) })}>
-          {cut.includes(other) ? "Heal" : "Cut"} the link to <bdi>{state.students.at(other)?.name}</bdi>
+          {labelOf(cut.includes(other), <bdi>{state.students.at(other)?.name}</bdi>)}
         </button>
       ))}
     </p>

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
 import { Logo, ThemeSwitch } from "../../header";
+import { t } from "../../language/language";
 import type { WallProps } from "./fields";
 import { Invitation } from "./invitation";
 import { Students } from "./students";
@@ -14,7 +15,7 @@ export function Lobby(props: WallProps): ReactNode {
         <h1>
           <Logo /> Bezant
         </h1>
-        <p className="soft">The class is the network. Each student who joins before the start gets 10 BZT.</p>
+        <p className="soft">{t("The class is the network. Each student who joins before the start gets 10 BZT.")}</p>
         <div className="tools">
           <ThemeSwitch />
         </div>
@@ -24,11 +25,11 @@ export function Lobby(props: WallProps): ReactNode {
           <Invitation {...props} />
           <Students {...props}>
             <button type="button" className="primary" onClick={() => command({ kind: "start" })}>
-              Start the class
+              {t("Start the class")}
             </button>
             {wall.state.students.length > 0 && (
-              <button type="button" onClick={() => confirm("Empty the list? All must join again, and simulated students are removed.") && command({ kind: "empty" })}>
-                Empty the list
+              <button type="button" onClick={() => confirm(t("Empty the list? All must join again, and simulated students are removed.")) && command({ kind: "empty" })}>
+                {t("Empty the list")}
               </button>
             )}
           </Students>

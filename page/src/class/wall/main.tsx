@@ -3,6 +3,7 @@
 import "../../style.css";
 import "../../page.css";
 import { useMemo, useState, useSyncExternalStore, type ReactNode } from "react";
+import { t } from "../../language/language";
 import { Problem } from "../../problem";
 import { openRoot } from "../../root";
 import { firstPage, isOnServer, ServerSilence, takeSecret } from "../rooms/wall";
@@ -13,8 +14,8 @@ import { Watch } from "./watch";
 import "./wall.css";
 
 const silence = {
-  what: "The teacher's program does not answer",
-  advice: "Start “bezant class” again, in the same folder. The class goes on where it was, and the phones come back by themselves.",
+  what: t("The teacher's program does not answer"),
+  advice: t("Start “bezant class” again, in the same folder. The class goes on where it was, and the phones come back by themselves."),
 };
 
 function WallPage({ watch }: { watch: Watch }): ReactNode {
@@ -32,7 +33,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
       {failure && !isSilent && (
         <Problem failure={failure}>
           <button type="button" onClick={watch.forgetFailure}>
-            Close
+            {t("Close")}
           </button>
         </Problem>
       )}
@@ -40,6 +41,7 @@ function WallPage({ watch }: { watch: Watch }): ReactNode {
   );
 }
 
+document.title = t("Bezant: the wall");
 const show = openRoot();
 takeSecret();
 const watch = new Watch();

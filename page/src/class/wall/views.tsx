@@ -1,11 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
-// The views of the page that shows any network, with their time line.
+// The views of the page that shows any network, with their time line. They belong to the laboratory, which is English.
 import { useState, useSyncExternalStore, type ReactNode } from "react";
 import { Boundary } from "../../boundary";
 import { blockNames } from "../../branches";
 import { Chain } from "../../chain/chain";
 import { ClockContext } from "../../clock";
 import { useKeys } from "../../keys";
+import { t } from "../../language/language";
 import type { Run } from "../../moment";
 import { NetworkView } from "../../network/view";
 import type { Player } from "../../player";
@@ -53,14 +54,14 @@ export function Views(props: Props): ReactNode {
   const who = place.selection?.kind === "participant" ? place.selection.number : 0;
   return (
     <ClockContext.Provider value={player}>
-      <div className={`view ${shown}`}>
-        <Boundary name="This view" shows={shown}>
+      <div className={`view ${shown}`} lang="en">
+        <Boundary name={t("This view")} shows={shown}>
           {shown === "network" && <NetworkView key={run.number} {...view} actions={<Links {...props} moment={moment} links={run.world.links} who={who} />} />}
           {shown === "chain" && <Chain key={run.number} {...view} />}
         </Boundary>
       </div>
-      <div className="player">
-        <Boundary name="The time line">
+      <div className="player" lang="en">
+        <Boundary name={t("The time line")}>
           <Controls player={player} playing={playing} isLive skipsTo="block" />
           <Timeline run={run} moment={moment} names={names} player={player} />
         </Boundary>

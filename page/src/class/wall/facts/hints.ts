@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the wall suggests when nothing happens.
+import { t } from "../../../language/language";
 import type { Event } from "../../../protocol";
 import type { ClassState, Wall } from "../../protocol";
 import { endTask, firstTaskOf } from "../../tasks";
@@ -13,16 +14,16 @@ export const patienceSeconds = 25;
 
 /** Each fits one line of the picture. */
 export const hints = {
-  bank: "Nobody has paid yet. Choose a classmate, and pay.",
-  pay: "Nobody is paying. Choose a classmate in your wallet, and pay.",
-  mine: "Nobody is mining. Open “Mine”, and press “Mine steadily”.",
-  cheat: "Nobody is cheating. Open “Cheat” on your phone, and try one.",
-  cut: "The network is not cut yet. Teacher: press “Cut in two”.",
-  side: "On one side nobody is mining. Open “Mine” there too.",
-  heal: "Both sides have blocks of their own. Teacher: press “Heal all links”.",
-  lead: "Nobody leads a team. Pay somebody, and then open “Cheat”.",
-  join: "With less than half of the mining, a team seldom wins. Who joins?",
-  publish: "The team is ahead. Its leader can publish the chain now.",
+  bank: t("Nobody has paid yet. Choose a classmate, and pay."),
+  pay: t("Nobody is paying. Choose a classmate in your wallet, and pay."),
+  mine: t("Nobody is mining. Open “Mine”, and press “Mine steadily”."),
+  cheat: t("Nobody is cheating. Open “Cheat” on your phone, and try one."),
+  cut: t("The network is not cut yet. Teacher: press “Cut in two”."),
+  side: t("On one side nobody is mining. Open “Mine” there too."),
+  heal: t("Both sides have blocks of their own. Teacher: press “Heal all links”."),
+  lead: t("Nobody leads a team. Pay somebody, and then open “Cheat”."),
+  join: t("With less than half of the mining, a team seldom wins. Who joins?"),
+  publish: t("The team is ahead. Its leader can publish the chain now."),
 };
 
 export const isCut = ({ cuts, students }: ClassState): boolean => cuts.length > 0 || students.some(({ isBeyondSplit }) => isBeyondSplit);

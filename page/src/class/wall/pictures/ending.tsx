@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
-import { counted } from "../../../texts";
+import { plural, t } from "../../../language/language";
+import { rich, richPlural } from "../../../language/rich";
 import { summaryOf } from "../facts/summary";
 import { SaveButtons } from "../fields";
 import type { PictureProps } from "./parts";
@@ -9,20 +10,38 @@ import type { PictureProps } from "./parts";
 export function EndingPicture(props: PictureProps): ReactNode {
   const { payments, blocks, miners, cheats, undone, takenBack } = summaryOf(props);
   const students = props.wall.state.students.filter(({ isRemoved }) => !isRemoved).length;
-  const rows: [count: number, one: string, many: string, lesson: string][] = [
-    [payments, "payment confirmed", "payments confirmed", "A signature replaces the bank's permission."],
-    [blocks, "block mined", `blocks by ${counted(miners, "miner")}`, "A block is hard to make, and easy to check."],
-    [cheats, "cheat tried", "cheats tried", "Phones check rules. Blocks decide double spends."],
-    [undone, "block undone", "blocks undone", "The chain with the most work wins."],
-    [takenBack, "payment taken back", "payments taken back", "A longer secret chain can undo a payment."],
+  const nodes = { big: (text: ReactNode) => <b className="count">{text}</b>, miners: plural("{count} miner", "{count} miners", miners) };
+  const rows: [deed: ReactNode, lesson: string][] = [
+    [
+      richPlural("<big>{count}</big> <b>payment confirmed</b>", "<big>{count}</big> <b>payments confirmed</b>", payments, nodes),
+      t("A signature replaces the bank's permission."),
+    ],
+    [
+      blocks === 1
+        ? rich("<big>1</big> <b>block mined</b>", nodes)
+        : richPlural("<big>{count}</big> <b>block by {miners}</b>", "<big>{count}</big> <b>blocks by {miners}</b>", blocks, nodes),
+      t("A block is hard to make, and easy to check."),
+    ],
+    [
+      richPlural("<big>{count}</big> <b>cheat tried</b>", "<big>{count}</big> <b>cheats tried</b>", cheats, nodes),
+      t("Phones check rules. Blocks decide double spends."),
+    ],
+    [
+      richPlural("<big>{count}</big> <b>block undone</b>", "<big>{count}</big> <b>blocks undone</b>", undone, nodes),
+      t("The chain with the most work wins."),
+    ],
+    [
+      richPlural("<big>{count}</big> <b>payment taken back</b>", "<big>{count}</big> <b>payments taken back</b>", takenBack, nodes),
+      t("A longer secret chain can undo a payment."),
+    ],
   ];
   return (
     <>
-      <h2>{counted(students, "participant")} kept a ledger without a bank</h2>
+      <h2>{plural("{count} participant kept a ledger without a bank", "{count} participants kept a ledger without a bank", students)}</h2>
       <ul className="tally summary-rows">
-        {rows.map(([count, one, many, lesson]) => (
-          <li key={lesson}>
-            <b className="count">{count}</b> <b>{count === 1 ? one : many}</b> <p>{lesson}</p>
+        {rows.map(([deed, lesson], index) => (
+          <li key={index}>
+            {deed} <p>{lesson}</p>
           </li>
         ))}
       </ul>

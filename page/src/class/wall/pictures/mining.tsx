@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import { t } from "../../../language/language";
+import { rich, richPlural } from "../../../language/rich";
 import type { ParticipantNumber } from "../../../protocol";
-import { counted } from "../../../texts";
 import { commonChain, minersOf, presentIn, tally } from "../facts/chains";
 import { BlockRow, Crowd, Figure, Name, type PictureProps, type Tile } from "./parts";
 
@@ -15,20 +16,19 @@ export function MiningPicture(props: PictureProps): ReactNode {
     const look = moment.mining[who] ? "first outlined" : "first";
     return found.has(who) ? { look: `${look} tinted`, value: `×${found.get(who)}` } : { look };
   };
-  const newest = (
-    <>
-      <Name run={run} who={miner} /> found block {height}
-      {payments.length > 0 && `, with ${counted(payments.length, "payment")}`}
-    </>
-  );
+  const values = { name: <Name run={run} who={miner} />, height };
+  const newest =
+    payments.length === 0
+      ? rich("{name} found block {height}", values)
+      : richPlural("{name} found block {height}, with {count} payment", "{name} found block {height}, with {count} payments", payments.length, values);
   const note = (
     <>
-      <i className="swatch first outlined" /> mining: {moment.mining.filter(Boolean).length} of {presentIn(moment).length}
-      <i className="swatch first tinted" /> with blocks in the chain: {found.size}
+      <i className="swatch first outlined" /> {t("mining: {miners} of {present}", { miners: moment.mining.filter(Boolean).length, present: presentIn(moment).length })}
+      <i className="swatch first tinted" /> {t("with blocks in the chain: {miners}", { miners: found.size })}
     </>
   );
   return (
-    <Figure title={height === 0 ? "Who finds the first block?" : newest} note={note}>
+    <Figure title={height === 0 ? t("Who finds the first block?") : newest} note={note}>
       <BlockRow run={run} blocks={chain} look="first" />
       <Crowd {...props} tileOf={tileOf} />
     </Figure>

@@ -1,10 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // What the pictures are made of.
-import { Fragment, type CSSProperties, type ReactNode } from "react";
+import type { CSSProperties, ReactNode } from "react";
 import { partsOf, totalOf } from "../../../chain/owners";
+import { t } from "../../../language/language";
+import { rich, richPlural } from "../../../language/rich";
 import { amountText, type Run } from "../../../moment";
 import { participantNumber } from "../../../numbers";
 import type { BlockNumber, Owner, ParticipantNumber, PaymentNumber } from "../../../protocol";
+import { listOf } from "../../wording";
 import type { Scene } from "../facts/chains";
 import type { WallProps } from "../fields";
 
@@ -17,7 +20,7 @@ const blocksMax = 6;
 const listedCharactersMax = 26;
 
 export function Name({ run, who }: { run: Run; who: Owner | null }): ReactNode {
-  return typeof who === "number" && who < run.world.participants.length ? <bdi>{run.world.participants[who].name}</bdi> : "somebody";
+  return typeof who === "number" && who < run.world.participants.length ? <bdi>{run.world.participants[who].name}</bdi> : t("a stranger");
 }
 
 /** "Mina, Jonas and 3 more": as many names as fit half a line, and each once. */
@@ -25,27 +28,20 @@ export function Names({ run, students }: { run: Run; students: ParticipantNumber
   const all = Array.from(new Set(students));
   const lengthOf = (count: number): number => all.slice(0, count).map((who) => run.world.participants[who].name).join(", ").length;
   const named = all.slice(0, listedCharactersMax).filter((_, index) => index === 0 || lengthOf(index + 1) <= listedCharactersMax);
-  return (
-    <>
-      {named.map((who, index) => (
-        <Fragment key={who}>
-          {index === 0 ? "" : index === all.length - 1 ? " and " : ", "}
-          <Name run={run} who={who} />
-        </Fragment>
-      ))}
-      {all.length > named.length && ` and ${all.length - named.length} more`}
-    </>
-  );
+  const names = named.map((who) => <Name key={who} run={run} who={who} />);
+  if (named.length === all.length) return listOf(names);
+  const first = names.flatMap((name) => [", ", name]).slice(1);
+  return richPlural("{names} and {count} more", "{names} and {count} more", all.length - named.length, { names: first });
 }
 
 /** "Mina pays Omar 2.50 BZT". */
 export function Paid({ run, payment }: { run: Run; payment: PaymentNumber }): ReactNode {
   const { payer, paid } = partsOf(run.payments[payment]);
-  return (
-    <>
-      <Name run={run} who={payer} /> pays <Name run={run} who={paid[0].owner} /> {amountText(totalOf(paid))} BZT
-    </>
-  );
+  return rich("{payer} pays {payee} {amount} BZT", {
+    payer: <Name run={run} who={payer} />,
+    payee: <Name run={run} who={paid[0].owner} />,
+    amount: amountText(totalOf(paid)),
+  });
 }
 
 export interface Tile {
@@ -106,17 +102,17 @@ export function BlockRow({ run, blocks, look, longest, payment }: RowProps): Rea
   const length = longest ?? all.length;
   const hidden = length > blocksMax ? Math.min(all.length, length - blocksMax + 1) : 0;
   const hasPayment = (block: (typeof all)[number]): boolean => payment !== undefined && block?.payments.includes(payment) === true;
-  const mark = <i role="img" aria-label="has the payment" />;
+  const mark = <i role="img" aria-label={t("has the payment")} />;
   return (
     <ul className={`block-row ${look}`}>
       {hidden > 0 && (
         <li className="earlier">
-          <b>…</b> <span>{hidden} more</span> {all.slice(0, hidden).some(hasPayment) && mark}
+          <b>…</b> <span>{t("{blocks} more", { blocks: hidden })}</span> {all.slice(0, hidden).some(hasPayment) && mark}
         </li>
       )}
       {all.slice(hidden).map((block, index) => (
         <li key={block?.hash ?? index}>
-          <b>{block ? block.height : "?"}</b> <span>{!block ? "secret" : block.previous === null ? "the start" : <Name run={run} who={block.miner} />}</span>
+          <b>{block ? block.height : "?"}</b> <span>{!block ? t("secret") : block.previous === null ? t("the start") : <Name run={run} who={block.miner} />}</span>
           {hasPayment(block) && mark}
         </li>
       ))}

@@ -1,5 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import { t } from "../../../language/language";
 import { hintOf, hints } from "../facts/hints";
 import { BankPicture } from "./bank";
 import { CheatsPicture } from "./cheats";
@@ -19,7 +20,7 @@ export function TaskPicture(props: PictureProps & { since: number }): ReactNode 
   const Picture = pictures[props.wall.state.task - 1];
   const hint = hintOf(props, props.wall, props.since);
   return (
-    <section className="card wall-picture" aria-label="Picture of the task">
+    <section className="card wall-picture" aria-label={t("Picture of the task")}>
       <Picture {...props} />
       <p className="wall-hint" role="status">
         {hint && hints[hint]}

@@ -1,13 +1,33 @@
 // SPDX-License-Identifier: Apache-2.0
 import type { ReactNode } from "react";
+import { plural, t } from "../../../language/language";
+import { rich, richPlural } from "../../../language/rich";
 import type { ParticipantNumber } from "../../../protocol";
-import { counted, shareText } from "../../../texts";
+import { shareText } from "../../../texts";
 import type { Team } from "../../protocol";
-import { commonChain, followersOf } from "../facts/chains";
+import { commonChain, followersOf, type Fate } from "../facts/chains";
 import { isTakenBack, publicationsOf, raceOf, type Publication } from "../facts/race";
 import { BlockRow, Crowd, Figure, Lane, Name, Paid, type PictureProps, type Tile } from "./parts";
 
-const fates = { confirmed: "is in the ledger", waiting: "waits for a block", gone: "is in the ledger no more" };
+function fateOf(fate: Fate, payment: ReactNode): ReactNode {
+  if (fate === "confirmed") return rich("“{payment}” is in the ledger.", { payment });
+  return fate === "waiting" ? rich("“{payment}” waits for a block.", { payment }) : rich("“{payment}” is in the ledger no more.", { payment });
+}
+
+function standingOf(lead: number, name: ReactNode): ReactNode {
+  if (lead > 0) return richPlural("The team of {name} is {count} block ahead", "The team of {name} is {count} blocks ahead", lead, { name });
+  if (lead < 0) return richPlural("The team of {name} is {count} block behind", "The team of {name} is {count} blocks behind", -lead, { name });
+  return rich("The team of {name} is level with the class", { name });
+}
+
+function resultOf(publication: Publication, name: ReactNode): ReactNode {
+  if (isTakenBack(publication)) return rich("The team of {name} took the payment back", { name });
+  return publication.hasWon ? rich("The team of {name} won the race", { name }) : rich("The team of {name} has published its chain", { name });
+}
+
+const classTitle = (blocks: number): string => t("Class: {blocks}", { blocks });
+const teamTitle = (blocks: number): string => t("Team: {blocks}", { blocks });
+const miningText = (share: number): string => t("{share} of mining", { share: shareText(share) });
 
 function Secret(props: PictureProps & { team: Team }): ReactNode {
   const { run, moment, team } = props;
@@ -15,21 +35,17 @@ function Secret(props: PictureProps & { team: Team }): ReactNode {
   const lead = secretBlocks - ofClass.length;
   const longest = Math.max(secretBlocks, ofClass.length);
   const tileOf = (who: ParticipantNumber): Tile => ({ look: team.members.includes(who) ? "second tinted" : moment.mining[who] ? "first outlined" : "" });
-  const classShare = moment.mining.every((mines, who) => !mines || team.members.includes(who)) ? "nobody mines" : `${shareText(1 - team.share / 1000)} of mining`;
-  const title = (
-    <>
-      The team of <Name run={run} who={leader} /> is {lead === 0 ? "level with the class" : `${counted(Math.abs(lead), "block")} ${lead > 0 ? "ahead" : "behind"}`}
-    </>
-  );
+  const classShare = moment.mining.every((mines, who) => !mines || team.members.includes(who)) ? t("nobody mines") : miningText(1 - team.share / 1000);
+  const title = standingOf(lead, <Name run={run} who={leader} />);
   const note = payment !== undefined && (
     <>
-      <i className="swatch payment full round" /> At stake: <Paid run={run} payment={payment} />.{" "}
+      <i className="swatch payment full round" /> {rich("At stake: {payment}.", { payment: <Paid run={run} payment={payment} /> })}{" "}
     </>
   );
   return (
-    <Figure title={title} note={<>{note}The longer chain wins.</>}>
-      <Lane {...{ run, longest, payment }} blocks={ofClass} look="first" title={`Class: ${ofClass.length}`} detail={classShare} />
-      <Lane {...{ run, longest }} blocks={secretBlocks} look="second secret" title={`Team: ${secretBlocks}`} detail={`${shareText(team.share / 1000)} of mining`} />
+    <Figure title={title} note={<>{note}{t("The longer chain wins.")}</>}>
+      <Lane {...{ run, longest, payment }} blocks={ofClass} look="first" title={classTitle(ofClass.length)} detail={classShare} />
+      <Lane {...{ run, longest }} blocks={secretBlocks} look="second secret" title={teamTitle(secretBlocks)} detail={miningText(team.share / 1000)} />
       <Crowd {...props} tileOf={tileOf} />
     </Figure>
   );
@@ -39,22 +55,17 @@ function Published(props: PictureProps & { publication: Publication }): ReactNod
   const { run, publication } = props;
   const { leader, payment, ofClass, ofTeam, hasWon, fate } = publication;
   const converts = followersOf(props, ofTeam[0]);
-  const deed = isTakenBack(publication) ? "took the payment back" : hasWon ? "won the race" : "has published its chain";
-  const title = (
+  const title = resultOf(publication, <Name run={run} who={leader} />);
+  const note = payment === undefined || !fate ? t("Every phone follows the longest valid chain that it knows.") : (
     <>
-      The team of <Name run={run} who={leader} /> {deed}
-    </>
-  );
-  const note = payment === undefined || !fate ? "Every phone follows the longest valid chain that it knows." : (
-    <>
-      <i className="swatch payment full round" /> “<Paid run={run} payment={payment} />” {fates[fate]}.
+      <i className="swatch payment full round" /> {fateOf(fate, <Paid run={run} payment={payment} />)}
     </>
   );
   const both = { run, payment, longest: ofTeam.length };
   return (
     <Figure title={title} note={note}>
-      <Lane {...both} blocks={ofClass} look={hasWon ? "first undone" : "first"} title={`Class: ${ofClass.length}`} detail={hasWon && ofClass.length > 0 ? "undone" : ""} />
-      <Lane {...both} blocks={ofTeam} look="second" title={`Team: ${ofTeam.length}`} detail={`followed by ${converts.length}`} />
+      <Lane {...both} blocks={ofClass} look={hasWon ? "first undone" : "first"} title={classTitle(ofClass.length)} detail={hasWon && ofClass.length > 0 ? t("undone") : ""} />
+      <Lane {...both} blocks={ofTeam} look="second" title={teamTitle(ofTeam.length)} detail={plural("followed by {count}", "followed by {count}", converts.length)} />
       <Crowd {...props} tileOf={(who) => ({ look: converts.includes(who) ? "second tinted" : "first tinted" })} />
     </Figure>
   );
@@ -67,7 +78,7 @@ export function RacePicture(props: PictureProps): ReactNode {
   const publication = publicationsOf(props).at(-1);
   if (publication) return <Published {...props} publication={publication} />;
   return (
-    <Figure title="Who takes a payment back?" note="Pay, wait for a block, and lead a team. It must mine a longer chain without that payment.">
+    <Figure title={t("Who takes a payment back?")} note={t("Pay, wait for a block, and lead a team. It must mine a longer chain without that payment.")}>
       <BlockRow run={run} blocks={commonChain(props)} look="first" />
       <Crowd {...props} tileOf={(who) => ({ look: moment.mining[who] ? "first outlined" : "" })} />
     </Figure>
